@@ -8,22 +8,22 @@ pub mod fraction;
 pub mod simd;
 pub mod wide;
 
-/// `e` to the power of `x`.
+/// Returns `e` to the power of `x`.
 pub fn exp(x: f64) -> f64 {
     libm::exp(x)
 }
 
-/// Natural logarithm.
+/// Returns the natural logarithm of `x`.
 pub fn ln(x: f64) -> f64 {
     libm::log(x)
 }
 
-/// `ln(1 + x)`, exact for small `x`.
+/// Returns `ln(1 + x)`, without loss of precision for small `x`.
 pub fn ln_1p(x: f64) -> f64 {
     libm::log1p(x)
 }
 
-/// `x` to the power of `y`.
+/// Returns `x` to the power of `y`.
 pub fn pow(x: f64, y: f64) -> f64 {
     libm::pow(x, y)
 }

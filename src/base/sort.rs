@@ -5,12 +5,12 @@
 
 use std::cmp::Ordering;
 
-/// Stable sorting, as by the slice methods without the prefix.
+/// Stable sorting with the results of the standard slice methods, but less compiled code.
 pub trait StableSort<T> {
-    /// As [`slice::sort_by`].
+    /// Sorts by a comparison, as [`slice::sort_by`] does.
     fn stable_sort_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
-    /// As [`slice::sort_by_key`].
+    /// Sorts by a key, as [`slice::sort_by_key`] does.
     fn stable_sort_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
         self.stable_sort_by(|one, other| key(one).cmp(&key(other)));
     }

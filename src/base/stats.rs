@@ -41,13 +41,13 @@ use std::fmt;
 pub enum Method {
     /// Wilson's score interval of a proportion.
     Wilson,
-    /// The exact one-sided bound of a proportion of which nothing, or nothing else, was seen.
+    /// The exact one-sided bound for an outcome that occurred in no run, or in every run.
     ExactBound,
     /// Student's interval of a mean.
     T,
     /// Two order statistics around a quantile.
     OrderStatistics,
-    /// Tukey's jackknife of a value that is made of all runs together.
+    /// Tukey's jackknife, for a statistic that is computed from all runs together.
     Jackknife,
     /// Newcombe's interval of the difference of two shares.
     Newcombe,
@@ -94,12 +94,12 @@ pub struct Interval {
     pub low: f64,
     /// Upper end.
     pub high: f64,
-    /// How it was made.
+    /// The method that produced the interval.
     pub method: Method,
 }
 
 impl Interval {
-    /// Half its length, for stopping rules and `±`.
+    /// Returns half the interval's length, for stopping rules and `±`.
     pub fn half_width(&self) -> f64 {
         0.5 * (self.high - self.low)
     }
@@ -108,7 +108,7 @@ impl Interval {
 /// What kind of number each run gives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// 1 or 0.
+    /// A binary outcome: 1 or 0.
     YesNo,
     /// A share, 0 to 1.
     Share,
@@ -121,7 +121,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// An interval of a mean, cut to what such numbers can be.
+    /// Clamps the interval of a mean to the range that this kind of number can take.
     fn clamp_interval(self, interval: Interval) -> Interval {
         let Interval { low, high, method } = interval;
         match self {
@@ -134,10 +134,10 @@ impl Kind {
     }
 }
 
-/// One number per run, summed up. Every quantile is of type 7.
+/// Summary statistics of one number per run. Every quantile is of type 7.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Summary {
-    /// Runs.
+    /// The number of runs.
     pub n: usize,
     /// Mean, in the unit of the values.
     pub mean: f64,
@@ -158,8 +158,8 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// Sums up the values of those runs that have one, in the order of the runs; `None` if no run
-    /// has.
+    /// Summarises one value per run, with an interval of the mean at the confidence `level`.
+    /// Returns `None` without values.
     pub fn of(values: &[f64], kind: Kind, level: f64) -> Option<Summary> {
         Summary::and_sort(&mut values.to_vec(), kind, level)
     }
@@ -175,7 +175,7 @@ impl Summary {
         }
     }
 
-    /// Puts another estimate in the place of the mean of all values.
+    /// Replaces the mean with another estimate, and the interval with one from its standard error.
     pub fn put(&mut self, mean: f64, error: StandardError, kind: Kind, level: f64) {
         (self.mean, self.interval) = (
             mean,
@@ -183,7 +183,8 @@ impl Summary {
         );
     }
 
-    /// The same, leaving the values sorted.
+    /// Summarises the values as `Summary::of` does, but sorts them in place instead of copying
+    /// them.
     pub fn and_sort(values: &mut [f64], kind: Kind, level: f64) -> Option<Summary> {
         let n = values.len();
         let mean = mean(values)?;
@@ -205,12 +206,14 @@ impl Summary {
     }
 }
 
-/// The interval of the mean that fits the kind of number.
+/// Returns the confidence interval of the mean, by the method that fits the kind of number.
 ///
-/// Yes or no: [`proportion`]. Any number: Student's t. A share: Student's t within 0 and 1; but
-/// where it was 0 or 1 in every run it is yes or no, of which Student's t knows little where one of
-/// them is rare. A count or an amount: Student's t from 0 on; where nothing was counted in any run,
-/// the bound of a Poisson mean, `-ln(1 - level) / n`.
+/// - Yes or no: [`proportion`].
+/// - Any number: Student's t.
+/// - A share: Student's t within 0 and 1. A share that is 0 or 1 in every run counts as yes or no,
+///   because Student's t is poor where one outcome is rare.
+/// - A count or an amount: Student's t from 0 on. If nothing was counted in any run, the bound of a
+///   Poisson mean, `-ln(1 - level) / n`.
 pub fn interval(values: &[f64], kind: Kind, level: f64) -> Option<Interval> {
     let ones = values.iter().filter(|&&value| value >= 1.0).count();
     let zeros = values.iter().filter(|&&value| value <= 0.0).count();
@@ -229,7 +232,7 @@ pub fn interval(values: &[f64], kind: Kind, level: f64) -> Option<Interval> {
     }
 }
 
-/// Whether every value is 0 or 1, as means over a single run of yes or no are.
+/// Returns whether no value lies strictly between 0 and 1, as with single runs of a binary outcome.
 pub fn are_yes_no(values: &[f64]) -> bool {
     values.iter().all(|&value| value <= 0.0 || value >= 1.0)
 }

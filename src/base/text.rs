@@ -11,23 +11,23 @@
 //!
 //! # Why an apostrophe
 //! Spreadsheets run a cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return, in
-//! quotes or not. An apostrophe in front is what OWASP ("CSV Injection") advises. Its price: other
-//! programs see it too. It stands before such texts only, never before a number, and before what
-//! already looks as if it had been put there; so [`unguarded`] gives every text back as it was.
+//! quotes or not. An apostrophe in front is what OWASP ("CSV Injection") advises. The drawback is
+//! that other programs see it too. It is added only to such texts, never to a number, and also to a
+//! text that looks escaped already. So [`unguarded`] gives every text back as it was.
 
 use crate::format;
 use crate::units::Ratio;
 use std::borrow::Cow;
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
-/// Columns of a terminal that a name has at most in a table.
+/// The greatest width of a name in a table, in terminal columns.
 pub const NAME: usize = 60;
 
-/// Columns that one part of a message has at most.
+/// The greatest width of a part of a message between backticks, in terminal columns.
 const MAX_MESSAGE_PART_WIDTH: usize = 250;
 
-/// Whether a character commands a terminal, turns or hides the text around it, or cannot stand in
-/// XML. What joins letters and signs (Persian, families of emoji) is no such.
+/// Returns whether a character controls a terminal, reorders or hides the text around it, or is not
+/// allowed in XML. Joiners, which Persian and emoji sequences need, do not count.
 pub fn is_hidden(letter: char) -> bool {
     letter.is_control()
         || matches!(
@@ -47,32 +47,34 @@ fn escape_hidden(text: &str, is_hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
     Cow::Owned(text.chars().map(letter).collect())
 }
 
-/// The text on one line, with nothing in it that is not seen.
+/// Replaces hidden characters, line breaks and tabs with escapes such as `\u001b`.
 pub fn visible(text: &str) -> Cow<'_, str> {
     escape_hidden(text, is_hidden)
 }
 
-/// The same of a text that has lines and tabs of its own. JSON stays the JSON that it was.
+/// Escapes hidden characters as `visible` does, but keeps line breaks and tabs. JSON keeps its
+/// meaning.
 pub fn visible_lines(text: &str) -> Cow<'_, str> {
     escape_hidden(text, |letter| is_hidden(letter) && !['\n', '\t'].contains(&letter))
 }
 
-/// Columns that a text takes on a terminal.
+/// Returns the width of a text in terminal columns.
 pub fn width(text: &str) -> usize {
     text.width()
 }
 
-/// Columns that a letter takes of the room that a text has. An accent that joins a letter counts as
-/// one, or a thousand of them would be no text.
+/// Returns the columns that a character counts for when a text is shortened. A combining accent
+/// counts as one, or a thousand of them would take no room.
 fn char_width(letter: char) -> usize {
     letter.width().unwrap_or(1).max(1)
 }
 
-/// A text of at most this many columns: one that is longer loses its middle.
+/// Shortens a text to at most `most` columns, by replacing its middle with an ellipsis.
 pub fn shortened(text: &str, most: usize) -> Cow<'_, str> {
     if text.len() <= most || text.chars().map(char_width).sum::<usize>() <= most {
         return Cow::Borrowed(text);
     }
+
     let tail = most / 4;
     let bytes = |letters: &mut dyn Iterator<Item = char>, room: usize| -> usize {
         let mut taken = 0;
@@ -82,6 +84,7 @@ pub fn shortened(text: &str, most: usize) -> Cow<'_, str> {
         };
         letters.take_while(fits).map(char::len_utf8).sum()
     };
+
     let head = &text[..bytes(&mut text.chars(), most - tail - 1)];
     let end = &text[text.len() - bytes(&mut text.chars().rev(), tail)..];
     let is_joined = |letter: char| letter.width() == Some(0);
@@ -92,17 +95,18 @@ pub fn shortened(text: &str, most: usize) -> Cow<'_, str> {
     ))
 }
 
-/// A name in a table of the terminal.
+/// Escapes and shortens a name for a table in the terminal.
 pub fn name(text: &str) -> String {
     shortened(&visible(text), NAME).into_owned()
 }
 
-/// What is said to people about their own text: none of its parts is longer than a reader bears.
+/// Escapes a message that quotes the user's text, and shortens each overlong part between
+/// backticks.
 pub fn message(text: &str) -> String {
     visible_lines(&shorten_message_parts(text)).into_owned()
 }
 
-/// The same on one line.
+/// Escapes and shortens a message as `message` does, and escapes its line breaks too.
 pub fn message_line(text: &str) -> String {
     visible(&shorten_message_parts(text)).into_owned()
 }
@@ -123,24 +127,24 @@ fn is_number(text: &str) -> bool {
         && digits.parse::<f64>().is_ok()
 }
 
-/// Whether a spreadsheet runs it, or would if the apostrophes before it were not there. A sign
-/// alone is none.
+/// Returns whether a spreadsheet would run a cell as a formula, ignoring leading apostrophes. A
+/// sign alone is no formula.
 fn is_formula(cell: &str) -> bool {
     let text = cell.trim_start_matches('\'');
     text.len() > 1 && text.starts_with(FORMULA_PREFIXES) && !is_number(cell)
 }
 
-/// A cell of a CSV table that no spreadsheet runs.
+/// Puts an apostrophe before a CSV cell that a spreadsheet would run as a formula.
 pub fn guarded(cell: &str) -> Cow<'_, str> {
     if is_formula(cell) { Cow::Owned(format!("'{cell}")) } else { Cow::Borrowed(cell) }
 }
 
-/// The text that [`guarded`] was given.
+/// Removes the apostrophe that [`guarded`] has added to a cell, if any.
 pub fn unguarded(cell: &str) -> &str {
     cell.strip_prefix('\'').filter(|text| is_formula(text)).unwrap_or(cell)
 }
 
-/// A count in words up to twelve, then in digits; 0 is `no`.
+/// Formats a count in words up to twelve, then in digits; 0 is `no`.
 pub fn count(n: u32) -> String {
     const NUMBER_WORDS: [&str; 13] = [
         "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
@@ -149,12 +153,12 @@ pub fn count(n: u32) -> String {
     NUMBER_WORDS.get(n as usize).map_or_else(|| format::count(n), |&word| word.to_owned())
 }
 
-/// A count and what is counted; the plural takes an `s`.
+/// Formats a count in words with a noun whose plural takes an `s`: `two seats`.
 pub fn counted(n: u32, what: &str) -> String {
     format::with_noun(count(n), what)
 }
 
-/// A share as people say it: `half`, `two thirds`, `15 %`, `four of seven`.
+/// Formats a share as people say it: `half`, `two thirds`, `15 %`, `four of seven`.
 pub fn part(share: Ratio) -> String {
     if let Some(share) = share.strictly_above() {
         return format!("more than {}", part(share));
@@ -172,7 +176,7 @@ pub fn part(share: Ratio) -> String {
     }
 }
 
-/// The same for a text that binds, where nothing is rounded: `66.7 %` is not two thirds.
+/// Formats a share without rounding, for a binding text: `66.7 %` is not called two thirds.
 pub fn exact_part(share: Ratio) -> String {
     if let Some(share) = share.strictly_above() {
         return format!("more than {}", exact_part(share));
@@ -198,34 +202,34 @@ pub fn at_least(share: Ratio, words: fn(Ratio) -> String) -> String {
 pub struct Prose(pub Vec<String>);
 
 impl Prose {
-    /// One sentence.
+    /// Starts a text with one sentence.
     pub fn of(sentence: impl AsRef<str>) -> Prose {
         Prose::default().and(sentence)
     }
 
-    /// With one more.
+    /// Appends a sentence, adding its capital and full stop.
     pub fn and(mut self, sentence: impl AsRef<str>) -> Prose {
         self.0.push(capital(sentence.as_ref()) + ".");
         self
     }
 
-    /// With one more, where it is true.
+    /// Appends a sentence if `is_true`.
     pub fn and_if(self, is_true: bool, sentence: impl AsRef<str>) -> Prose {
         self.and_any(is_true.then_some(sentence))
     }
 
-    /// With as many more as there are.
+    /// Appends each of the sentences.
     pub fn and_any(self, sentences: impl IntoIterator<Item = impl AsRef<str>>) -> Prose {
         sentences.into_iter().fold(self, Prose::and)
     }
 
-    /// With those of another text behind them.
+    /// Appends the sentences of another text, if there is one.
     pub fn then(mut self, more: impl Into<Option<Prose>>) -> Prose {
         self.0.extend(more.into().unwrap_or_default().0);
         self
     }
 
-    /// As one paragraph.
+    /// Joins the sentences into one paragraph.
     pub fn text(&self) -> String {
         self.0.join(" ")
     }
@@ -236,14 +240,14 @@ pub fn number(value: f64) -> String {
     format::plain(value, 2)
 }
 
-/// The same sentence with a capital.
+/// Returns the sentence with its first letter in upper case.
 pub fn capital(sentence: &str) -> String {
     let mut letters = sentence.chars();
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
-/// Whether a name stands for several: `partners` and `friends of the park` do, `board of directors`
-/// does not.
+/// Returns whether a name is plural: `partners` and `friends of the park` are, `board of directors`
+/// is not.
 pub fn is_plural(name: &str) -> bool {
     name.split(" of ").next().is_some_and(|noun| noun.ends_with('s'))
 }
@@ -254,7 +258,7 @@ pub fn verb_ending_after(name: &str) -> &'static str {
     if is_plural(name) { "" } else { "s" }
 }
 
-/// A word as a shell takes it.
+/// Quotes a word for a POSIX shell, if it needs quoting.
 pub fn quoted(word: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "_-./=:,+@%".contains(c);
     if !word.is_empty() && word.chars().all(plain) {
@@ -264,8 +268,8 @@ pub fn quoted(word: &str) -> String {
     }
 }
 
-/// A name as part of an id: lower case, one `_` for whatever is neither a letter nor a digit of
-/// ASCII.
+/// Converts a name for use in an id: its runs of ASCII letters and digits, in lower case and joined
+/// by `_`.
 pub fn snake_case(name: &str) -> String {
     let words = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.map(str::to_ascii_lowercase).collect::<Vec<String>>().join("_")

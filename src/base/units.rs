@@ -19,7 +19,7 @@ impl Tick {
     /// A moment that never comes.
     pub const NEVER: Tick = Tick(u32::MAX);
 
-    /// How long ago `earlier` was; zero if it lies ahead.
+    /// Returns the ticks since `earlier`; zero if it lies ahead.
     pub fn since(self, earlier: Tick) -> Ticks {
         Ticks(self.0.saturating_sub(earlier.0))
     }
@@ -63,7 +63,7 @@ impl Clock {
         self.tick_ms as f64 / DAY_MS as f64
     }
 
-    /// A length in days.
+    /// Converts a length in ticks to days.
     #[inline]
     pub fn days(self, length: Ticks) -> f64 {
         f64::from(length.0) * self.days_per_tick()
@@ -147,12 +147,12 @@ impl Ratio {
         self.num as f64 / self.den as f64
     }
 
-    /// `part >= self * whole`, exactly: a tie is in.
+    /// Returns whether `part >= self * whole`, without rounding. A tie reaches the ratio.
     pub fn is_reached_by(self, part: u64, whole: u64) -> bool {
         u128::from(part) * u128::from(self.den) >= u128::from(whole) * u128::from(self.num)
     }
 
-    /// `part > self * whole`, exactly: a tie is out.
+    /// Returns whether `part > self * whole`, without rounding. A tie does not exceed the ratio.
     pub fn is_exceeded_by(self, part: u64, whole: u64) -> bool {
         u128::from(part) * u128::from(self.den) > u128::from(whole) * u128::from(self.num)
     }
@@ -176,7 +176,7 @@ impl Ratio {
         whole.saturating_mul(self.num.into()) / u128::from(self.den)
     }
 
-    /// The same, rounded up.
+    /// Returns `self * whole`, rounded up, in the smallest units of a token.
     pub fn ceil_of_tokens(self, whole: u128) -> u128 {
         whole.saturating_mul(self.num.into()).div_ceil(self.den.into())
     }
@@ -187,7 +187,7 @@ pub const fn gcd(a: u64, b: u64) -> u64 {
     if b == 0 { a } else { gcd(b, a % b) }
 }
 
-/// The largest number that measures all of them, however long they are; 0 if all are 0.
+/// Returns the greatest common divisor of big integers; 0 if all are 0.
 pub fn common_measure<'n>(numbers: impl Iterator<Item = &'n BigUint>) -> BigUint {
     numbers.fold(BigUint::ZERO, |measure, number| {
         let mut rest = measure;
@@ -199,7 +199,7 @@ pub fn common_measure<'n>(numbers: impl Iterator<Item = &'n BigUint>) -> BigUint
     })
 }
 
-/// A part over a whole; `None` when there is no whole.
+/// Returns `part / whole`; `None` unless `whole` is positive.
 pub fn share_of(part: f64, whole: f64) -> Option<f64> {
     (whole > 0.0).then(|| part / whole)
 }

@@ -7,28 +7,28 @@ use super::cases::{Cases, InputValues};
 pub enum Limit {
     /// Any value.
     Free,
-    /// Numbers between two ends, which belong to it; `None` for no end.
+    /// The numbers between two inclusive ends; `None` for no end.
     Between {
         /// Lower end.
         low: Option<f64>,
         /// Upper end.
         high: Option<f64>,
     },
-    /// Some of the classes.
+    /// The classes whose entry is `true`.
     Among(Vec<bool>),
 }
 
-/// One limit per input.
+/// A box in the space of inputs, as one limit per input.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bounds(pub Vec<Limit>);
 
 impl Bounds {
-    /// No limit at all.
+    /// Returns the box that limits no input.
     pub fn free(cases: &Cases) -> Bounds {
         Bounds(vec![Limit::Free; cases.inputs.len()])
     }
 
-    /// Whether a point lies within all limits.
+    /// Returns whether a point lies within all limits.
     pub fn hold(&self, cases: &Cases, point: usize) -> bool {
         self.0
             .iter()
@@ -36,7 +36,7 @@ impl Bounds {
             .all(|(limit, input)| limit.contains_point(&input.values, point))
     }
 
-    /// The same, but for one input.
+    /// Returns whether a point lies within all limits, ignoring that of the input `but`.
     pub fn hold_but(&self, cases: &Cases, point: usize, but: usize) -> bool {
         let limits = self.0.iter().zip(&cases.inputs).enumerate();
         limits
@@ -44,20 +44,20 @@ impl Bounds {
             .all(|(_, (limit, input))| limit.contains_point(&input.values, point))
     }
 
-    /// Numbers of the inputs that have a limit.
+    /// Returns the indices of the inputs that have a limit.
     pub fn restricted(&self) -> Vec<usize> {
         (0..self.0.len()).filter(|&at| self.0[at] != Limit::Free).collect()
     }
 
-    /// The same with one limit replaced.
+    /// Returns a copy of the box with the limit of input `at` replaced.
     pub fn with(&self, at: usize, limit: Limit) -> Bounds {
         let mut bounds = self.clone();
         bounds.0[at] = limit;
         bounds
     }
 
-    /// The same with ends that people can read: of the numbers that divide the points alike the one
-    /// with the fewest digits.
+    /// Returns the box with each numeric end rounded to the fewest digits that still divide the
+    /// points in the same way.
     pub fn rounded(&self, cases: &Cases) -> Bounds {
         let limit = |at: usize| match (&self.0[at], &cases.inputs[at].values) {
             (Limit::Between { low, high }, InputValues::Numbers(numbers))
@@ -88,12 +88,13 @@ impl Limit {
         }
     }
 
-    /// Between two ends, or free if there is none.
+    /// Returns the limit between two ends, or `Free` if both are `None`.
     pub(super) fn between(low: Option<f64>, high: Option<f64>) -> Limit {
         if low.is_none() && high.is_none() { Limit::Free } else { Limit::Between { low, high } }
     }
 
-    /// Both ends.
+    /// Returns the lower and the upper end of a numeric limit; `None` for both under any other
+    /// limit.
     pub(super) fn endpoints(&self) -> (Option<f64>, Option<f64>) {
         match self {
             Limit::Between { low, high } => (*low, *high),
@@ -102,8 +103,8 @@ impl Limit {
     }
 }
 
-/// The number with the fewest digits, on the scale of people, that lies strictly between the same
-/// two values as `cut` does.
+/// Rounds `cut` to the fewest digits, when displayed at the scale `shown`, that keep it strictly
+/// between the same two of `numbers`.
 fn round_threshold(cut: f64, numbers: &[f64], shown: f64) -> f64 {
     let below =
         numbers.iter().copied().filter(|number| *number < cut).fold(f64::NEG_INFINITY, f64::max);
@@ -113,6 +114,7 @@ fn round_threshold(cut: f64, numbers: &[f64], shown: f64) -> f64 {
     if on_value || !below.is_finite() || !above.is_finite() {
         return cut;
     }
+
     let rounded = |places: usize| {
         format!("{:.places$e}", cut * shown).parse::<f64>().map_or(cut, |number| number / shown)
     };

@@ -2,7 +2,7 @@
 
 use super::trajectory::Step;
 
-/// What box is wanted.
+/// The criterion by which a box is chosen from a trajectory.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Criterion {
     /// The best balance of coverage and density: their harmonic mean.
@@ -12,14 +12,14 @@ pub enum Criterion {
     Density(f64),
 }
 
-/// The number of the box to take; the first holds everything.
+/// Returns the index of the box that best meets the criterion. Box 0 holds all searched points.
 pub(crate) fn choose(steps: &[Step], wanted: Criterion) -> usize {
     let score = |step: &Step| match wanted {
         Criterion::Balance => harmonic_mean(step.coverage, step.density),
         Criterion::Density(least) if step.density >= least => 1.0 + step.coverage,
         Criterion::Density(_) => step.density,
     };
-    // Of equals the first: it is the largest.
+    // A tie goes to the first box, which is the largest.
     (0..steps.len())
         .reduce(|best, next| if score(&steps[next]) > score(&steps[best]) { next } else { best })
         .unwrap_or(0)
@@ -29,8 +29,8 @@ fn harmonic_mean(a: f64, b: f64) -> f64 {
     if a + b > 0.0 { 2.0 * a * b / (a + b) } else { 0.0 }
 }
 
-/// How much a box stands out: the share of all runs that are cases in it beyond what so many runs
-/// would hold anyway.
+/// Returns how much a box stands out: its cases beyond those expected at the density of `whole`, as
+/// a share of all runs.
 pub(crate) fn excess(step: &Step, whole: &Step) -> f64 {
     step.mass * (step.density - whole.density)
 }

@@ -11,46 +11,47 @@ pub enum InputValues {
     Numbers(Vec<f64>),
     /// Classes without an order, numbered from 0 to `n - 1`.
     Classes {
-        /// How many there are.
+        /// The number of classes.
         n: usize,
         /// The class of each point.
         of: Vec<usize>,
     },
 }
 
-/// An input.
+/// One input of an experiment, with its value at each design point.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Input {
-    /// What it is called.
+    /// The input's name.
     pub name: String,
-    /// Its values.
+    /// The input's value at each point.
     pub values: InputValues,
-    /// What people multiply its numbers by when they write them; limits get few digits on that
-    /// scale. 0 keeps limits half way between two values, for inputs of few levels.
+    /// The factor by which the input's numbers are multiplied for display, such as 100 for
+    /// percentages. Limits are rounded on that scale. 0 keeps limits half way between two values,
+    /// for inputs of few levels.
     pub shown: f64,
 }
 
-/// Points.
+/// The design points to search, each with its inputs, its runs and its cases of interest.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cases {
-    /// Their inputs.
+    /// The inputs, each with one value per point.
     pub inputs: Vec<Input>,
     /// Runs of each point, at least 1.
     pub runs: Vec<u64>,
-    /// How many of them are cases.
+    /// The number of each point's runs that are cases of interest.
     pub hits: Vec<u64>,
-    /// Which points share their luck.
+    /// Which points share their random numbers.
     pub crossing: Crossing,
 }
 
-/// Runs of some points together.
+/// The totals of points, runs and cases of interest in a set of points.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct CaseCount {
-    /// Points.
+    /// The number of points.
     pub points: usize,
-    /// Runs.
+    /// The number of runs at these points.
     pub runs: u64,
-    /// How many of them are cases.
+    /// The number of runs that are cases of interest.
     pub hits: u64,
 }
 
@@ -72,24 +73,24 @@ impl CaseCount {
         (self.runs > 0).then(|| self.hits as f64 / self.runs as f64)
     }
 
-    /// The same, 0 without runs.
+    /// Returns the share of runs that are cases; 0 without runs.
     pub(super) fn density_or_zero(self) -> f64 {
         self.density().unwrap_or(0.0)
     }
 }
 
 impl Cases {
-    /// Points.
+    /// Returns the number of points.
     pub fn len(&self) -> usize {
         self.runs.len()
     }
 
-    /// Whether there are none.
+    /// Returns whether there are no points.
     pub fn is_empty(&self) -> bool {
         self.runs.is_empty()
     }
 
-    /// Counts the points that are asked for.
+    /// Counts the points that `wanted` selects, with their runs and cases.
     pub fn tally(&self, wanted: impl Fn(usize) -> bool) -> CaseCount {
         (0..self.len())
             .filter(|&point| wanted(point))
@@ -97,13 +98,13 @@ impl Cases {
             .fold(CaseCount::default(), CaseCount::add)
     }
 
-    /// A single point.
+    /// Returns the runs and cases of a single point.
     pub(super) fn count(&self, point: usize) -> CaseCount {
         CaseCount { points: 1, runs: self.runs[point], hits: self.hits[point] }
     }
 
-    /// Some of the points in random order, by their place among them; those that share their luck
-    /// stay together.
+    /// Returns a random permutation of the indices into `among`. Points that share their random
+    /// numbers stay together.
     pub(super) fn permutation(
         &self,
         among: &[usize],
@@ -122,8 +123,8 @@ impl Cases {
         }
     }
 
-    /// The same points with what came out of them changed about: the `n`-th of `among` gets that of
-    /// the `order[n]`-th.
+    /// Returns a copy with the outcomes permuted: the `n`-th point of `among` gets the runs and
+    /// cases of the `order[n]`-th.
     pub(super) fn shuffled(&self, among: &[usize], order: &[usize]) -> Cases {
         let mut shuffled = self.clone();
         for (to, from) in among.iter().zip(order) {
@@ -134,7 +135,7 @@ impl Cases {
     }
 }
 
-/// A random order of `n` things.
+/// Returns a random permutation of `0..n`, addressed by `what` and `number`.
 pub(crate) fn order_of(n: usize, random: &RandomSource, what: &str, number: u64) -> Vec<usize> {
     let mut keys = vec![0.0; n];
     random.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
@@ -161,12 +162,14 @@ pub(super) mod tests {
             random.fill(Purpose::Design, Key::of(name), Key::NONE, &mut numbers);
             numbers
         };
+
         let a = column("a");
         let b = column("b");
         let noise = column("noise");
         let luck = column("luck");
         let hits =
             (0..n).map(|point| u64::from(luck[point] < chance(a[point], b[point]))).collect();
+
         let input = |(name, numbers)| Input {
             name: String::from(name),
             values: InputValues::Numbers(numbers),

@@ -1,18 +1,23 @@
 //! Scenario discovery: finds the rules and worlds in which a bad outcome occurs.
 //!
-//! ```text
-//!   points, each with inputs, runs, and how many of them are cases
-//!     -> peel a little off one side, again and again; paste back what was too much         (trajectory)
-//!     -> the box with the best balance of coverage and density; restrictions that do nothing are dropped
-//!     -> permute the outcomes among the points: would so good a box come up anyway?        (no: there is a box)
-//!     -> the held-out points: is it as good there?
-//!     -> the same again without the points inside, and a shallow tree beside it
-//! ```
+//! Each design point has inputs, runs, and a number of runs that are cases of interest. The search
+//! (PRIM) looks for a *box*, a set of ranges of inputs, that holds many cases:
+//!
+//! 1. Peel a little off one side of the box, again and again, and paste back what was too much.
+//! 2. Choose the box with the best balance of coverage and density, and drop limits that do
+//!    nothing.
+//! 3. Permute the outcomes among the points, to test whether so good a box would come up anyway.
+//! 4. Check that the box is as good on the held-out points.
+//! 5. Repeat without the points inside. A shallow tree gives a second view.
 //!
 //! Coverage is the share of all cases that lie inside, density the share of runs inside that are
 //! cases, mass the share of all runs that lie inside. Everything works on points, with the number
 //! of runs as their weight: replicates of a point share their inputs, so they are no independent
 //! evidence for a limit. Nothing here knows where the columns come from.
+//!
+//! Start with `prim_search`, which runs these steps on the data in `cases`. A box is defined in
+//! `bounds`. `peel` lists the next boxes, `trajectory` follows the best, `box_selection` picks one,
+//! and `permutation_tests` tests it. `tree` grows the classification tree.
 //!
 //! # Source
 //! Friedman and Fisher, "Bump Hunting in High-Dimensional Data" (1999); Bryant and Lempert,

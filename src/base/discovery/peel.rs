@@ -4,19 +4,19 @@ use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};
 use super::sorted_inputs::{SortedInputs, TiedGroup, cut_above, cut_below};
 
-/// A box that may come next.
+/// A box that one step of peeling or pasting could lead to.
 pub(crate) struct Candidate {
-    /// Its limits.
+    /// The limits of the box.
     pub bounds: Bounds,
     /// Runs inside, and how many of them are cases.
     pub tally: CaseCount,
 }
 
-/// All that a step looks at.
+/// The data and settings that a step of peeling or pasting reads.
 pub(crate) struct PeelContext<'c> {
     /// The points.
     pub cases: &'c Cases,
-    /// Their numbers in order.
+    /// The points in ascending order of each numeric input.
     pub order: &'c SortedInputs,
     /// Which points are searched.
     pub open: &'c [bool],
@@ -25,7 +25,8 @@ pub(crate) struct PeelContext<'c> {
 }
 
 impl PeelContext<'_> {
-    /// Boxes with a little less at one end of one input, or without one class.
+    /// Returns every box that results from peeling a slice off one end of one input, or from
+    /// dropping one class.
     pub(crate) fn peels(&self, bounds: &Bounds, inside: &[bool]) -> Vec<Candidate> {
         let mut all = Vec::new();
         for (at, input) in self.cases.inputs.iter().enumerate() {
@@ -40,6 +41,7 @@ impl PeelContext<'_> {
                             tally,
                         });
                     }
+
                     if let Some(cut) = cut_below(&groups, self.share) {
                         let tally = total_count(groups.iter().filter(|group| group.value >= cut));
                         all.push(Candidate {
@@ -53,6 +55,7 @@ impl PeelContext<'_> {
                     if wanted.iter().filter(|wanted| **wanted).count() < 2 {
                         continue;
                     }
+
                     for class in (0..*n).filter(|&class| wanted[class]) {
                         let tally = self.cases.tally(|point| inside[point] && of[point] != class);
                         let mut fewer = wanted.clone();
@@ -62,10 +65,12 @@ impl PeelContext<'_> {
                 }
             }
         }
+
         all
     }
 
-    /// Boxes with a little more at one end of a limited input, or with one class more.
+    /// Returns every box that results from pasting a slice onto one end of a limited input, or from
+    /// adding one class.
     pub(crate) fn pastes(&self, bounds: &Bounds) -> Vec<Candidate> {
         let mut all = Vec::new();
         for at in bounds.restricted() {
@@ -87,7 +92,8 @@ impl PeelContext<'_> {
         all
     }
 
-    /// The limit moved outwards at each of its ends.
+    /// Returns one wider limit for each end of a numeric limit, with that end moved outwards by a
+    /// step.
     fn widened_limits(&self, limit: &Limit, at: usize, near: &[bool]) -> Vec<Limit> {
         let groups = self.order.groups(self.cases, at, |point| near[point]);
         let (low, high) = limit.endpoints();

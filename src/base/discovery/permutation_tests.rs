@@ -13,7 +13,7 @@ use crate::theory::binomial;
 /// A limited input of a box.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Restriction {
-    /// Number of the input.
+    /// The index of the input.
     pub input: usize,
     /// How dense the box is without this limit.
     pub density_without: f64,
@@ -22,12 +22,12 @@ pub struct Restriction {
     pub p: f64,
 }
 
-/// Shuffles that a limit is put to.
+/// The number of permutations in the test of one limit.
 const N_PERMUTATIONS: u64 = 999;
-/// Shuffles that the search is put to.
+/// The number of permutations in the test of a whole search.
 pub const SEARCHES: u64 = 199;
 
-/// The limits of a box, each with what speaks for it; `open` points are searched.
+/// Tests each limit of a box for significance, over the points that are `open` to the search.
 pub fn restrictions(cases: &Cases, open: &[bool], bounds: &Bounds, seed: u64) -> Vec<Restriction> {
     let single = cases.runs.iter().all(|runs| *runs == 1) && !cases.crossing.is_crossed();
     let with = cases.tally(|point| open[point] && bounds.hold(cases, point));
@@ -51,8 +51,8 @@ pub fn restrictions(cases: &Cases, open: &[bool], bounds: &Bounds, seed: u64) ->
     bounds.restricted().into_iter().map(of).collect()
 }
 
-/// At least so many cases among so many runs, if each were one with the probability that it has
-/// without the limit.
+/// Returns the binomial probability of at least the cases seen `with` a limit, at the density that
+/// the box has `without` it.
 fn quasi_p_value(with: CaseCount, without: CaseCount) -> f64 {
     let (Ok(runs), Ok(hits)) = (u32::try_from(with.runs), u32::try_from(with.hits)) else {
         return 0.0;
@@ -60,7 +60,8 @@ fn quasi_p_value(with: CaseCount, without: CaseCount) -> f64 {
     binomial::at_least(runs, without.density_or_zero(), hits).min(1.0)
 }
 
-/// The share of shuffles of the points near a box in which it is as dense as was `seen`.
+/// Returns the share of permutations of the points near a box in which it is at least as dense as
+/// `seen`.
 fn permutation_p_value(
     cases: &Cases,
     near: &[usize],
@@ -76,15 +77,15 @@ fn permutation_p_value(
     })
 }
 
-/// The share of so many shuffles in which something comes up again, the one in which it was seen
-/// among them.
+/// Returns a permutation p value: the share of shuffles for which `comes_up` holds, counting the
+/// observed data as one more such shuffle.
 pub(crate) fn share(shuffles: u64, comes_up: impl Fn(u64) -> bool + Sync) -> f64 {
     let times = parallel::map(shuffles, &comes_up).into_iter().filter(|again| *again).count();
     (1 + times) as f64 / (shuffles + 1) as f64
 }
 
-/// The share of shuffles of what came out of the open points in which a search finds a box that
-/// stands out as much as the best of these steps: whether there is a box at all.
+/// Returns the p value for there being any box. It is the share of permutations of the open points'
+/// outcomes in which a search finds a box that stands out as much as the best of `steps`.
 pub(crate) fn search_p(
     cases: &Cases,
     order: &SortedInputs,
@@ -99,6 +100,7 @@ pub(crate) fn search_p(
     if seen <= 0.0 {
         return 1.0;
     }
+
     let among: Vec<usize> = (0..cases.len()).filter(|&point| open[point]).collect();
     let random = RandomSource::new(seed, 0);
     share(SEARCHES, |shuffle| {

@@ -11,71 +11,74 @@ use crate::random::RandomSource;
 use crate::stats::{Interval, jackknife, proportion};
 use std::collections::BTreeMap;
 
-/// How to search.
+/// The settings of a PRIM search.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Search {
-    /// How patiently.
+    /// How much each step peels off, and how small a box may get.
     pub patience: PeelOptions,
     /// Which box of a trajectory to take.
     pub wanted: Criterion,
-    /// Boxes at most.
+    /// The greatest number of boxes to find.
     pub most: usize,
-    /// The share of points that is held back, 0 to 1; nothing is where fewer than
-    /// [`Search::ENOUGH`] points would be.
+    /// The share of points that is held out for validation, 0 to 1. None are held out if they would
+    /// be fewer than [`Search::ENOUGH`].
     pub held_back: f64,
-    /// What is no chance any more: the level of every test, 0 to 1.
+    /// The significance level of every test, 0 to 1.
     pub level: f64,
-    /// Root of the shuffles.
+    /// The seed of the permutations and of the holdout.
     pub seed: u64,
 }
 
 impl Search {
-    /// Points that have to be held back for that to tell anything.
+    /// The fewest points that make a useful holdout.
     pub const ENOUGH: usize = 12;
 }
 
 /// A box that was found.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FinalBox {
-    /// Its limits.
+    /// The limits of the box.
     pub bounds: Bounds,
-    /// The boxes on the way to it.
+    /// The trajectory of boxes from which this box was chosen.
     pub steps: Vec<Step>,
-    /// Which of them it was made from; limits that mean nothing are then dropped, and ends rounded.
+    /// The index in `steps` of the chosen box, before its ends were rounded and its insignificant
+    /// limits dropped.
     pub chosen: usize,
-    /// It, over the points that were searched.
+    /// The final box's coverage, density and mass, over the points that were searched.
     pub step: Step,
-    /// Its limits, each with what speaks for it.
+    /// Each limit of the box, with its p value.
     pub restrictions: Vec<Restriction>,
     /// How probable it is to find a box that stands out as much where nothing depends on the
     /// inputs.
     pub p: f64,
-    /// What the points that were held back say.
+    /// How the box does on the held-out points; `None` without any.
     pub held: Option<Holdout>,
 }
 
-/// What the points that were held back say of a box.
+/// How a box does on the points that were held out of the search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Holdout {
-    /// All of them; for later boxes those that lie in none before.
+    /// The counts over all held-out points that lie in no earlier box.
     pub all: CaseCount,
-    /// Those inside.
+    /// The counts over the held-out points inside the box.
     pub inside: CaseCount,
-    /// Numbers of those inside.
+    /// The indices of the held-out points inside the box.
     pub points: Vec<usize>,
-    /// Those inside each box on the way.
+    /// The counts over the held-out points inside each box of the trajectory.
     pub steps: Vec<CaseCount>,
 }
 
 impl Holdout {
-    /// The share of their cases that lie inside; `None` without cases.
+    /// Returns the share of the held-out cases that lie inside the box; `None` without cases.
     pub fn coverage(&self) -> Option<f64> {
         (self.all.hits > 0).then(|| self.inside.hits as f64 / self.all.hits as f64)
     }
 
-    /// The interval of the density inside, at `level`: of a proportion with one run per point, else
-    /// Tukey's jackknife of points, or of the worlds that they share, within 0 and 1. `None` with
-    /// too few of them.
+    /// Returns the confidence interval of the held-out density inside the box; `None` with too few
+    /// points.
+    ///
+    /// With one independent run per point, it is the interval of a proportion. Otherwise it is
+    /// Tukey's jackknife over the points, or over the worlds that they share, within 0 and 1.
     pub fn interval(&self, cases: &Cases, level: f64) -> Option<Interval> {
         let worlds = cases.crossing.worlds();
         if worlds.is_none() && self.points.iter().all(|&point| cases.runs[point] == 1) {
@@ -83,12 +86,14 @@ impl Holdout {
             let runs = usize::try_from(self.inside.runs).ok()?;
             return proportion(hits, runs, level);
         }
+
         let mut units: BTreeMap<usize, (u64, u64)> = BTreeMap::new();
         for &point in &self.points {
             let unit =
                 units.entry(worlds.as_ref().map_or(point, |worlds| worlds[point])).or_default();
             *unit = (unit.0 + cases.hits[point], unit.1 + cases.runs[point]);
         }
+
         let without = |(hits, runs): &(u64, u64)| {
             (self.inside.hits - hits) as f64 / (self.inside.runs - runs).max(1) as f64
         };
@@ -101,7 +106,7 @@ impl Holdout {
 /// A search that gave no box.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DeadEnd {
-    /// The boxes on its way.
+    /// The trajectory of boxes that the search tried.
     pub steps: Vec<Step>,
     /// How probable it is to find a box that stands out as much where nothing depends on the
     /// inputs.
@@ -110,12 +115,13 @@ pub struct DeadEnd {
     pub thin: bool,
 }
 
-/// All that was found.
+/// The result of a PRIM search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Discovery {
-    /// Boxes, the first first.
+    /// The boxes, in the order in which they were found.
     pub boxes: Vec<FinalBox>,
-    /// The search that ended it; `None` if as many boxes as wanted were found, or no case is left.
+    /// The last search, which gave no box; `None` if as many boxes as wanted were found, or no case
+    /// is left.
     pub last: Option<DeadEnd>,
     /// Whether a point was searched; the others were held back.
     pub searched: Vec<bool>,
@@ -129,6 +135,7 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
     let mut open = searched;
     let mut back = found.searched.iter().map(|searched| !searched).collect::<Vec<bool>>();
     let everywhere = cases.tally(|point| open[point]).density_or_zero();
+
     while found.boxes.len() < search.most {
         let seed = search.seed.wrapping_add(found.boxes.len() as u64);
         let steps = peel_and_paste(cases, &order, &open, search.patience);
@@ -136,11 +143,13 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
         let one = (p <= search.level)
             .then(|| finalise_box(cases, &open, &steps, p, &back, Search { seed, ..search }))
             .flatten();
+
         let thin = one.as_ref().is_some_and(|one| one.step.density <= everywhere);
         let Some(one) = one.filter(|_| !thin) else {
             found.last = Some(DeadEnd { steps, p, thin });
             break;
         };
+
         for point in 0..cases.len() {
             let outside = !one.bounds.hold(cases, point);
             open[point] &= outside;
@@ -151,10 +160,12 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
             break;
         }
     }
+
     found
 }
 
-/// The box of a trajectory, if a limit of it means something.
+/// Chooses a box from a trajectory, rounds its ends, drops its insignificant limits and checks it
+/// on the holdout. Returns `None` if no limit is significant.
 fn finalise_box(
     cases: &Cases,
     open: &[bool],
@@ -165,7 +176,8 @@ fn finalise_box(
 ) -> Option<FinalBox> {
     let chosen = choose(steps, search.wanted);
     let mut bounds = steps[chosen].bounds.rounded(cases);
-    // The limit that speaks least for itself goes first; the others are then asked again.
+
+    // Drop the least significant limit first, and then test the others again.
     let kept = loop {
         let found = restrictions(cases, open, &bounds, search.seed);
         let worst = found
@@ -179,6 +191,7 @@ fn finalise_box(
     if kept.is_empty() {
         return None;
     }
+
     let within =
         |of: &[bool], bounds: &Bounds| cases.tally(|point| of[point] && bounds.hold(cases, point));
     let step = Totals::new(cases, open).step(bounds.clone(), within(open, &bounds));
@@ -193,8 +206,8 @@ fn finalise_box(
     Some(FinalBox { bounds, steps: steps.to_vec(), chosen, step, restrictions: kept, p, held })
 }
 
-/// Which points are searched. All replicates of a point are on the same side, and all points that
-/// share the random numbers of a world.
+/// Returns, for each point, whether it is searched rather than held out. All replicates of a point
+/// are on the same side, and so are all points that share the random numbers of a world.
 fn split_off_holdout(cases: &Cases, search: Search) -> Vec<bool> {
     let of = cases.crossing.worlds().unwrap_or_else(|| (0..cases.len()).collect());
     let n = of.iter().max().map_or(0, |last| last + 1);

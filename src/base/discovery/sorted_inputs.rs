@@ -2,7 +2,8 @@
 
 use super::cases::{CaseCount, Cases, InputValues};
 
-/// By input the points from the smallest number to the largest; empty for classes.
+/// For each numeric input, the points in ascending order of its value; empty for an input of
+/// classes.
 pub(crate) struct SortedInputs(Vec<Vec<usize>>);
 
 impl SortedInputs {
@@ -15,7 +16,8 @@ impl SortedInputs {
         SortedInputs(cases.inputs.iter().map(|input| sorted(&input.values)).collect())
     }
 
-    /// Distinct numbers of an input at some points, from the smallest, each with its runs and hits.
+    /// Returns the distinct values of an input at the `wanted` points, in ascending order, each
+    /// with its runs and cases.
     pub(crate) fn groups(
         &self,
         cases: &Cases,
@@ -36,17 +38,19 @@ impl SortedInputs {
     }
 }
 
-/// Points with the same number.
+/// The points at which an input has the same value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct TiedGroup {
-    /// The number.
+    /// The input's value at these points.
     pub value: f64,
-    /// Their runs.
+    /// The runs and cases at these points.
     pub tally: CaseCount,
 }
 
-/// Where a share of the runs is cut off at the lower end: half way between two neighbours, never
-/// within equal numbers; the number itself where all are equal. `None` without groups.
+/// Returns the value that cuts off a share of the runs at the lower end; `None` without groups.
+///
+/// The cut lies half way between two neighbouring values, and never divides ties. If all values are
+/// equal, it is that value.
 ///
 /// # Source
 /// `get_quantile` of EMA Workbench and of sdtoolkit, on runs written out one by one.
@@ -58,7 +62,8 @@ pub(crate) fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
     Some((groups[low].value + groups[high].value) / 2.0)
 }
 
-/// The same at the upper end.
+/// Returns the value that cuts off a share of the runs at the upper end, as `cut_below` does at the
+/// lower.
 pub(crate) fn cut_above(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * (1.0 - share);
     let low = group_at_rank(groups, place.floor() as u64);
@@ -71,7 +76,7 @@ fn total_runs(groups: &[TiedGroup]) -> Option<u64> {
     Some(groups.iter().map(|group| group.tally.runs).sum()).filter(|runs| *runs > 0)
 }
 
-/// The group of the run at a place, from 0.
+/// Returns the index of the group that holds the run of rank `place`, from 0.
 fn group_at_rank(groups: &[TiedGroup], place: u64) -> usize {
     let mut before = 0;
     let holds = |group: &TiedGroup| {

@@ -5,7 +5,7 @@ use super::cases::{CaseCount, Cases};
 use super::peel::{Candidate, PeelContext};
 use super::sorted_inputs::SortedInputs;
 
-/// How patiently a box is peeled.
+/// How much each step of PRIM peels off, and how small a box may get.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PeelOptions {
     /// The share of runs in the box that one step takes off, or puts back: 0 to 0.5.
@@ -14,27 +14,27 @@ pub struct PeelOptions {
     pub least: f64,
 }
 
-/// A box on the way.
+/// One box of a PRIM trajectory, with its statistics.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
-    /// Its limits.
+    /// The limits of the box.
     pub bounds: Bounds,
-    /// What is inside, of the points that are searched.
+    /// The searched points inside the box, with their runs and cases.
     pub tally: CaseCount,
-    /// Share of all cases that are searched.
+    /// The share of all searched cases that lie inside the box.
     pub coverage: f64,
     /// Share of the runs inside that are cases.
     pub density: f64,
-    /// Share of all runs.
+    /// The searched runs inside the box, as a share of all runs.
     pub mass: f64,
 }
 
-/// All boxes from the first, which holds everything that is `open`, to the last.
+/// Returns the boxes that PRIM passes through, starting with the box of all `open` points.
 pub fn trajectory(cases: &Cases, open: &[bool], patience: PeelOptions) -> Vec<Step> {
     peel_and_paste(cases, &SortedInputs::new(cases), open, patience)
 }
 
-/// The same with numbers that are in order already.
+/// Returns the PRIM trajectory as `trajectory` does, from inputs that are already sorted.
 pub(crate) fn peel_and_paste(
     cases: &Cases,
     order: &SortedInputs,
@@ -45,6 +45,7 @@ pub(crate) fn peel_and_paste(
     let whole = Totals::new(cases, open);
     let mut inside = open.to_vec();
     let mut steps = vec![whole.step(Bounds::free(cases), cases.tally(|point| open[point]))];
+
     // Peel until nothing is gained, or the box would be too small.
     loop {
         let here = &steps[steps.len() - 1];
@@ -57,12 +58,14 @@ pub(crate) fn peel_and_paste(
         if !fits || gain(&next) <= 0.0 {
             break;
         }
+
         inside
             .iter_mut()
             .enumerate()
             .for_each(|(point, inside)| *inside &= next.bounds.hold(cases, point));
         steps.push(whole.step(next.bounds, next.tally));
     }
+
     // Greed takes off too much of what came early: put back what makes the box denser.
     loop {
         let here = &steps[steps.len() - 1];
@@ -75,15 +78,18 @@ pub(crate) fn peel_and_paste(
         }
         steps.push(whole.step(next.bounds, next.tally));
     }
+
     steps
 }
 
-/// Runs that one box has and the other has not; never 0, so that no change is no gain.
+/// Returns how many more runs one box has than another, but at least 1, so that an unchanged box
+/// has a gain of 0.
 fn runs_removed(more: CaseCount, fewer: CaseCount) -> f64 {
     more.runs.saturating_sub(fewer.runs).max(1) as f64
 }
 
-/// The box with the largest gain; of equals the one with the fewest limits, then the first.
+/// Returns the box with the largest gain. A tie goes to the box with the fewest limits, then to the
+/// first.
 fn best_candidate(
     candidates: Vec<Candidate>,
     gain: impl Fn(&Candidate) -> f64,
@@ -96,14 +102,14 @@ fn best_candidate(
     })
 }
 
-/// What shares are of.
+/// The denominators of a box's mass and coverage.
 pub(crate) struct Totals {
     n_runs: u64,
     n_cases: u64,
 }
 
 impl Totals {
-    /// All runs, and the cases among those of the points that are searched.
+    /// Counts all runs, and the cases at the points that are searched.
     pub(crate) fn new(cases: &Cases, open: &[bool]) -> Totals {
         Totals {
             n_runs: cases.tally(|_| true).runs,
@@ -115,7 +121,7 @@ impl Totals {
         tally.runs as f64 / self.n_runs.max(1) as f64
     }
 
-    /// A box with what is inside.
+    /// Computes the coverage, density and mass of a box from the counts inside it.
     pub(crate) fn step(&self, bounds: Bounds, tally: CaseCount) -> Step {
         let coverage = tally.hits as f64 / self.n_cases.max(1) as f64;
         Step {

@@ -16,38 +16,38 @@ use std::ops::Add;
 /// A node of a tree.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
-    /// What lies here.
+    /// The points, runs and cases in this node.
     pub tally: CaseCount,
-    /// How the ways part; `None` for a leaf.
+    /// The split of this node; `None` for a leaf.
     pub parting: Option<Box<Split>>,
 }
 
-/// Two ways on.
+/// The split of a tree's node into two branches, by one input.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Split {
-    /// Number of the input that decides.
+    /// The index of the input that is split on.
     pub input: usize,
-    /// The limit of each way.
+    /// The limit on the input in each branch.
     pub limits: [Limit; 2],
-    /// What lies on each.
+    /// The child node of each branch.
     pub ways: [Node; 2],
-    /// How probable so good a parting is where nothing depends on the inputs.
+    /// The probability of so good a split if nothing depended on the inputs.
     pub p: f64,
 }
 
-/// Shuffles that a parting is put to.
+/// The number of permutations in the test of a split.
 const N_PERMUTATIONS: u64 = 199;
 
-/// How a tree grows.
+/// The settings for growing a classification tree.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Growth {
-    /// Partings in a row at most.
+    /// The greatest number of splits from the root to a leaf.
     pub depth: usize,
     /// No leaf holds a smaller share of all runs.
     pub least: f64,
-    /// The level of every test.
+    /// The significance level of each split's test.
     pub level: f64,
-    /// Root of the shuffles.
+    /// The seed of the permutations.
     pub seed: u64,
 }
 
@@ -66,7 +66,7 @@ struct TreeBuilder<'c> {
     options: Growth,
 }
 
-/// A way to part, and how much purer it makes things.
+/// A possible split, and by how much it reduces the Gini impurity.
 struct CandidateSplit {
     input_index: usize,
     branch_limits: [Limit; 2],
@@ -79,10 +79,12 @@ impl TreeBuilder<'_> {
         let mixed = tally.hits > 0 && tally.hits < tally.runs;
         let cut = if depth > 0 && mixed { self.best_split(self.cases, here) } else { None };
         let Some(cut) = cut else { return Node { tally, parting: None } };
+
         let p = self.permutation_p_value(here, &cut, place);
         if p > self.options.level {
             return Node { tally, parting: None };
         }
+
         let way = |which: usize| {
             let bounds =
                 Bounds::free(self.cases).with(cut.input_index, cut.branch_limits[which].clone());
@@ -103,7 +105,7 @@ impl TreeBuilder<'_> {
         }
     }
 
-    /// The parting that leaves both ways purest; of equals the first.
+    /// Returns the split that most reduces the Gini impurity. A tie goes to the first input.
     fn best_split(&self, cases: &Cases, here: &[bool]) -> Option<CandidateSplit> {
         let cuts = (0..cases.inputs.len()).filter_map(|input| match &cases.inputs[input].values {
             InputValues::Numbers(_) => self.best_numeric_split(cases, here, input),
@@ -132,8 +134,8 @@ impl TreeBuilder<'_> {
         })
     }
 
-    /// Classes in the order of their density: for two outcomes the best parting is among the cuts
-    /// of this order (Breiman).
+    /// Returns the best split of an input of classes. With two outcomes, it is among the cuts of
+    /// the classes in order of density (Breiman).
     fn class_cut(
         &self,
         cases: &Cases,
@@ -161,7 +163,8 @@ impl TreeBuilder<'_> {
         })
     }
 
-    /// After which part to cut, and the loss of Gini's impurity that this brings, in runs.
+    /// Returns the index of the part after which a cut reduces the Gini impurity most, and that
+    /// reduction, in runs.
     fn best_gini_split(&self, parts: &[CaseCount]) -> Option<(usize, f64)> {
         let impurity = |runs: u64, hits: u64| {
             let share = hits as f64 / runs.max(1) as f64;

@@ -4,7 +4,7 @@ use crate::units::common_measure;
 use num_bigint::BigUint;
 use std::fmt;
 
-/// A number that is not negative, in lowest terms.
+/// An exact non-negative fraction of big integers, in lowest terms.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fraction {
     /// Numerator.
@@ -20,12 +20,12 @@ impl Fraction {
         (den.bits() > 0).then(|| Fraction { num: num / &measure, den: den / &measure })
     }
 
-    /// A whole number.
+    /// Returns a whole number as a fraction.
     pub fn whole(number: impl Into<BigUint>) -> Fraction {
         Fraction { num: number.into(), den: BigUint::from(1_u8) }
     }
 
-    /// The float next to it, within one unit in the last place.
+    /// Returns the fraction as a float, within one unit in the last place.
     pub fn value(&self) -> f64 {
         float_quotient(&self.num, &self.den)
     }

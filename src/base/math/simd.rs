@@ -13,7 +13,8 @@ pub fn vectorised<R>(kernel: impl FnOnce() -> R) -> R {
     kernel()
 }
 
-/// As [`vectorised`] for a loop of `len` steps, but calls a short one directly, which is faster.
+/// Calls `kernel`, a loop of `len` steps, through [`vectorised`]. A short loop is called directly,
+/// which is faster.
 #[inline(always)]
 pub fn vectorised_if_long<R>(len: usize, kernel: impl FnOnce() -> R) -> R {
     if len < 32 { kernel() } else { vectorised(kernel) }

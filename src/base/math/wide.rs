@@ -7,8 +7,8 @@
 use super::simd::{MAX_FLAGS, Positions, vectorised};
 use super::{CENTRE_QUANTILE_COEFFS, MIDDLE_COEFFS, TAIL_COEFFS, evaluate_rational};
 
-/// The natural logarithm of each number, as [`super::ln`]. Numbers must be positive, finite and not
-/// subnormal.
+/// Replaces each number with its natural logarithm, as [`super::ln`] gives it. Numbers must be
+/// positive, finite and not subnormal.
 pub fn ln(numbers: &mut [f64]) {
     vectorised(
         #[inline(always)]
@@ -16,7 +16,7 @@ pub fn ln(numbers: &mut [f64]) {
     );
 }
 
-/// As [`ln`] for one number, to be called in a vectorised loop.
+/// Returns the natural logarithm of one number as [`ln`] does, for use in a vectorised loop.
 #[inline(always)]
 pub fn logarithm(number: f64) -> f64 {
     // The coefficients and the reduction are those of `libm`, after FreeBSD's `e_log.c`.
@@ -53,7 +53,8 @@ const LOG_COEFFICIENTS: [f64; 7] = [
     1.479_819_860_511_658_6e-1,
 ];
 
-/// The standard normal quantile of each number in (0, 1), as [`super::normal_quantile`].
+/// Replaces each number in (0, 1) with its standard normal quantile, as [`super::normal_quantile`]
+/// gives it.
 pub fn normal_quantile(numbers: &mut [f64]) {
     if numbers.len() < MIN_VECTOR_LEN {
         numbers.iter_mut().for_each(|number| *number = super::normal_quantile(*number));
@@ -65,10 +66,11 @@ pub fn normal_quantile(numbers: &mut [f64]) {
     }
 }
 
-/// Fewer numbers are computed one by one.
+/// The shortest slice that is vectorised; shorter ones are computed one number at a time.
 const MIN_VECTOR_LEN: usize = 8;
 
-/// Numbers whose tails are computed together: about one in seven is in a tail.
+/// The size of a batch whose tail quantiles are computed together. About one number in seven is in
+/// a tail.
 const QUANTILE_BATCH_SIZE: usize = 128;
 
 #[inline(always)]
@@ -77,6 +79,7 @@ fn normal_quantiles(numbers: &mut [f64]) {
     let mut given = [0.0; QUANTILE_BATCH_SIZE];
     let mut roots = [0.5; QUANTILE_BATCH_SIZE];
     let mut sizes = [0.0; QUANTILE_BATCH_SIZE];
+
     for batch in numbers.chunks_mut(QUANTILE_BATCH_SIZE) {
         let mut n_tails = 0;
         for (first, some) in (0..).step_by(MAX_FLAGS).zip(batch.chunks(MAX_FLAGS)) {
@@ -85,16 +88,19 @@ fn normal_quantiles(numbers: &mut [f64]) {
                 n_tails += 1;
             }
         }
+
         for number in batch.iter_mut() {
             let q = *number - 0.5;
             *number = q * evaluate_rational(0.180_625 - q * q, &CENTRE_QUANTILE_COEFFS);
         }
+
         // Whole vectors are faster than a remainder; what is computed beyond the tails is not used.
         let padded = n_tails.next_multiple_of(MIN_VECTOR_LEN);
         for ((root, size), given) in roots[..padded].iter_mut().zip(&mut sizes).zip(&given) {
             *root = super::sqrt(-logarithm(given.min(1.0 - given)));
             *size = evaluate_rational(*root - 1.6, &MIDDLE_COEFFS);
         }
+
         for (((place, root), size), given) in
             places[..n_tails].iter().zip(&roots).zip(&sizes).zip(&given)
         {

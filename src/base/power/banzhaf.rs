@@ -23,7 +23,7 @@ use num_bigint::BigUint;
 pub struct Banzhaf {
     /// How the numbers were found.
     pub method: Method,
-    /// What was counted; absent when sampled.
+    /// The exact counts of swings and winning coalitions; `None` when sampled.
     pub counts: Option<Counts>,
     /// Probability of turning the decision when everybody else decides by a fair coin, 0 to 1.
     pub absolute: Vec<Estimate>,
@@ -52,40 +52,41 @@ pub struct Counts {
 }
 
 impl Counts {
-    /// See [`Banzhaf::absolute`].
+    /// Returns a player's absolute Banzhaf index as an exact fraction. See [`Banzhaf::absolute`].
     pub fn absolute(&self, player: usize) -> Fraction {
         let others = BigUint::from(1_u8) << self.n_players.saturating_sub(1);
         Fraction::new(self.swings[player].clone(), others).expect("a power of two is not zero")
     }
 
-    /// See [`Banzhaf::normalised`].
+    /// Returns a player's exact share of all swings. See [`Banzhaf::normalised`].
     pub fn normalised(&self, player: usize) -> Option<Fraction> {
         Fraction::new(self.swings[player].clone(), self.swings.iter().sum())
     }
 
-    /// See [`Banzhaf::act`].
+    /// Returns the exact share of coalitions that win. See [`Banzhaf::act`].
     pub fn act(&self) -> Fraction {
         Fraction::new(self.winning.clone(), self.coalitions()).expect("a power of two is not zero")
     }
 
-    /// See [`Banzhaf::prevent`].
+    /// Returns a player's exact power to prevent. See [`Banzhaf::prevent`].
     pub fn prevent(&self, player: usize) -> Option<Fraction> {
         Fraction::new(self.swings[player].clone(), self.winning.clone())
     }
 
-    /// See [`Banzhaf::initiate`].
+    /// Returns a player's exact power to initiate. See [`Banzhaf::initiate`].
     pub fn initiate(&self, player: usize) -> Option<Fraction> {
         Fraction::new(self.swings[player].clone(), self.coalitions() - &self.winning)
     }
 
-    /// All coalitions, the empty one among them.
+    /// Returns the number of all coalitions, the empty one included.
     pub fn coalitions(&self) -> BigUint {
         BigUint::from(1_u8) << self.n_players
     }
 }
 
 impl Banzhaf {
-    /// By counting; `None` where that would take longer than seconds.
+    /// Computes the indices exactly, by counting; `None` if that would take more than a few
+    /// seconds.
     ///
     /// O(n W) for `n` players of total weight `W`, after equal weights are merged and common
     /// factors divided out.
@@ -100,8 +101,8 @@ impl Banzhaf {
         Some((0..swings.len()).filter(|&player| swings[player].bits() == 0).collect())
     }
 
-    /// The same of the dual game: swings stay, what won there loses here, so that preventing and
-    /// initiating change places.
+    /// Returns the indices of the dual game. Swings are unchanged, but winning and losing change
+    /// places, and so do the powers to prevent and to initiate.
     ///
     /// # Source
     /// Dubey and Shapley (1979), "Mathematical Properties of the Banzhaf Power Index".
@@ -114,7 +115,7 @@ impl Banzhaf {
         Banzhaf { counts, act, prevent: self.initiate, initiate: self.prevent, ..self }
     }
 
-    /// By player, from what a member of each class turns.
+    /// Computes each player's indices from the swings of its class.
     pub(super) fn from_swings(found: &Swings) -> Banzhaf {
         let n_players = found.player_class.len();
         let aside = n_players - found.n_players;
@@ -129,6 +130,7 @@ impl Banzhaf {
             .map(|class| class.map_or(BigUint::ZERO, |class| by_class[class].clone()));
         let counts =
             Counts { n_players, winning: &found.n_winning << aside, swings: by_player.collect() };
+
         let coalitions = counts.coalitions();
         let losing = &coalitions - &counts.winning;
         let shares = |whole: &BigUint| -> Vec<Estimate> {
@@ -139,6 +141,7 @@ impl Banzhaf {
                 .collect()
         };
         let shares_if_any = |whole: &BigUint| (whole.bits() > 0).then(|| shares(whole));
+
         Banzhaf {
             method: Method::Exact,
             absolute: shares(&(BigUint::from(1_u8) << n_players.saturating_sub(1))),

@@ -4,19 +4,21 @@
 use super::swings::{Swings, binomial_row};
 use num_bigint::BigUint;
 
-/// Ways of drawing heads from classes of so many members.
+/// Returns the number of ways to choose how many players come from each class, given the classes'
+/// sizes.
 pub(super) fn count_compositions(members: &[usize]) -> f64 {
     members.iter().map(|&members| (members + 1) as f64).product()
 }
 
-/// Whether heads can be drawn in at most a million ways.
+/// Returns whether classes of these sizes give at most a million compositions of a coalition.
 pub(super) fn is_cheap_to_count(members: &[usize]) -> bool {
     count_compositions(members) <= 1e6
 }
 
-/// The swings of a rule that asks only how many of each class are in.
+/// Counts the swings of a rule that depends only on how many players of each class are in a
+/// coalition.
 ///
-/// * `members`: players of each class; `class_of`: as in [`Swings`].
+/// * `members`: the size of each class; `player_class`: as in [`Swings`].
 pub(super) fn swings(
     members: &[usize],
     player_class: Vec<Option<usize>>,
@@ -37,7 +39,7 @@ pub(super) fn swings(
     }
 }
 
-/// Coalitions of others that a member of the class turns, by their size.
+/// Counts, by size, the losing coalitions that one more member of `class` would make winning.
 fn class_swings_by_size(
     class: usize,
     members: &[usize],

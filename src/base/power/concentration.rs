@@ -53,8 +53,10 @@ impl Concentration {
     }
 }
 
-/// Each unit held is counted once for everybody below and once against everybody above; in integers
-/// until the last division.
+/// Returns the Gini coefficient of holdings that are sorted largest first.
+///
+/// Each holding is added once for every smaller holder, and subtracted once for every larger one.
+/// The sum stays in integers until the last division.
 fn gini(sorted: &[u64], whole: u128) -> f64 {
     let n = sorted.len() as i128;
     let rank_sum: i128 = sorted
@@ -66,15 +68,15 @@ fn gini(sorted: &[u64], whole: u128) -> f64 {
     rank_sum as f64 / (n as f64 * whole as f64)
 }
 
-/// What each has, the largest part first.
+/// Sorts holdings in descending order.
 pub fn largest_first(held: impl Into<Vec<u64>>) -> Vec<u64> {
     let mut sorted = held.into();
     sorted.sort_unstable_by(|a, b| b.cmp(a));
     sorted
 }
 
-/// Fewest holders for whom something holds, by how many they are and what they have together;
-/// `None` where it does not hold for all. The largest are the best choice of any number of holders.
+/// Returns the fewest of the largest holders for whose number and total holding `holds` is true;
+/// `None` if it is false even for all of them.
 ///
 /// * `sorted`: as [`largest_first`] gives it.
 pub fn fewest(sorted: &[u64], holds: impl Fn(usize, u128) -> bool) -> Option<usize> {

@@ -26,8 +26,8 @@ struct CoalitionCountTable<'a, const LIMBS: usize> {
     by_size: bool,
 }
 
-/// Machine operations that the table of a game takes; `None` where it would not fit into memory or
-/// into the counters.
+/// Estimates the machine operations that a game's table takes; `None` if the table would not fit
+/// into memory or into the counters.
 pub(super) fn estimated_operations(game: &Reduction, by_size: bool) -> Option<f64> {
     let n_players = game.n_players() as f64;
     let rows = if by_size { n_players + 1.0 } else { 1.0 };
@@ -38,7 +38,7 @@ pub(super) fn estimated_operations(game: &Reduction, by_size: bool) -> Option<f6
     (cells * 8.0 <= MAX_TABLE_BYTES).then_some(cells * passes + reads * game.classes.len() as f64)
 }
 
-/// The table of a game; `None` as for [`estimated_operations`].
+/// Builds the table of a game's coalition counts; `None` as for [`estimated_operations`].
 pub(super) fn build_count_table(
     game: &Reduction,
     by_size: bool,
@@ -54,7 +54,8 @@ pub(super) fn build_count_table(
     }
 }
 
-/// Limbs that hold a count of coalitions other than all 2^n of them.
+/// Returns how many 64-bit limbs hold any count of coalitions below 2^n; `None` above 1 024
+/// players.
 fn limb_count(game: &Reduction) -> Option<usize> {
     [1, 2, 4, 8, 16].into_iter().find(|limbs| game.n_players() <= 64 * limbs)
 }
@@ -72,6 +73,7 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
         if let Some(nobody) = table.rows.first_mut() {
             *nobody = WideCounter::one();
         }
+
         let mut so_far = 0;
         for (n_so_far, weight) in game.weights().enumerate() {
             // A player heavier than the reach is in no coalition that the table holds.
@@ -85,11 +87,13 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
                 table.add_player(weight, so_far)
             }
         }
+
         table.take_prefix_sums();
         Some(table)
     }
 
-    /// One more player, sizes told apart; `heaviest` bounds what coalitions weigh afterwards.
+    /// Adds a player to a table with one row per size. `heaviest` bounds what coalitions weigh
+    /// afterwards.
     fn add_player_by_size(&mut self, weight: usize, n_so_far: usize, heaviest: usize) {
         for size in (0..=n_so_far).rev() {
             let (smaller, larger) =
@@ -100,7 +104,7 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
         }
     }
 
-    /// One more player, all sizes together.
+    /// Adds a player to a table with a single row for all sizes.
     fn add_player(&mut self, weight: usize, heaviest: usize) {
         for with in (weight..=heaviest).rev() {
             let without = self.rows[with - weight];
@@ -118,7 +122,8 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
         }
     }
 
-    /// Coalitions of `size` below `limit` without one player of weight `weight`.
+    /// Counts the coalitions of `size` that weigh less than `limit`, leaving out one player of this
+    /// `weight`.
     fn count_without_player(&self, weight: u64, size: usize, limit: u128) -> WideCounter<LIMBS> {
         let mut sum = WideCounter::ZERO;
         let mut row = size;

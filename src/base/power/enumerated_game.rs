@@ -34,11 +34,11 @@ pub struct Minimal {
     pub johnston: Vec<Fraction>,
 }
 
-/// Most players that are written out: a million coalitions.
+/// The most players whose coalitions are enumerated: a million coalitions.
 const MAX_PLAYERS: usize = 20;
 
 impl Listed {
-    /// A rule written out; `None` with more than 20 players.
+    /// Enumerates all coalitions under a rule; `None` with more than 20 players.
     ///
     /// * `wins`: whether the coalition with these bits wins. Joining must never turn winning into
     ///   losing.
@@ -47,7 +47,7 @@ impl Listed {
             .then(|| Listed { n_players, is_winning: (0..1 << n_players).map(wins).collect() })
     }
 
-    /// A game of weights written out; `None` with more than 20 players.
+    /// Enumerates all coalitions of a weighted game; `None` with more than 20 players.
     pub fn of_game(game: &Game) -> Option<Listed> {
         Listed::of(game.n_players(), |coalition| {
             let members = game
@@ -83,7 +83,8 @@ impl Listed {
         })
     }
 
-    /// The members without whom a winning coalition loses.
+    /// Returns, as a bit mask, the members without whom a winning coalition loses; 0 for a losing
+    /// one.
     fn critical_members(&self, coalition: usize) -> usize {
         let breaks = |player: &usize| {
             coalition >> player & 1 == 1 && !self.is_winning[coalition ^ (1 << player)]
@@ -94,7 +95,7 @@ impl Listed {
         (0..self.n_players).filter(breaks).fold(0, |players, player| players | 1 << player)
     }
 
-    /// What a player turns, one class per player.
+    /// Counts each player's swings by coalition size, with every player as a class of its own.
     pub(super) fn swings(&self) -> Swings {
         let mut by_size = vec![vec![0_u64; self.n_players]; self.n_players];
         for coalition in 0..self.is_winning.len() {
@@ -136,7 +137,8 @@ impl PowerShareCounts {
         }
     }
 
-    /// One unit for each coalition, split equally.
+    /// Returns each player's share of power, if every coalition's unit is split equally among its
+    /// sharers.
     fn equal_shares(&self) -> Option<Vec<Fraction>> {
         let common = (1..=self.counts_by_n_sharers.len() as u64)
             .fold(1, |lcm, k| lcm / crate::units::gcd(lcm, k) * k);
@@ -150,7 +152,7 @@ impl PowerShareCounts {
             .collect()
     }
 
-    /// One unit for each membership.
+    /// Returns each player's share of all memberships in the counted coalitions.
     fn membership_shares(&self) -> Option<Vec<Fraction>> {
         let by_player: Vec<u64> =
             self.counts_by_n_sharers.iter().map(|counts| counts.iter().sum()).collect();

@@ -14,8 +14,8 @@ use num_bigint::BigUint;
 /// Largest cost of an exact answer, in machine operations: a few seconds.
 const MAX_STEPS: f64 = 2e9;
 
-/// The swings of a game, or `None` where counting would take too long. Sizes are told apart where
-/// `by_size` or the game asks.
+/// Counts a game's swings by the cheapest exact method; `None` if all would take too long. Swings
+/// are counted by coalition size if `by_size` is set or the quota depends on the size.
 pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
     let by_size = by_size || !game.has_constant_quota();
     let table = dynamic_programming::estimated_operations(game, by_size).unwrap_or(f64::INFINITY);
@@ -25,7 +25,8 @@ pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
     if least > MAX_STEPS {
         return None;
     }
-    // Heads first: where costs are near each other it needs the least memory.
+
+    // Prefer class counting: where costs are close, it needs the least memory.
     if heads <= least {
         return Some(swings_by_class_counting(game));
     }
@@ -36,7 +37,7 @@ pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
         .map(|table| swings_from_counts(game, by_size, table.as_ref()))
 }
 
-/// Machine operations that counting heads of each weight takes.
+/// Estimates the machine operations that counting by classes of equal weight takes.
 fn class_counting_cost(game: &Reduction) -> f64 {
     // A product of two numbers of `n` bits and a sum, with their allocations, for each way and
     // question.
@@ -74,6 +75,7 @@ fn swings_from_counts(game: &Reduction, by_size: bool, census: &dyn CoalitionCou
         let after = census.lighter(Some(class), &still_too_light);
         before.into_iter().zip(after).map(|(b, a)| b - a).collect()
     });
+
     let all_sizes = if by_size { &game.quotas[..] } else { too_light };
     let losing: BigUint = census.lighter(None, all_sizes).into_iter().sum();
     let n_winning = if game.is_dual { losing } else { (BigUint::from(1_u8) << n_players) - losing };

@@ -28,7 +28,7 @@ pub struct Game {
 /// Why something is not a game.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum GameError {
-    /// All together lose.
+    /// Even the coalition of all players loses.
     #[error("all players together do not win: `{quota}` is needed, their total is `{total}`")]
     NobodyWins {
         /// Weight needed of all players together.
@@ -47,7 +47,7 @@ pub enum GameError {
 }
 
 impl Game {
-    /// A coalition wins when its weight reaches `quota`: a tie is in.
+    /// Creates a game in which a coalition wins if its weight is at least `quota`.
     ///
     /// * `weights`: one per player, any unit, 0 allowed.
     /// * `quota`: in the unit of the weights, 1 to the total.
@@ -61,8 +61,8 @@ impl Game {
         Game::double_majority(weights, 0, quota, None)
     }
 
-    /// A coalition wins with at least `heads` players and at least `quota` weight, or with at least
-    /// `heads_alone` players.
+    /// Creates a game in which a coalition wins with at least `heads` players and at least `quota`
+    /// weight, or with at least `heads_alone` players.
     ///
     /// * `weights`: one per player, any unit: populations, say.
     /// * `heads`, `heads_alone`: numbers of players; `None` where no number is enough alone.
@@ -95,8 +95,8 @@ impl Game {
         })
     }
 
-    /// A coalition of `k` heads wins when its weight reaches the `k`-th quota: any rule that asks
-    /// for heads and weight only.
+    /// Creates a game in which a coalition of `k` players wins if its weight reaches the `k`-th
+    /// quota. This covers any rule that depends only on the number of players and their weight.
     ///
     /// * `quotas`: weight needed by number of heads, one more than there are players; anything
     ///   above the total is out of reach.
@@ -128,8 +128,8 @@ impl Game {
         }
     }
 
-    /// The game of stopping: a coalition wins in the dual when everybody else together loses. For a
-    /// weighted game `q* = W - q + 1`.
+    /// Returns the dual game, that of blocking: a coalition wins in it if all other players
+    /// together lose in this game. For a weighted game `q* = W - q + 1`.
     ///
     /// An optimistic body, where silence carries and objections stop, is the dual of the body that
     /// has to say yes.
@@ -138,7 +138,7 @@ impl Game {
         Game { weights: self.weights.clone(), total_weight: self.total_weight, quotas }
     }
 
-    /// Whether so many heads with so much weight win.
+    /// Returns whether a coalition of `heads` players with this total weight wins.
     pub fn wins(&self, heads: usize, weight: u128) -> bool {
         weight >= self.quotas[heads]
     }
@@ -163,9 +163,9 @@ impl Game {
         &self.quotas
     }
 
-    /// Whether the number of heads does not matter.
+    /// Returns whether the quota is the same for any number of players.
     pub fn is_flat(&self) -> bool {
-        // They never rise.
+        // Quotas never rise, so it is enough to compare the ends.
         self.quotas.first() == self.quotas.last()
     }
 
@@ -187,7 +187,8 @@ impl Game {
         self.nakamoto_pass_and_block()[1]
     }
 
-    /// Returns both numbers, from one sort of the weights.
+    /// Returns the fewest players who can pass, and the fewest who can block, from one sort of the
+    /// weights.
     pub(super) fn nakamoto_pass_and_block(&self) -> [usize; 2] {
         let sorted = largest_first(&*self.weights);
         let n = self.n_players();

@@ -6,30 +6,30 @@ use super::game::Game;
 /// Players of one weight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Class {
-    /// Weight of each, in units of the common factor.
+    /// The weight of each player in the class, in units of the common factor.
     pub(super) weight: u64,
-    /// How many there are.
+    /// The number of players in the class.
     pub(super) members: usize,
 }
 
-/// See the module.
+/// A game in a form that is cheaper to count, in which every player has the same power as before.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Reduction {
-    /// Lightest first.
+    /// The classes of players of equal weight, the lightest first.
     pub(super) classes: Vec<Class>,
     /// Class of each player of the whole game; `None` for those left aside.
     pub(super) player_class: Vec<Option<usize>>,
     /// Weight needed by number of heads.
     pub(super) quotas: Vec<u128>,
-    /// Weight of all.
+    /// The weight of all players together, in units of the common factor.
     pub(super) total_weight: u128,
-    /// Whether this is the dual of the game asked about. Swings are the same, what wins there loses
-    /// here.
+    /// Whether this is the dual of the original game. The swings are the same, but the counts of
+    /// winning and losing coalitions change places.
     pub(super) is_dual: bool,
 }
 
 impl Reduction {
-    /// The small twin of a game.
+    /// Reduces a game, or its dual if that has the lower quota.
     pub(super) fn from_game(game: &Game) -> Reduction {
         let reach = |game: &Game| highest_reachable_quota(game.quotas(), game.total());
         let dual = game.dual();
@@ -48,6 +48,7 @@ impl Reduction {
         let n_players = distinct.len();
         distinct.sort_unstable();
         distinct.dedup();
+
         let factor = distinct.iter().copied().fold(0, crate::units::gcd).max(1);
         let player_class: Vec<Option<usize>> =
             game.weights().iter().map(|weight| distinct.binary_search(weight).ok()).collect();
@@ -57,6 +58,7 @@ impl Reduction {
             .iter()
             .zip(members)
             .map(|(weight, members)| Class { weight: weight / factor, members });
+
         Reduction {
             classes: classes.collect(),
             quotas: game.quotas()[..=n_players]
@@ -79,12 +81,13 @@ impl Reduction {
         self.classes.iter().map(|class| class.members).collect()
     }
 
-    /// Whether the number of heads does not matter.
+    /// Returns whether the quota is the same for any number of players.
     pub(super) fn has_constant_quota(&self) -> bool {
         self.quotas.first() == self.quotas.last()
     }
 
-    /// All weights that can be too little lie below: the largest quota that can be reached at all.
+    /// Returns the largest quota that does not exceed the total weight. Only lighter coalitions
+    /// need counting.
     pub(super) fn max_reachable_quota(&self) -> u128 {
         highest_reachable_quota(&self.quotas, self.total_weight)
     }

@@ -25,7 +25,8 @@ pub fn penrose_pivot(n: u64) -> Option<f64> {
     }
 }
 
-/// The same for many voters: `sqrt(2 / (pi n))`; `None` without voters.
+/// Approximates the probability that one of many voters is pivotal, as `sqrt(2 / (pi n))`; `None`
+/// without voters.
 pub fn penrose_approximation(n: u64) -> Option<f64> {
     (n > 0).then(|| math::sqrt(2.0 / (std::f64::consts::PI * n as f64)))
 }
@@ -63,6 +64,7 @@ pub fn weighted_correct(competence: &[f64], weights: &[f64]) -> Option<f64> {
     if competence.len() > 20 || competence.len() != weights.len() {
         return None;
     }
+
     let balance = |right: u32| {
         let signed = weights
             .iter()
@@ -77,6 +79,7 @@ pub fn weighted_correct(competence: &[f64], weights: &[f64]) -> Option<f64> {
             .map(|(voter, p)| if right >> voter & 1 == 1 { *p } else { 1.0 - p });
         each.product::<f64>()
     };
+
     // Weights that cancel leave a rest of rounding, which must not decide a tie.
     let tie: f64 = 1e-12 * weights.iter().map(|weight| weight.abs()).sum::<f64>();
     let credit = |right: u32| match balance(right) {

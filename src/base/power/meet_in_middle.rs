@@ -15,7 +15,8 @@ const MAX_PLAYERS: usize = 36;
 
 pub(super) struct MeetInMiddleCounter<'a>(pub(super) &'a Reduction);
 
-/// Machine operations that an answer takes; infinite with too many players.
+/// Estimates the machine operations that counting a game by this method takes; infinite with too
+/// many players.
 pub(super) fn estimated_operations(game: &Reduction) -> f64 {
     let n_players = game.n_players();
     if n_players > MAX_PLAYERS {
@@ -62,7 +63,7 @@ fn sums_by_size(weights: &[u64]) -> Vec<Vec<u128>> {
     lists
 }
 
-/// Pairs whose sum stays below the limit.
+/// Counts the pairs, one from each ascending list, whose sum is below the limit.
 fn count_pairs_below(lefts: &[u128], rights: &[u128], limit: u128) -> u64 {
     let mut fitting = rights.len();
     let mut pairs = 0;

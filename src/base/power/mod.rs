@@ -12,17 +12,27 @@
 //! # Ok::<(), folkmoot_base::power::GameError>(())
 //! ```
 //!
+//! Start with `game`, the weighted voting game. `banzhaf` and `shapley` compute its indices from
+//! *swings*: the coalitions that a player turns from losing to winning. A coalition's *heads* are
+//! its number of players, and a *class* is the players of one weight. `exact_counting` picks the
+//! cheapest way to count swings:
+//!
 //! ```text
-//!   Game -- game_reduction --+-- dynamic_programming  every weight below the quota      } how many coalitions
-//!   (weights, quota)         +-- meet_in_middle       any weights, few players          } of a size are lighter
-//!                            +-- class_counting       any weights, few different ones   } than a limit
+//!   Game -- game_reduction --+-- dynamic_programming  a table of every weight below the quota
+//!   (weights, quota)         +-- meet_in_middle       any weights, few players
+//!                            +-- class_counting       any weights, few different ones
 //!                            +-- sampling             all the rest, with an interval
 //! ```
 //!
+//! A stage's rule, or a whole route, becomes a game as follows:
+//!
 //! ```text
-//!   rules::Mechanism, seats - stage_game -> Body (who wins together, and what that does) -- profile --> Power
-//!   rules::Route, seats ------- compound --> Compound (the whole route of a decision) ----------> PowerTable
+//!   rules::Mechanism, seats -- stage_game --> Body (who wins together) -- profile --> Power
+//!   rules::Route, seats ------ compound ----> Compound (the whole route) -----------> PowerTable
 //! ```
+//!
+//! `two_tier_game` covers votes by groups, `enumerated_game` lists all coalitions of a small game,
+//! and `concentration` has Gini and similar measures.
 //!
 //! Functions here are pure: no world and no I/O. Only `sampling` draws, from the addressed stream
 //! that its caller hands in.
@@ -71,7 +81,7 @@ pub use shapley::Shapley;
 pub use stage_game::{Seat, at_rest, passes};
 pub use two_tier_game::{Tier, Tiered};
 
-/// How a number was found.
+/// How a power index was computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 #[serde(tag = "name", rename_all = "snake_case")]
 pub enum Method {
@@ -79,7 +89,7 @@ pub enum Method {
     Exact,
     /// By drawing coalitions or orders at random.
     Sampled {
-        /// How many were drawn.
+        /// The number of coalitions or orders that were drawn.
         draws: u32,
     },
 }
@@ -96,7 +106,7 @@ pub struct Estimate {
 }
 
 impl Estimate {
-    /// A number that is known.
+    /// Returns an exact value, whose interval has no width.
     pub fn exact(value: f64) -> Estimate {
         Estimate { value, low: value, high: value }
     }

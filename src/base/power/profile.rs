@@ -9,41 +9,40 @@ use super::two_tier_game::Tiered;
 use crate::random::Stream;
 use std::collections::BTreeMap;
 
-/// What the coalitions of a game do together.
+/// What a winning coalition does to a proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Acts {
-    /// They carry a proposal: yes, consent, approval.
+    /// The coalition carries a proposal, by voting yes, consenting or approving.
     Carry,
-    /// They stop a proposal that silence would carry.
+    /// The coalition stops a proposal that silence would carry.
     Stop,
 }
 
-/// A game in the form that tells it best.
+/// The representation of a voting game.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// Heads and weight decide.
+    /// A game that depends on the number of players and their total weight.
     Weights(Game),
-    /// Groups decide.
+    /// A two-tier game, in which enough groups must each reach a quota.
     Groups(Tiered),
 }
 
-/// A body at rest: who wins together, and what winning is.
+/// The voting game of a body in one stage, assuming that everybody takes part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Body {
-    /// Who wins together.
+    /// The game that says which coalitions win.
     pub form: Form,
-    /// What they do.
+    /// Whether a winning coalition carries a proposal or stops it.
     pub acts: Acts,
     /// Seats that the players are drawn from for each question, all with the same chance; `None`
     /// where all seats play.
     pub drawn_from: Option<usize>,
 }
 
-/// Most ways of choosing heads from players of one kind each that are counted in the middle of a
-/// run: about a millisecond.
+/// The most compositions of a coalition that are counted during a run: about a millisecond's work.
 const MAX_QUICK_WORK: usize = 1 << MAX_QUICK_CLASSES;
 
-/// Most kinds of players that have so few ways.
+/// The most classes of players that can stay within `MAX_QUICK_WORK`.
 const MAX_QUICK_CLASSES: usize = 10;
 
 impl Body {
@@ -55,8 +54,8 @@ impl Body {
         }
     }
 
-    /// Fewest seats that carry something while all others refuse and object, and fewest that stop
-    /// it while all others agree. `None` where that is a long search.
+    /// Returns the fewest seats that carry a proposal against all others, and the fewest that stop
+    /// one that all others want. Either is `None` if the search would take too long.
     pub fn fewest(&self) -> [Option<usize>; 2] {
         let (win, hold) = match &self.form {
             Form::Weights(game) => game.nakamoto_pass_and_block().map(Some).into(),
@@ -68,12 +67,13 @@ impl Body {
         }
     }
 
-    /// The normalised Banzhaf and the Shapley-Shubik index by seat, as [`Power`] has them, where
-    /// they are quick to count. Players of one kind are equally powerful, however many there are.
+    /// Returns the normalised Banzhaf and the Shapley-Shubik index of each seat, as [`Power`] has
+    /// them; `None` unless they are quick to count. Any number of equal players is quick.
     pub fn quick_indices(&self) -> Option<[Vec<f64>; 2]> {
         if let Some(seats) = self.drawn_from {
             return Some([(); 2].map(|()| vec![1.0 / seats as f64; seats]));
         }
+
         // Whoever has no weight where only weight counts is of no kind.
         let kinds: Vec<Option<(usize, u64)>> = match &self.form {
             Form::Weights(game) => {
@@ -88,6 +88,7 @@ impl Body {
                 .map(|(group, weight)| (weight > 0).then_some((group, weight)))
                 .collect(),
         };
+
         let mut members: BTreeMap<(usize, u64), usize> = BTreeMap::new();
         for kind in kinds.iter().flatten() {
             *members.entry(*kind).or_default() += 1;
@@ -95,6 +96,7 @@ impl Body {
                 return None;
             }
         }
+
         if members.len() == 1 {
             let players = members.values().sum::<usize>() as f64;
             let equal = || {
@@ -102,10 +104,12 @@ impl Body {
             };
             return Some([(); 2].map(|()| equal()));
         }
+
         members
             .values()
             .try_fold(1_usize, |ways, members| ways.checked_mul(members + 1))
             .filter(|ways| *ways <= MAX_QUICK_WORK)?;
+
         let (banzhaf, shapley) = match &self.form {
             Form::Weights(game) => (Banzhaf::exact(game)?, Shapley::exact(game)?),
             Form::Groups(game) => game.counted()?,
@@ -119,12 +123,12 @@ impl Body {
 
 /// Power by seat, in the order of the game.
 ///
-/// Of a body that stops, everything is told of carrying, by duality: Banzhaf and Shapley-Shubik are
-/// the same in a game and its dual, preventing and initiating change places. The indices of minimal
-/// coalitions are not, and remain those of the coalitions that act: those who stop.
+/// For a body whose coalitions stop proposals, the figures still describe carrying, by duality.
+/// Banzhaf and Shapley-Shubik are the same in a game and its dual, while preventing and initiating
+/// change places. Only the indices of minimal coalitions describe the coalitions that stop.
 ///
-/// Of a panel, everything is told of its members: fewest members carry, and a seat has the power of
-/// a member by its chance to be drawn. There are no coalitions of seats then, and no exact
+/// For a drawn panel, the smallest coalitions count members of the panel. A seat has a member's
+/// power times its chance of being drawn. There are then no counts of coalitions, and no exact
 /// fractions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Power {
@@ -145,7 +149,8 @@ pub struct Power {
 }
 
 impl Power {
-    /// By counting where that is quick, else sampled from the stream.
+    /// Computes a body's power profile: by counting where that is quick, else by sampling from the
+    /// stream.
     pub fn of(body: &Body, stream: &mut Stream) -> Power {
         let (banzhaf, shapley, listed) = match &body.form {
             Form::Weights(game) => {
@@ -156,6 +161,7 @@ impl Power {
                 (banzhaf, shapley, game.listed())
             }
         };
+
         let [nakamoto_pass, nakamoto_block] = body.fewest();
         let power = Power {
             dummies: banzhaf.dummies(),
@@ -171,14 +177,15 @@ impl Power {
             nakamoto_pass,
             nakamoto_block,
         };
+
         match body.drawn_from {
             Some(seats) => power.before_panel_draw(body.n_players(), seats),
             None => power,
         }
     }
 
-    /// That of all seats, from that of the equal members of a panel. A seat that need not be drawn
-    /// is never needed.
+    /// Converts the power of a panel's equal members into that of all the seats that it is drawn
+    /// from. No seat is a blocker, since it may not be drawn.
     fn before_panel_draw(self, members: usize, seats: usize) -> Power {
         let chance = members as f64 / seats as f64;
         let by_chance = |shares: Vec<Estimate>| {

@@ -15,14 +15,14 @@ use crate::random::Stream;
 pub(super) const Z_95: f64 = 1.959_963_984_540_054;
 
 impl Banzhaf {
-    /// From random coalitions, with intervals. See [`sampled_banzhaf`].
+    /// Estimates the indices from random coalitions, with intervals. See [`sampled_banzhaf`].
     pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Banzhaf {
         banzhaf(game.n_players(), draws, stream, |coalition, turns| {
             mark_swing_players(game, coalition, turns)
         })
     }
 
-    /// By counting where that is quick, else sampled.
+    /// Computes the indices by counting where that is quick, else by sampling.
     pub fn of(game: &Game, stream: &mut Stream) -> Banzhaf {
         Banzhaf::exact(game)
             .unwrap_or_else(|| Banzhaf::sampled(game, default_draw_count(game.n_players()), stream))
@@ -30,12 +30,12 @@ impl Banzhaf {
 }
 
 impl Shapley {
-    /// From random orders, with intervals. See [`sampled_shapley`].
+    /// Estimates the index from random orders of joining, with intervals. See [`sampled_shapley`].
     pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Shapley {
         shapley(game.n_players(), draws, stream, |order| pivot_position(game, order))
     }
 
-    /// By counting where that is quick, else sampled.
+    /// Computes the index by counting where that is quick, else by sampling.
     pub fn of(game: &Game, stream: &mut Stream) -> Shapley {
         Shapley::exact(game)
             .unwrap_or_else(|| Shapley::sampled(game, default_draw_count(game.n_players()), stream))
@@ -97,12 +97,13 @@ pub fn sampled_shapley(
     })
 }
 
-/// Draws that take about a second for so many players.
+/// Returns the number of draws that take about a second with `n_players`.
 pub(super) fn default_draw_count(n_players: usize) -> u32 {
     (50_000_000 / n_players.max(1)).clamp(100, 100_000) as u32
 }
 
-/// Whether a coalition wins, and whose change of mind would change that.
+/// Returns whether a coalition wins, and marks in `turns` each player who would change that by
+/// switching sides.
 fn mark_swing_players(game: &Game, coalition: &[bool], turns: &mut [bool]) -> bool {
     let heads = coalition.iter().filter(|&&is_in| is_in).count();
     let members = coalition.iter().zip(game.weights()).filter(|(is_in, _)| **is_in);
@@ -118,7 +119,7 @@ fn mark_swing_players(game: &Game, coalition: &[bool], turns: &mut [bool]) -> bo
     winning
 }
 
-/// The place in the order of the player who turns the decision.
+/// Returns the position of the pivotal player in an order of joining.
 fn pivot_position(game: &Game, order: &[usize]) -> Option<usize> {
     let mut weight = 0;
     order.iter().enumerate().position(|(before, &player)| {
@@ -132,13 +133,14 @@ fn pivot_position(game: &Game, order: &[usize]) -> Option<usize> {
 struct SwingCounts {
     /// Draws in which leaving would have turned the decision.
     n_swings_by_leaving: f64,
-    /// Draws in which joining would have turned it.
+    /// Draws in which joining would have turned the decision.
     n_swings_by_joining: f64,
-    /// Players who could have turned it, summed over the draws in which this one could.
+    /// The number of swing players, summed over the draws in which this player was one.
     n_joint_swings: f64,
 }
 
-/// See [`sampled_banzhaf`]; `look` says who wins and marks the players who turn it.
+/// Estimates the indices of [`sampled_banzhaf`]. `look` returns whether a coalition wins, and marks
+/// its swing players.
 fn banzhaf(
     n_players: usize,
     draws: u32,
@@ -154,6 +156,7 @@ fn banzhaf(
     let mut turned = 0.0_f64;
     let mut turned_squared = 0.0_f64;
     let mut with_turns = 0.0;
+
     for _ in 0..draws {
         coalition.iter_mut().for_each(|is_in| *is_in = stream.uniform() < 0.5);
         let winning = look(&coalition, &mut turns);
@@ -162,6 +165,7 @@ fn banzhaf(
         turned += n_turns;
         turned_squared += n_turns * n_turns;
         with_turns += f64::from(u8::from(n_turns > 0.0));
+
         for (player, _) in turns.iter().enumerate().filter(|(_, turn)| **turn) {
             let counter = if winning {
                 &mut seen[player].n_swings_by_leaving
@@ -172,10 +176,12 @@ fn banzhaf(
             seen[player].n_joint_swings += n_turns;
         }
     }
+
     let n = f64::from(draws);
     let shares = |count: fn(&SwingCounts) -> f64, whole: f64| {
         seen.iter().map(|of| wilson_estimate(count(of), whole)).collect()
     };
+
     // A player's share of all swings: a ratio of two means, whose variance is that of `x - r t`
     // over `mean(t)^2`.
     let normalised = |of: &SwingCounts| {
@@ -190,6 +196,7 @@ fn banzhaf(
         let highest = if hits > 0.0 { value + error } else { ends.high };
         Estimate { value, low: lowest.max(0.0), high: highest.min(1.0) }
     };
+
     Banzhaf {
         method: Method::Sampled { draws },
         counts: None,
@@ -202,8 +209,8 @@ fn banzhaf(
     }
 }
 
-/// See [`sampled_shapley`]; `pivot` gives the place in the order of the player who turns the
-/// decision.
+/// Estimates the index of [`sampled_shapley`]. `pivot` returns the position of the pivotal player
+/// in an order.
 fn shapley(
     n_players: usize,
     draws: u32,
@@ -265,6 +272,7 @@ mod tests {
         let mut add = |more: (usize, usize, usize)| {
             held = (held.0 + more.0, held.1 + more.1, held.2 + more.2)
         };
+
         for (weights, quota) in [
             (vec![10, 9, 6, 5], 16),
             (vec![4, 4, 4, 2, 2, 1], 12),
@@ -285,11 +293,13 @@ mod tests {
             ] {
                 add(coverage(&guess.expect("drawn"), &exact.expect("defined")));
             }
+
             let exact = Shapley::exact(&game).expect("few players").index;
             let guess = Shapley::sampled(&game, 4_000, &mut stream("orders")).index;
             assert!((guess.iter().map(|index| index.value).sum::<f64>() - 1.0).abs() < 1e-9);
             add(coverage(&guess, &exact));
         }
+
         let (close, near, all) = held;
         assert!(close as f64 >= 0.9 * all as f64, "{held:?}");
         assert_eq!(near, all, "{held:?}");

@@ -28,7 +28,7 @@ pub struct Shapley {
 }
 
 impl Shapley {
-    /// By counting; `None` where that would take longer than seconds.
+    /// Computes the index exactly, by counting; `None` if that would take more than a few seconds.
     ///
     /// O(n^2 W) for `n` players of total weight `W`, after equal weights are merged and common
     /// factors divided out.
@@ -47,7 +47,7 @@ impl Shapley {
         Some(Shapley::from_class_indices(&by_class, &small.player_class))
     }
 
-    /// The swings must be told apart by size.
+    /// Computes each player's index from swings, which must be counted by coalition size.
     pub(super) fn from_swings(found: &Swings) -> Shapley {
         Shapley::from_class_indices(&indices_by_class(found), &found.player_class)
     }

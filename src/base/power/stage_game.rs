@@ -1,8 +1,8 @@
 //! Converts a stage's rule into a simple game, assuming that everybody takes part and takes a side.
 //!
-//! The rule itself is asked, with coalitions instead of ballots; no threshold is written down
-//! twice. What a game cannot say is left out and must be told beside it: who is away, whose
-//! objection is struck, how long it takes, and that the proposer may have to stay out.
+//! The rule itself is asked, with coalitions instead of ballots, so no threshold is written down
+//! twice. What a game cannot express is left out and must be reported beside it: who is away, whose
+//! objection is struck, how long a decision takes, and that the proposer may have to stand aside.
 //!
 //! The players are those who could turn the next decision. Of an elected body that is whoever holds
 //! a seat, not whoever may stand for one. Of a panel that is drawn anew each time it is everybody
@@ -20,24 +20,23 @@ use crate::units::{Ratio, Ticks, Weight};
 /// A seat as a rule sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seat {
-    /// Its group in the body, from 0.
+    /// The index of the seat's group in the body, from 0.
     pub group: usize,
-    /// Its weight under the stage's weighting, caps applied.
+    /// The seat's weight under the stage's weighting, caps applied.
     pub weight: Weight,
 }
 
-/// Why a stage that its rule calls a game is none.
+/// This and the next constants explain why a stage is no voting game, although its rule has one.
 const NO_SEATS_REASON: &str = "the body has no seats";
 const NOTHING_PASSES_REASON: &str = "not even all seats together carry anything";
 const ALL_PASSES_REASON: &str = "not even all seats together stop anything";
 const UNEQUAL_PANEL_REASON: &str =
     "a panel is drawn from seats that are not alike, and each panel is another game";
 
-/// The game of a mechanism over the seats that are held in its body, in their order. The
-/// executive's dictator is the first seat.
+/// Returns the voting game of a mechanism over the seats that are held in its body, in their order.
+/// Where an executive decides alone, the first seat is the dictator.
 ///
-/// * `panel`: how many of the seats are drawn for each question; `None` where all of them have a
-///   say.
+/// * `panel`: how many of the seats are drawn for each question; `None` where all of them vote.
 ///
 /// # Errors
 /// Why there is no such game, in words.
@@ -49,12 +48,14 @@ pub fn at_rest(
     if seats.is_empty() && mechanism.asks() != Asks::Nothing {
         return Err(NO_SEATS_REASON);
     }
+
     let panel = panel.map(|panel| panel as usize).filter(|panel| *panel < seats.len());
     let players = &seats[..panel.unwrap_or(seats.len())];
     let acts = match mechanism.asks() {
         Asks::Objection | Asks::Consent => Acts::Stop,
         Asks::Ballot | Asks::Choice(_) | Asks::Nothing => Acts::Carry,
     };
+
     let play = mechanism.play()?;
     let found = match &play {
         GameForm::Seats if mechanism.is_alone() => dictator_game(players),
@@ -62,11 +63,13 @@ pub fn at_rest(
         GameForm::Groups(tiers) => group_tier_game(tiers, players),
         GameForm::Committees { count, seats } => committee_game(*count, *seats, players),
     };
+
     let counts_groups = mechanism.counts_groups() || matches!(play, GameForm::Groups(_));
     if panel.is_some() && (counts_groups || seats.iter().any(|seat| seat.weight != seats[0].weight))
     {
         return Err(UNEQUAL_PANEL_REASON);
     }
+
     found.map(|form| Body { form, acts, drawn_from: panel.map(|_| seats.len()) }).map_err(|error| {
         match (error, acts) {
             (GameError::NobodyWins { .. }, Acts::Carry) | (GameError::NobodyNeeded, Acts::Stop) => {
@@ -80,7 +83,8 @@ pub fn at_rest(
     })
 }
 
-/// Whether a question passes with these in favour, while all others vote against it or object.
+/// Returns whether a proposal passes with the seats `in_favour`, while all others vote against it
+/// or object.
 pub fn passes(rule: &dyn Rule, electorate: Side, in_favour: Side) -> bool {
     final_verdict(rule, electorate, in_favour, electorate - in_favour) == Verdict::Pass
 }
@@ -106,12 +110,13 @@ fn dictator_game(seats: &[Seat]) -> Result<Form, GameError> {
     Game::weighted(&weights, 1).map(Form::Weights)
 }
 
-/// The game of a rule that asks only how many seats act and what they weigh, and is never worse off
-/// with more of either.
+/// Builds the game of a rule that depends only on how many seats act and what they weigh, and is
+/// monotone in both.
 fn threshold_game(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameError> {
     let weights: Vec<u64> = seats.iter().map(|seat| seat.weight.0).collect();
     let mut electorate = Side::default();
     seats.iter().for_each(|seat| electorate.add(seat.weight));
+
     let carries = |heads: u64, weight: u64| {
         let heads = u32::try_from(heads).expect("seats are counted in u32");
         let acting = Side { seats: heads, weight: Weight(weight) };
@@ -122,6 +127,7 @@ fn threshold_game(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, G
             }
         }
     };
+
     let mut quotas: Vec<u128> = Vec::with_capacity(weights.len() + 1);
     while quotas.len() <= weights.len() {
         // One more weight than there is where none is enough.
@@ -131,6 +137,7 @@ fn threshold_game(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, G
         let fewer_do = |more: u64| more > heads && quota > 0 && carries(more, quota - 1);
         quotas.resize(least(weights.len() as u64 + 1, fewer_do) as usize, quota.into());
     }
+
     Game::by_heads(&weights, &quotas).map(Form::Weights)
 }
 
@@ -231,6 +238,7 @@ mod tests {
     fn what_is_no_game_says_why() {
         let half = Majority::Half;
         let against = Quorum::Against(ratio(1, 5));
+
         for (mechanism, votes, why) in [
             (Mechanism::Timelock(Timelock::of(Ticks(3))), &[1][..], "time alone decides"),
             (Mechanism::Executive(Executive::default()), &[], NO_SEATS_REASON),
@@ -316,6 +324,7 @@ mod tests {
             let tiers: Vec<GroupTier> = tiers.iter().map(|&(count, each)| GroupTier { count, each: ratio(each, 4) }).collect();
             let rule = a_review(Objections::Groups(tiers));
             let seats: Vec<Seat> = players.iter().map(|&(group, weight)| Seat { group, weight: Weight(weight) }).collect();
+
             let blocks = |coalition: u32| {
                 let mut groups = [GroupFacts::default(); 3];
                 for (player, seat) in seats.iter().enumerate() {
@@ -327,6 +336,7 @@ mod tests {
                 let facts = Facts { elapsed: Ticks(3), groups: &groups, ..Facts::all_spoken(Side::default()) };
                 rule.verdict(&facts) == Verdict::Block
             };
+
             match at_rest(&rule, &seats, None) {
                 Ok(Body { form: Form::Groups(game), acts: Acts::Stop, .. }) => {
                     for coalition in 0..1 << seats.len() {

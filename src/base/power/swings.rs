@@ -5,21 +5,22 @@ use num_bigint::BigUint;
 
 /// Coalitions counted by size and weight.
 pub(super) trait CoalitionCounter {
-    /// For each size from 0, the coalitions of that size that weigh less than the limit of that
-    /// size, among all players (`None`) or all but one member of a class. One single limit asks for
-    /// all sizes at once.
+    /// Counts, for each size from 0, the coalitions that weigh less than the limit for that size. A
+    /// single limit gives one count over all sizes.
+    ///
+    /// * `without`: a class of which one member is left out; `None` for all players.
     fn lighter(&self, without: Option<usize>, limits: &[u128]) -> Vec<BigUint>;
 }
 
-/// What the exact indices are computed from.
+/// The counts of a game's swings and winning coalitions, from which the exact indices are computed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Swings {
     /// Class of each player; `None` for those left aside, who turn nothing and double the
     /// coalitions.
     pub(super) player_class: Vec<Option<usize>>,
-    /// Players who were counted.
+    /// The number of players who were counted, without those left aside.
     pub(super) n_players: usize,
-    /// Winning coalitions.
+    /// The number of winning coalitions among the counted players.
     pub(super) n_winning: BigUint,
     /// By class: coalitions of others that a member turns, by their size; or one number for all
     /// sizes.

@@ -22,7 +22,7 @@ pub struct Tier {
     pub quotas: Vec<Option<u64>>,
 }
 
-/// A coalition wins when it meets any one tier.
+/// A two-tier voting game, in which a coalition wins if it meets any one tier.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tiered {
     group_by_player: Vec<usize>,
@@ -31,19 +31,19 @@ pub struct Tiered {
     tiers: Vec<Tier>,
 }
 
-/// Most numbers of groups above their quotas that are kept apart in the search for the fewest who
-/// stop everything.
+/// The most states in the search for the smallest blocking coalition. A state counts, for each
+/// tier, the groups that reach their quota.
 const MAX_STATES: usize = 10_000;
 
 impl Tiered {
-    /// A game of groups.
+    /// Creates a two-tier game.
     ///
     /// * `players`: group, from 0, and weight of each.
     /// * `tiers`: the ways of winning, each with one quota per group.
     ///
     /// # Errors
-    /// A tier that asks for nobody, or none that all together meet, is no game. What the groups of
-    /// a tier need is told as one sum.
+    /// Fails if a tier needs nobody, or if all players together meet no tier. The error reports a
+    /// tier's quotas as one sum.
     ///
     /// # Panics
     /// A player of a group that a tier has no quota for.
@@ -75,7 +75,7 @@ impl Tiered {
         self.weights.len()
     }
 
-    /// Whether the players that are in win.
+    /// Returns whether the coalition of the players that `is_in` selects wins.
     pub fn wins(&self, is_in: impl Fn(usize) -> bool) -> bool {
         let mut held = vec![0; self.n_groups];
         for (player, weight) in self.weights.iter().enumerate().filter(|(player, _)| is_in(*player))
@@ -90,9 +90,10 @@ impl Tiered {
         self.group_by_player.iter().copied().zip(self.weights.iter().copied())
     }
 
-    /// Banzhaf's and Coleman's indices and that of Shapley and Shubik, by player: exact with up to
-    /// 20 players, and with any number where heads can be drawn from players of the same group and
-    /// weight in at most a million ways; else sampled.
+    /// Returns each player's Banzhaf, Coleman and Shapley-Shubik indices.
+    ///
+    /// They are exact with up to 20 players, or if the classes of equal group and weight give at
+    /// most a million compositions of a coalition. Otherwise they are sampled.
     pub fn indices(&self, stream: &mut Stream) -> (Banzhaf, Shapley) {
         let counted =
             self.listed().map(|listed| listed.swings().indices()).or_else(|| self.counted());
@@ -104,8 +105,8 @@ impl Tiered {
         })
     }
 
-    /// Both by counting heads among players of the same group and weight, which is quick where
-    /// there are few such kinds; `None` where there are too many ways.
+    /// Computes the Banzhaf and Shapley-Shubik indices exactly, over classes of players of equal
+    /// group and weight; `None` if there are too many compositions.
     pub fn counted(&self) -> Option<(Banzhaf, Shapley)> {
         let mut kinds: Vec<(usize, u64)> = self.players().collect();
         kinds.stable_sort_by(Ord::cmp);
@@ -114,6 +115,7 @@ impl Tiered {
             self.players().map(|player| kinds.binary_search(&player).ok()).collect();
         let mut members = vec![0; kinds.len()];
         kind_of.iter().flatten().for_each(|&kind| members[kind] += 1);
+
         let wins = |heads: &[usize]| {
             let mut held = vec![0; self.n_groups];
             heads
@@ -126,7 +128,7 @@ impl Tiered {
             .then(|| class_counting::swings(&members, kind_of, wins).indices())
     }
 
-    /// Every coalition written out; `None` with more than 20 players.
+    /// Enumerates all coalitions; `None` with more than 20 players.
     pub fn listed(&self) -> Option<Listed> {
         Listed::of(self.n_players(), |coalition| self.wins(|player| coalition >> player & 1 == 1))
     }
@@ -141,8 +143,8 @@ impl Tiered {
         (0..self.n_players()).filter(|&alone| self.wins(|player| player == alone)).collect()
     }
 
-    /// Fewest players that win together: of some tier, the groups that need fewest, each by its
-    /// heaviest.
+    /// Returns the fewest players who win together. They are the heaviest members of the groups
+    /// that need fewest, in the easiest tier.
     pub fn nakamoto_pass(&self) -> usize {
         let groups = self.sorted_group_weights();
         let fewest_in = |tier: &Tier| {
@@ -179,6 +181,7 @@ impl Tiered {
             );
             let mut ways: Vec<(usize, Vec<usize>)> = rest.map(reaches).enumerate().collect();
             ways.dedup_by(|more, fewer| more.1 == fewer.1);
+
             let mut next = BTreeMap::new();
             for ((reached, so_far), (held_back, reaches)) in
                 found.iter().flat_map(|state| ways.iter().map(move |way| (state, way)))
@@ -195,6 +198,7 @@ impl Tiered {
                 return None;
             }
         }
+
         found.into_values().min()
     }
 
@@ -207,7 +211,7 @@ impl Tiered {
         self.tiers.iter().any(meets)
     }
 
-    /// Weights by group.
+    /// Returns the players' weights in each group, the largest first.
     fn sorted_group_weights(&self) -> Vec<Vec<u64>> {
         let mut groups = vec![Vec::new(); self.n_groups];
         self.players().for_each(|(group, weight)| groups[group].push(weight));

@@ -10,10 +10,10 @@ use num_bigint::BigUint;
 pub(super) struct WideCounter<const LIMBS: usize>([u64; LIMBS]);
 
 impl<const LIMBS: usize> WideCounter<LIMBS> {
-    /// None.
+    /// A count of zero.
     pub(super) const ZERO: WideCounter<LIMBS> = WideCounter([0; LIMBS]);
 
-    /// One.
+    /// Returns a count of one.
     pub(super) fn one() -> WideCounter<LIMBS> {
         WideCounter(std::array::from_fn(|limb| u64::from(limb == 0)))
     }
@@ -40,7 +40,7 @@ impl<const LIMBS: usize> WideCounter<LIMBS> {
         }
     }
 
-    /// The same number with no bound.
+    /// Converts the count to a big integer.
     pub(super) fn to_biguint(self) -> BigUint {
         self.0.iter().rev().fold(BigUint::ZERO, |sum, &limb| (sum << 64_u32) + limb)
     }

@@ -21,6 +21,7 @@ pub(crate) fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
         row([key[2], key[3]]),
         row([counter, nonce]),
     ];
+
     let mut rows = start;
     for _ in 0..4 {
         // The second row is finished last, so the others are shifted around it to line up the
@@ -30,6 +31,7 @@ pub(crate) fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
             mix_columns([shift_row::<3>(a), b, shift_row::<1>(c), shift_row::<2>(d)]);
         rows = [shift_row::<1>(a), b, shift_row::<3>(c), shift_row::<2>(d)];
     }
+
     let mut numbers = [0; 8];
     for at in 0..4 {
         let [a, b, c, d] = (rows[at] + start[at]).to_array();

@@ -2,14 +2,14 @@
 
 use crate::math;
 
-/// No quantity of an organisation lies further from 0: beyond it sums would lose the small, and in
-/// the end be infinite.
+/// The largest magnitude of any quantity of an organisation. Beyond it, sums would lose their small
+/// terms, and in the end be infinite.
 pub const MOST: f64 = 1e15;
 
-/// A number, or a law that a number is drawn from.
+/// A constant, or a probability distribution that a number is drawn from.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Distribution {
-    /// Always this.
+    /// A constant.
     Fixed(f64),
     /// Uniform between two bounds.
     Uniform {
@@ -66,7 +66,7 @@ impl Distribution {
         }
     }
 
-    /// What none of so many draws exceeds, in all but one run of a million.
+    /// Returns a bound that none of `draws` values exceeds, in all but one run of a million.
     pub fn highest(&self, draws: f64) -> f64 {
         match *self {
             Distribution::Fixed(value) => value,
@@ -78,7 +78,7 @@ impl Distribution {
         }
     }
 
-    /// The value at a uniform number, which is drawn only if it matters.
+    /// Draws a value by inversion. `uniform` is not called for a constant.
     pub fn drawn(&self, uniform: impl FnOnce() -> f64) -> f64 {
         if let Distribution::Fixed(value) = *self { value } else { self.quantile(uniform()) }
     }

@@ -99,7 +99,7 @@ pub enum Purpose {
     /// Whether a party trusts somebody else to vote. Subject: kind of decision. Position: index in
     /// the group.
     Trusts = 34,
-    /// Whom it trusts. Subject: kind of decision. Position: index in the group.
+    /// To whom a party delegates its vote. Subject: kind of decision. Position: index in the group.
     Trusted = 35,
     /// Resamples and shuffles of finished results. Subject: what is resampled. No run draws it.
     Resample = 36,
@@ -165,8 +165,8 @@ pub enum Purpose {
     Voter = 61,
     /// Whether a theft is found when its proposer's books are opened, and when. Subject: lineage.
     Books = 62,
-    /// Errors in the review of an instalment. Subject: lineage and instalment. Position: index in the
-    /// group; the shared error has no group.
+    /// Errors in the review of an instalment. Subject: lineage and instalment. Position: index in
+    /// the group; the shared error has no group.
     Review = 63,
     /// Whether anybody canvasses for a special meeting. Subject: lineage. Group: the body.
     Canvass = 64,
@@ -198,7 +198,7 @@ pub mod axes {
 pub struct Key(pub u64);
 
 impl Key {
-    /// Nobody and nothing.
+    /// The key for an address that has no subject, or no group.
     pub const NONE: Key = Key(0);
 
     /// The key of a name, the same on every machine and in every version.
@@ -229,7 +229,7 @@ fn mix_bits(mut x: u64) -> u64 {
 pub struct Lineage(pub Key);
 
 impl Lineage {
-    /// The `arrival`-th proposal of a source, from 0.
+    /// Returns the address of the `arrival`-th proposal of a source, from 0.
     pub fn of(source: Key, arrival: u32) -> Lineage {
         Lineage(source.nth(u64::from(arrival)))
     }
@@ -261,8 +261,7 @@ impl RandomSource {
         }
     }
 
-    /// The first uniform numbers at an address, as many as `numbers` holds, strictly between 0
-    /// and 1.
+    /// Fills `numbers` with the first uniform numbers at an address, strictly between 0 and 1.
     pub fn fill(&self, purpose: Purpose, subject: Key, group: Key, numbers: &mut [f64]) {
         self.stream(purpose, subject, group, 0).fill(numbers);
     }
@@ -283,7 +282,7 @@ const BLOCK: u64 = 8;
 /// The number of a block that no stream reaches.
 const NO_BLOCK: u64 = u64::MAX;
 
-/// Strictly between 0 and 1: the middle of one of 2^53 equal steps.
+/// Maps random bits to a float strictly between 0 and 1: the middle of one of 2^53 equal steps.
 #[inline(always)]
 fn to_open_unit_interval(number: u64) -> f64 {
     const UNIFORM_SPACING: f64 = 1.0 / 9_007_199_254_740_992.0;
@@ -299,24 +298,24 @@ fn to_open_unit_interval(number: u64) -> f64 {
     (middle * UNIFORM_SPACING).min(1.0 - f64::EPSILON / 2.0)
 }
 
-/// Numbers in order of position. Each call takes exactly one position.
+/// The sequence of random numbers at one address. Each number drawn takes exactly one position.
 #[derive(Clone, Debug)]
 pub struct Stream {
     key: [u64; 4],
     nonce: u64,
     position: u64,
-    /// Which block `numbers` is.
+    /// The index of the block in `cached_numbers`.
     cached: u64,
     cached_numbers: [u64; BLOCK as usize],
 }
 
 impl Stream {
-    /// Goes to a position.
+    /// Sets the position of the next number to be drawn.
     pub fn seek(&mut self, position: u64) {
         self.position = position;
     }
 
-    /// Strictly between 0 and 1.
+    /// Draws the next uniform number, strictly between 0 and 1.
     #[inline]
     pub fn uniform(&mut self) -> f64 {
         if self.position / BLOCK != self.cached {
@@ -336,12 +335,13 @@ impl Stream {
         );
     }
 
-    /// The next uniform numbers, as many as `numbers` holds, strictly between 0 and 1.
+    /// Fills `numbers` with the next uniform numbers, strictly between 0 and 1.
     pub fn fill(&mut self, numbers: &mut [f64]) {
         if numbers.len() <= BLOCK as usize {
             numbers.iter_mut().for_each(|number| *number = self.uniform());
             return;
         }
+
         let mut seed = [0_u8; 32];
         for (word, part) in seed.chunks_exact_mut(8).zip(self.key) {
             word.copy_from_slice(&part.to_le_bytes());
@@ -352,6 +352,7 @@ impl Stream {
             generator.set_word_pos(2 * u128::from(self.position));
         }
         self.position += numbers.len() as u64;
+
         let mut bytes = [0_u8; 1024];
         for chunk in numbers.chunks_mut(bytes.len() / 8) {
             let drawn = &mut bytes[..8 * chunk.len()];
@@ -367,7 +368,7 @@ impl Stream {
         }
     }
 
-    /// One of `n` places from 0, each as likely; `n` is at least 1.
+    /// Draws an index uniformly from `0..n`; `n` is at least 1.
     pub fn below(&mut self, n: usize) -> usize {
         ((self.uniform() * n as f64) as usize).min(n - 1)
     }
@@ -377,7 +378,7 @@ impl Stream {
         (1..order.len()).rev().for_each(|last| order.swap(last, self.below(last + 1)));
     }
 
-    /// Standard normal.
+    /// Draws the next standard normal number.
     pub fn normal(&mut self) -> f64 {
         math::normal_quantile(self.uniform())
     }
@@ -400,6 +401,7 @@ mod tests {
         let mut stream = random.stream(Purpose::Reading, subject, group, 0);
         let mut filled = [0.0; 100];
         random.fill(Purpose::Reading, subject, group, &mut filled);
+
         for (position, filled) in (0..).zip(filled) {
             let alone = random.uniform(Purpose::Reading, subject, group, position);
             assert_eq!(
@@ -407,6 +409,7 @@ mod tests {
                 (alone.to_bits(), alone.to_bits())
             );
         }
+
         let mut rest = [0.0; 50];
         stream.seek(11);
         stream.fill(&mut rest[..9]);

@@ -9,44 +9,44 @@
 
 use crate::units::{BodyId, Tick, Ticks, Weight};
 
-/// What a kind of decision asks of whoever brings it. By default, nothing.
+/// The conditions for submitting a proposal of one kind. By default there are none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Admission {
-    /// Bodies whose members may bring it; empty for everybody's.
+    /// The bodies whose members may submit such a proposal; empty if everybody may.
     pub brought_by: Vec<BodyId>,
     /// Requests of one member that may be in the route at a time.
     pub open_at_most: Option<u32>,
     /// How long a member waits after a request of its own was stopped.
     pub again_after: Option<Ticks>,
-    /// Tokens that must stand behind a request when it is made, and when it is carried out; as many
-    /// are enough.
+    /// The tokens that must back a request when it is made, and when it is carried out; exactly
+    /// that many are enough.
     pub holding: Option<Weight>,
     /// Whether a member whose theft has come out may ask no more.
     pub bars_thieves: bool,
 }
 
-/// How the requests of one member stand, of one kind.
+/// One member's recent proposals of one kind, as far as admission depends on them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Applicant {
-    /// In the route now.
+    /// The number of the member's proposals that are in the route now.
     pub n_open: u32,
-    /// When the last was stopped.
+    /// When a proposal of the member's was last stopped.
     pub last_stopped: Option<Tick>,
 }
 
 impl Admission {
-    /// Whether members of a body may bring it.
+    /// Returns whether members of a body may submit this kind of proposal.
     pub fn is_open_to(&self, body: BodyId) -> bool {
         self.brought_by.is_empty() || self.brought_by.contains(&body)
     }
 
-    /// Whether anybody may ever have to wait.
+    /// Returns whether a proposal can ever have to wait for admission.
     pub fn is_paced(&self) -> bool {
         self.open_at_most.is_some() || self.again_after.is_some()
     }
 
-    /// Whether another request may enter the route now. The pause is over on the morning on which
-    /// it has lasted `again_after`.
+    /// Returns whether another of a member's requests may enter the route now. The pause is over at
+    /// the start of the tick in which it has lasted `again_after`.
     pub fn has_room(&self, applicant: Applicant, now: Tick) -> bool {
         let pause = applicant.last_stopped.zip(self.again_after);
         self.open_at_most.is_none_or(|most| applicant.n_open < most)

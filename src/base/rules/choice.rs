@@ -2,8 +2,8 @@
 //! each.
 //!
 //! ```text
-//!   proposals -> open -> open -> the round ends -> among the first: passed
-//!                                               -> the others: lapsed (or revised, and in the next round)
+//!   proposals -> open -> the round ends -> among the first: passed
+//!                                       -> the others: lapsed (or revised, and in the next round)
 //! ```
 
 use super::quorum::QuorumBase;
@@ -120,36 +120,36 @@ pub enum Form {
     Quadratic,
 }
 
-/// What a ballot lets its owner say of the proposals that wait.
+/// What a voter can express on a ballot about competing proposals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Says {
-    /// Which one.
+    /// The voter names one proposal.
     One,
-    /// Which ones.
+    /// The voter names any number of proposals.
     Any,
-    /// Which first, which next.
+    /// The voter ranks the proposals.
     Order,
-    /// How good each is, up to [`TOP`].
+    /// The voter gives each proposal points, up to [`TOP`].
     Points,
-    /// How much of it each gets, of [`WHOLE`].
+    /// The voter divides [`WHOLE`] parts among the proposals.
     Parts,
 }
 
 /// Most points for a proposal.
 pub const TOP: u16 = 10;
 
-/// Parts of a ballot that is shared out.
+/// The number of parts into which a split ballot is divided.
 pub const WHOLE: u16 = 1000;
 
 /// What a ballot says of one proposal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Mark {
-    /// Nothing: its owner wants others, or none.
+    /// The ballot gives the proposal no support.
     #[default]
     PassedOver,
-    /// It names it.
+    /// The ballot names the proposal.
     Named,
-    /// The place that it gives it, from 1.
+    /// The rank that the ballot gives the proposal, from 1.
     Place(u16),
     /// Points, from 1.
     Points(u16),
@@ -158,7 +158,7 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// What is written: a place, points, a part; 1 for a name; 0 for nothing.
+    /// Returns the mark as a number: its rank, points or parts; 1 if named, and 0 if passed over.
     pub fn number(self) -> u16 {
         match self {
             Mark::PassedOver => 0,
@@ -168,17 +168,17 @@ impl Mark {
     }
 }
 
-/// A choice that is due: what is on the ballots, and what came of it. Kept for its buffers.
+/// The ballots and the result of one choice among proposals. Its buffers are reused.
 #[derive(Clone, Debug, Default)]
 pub struct Slate {
     /// By proposal, the oldest first: whether it passes.
     pub passes: Vec<bool>,
-    /// Everybody entitled.
+    /// The weight of all members who are entitled to vote.
     electorate_weight: Weight,
-    /// A row for each ballot: a number for each proposal, and one for none of them.
+    /// One row for each ballot: a number for each proposal, and one for "none of these".
     marks: Vec<u32>,
     weights: Vec<u64>,
-    /// Votes by proposal, then for none of them.
+    /// The votes for each proposal, and then for "none of these".
     votes: Vec<u128>,
     /// A row for each ballot: proposals in its order, numbered from 1, then zeros.
     rankings: Vec<usize>,
@@ -188,7 +188,7 @@ pub struct Slate {
 }
 
 impl Slate {
-    /// Clears it for so many proposals before an electorate of this weight.
+    /// Clears the slate for `n` proposals before an electorate of this weight.
     pub fn clear(&mut self, n: usize, electorate: Weight) {
         self.passes.clear();
         self.passes.resize(n, false);
@@ -197,7 +197,8 @@ impl Slate {
         self.weights.clear();
     }
 
-    /// Adds a ballot: a mark for each proposal. One that names nothing is one for none of them.
+    /// Adds a ballot with one mark for each proposal. A ballot that marks none counts for "none of
+    /// these".
     pub fn add_ballot(&mut self, marks: impl Iterator<Item = Mark>, power: Weight) {
         let before = self.marks.len();
         self.marks.extend(marks.map(|mark| u32::from(mark.number())));
@@ -207,8 +208,8 @@ impl Slate {
         self.weights.push(power.0);
     }
 
-    /// The first in votes of those that have not passed; of equals the oldest, and none of them
-    /// last.
+    /// Returns the option with the most votes among those that have not passed. A tie goes to the
+    /// oldest proposal, and "none of these" loses ties.
     fn leading_proposal(&self) -> Option<usize> {
         let passed = |at: usize| self.passes.get(at).is_some_and(|passes| *passes);
         let left = (0..self.votes.len()).filter(|at| !passed(*at) && self.votes[*at] > 0);
@@ -217,7 +218,7 @@ impl Slate {
 }
 
 impl Choice {
-    /// A round of this length in which one proposal passes, without a quorum.
+    /// Creates a rule with rounds of length `every`, one winner and no quorum.
     pub const fn of(every: Ticks, ballot: Form) -> Choice {
         Choice {
             body: String::new(),
@@ -232,7 +233,7 @@ impl Choice {
         }
     }
 
-    /// Chooses: says of every proposal on the slate whether it passes.
+    /// Counts the ballots on a slate, and marks the winning proposals in `slate.passes`.
     ///
     /// The first in votes passes, then the first of the others, until there are `winners` or "none
     /// of these" comes first. By ranking, what has passed is taken off all ballots and they are
@@ -252,12 +253,13 @@ impl Choice {
         }
     }
 
-    /// Votes by proposal, and for none of them where that stands on the ballot.
+    /// Fills `slate.votes` for each proposal, and for "none of these" if that is on the ballot.
     fn count_votes(&self, slate: &mut Slate) {
         let n = slate.passes.len() + 1;
         let Slate { marks, weights, votes, split_ballot_counter, .. } = slate;
         votes.clear();
         votes.resize(n, 0);
+
         let ballots = marks.chunks_exact(n).zip(weights.iter().copied());
         match self.ballot {
             Form::Single | Form::Approval | Form::Ranked | Form::RankedSnapshot => {
@@ -281,6 +283,7 @@ impl Choice {
                 votes.copy_from_slice(split_ballot_counter.count(n, marks, weights, true))
             }
         }
+
         if !self.or_none {
             slate.votes[n - 1] = 0;
         }
@@ -291,6 +294,7 @@ impl Choice {
             slate;
         let n = passes.len() + 1;
         let is_ranked = self.asks() == Asks::Choice(Says::Order);
+
         rankings.clear();
         for row in marks.chunks_exact(n) {
             let start = rankings.len();
@@ -303,6 +307,7 @@ impl Choice {
             }
             rankings.resize(start + n, 0);
         }
+
         let named = |row: &'_ [usize]| row.iter().take_while(|choice| **choice > 0).count();
         let ballots = rankings
             .chunks_exact(n)
@@ -311,6 +316,7 @@ impl Choice {
         eliminated.clear();
         eliminated.extend_from_slice(passes);
         eliminated.push(!self.or_none);
+
         match self.ballot {
             Form::Ranked => {
                 still_standing.clear();
@@ -326,7 +332,7 @@ impl Choice {
 }
 
 impl Rule for Choice {
-    /// Nothing before the round ends.
+    /// Stays open until the round ends; then passes a chosen proposal and lets any other lapse.
     fn verdict(&self, facts: &Facts) -> Verdict {
         round::round_verdict(facts.setting.chosen)
     }

@@ -1,8 +1,11 @@
 //! A confirmation period, with thresholds that fall over time (Polkadot's OpenGov).
 //!
+//! A vote passes once it has met its quorum and majority for `confirm` without a break. If it meets
+//! them when its period ends, it stays open until it is confirmed or fails.
+//!
 //! ```text
-//!   threshold \\__                        A vote passes once it has met its quorum and majority for `confirm` without a break.
-//!                \\_____ tally            If it meets them when its period ends, it stays open until it is confirmed or fails.
+//!   threshold \\__
+//!                \\_____ tally
 //!             ------x==confirm==| passes
 //! ```
 //!
@@ -77,6 +80,7 @@ impl Decline {
         let billionths = |share: Ratio| u128::from(share.floor_of(BILLION));
         let top = billionths(self.from);
         let bottom = billionths(last);
+
         // The hyperbola through three points: `left / (left + gone)` of the fall is still to come.
         let (left, gone) = self.through.map_or((end - now, now), |Waypoint { after, share }| {
             let then = u128::from(after.0);
@@ -86,6 +90,7 @@ impl Decline {
                 top.saturating_sub(level) * now * end.saturating_sub(then),
             )
         });
+
         let num = bottom + (top.saturating_sub(bottom) * left).div_ceil((left + gone).max(1));
         let share = Ratio::new(u64::try_from(num).unwrap_or(BILLION), BILLION).unwrap_or(last);
         last.strictly_above().and(share.strict()).unwrap_or(share)
@@ -119,6 +124,7 @@ impl Decline<Length> {
         let Decline { from, over, through } = self;
         let key = |part: &str| format!("falling.{key}.{part}");
         let end = over.unwrap_or(period);
+
         if from.value() <= last.value() {
             draft.refuse(
                 &key("from"),
@@ -133,6 +139,7 @@ impl Decline<Length> {
                 "",
             );
         }
+
         let through = through.map(|Waypoint { after, share }| {
             if after.0 == 0 || after.0 >= end.0 {
                 draft.refuse(
@@ -150,6 +157,7 @@ impl Decline<Length> {
             }
             Waypoint { after: draft.ticks(&key("through.after"), after), share }
         });
+
         Decline { from, over: over.map(|over| draft.ticks(&key("over"), over)), through }
     }
 }
@@ -172,6 +180,7 @@ pub(super) fn resolve_confirmation(
         }
         return (None, None);
     };
+
     if vote.early != Early::Never || vote.late != Late::Never {
         draft.refuse(
             "confirm",
@@ -179,6 +188,7 @@ pub(super) fn resolve_confirmation(
             "remove `early` and `late`",
         );
     }
+
     let falling = vote.falling.map(|Falling { majority, quorum }| {
         if quorum.is_some() && vote.quorum.share().is_none() {
             let hint = "set its final level, for example `quorum = { for_and_abstain = \"0%\" }`";
@@ -188,6 +198,7 @@ pub(super) fn resolve_confirmation(
             let hint = "set its final level, for example `majority = { at_least = \"50%\" }`";
             draft.refuse("falling.majority", "only a majority that is a share can fall", hint);
         }
+
         let majority = majority
             .map(|curve| curve.resolve_to_ticks("majority", vote.majority.share(), period, draft));
         let quorum = quorum
@@ -195,6 +206,7 @@ pub(super) fn resolve_confirmation(
             .map(|(curve, last)| curve.resolve_to_ticks("quorum", last, period, draft));
         Falling { majority, quorum }
     });
+
     (Some(draft.ticks("confirm", confirm)), falling)
 }
 
@@ -230,7 +242,7 @@ impl<'v> Confirmation<'v> {
     }
 
     /// Notes in `since` when the confirmation began or, if no ballot changes, will begin. Ballots
-    /// count from the next morning.
+    /// count from the start of the next tick.
     pub(crate) fn remember(self, facts: &Facts) -> Memory {
         let next = u64::from(facts.elapsed.0) + 1;
         let last = u64::from(self.period.0);
@@ -307,6 +319,7 @@ mod tests {
                 "day {day}"
             );
         }
+
         let short = Decline { over: Some(Ticks(10)), ..line(Ratio::HALF) };
         for (day, share) in
             [(0, Ratio::HALF), (4, ratio(3, 10)), (10, ratio(0, 1)), (11, ratio(0, 1))]
@@ -315,8 +328,8 @@ mod tests {
         }
     }
 
-    /// Returns the morning on which a vote of 100 members ends, and how. `tallies`: day, and yes
-    /// and no by its evening.
+    /// Returns the tick at whose start a vote of 100 members ends, and how. Each of `tallies` is a
+    /// day, with the yes and no votes by its end.
     fn outcome(rule: &Vote, tallies: &[(u32, u32, u32)]) -> (u32, Verdict) {
         let mut facts = quiet(seats(100));
         for day in 0.. {
@@ -343,6 +356,7 @@ mod tests {
             Majority::AtLeast(Ratio::HALF),
         );
         let rule = Vote { confirm: Some(Ticks(2)), falling, ..plain };
+
         for (tallies, expected) in [
             (&[(0, 60, 0)][..], (3, Pass)),
             (&[(0, 30, 0)], (7, Pass)),
@@ -358,6 +372,7 @@ mod tests {
         ] {
             assert_eq!(outcome(&rule, tallies), expected, "{tallies:?}");
         }
+
         assert_eq!(rule.longest_clock(), Some(Ticks(12)));
         assert_eq!(outcome(&Vote { falling: None, ..rule }, &[(3, 10, 0)]), (6, Pass));
     }

@@ -66,12 +66,13 @@ impl Resolve for Consent {
 }
 
 impl Consent {
-    /// Whether an objection needs more than somebody who has it.
+    /// Returns whether an objection must meet any condition: listed grounds, tests or a judge's
+    /// ruling.
     fn has_grounds(&self) -> bool {
         self.grounds.is_some() || !self.tests.is_empty() || self.judged_by != "nobody"
     }
 
-    /// Consent that so many objections block, on any grounds, judged by nobody.
+    /// Creates a consent rule that this many objections block, on any grounds and without a judge.
     pub fn blocked_by(objections: u32) -> Consent {
         let body = String::new();
         let judged_by = default_judge();
@@ -87,10 +88,11 @@ impl Consent {
 }
 
 impl Rule for Consent {
-    /// A meeting settles it: who is absent does not object. Between meetings silence is not
-    /// consent: everybody must have spoken, but for those who may be missing, though enough
-    /// objections block as soon as they stand. An objection under judgement keeps it open. A body
-    /// without members consents to nothing and lapses.
+    /// Blocks as soon as enough objections stand, and otherwise passes once all have answered.
+    ///
+    /// A meeting settles the question, since absent members do not object. Between meetings silence
+    /// is not consent: all but those who may be `missing` must have spoken. An objection under
+    /// judgement keeps the stage open. Before a body without members, the proposal lapses.
     ///
     /// # Source
     /// Holacracy constitution v5, art. 3.2-3.3, which has one objection block; the asynchronous
@@ -156,6 +158,7 @@ impl Rule for Consent {
         let silent = silent.map_or_else(String::new, |missing| {
             format!(", but {} may stay silent", count(missing))
         });
+
         match self.blocked_by {
             _ if article.is_own_cell => "each team decides for itself".to_owned(),
             _ if !article.is_final => format!("{who} must agree{meeting}{silent}"),

@@ -42,7 +42,7 @@ pub struct Conviction {
     pub keeps: Ratio,
 }
 
-/// Why there is no game of it.
+/// Why conviction voting and continuous approval are no simple voting games.
 pub(super) const NO_GAME_REASON: &str = "support gathers without an end, against a bar that moves";
 
 fn default_half_life() -> Length {
@@ -66,8 +66,8 @@ impl Resolve for Conviction {
 }
 
 impl Rule for Conviction {
-    /// Passed as soon as conviction exceeds `rho S / ((1 - alpha) (beta - r)^2)`, compared exactly;
-    /// until then, for ever if need be, open.
+    /// Passes as soon as conviction exceeds `rho S / ((1 - alpha) (beta - r)^2)`, compared exactly.
+    /// Until then the stage stays open, for ever if need be.
     ///
     /// * `S`: the weight of the electorate; `r`: what is asked for, as a share of the pool.
     ///
@@ -78,8 +78,8 @@ impl Rule for Conviction {
         if self.exceeds_threshold(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
     }
 
-    /// Conviction this morning: `y' = alpha y + x` for every tick since it was last counted,
-    /// rounded down to the unit.
+    /// Updates the conviction to the start of this tick: `y' = alpha y + x` for every tick since it
+    /// was last counted, rounded down to the unit.
     fn remember(&self, facts: &Facts) -> Option<Memory> {
         let before = facts.memory;
         let since = before.since.unwrap_or(Ticks(0));
@@ -90,8 +90,8 @@ impl Rule for Conviction {
         Some(Memory { gathered, since: Some(facts.elapsed), ..before })
     }
 
-    /// Conviction is linear in support: each has gathered its part of it, as if all had supported
-    /// it for as long. Whoever came to it only now has gathered nothing.
+    /// Scales the conviction down to the support that is `left`, as if all had supported the
+    /// proposal equally long. Added support has gathered nothing.
     fn memory_without(&self, memory: Memory, had: &Count, left: &Count) -> Memory {
         let had = had.yes.weight.0;
         let left = left.yes.weight.0;
@@ -147,8 +147,10 @@ impl Rule for Conviction {
 }
 
 impl Conviction {
-    /// `y (b - a) (n P - R d)^2 q > p S b (d P)^2` with `alpha = a / b`, `beta = n / d`,
-    /// `rho = p / q`, the pool `P` and the request `R`; `None` where the request is out of reach.
+    /// Returns whether the conviction exceeds its threshold; `None` if the request is out of reach.
+    ///
+    /// The exact test is `y (b - a) (n P - R d)^2 q > p S b (d P)^2`, with `alpha = a / b`, `beta =
+    /// n / d`, `rho = p / q`, the pool `P` and the request `R`.
     fn exceeds_threshold(&self, facts: &Facts) -> Option<bool> {
         let (asked, pool) = scale_to_fit(facts.setting.asked.0, facts.setting.pool.0, self.reach);
         let whole = self.reach.den.checked_mul(pool)?;
@@ -158,6 +160,7 @@ impl Conviction {
             .checked_mul(pool)?
             .checked_sub(self.reach.den.checked_mul(asked)?)
             .filter(|room| *room > 0)?;
+
         let has = Uint320::product([
             facts.memory.gathered,
             self.keeps.den - self.keeps.num,
@@ -176,7 +179,8 @@ impl Conviction {
     }
 }
 
-/// Both amounts in a unit in which their products with the fraction fit: the same one for both.
+/// Scales both amounts down by one factor, so that their products with the terms of `fraction` fit
+/// into 64 bits.
 fn scale_to_fit(asked: u64, pool: u64, fraction: Ratio) -> (u64, u64) {
     let most = u64::MAX / fraction.num.max(fraction.den).max(1);
     let unit = asked.max(pool) / most + 1;

@@ -76,6 +76,7 @@ impl Resolve for Council {
             veto_for,
             keeps_approvals,
         } = written.clone();
+
         match vetoes {
             None => draft.at_least_one("approvals", "approval", approvals),
             Some(vetoes) => draft.at_least_one("vetoes", "veto", vetoes),
@@ -86,6 +87,7 @@ impl Resolve for Council {
                 draft.at_least_one("approvals", "approval", approvals);
             }
         }
+
         if or_share.is_some_and(|share| share.num == 0) {
             draft.refuse(
                 "or_share",
@@ -106,6 +108,7 @@ impl Resolve for Council {
                 "add `vetoes = 1`, or take `veto_for` out",
             );
         }
+
         let not_before = not_before.map(|length| draft.ticks("not_before", length));
         let veto_for = veto_for.map(|length| draft.ticks("veto_for", length));
         Council {
@@ -122,7 +125,7 @@ impl Resolve for Council {
 }
 
 impl Council {
-    /// A council that passes as soon as it has these approvals.
+    /// Creates a council that passes a proposal as soon as it has this many approvals.
     pub fn of(approvals: u32) -> Council {
         Council {
             body: String::new(),
@@ -144,7 +147,7 @@ impl Council {
         approvals >= self.approvals || self.or_share.is_some_and(is_reached)
     }
 
-    /// Whether there are approvals enough, and whether there may still be.
+    /// Returns whether a proposal has enough approvals, and whether enough are still possible.
     fn approval_status(&self, facts: &Facts) -> (bool, bool) {
         let enough = |approvals: u32| self.is_enough(approvals, facts.electorate);
         let reach =
@@ -164,12 +167,13 @@ impl Council {
 }
 
 impl Rule for Council {
-    /// An abstention is final and counts as not approving. A meeting that brings neither an answer
-    /// nor its impossibility lets the question lapse: the members who were away stopped it, and
-    /// nobody spoke.
+    /// Passes with enough approvals, and blocks once they are out of reach.
     ///
-    /// The first moment after a length of time is over it. Enough vetoes block at once: the source
-    /// holds such a proposal until it expires, which ends the same.
+    /// An abstention is final and counts as not approving. If a meeting ends with neither result,
+    /// the proposal lapses: absence stopped it, and not opposition.
+    ///
+    /// A waiting time is over once exactly its length has elapsed. Enough vetoes block at once. The
+    /// source holds such a proposal until it expires, which has the same outcome.
     ///
     /// # Source
     /// Aragon multisig and Safe: m of n. Their deadline is the stage's `lapses_after`, not part of
@@ -206,6 +210,7 @@ impl Rule for Council {
             vec![Defect { is_fatal: true, ..Defect::new(Flaw::UnmetQuorum, key, message, hint) }]
         };
         let Council { approvals, committees, .. } = self;
+
         if let Some(needed) = committees {
             let able =
                 |groups: &Vec<u32>| groups.iter().filter(|members| *members >= approvals).count();
@@ -221,19 +226,21 @@ impl Rule for Council {
                 return fatal("committees", message, hint);
             }
         }
+
         let needed = approvals.saturating_mul(committees.unwrap_or(1));
         if let Some(seats) = electors.seats.filter(|seats| needed > *seats) {
             let message =
                 format!("expected at most {seats} approvals, one for each seat, found {needed}");
             return fatal("approvals", message, "");
         }
+
         Vec::from_iter(self.vetoes.and_then(|vetoes| {
             Defect::too_many_objections("vetoes", vetoes, "vetoes", electors.seats)
         }))
     }
 
-    /// What is refused between meetings ends before the others have spoken, and tells nothing of
-    /// how many would have.
+    /// Returns whether enough members took part to reach the approvals. A refusal between meetings
+    /// gives no check if too few have spoken, since it ends the stage before the others can.
     fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
         let cast = facts.count.cast().seats;
         let committees = self.committees.unwrap_or(1);
@@ -291,6 +298,7 @@ impl Rule for Council {
             (None, n) if n > 1 && n == article.seats => format!("{who} must all approve"),
             (None, _) => format!("{approvals} of {who} must approve"),
         };
+
         let vetoes = match self.vetoes {
             None => String::new(),
             Some(0 | 1) => " and none may object".to_owned(),
@@ -302,6 +310,7 @@ impl Rule for Council {
         let or_share = self.or_share.map_or_else(String::new, |share| {
             format!(" (or {} of those in office)", at_least(share, exact_part))
         });
+
         format!("{approve}{or_share}{vetoes}{least}{}", article.meeting)
     }
 
@@ -480,6 +489,7 @@ mod tests {
             let groups = spoken.map(committee);
             let facts = Facts { groups: &groups, ..quiet(seats(9)) };
             assert_eq!(rule.verdict(&facts), verdict, "{spoken:?}");
+
             let tabled = Facts { tabled: true, ..facts };
             assert_eq!(
                 rule.verdict(&tabled),
@@ -498,6 +508,7 @@ mod tests {
             ..Council::of(2)
         };
         let silent = Council { approvals: 0, ..staged.clone() };
+
         for (rule, elapsed, yes, no, verdict) in [
             (&staged, 2, 5, 0, Open),
             (&staged, 6, 5, 1, Open),
@@ -514,6 +525,7 @@ mod tests {
                 Facts { elapsed: Ticks(elapsed), count: ballots(yes, no, 0), ..quiet(seats(5)) };
             assert_eq!(rule.verdict(&facts), verdict, "{rule:?} at {elapsed}: yes {yes}, no {no}");
         }
+
         assert_eq!((staged.wakes(), Council::of(2).wakes()), (Some(Ticks(7)), None));
     }
 }

@@ -46,6 +46,7 @@ impl Early {
             seats: all.seats.saturating_sub(cast.seats),
             weight: Weight(all.weight.0.saturating_sub(cast.weight.0)),
         };
+
         match self {
             Early::Never => Verdict::Open,
             Early::Super(share) => {
@@ -56,6 +57,7 @@ impl Early {
                     ..*facts
                 };
                 let is_safe = share.value() <= 0.5 || vote.passes_on_tally(&opposed) == Some(true);
+
                 if enough && is_safe && vote.passes_on_tally(facts) == Some(true) {
                     Verdict::Pass
                 } else {
@@ -69,6 +71,7 @@ impl Early {
                 let now = result((count, vetoes));
                 let may_end =
                     now == Verdict::Pass || now == Verdict::Block && self == Early::Decided;
+
                 let extremes = [
                     (Count { yes: count.yes + rest, ..count }, vetoes),
                     (Count { no: count.no + rest, ..count }, vetoes + rest),
@@ -81,7 +84,8 @@ impl Early {
         }
     }
 
-    /// When that is, behind a sentence on the vote.
+    /// Returns a clause on when the vote ends early, to append to a sentence about the vote; empty
+    /// if it never does.
     pub fn told(self) -> &'static str {
         match self {
             Early::Never => "",
@@ -90,7 +94,7 @@ impl Early {
         }
     }
 
-    /// The same in full.
+    /// Returns the full sentence on when the vote ends early; `None` if it never does.
     pub fn provision(self) -> Option<String> {
         match self {
             Early::Never => None,
@@ -131,7 +135,7 @@ pub enum Late<T = Ticks> {
 }
 
 impl Late<Length> {
-    /// The same in ticks, for a vote with this period and quorum.
+    /// Checks the extension against a vote's period and quorum, and converts its lengths to ticks.
     pub fn resolved(self, period: Option<Length>, quorum: Quorum, draft: &mut dyn Draft) -> Late {
         match (self, period) {
             (Late::Never, _) => Late::Never,
@@ -148,6 +152,7 @@ impl Late<Length> {
                     let hint = "add a `quorum`, or take `late` out";
                     draft.refuse("late", "a vote without a quorum is never extended by it", hint);
                 }
+
                 draft.above_zero("late.quorum_extends", extension);
                 Late::QuorumExtends(draft.ticks("late.quorum_extends", extension))
             }
@@ -162,6 +167,7 @@ impl Late<Length> {
                         "",
                     );
                 }
+
                 Late::ObjectionOnly {
                     last: draft.ticks(keys[0], last),
                     lasts: draft.ticks(keys[1], lasts),
@@ -172,7 +178,7 @@ impl Late<Length> {
 }
 
 impl Late {
-    /// When and by how much, in a sentence; `time` says a length.
+    /// Returns a sentence on when and by how much a vote is extended; `time` formats a length.
     pub fn provision(self, time: &dyn Fn(Ticks) -> String) -> Option<String> {
         match self {
             Late::Never => None,

@@ -11,19 +11,19 @@ use serde::Serialize;
 pub enum Flaw {
     /// Limits of cost leave a gap, or overlap.
     GapOrOverlap,
-    /// A share asks for other seats than the fraction that it was rounded from.
+    /// A rounded share needs another number of seats than the fraction that it stands for.
     RoundedThreshold,
-    /// Those who take part are practically never enough.
+    /// A quorum can practically never be met.
     UnmetQuorum,
-    /// Nothing comes to a stage.
+    /// No proposal can reach a stage.
     UnreachableStage,
     /// One seat passes or stops everything, and no rule says so.
     DecisiveSeat,
-    /// Time is over before people have read.
+    /// A stage ends before members have had time to read.
     ShortWindow,
     /// What one person decides waits for a meeting.
     OfficeAtMeeting,
-    /// Nobody holds what is counted.
+    /// Nobody holds what the votes are weighted by.
     UnheldWeight,
     /// Objections can never be enough.
     FutileObjections,
@@ -57,20 +57,20 @@ pub enum Flaw {
 /// One drafting error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Defect {
-    /// Its kind.
+    /// The kind of drafting error.
     pub flaw: Flaw,
-    /// Dotted path of what is to blame; a rule gives it from its own table on.
+    /// The dotted path of the key at fault. A rule gives it relative to its own table.
     pub path: String,
     /// What is wrong: lower case, no full stop.
     pub message: String,
-    /// What mends it; empty where the key says it all.
+    /// How to fix the error; empty if the message makes that obvious.
     pub hint: String,
-    /// Whether a scenario with it is refused.
+    /// Whether a scenario with this error is refused, rather than warned about.
     pub is_fatal: bool,
 }
 
 impl Defect {
-    /// One that is worth a warning.
+    /// Creates a defect that is only a warning.
     pub fn new(
         flaw: Flaw,
         path: impl Into<String>,
@@ -86,9 +86,10 @@ impl Defect {
         }
     }
 
-    /// That of a share which asks for another number of seats than the simple fraction that it was
-    /// rounded from: seven of nine for `66.7%`, six for `2/3`; or than the majority that `51%`
-    /// stands for. `None` where both ask for the same.
+    /// Returns a warning if a rounded share needs another number of seats than what it stands for.
+    ///
+    /// For example, `66.7%` needs seven of nine, and `2/3` needs six. `51%` is compared with a
+    /// simple majority.
     pub fn of_rounding(path: &str, share: Ratio, reach: Enough, seats: u32) -> Option<Defect> {
         let (share, reach) =
             share.strictly_above().map_or((share, reach), |share| (share, Enough::Above));
@@ -97,6 +98,7 @@ impl Defect {
             Enough::Above => share.floor_of(seats.into()) + 1,
             Enough::Down => share.floor_of(seats.into()),
         };
+
         let (meant, expected, hint) =
             if matches!((share.num, share.den), (51, 100) | (501, 1_000)) && seats > 0 {
                 let most = u64::from(seats / 2 + 1);
@@ -116,14 +118,14 @@ impl Defect {
                     format!("write `\"{num}/{den}\"` if that is what it was rounded from"),
                 )
             };
+
         let found = needed(share);
         let message =
             format!("`{share}` asks for {found} of {seats} seats, {meant} for {expected}");
         (found != expected).then(|| Defect::new(Flaw::RoundedThreshold, path, message, hint))
     }
 
-    /// That of more objections, or whatever else stops a proposal, than there are seats; `None`
-    /// where there are enough.
+    /// Returns a warning if blocking needs more objections or vetoes than there are seats.
     pub(super) fn too_many_objections(
         key: &str,
         needed: u32,
@@ -136,7 +138,7 @@ impl Defect {
         Some(Defect::new(Flaw::FutileObjections, key, never, format!("ask for at most {seats}")))
     }
 
-    /// The same, seen from above the table at this path.
+    /// Returns the defect with the path of its enclosing `table` put before its own.
     #[must_use]
     pub fn within(self, table: &str) -> Defect {
         Defect { path: format!("{table}.{}", self.path), ..self }

@@ -163,18 +163,19 @@ impl Election {
         )
     }
 
-    /// Whether somebody who has served so many terms in a row may stand.
+    /// Returns whether a member who has `served` this many terms in a row may stand again.
     pub fn may_stand(&self, served: u32) -> bool {
         self.terms.is_none_or(|most| served < most)
     }
 
-    /// Seats that so many electors are sure of against so many others, if both sides have
-    /// candidates enough and spread their votes as well as they can. A tie goes to the others.
+    /// Returns the seats that `electors` are sure to win against `others`, if both sides have
+    /// enough candidates and spread their votes as well as they can. A tie goes to the others.
     pub fn seats_won(&self, electors: u32, others: u32) -> u32 {
         self.seats_won_by_weight(electors.into(), others.into())
     }
 
-    /// As [`Election::seats_won`], if every unit of weight could vote by itself.
+    /// Returns the sure seats as [`Election::seats_won`] does, as if every unit of weight voted by
+    /// itself.
     #[doc(hidden)]
     pub fn seats_won_by_weight(&self, electors: u64, others: u64) -> u32 {
         match self.ballot {
@@ -189,7 +190,7 @@ impl Election {
         }
     }
 
-    /// Votes of each elector.
+    /// Returns the number of votes that each elector has.
     pub fn votes_each(&self) -> u32 {
         match self.ballot {
             Ballot::Single | Ballot::Stv => 1,
@@ -197,7 +198,8 @@ impl Election {
         }
     }
 
-    /// In words, with who the `electors` are; `time` says a length.
+    /// Describes the election in full sentences. `electors` names who votes, and `time` formats a
+    /// length.
     pub fn provisions(&self, electors: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
         let recall = |recall: Recall| {
             let every = time(recall.every);
@@ -205,6 +207,7 @@ impl Election {
             Prose::of(format!("every {every} those in office can be recalled by {share} of the electors"))
                 .and("an election follows at once, and they may not stand in it or for a vacancy until a full term has passed")
         };
+
         let weight = self.weight.and_then(|basis| match basis {
             Basis::PerSeat => None,
             Basis::Contribution => Some("the money that they pledged"),
@@ -212,6 +215,7 @@ impl Election {
             Basis::Reputation => Some("their reputation"),
             Basis::Mixed(_) => Some("a mix of their holdings"),
         });
+
         let is_partial = self.ballot == Ballot::Block
             && (self.staggered.is_some() || self.by_election.is_some());
         let votes = if is_partial {
@@ -231,6 +235,7 @@ impl Election {
                 counted(most, "seat")
             )
         };
+
         let (ballot, count) = match self.ballot {
             Ballot::Single | Ballot::Block => {
                 (format!("each elector votes for {votes}"), "the most votes win")
@@ -244,6 +249,7 @@ impl Election {
                 "the seats are filled by the single transferable vote, with the Droop quota and the Scottish rules",
             ),
         };
+
         Prose::of(format!(
             "they are the candidates for {seats}, filled every {} by a vote of {electors}",
             time(self.term)
@@ -322,7 +328,8 @@ pub fn elect_with_lots(
 }
 
 impl Recall {
-    /// Whether as many as it takes want it. A body without electors recalls nobody.
+    /// Returns whether the `unhappy` electors are enough for a recall. A body without electors
+    /// recalls nobody.
     pub fn is_wanted_by(&self, unhappy: u64, electors: u64) -> bool {
         electors > 0 && self.share.is_reached_by(unhappy, electors)
     }

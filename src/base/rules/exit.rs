@@ -154,7 +154,7 @@ fn zero_days<T: From<Length>>() -> T {
 }
 
 impl Exit {
-    /// Where no right is written anybody may still resign, and takes nothing along.
+    /// Returns the default exit right: anybody may resign with this notice, and gets no refund.
     pub const fn resigning(notice: Ticks) -> Exit {
         Exit {
             takes: Takes::Nothing,
@@ -170,20 +170,20 @@ impl Exit {
         }
     }
 
-    /// Whether notice can be given now: a moment at the end of the lock-up is in, at the end of a
-    /// window is out.
+    /// Returns whether notice can be given now. It can in the tick at which the lock-up ends, but
+    /// not in the tick at which a window closes.
     pub fn takes_notice(&self, now: Tick) -> bool {
         let inside =
             self.window.is_none_or(|window| now.0 % window.every.0.max(1) < window.lasts.0);
         now.0 >= self.lock_up.0 && inside
     }
 
-    /// What of a claim is paid out before any shortage.
+    /// Returns a claim less the exit penalty, which is rounded up.
     pub fn after_penalty(&self, claim: Money) -> Money {
         Money(claim.0 - self.penalty.ceil_of(claim.0).min(claim.0))
     }
 
-    /// When members may leave, in words; `time` says a length.
+    /// Describes in full sentences when members may leave; `time` formats a length.
     pub fn notice_provisions(&self, time: &dyn Fn(Ticks) -> String) -> Prose {
         let not = if self.notice.retractable { "" } else { " not" };
         let notice = match (self.fork, self.notice.length) {
@@ -203,6 +203,7 @@ impl Exit {
                     .and(format!("a notice may{not} be taken back"))
             }
         };
+
         let window = |Window { every, lasts }| {
             format!("notice can be given only for {} once every {}", time(lasts), time(every))
         };
@@ -219,7 +220,7 @@ impl Exit {
             .and_if(self.tranches_stay_due, "a funder keeps paying its pledge until it has left")
     }
 
-    /// What they take along, in words.
+    /// Describes in full sentences the refund that leavers get.
     pub fn payment_provisions(&self) -> Prose {
         let charged = match self.charged {
             Charging::ProRata => "to all contributions in proportion",
@@ -229,6 +230,7 @@ impl Exit {
             }
             Charging::LeadFirst => "to the largest contributor first",
         };
+
         let takes = match self.takes {
             Takes::Nothing => return Prose::of("members who leave get no refund"),
             Takes::OwnUncommitted => {
@@ -240,6 +242,7 @@ impl Exit {
             }
             Takes::Deposit => Prose::of("those who leave take along all that they have paid in"),
         };
+
         let paid = match self.paid {
             PaidOut::Batch => {
                 "if the uncommitted money falls short, the payments to all who leave on the same day are reduced in proportion"
@@ -248,6 +251,7 @@ impl Exit {
                 "they are paid in the order of their notices, as long as the uncommitted money lasts"
             }
         };
+
         takes
             .and_if(
                 self.penalty.num > 0,
@@ -257,7 +261,8 @@ impl Exit {
     }
 }
 
-/// What leavers are paid who claim at the same time, in this order, from this much free money.
+/// Reduces the claims of members who leave together to what the `free` money can pay, in proportion
+/// or in order.
 ///
 /// * `claims`: after penalties; replaced by the payments, whose sum is at most `free`.
 pub fn settle(paid: PaidOut, free: Money, claims: &mut [Money]) {
@@ -288,8 +293,8 @@ pub fn portion(whole: Money, part: u128, of: u128) -> Money {
     Money(u64::try_from(u128::from(whole.0) * part / of).unwrap_or(u64::MAX))
 }
 
-/// The same of tokens, of which there may be more than 64 bits hold; of a part that is no more than
-/// `of`.
+/// Returns `whole * part / of`, rounded down, for amounts of tokens that may exceed 64 bits; 0 if
+/// `of` is zero. `part` must not exceed `of`.
 ///
 /// # Source
 /// MolochVentures/moloch @4e786db8, `Moloch.sol` `fairShare`; HausDAO/Baal @ee3d5ab9, `_ragequit`.
@@ -297,8 +302,8 @@ pub fn part_of(whole: u128, part: u128, of: u128) -> u128 {
     if of == 0 { 0 } else { u128::try_from(BigUint::from(whole) * part / of).unwrap_or(u128::MAX) }
 }
 
-/// How much of its payment a leaver loses by standing behind `ahead` instead of in front: 0
-/// nothing, 1 all of it. `None` when there is nothing to lose.
+/// Returns the share of its refund that a leaver loses because claims of `ahead` come first, 0
+/// to 1. Returns `None` if there is nothing to lose.
 pub fn loss_from_waiting(paid: PaidOut, free: Money, ahead: Money, own: Money) -> Option<Ratio> {
     let payment = |first: Money| {
         let mut claims = [first, own];

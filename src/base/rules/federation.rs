@@ -27,9 +27,9 @@ pub enum Federation<S = Vec<Ratio>> {
 /// One group of a body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Party {
-    /// Its place among the groups of the body.
+    /// The group's index among the groups of the body.
     pub place: usize,
-    /// Seats that are held.
+    /// The number of the group's seats that are held.
     pub seats: u32,
 }
 
@@ -56,8 +56,8 @@ impl Federation {
         }
     }
 
-    /// A seat's part of its group's pot. A group whose seats weigh nothing leaves its pot to
-    /// nobody.
+    /// Returns a seat's part of its group's total votes, `pot`, in proportion to its `own` weight.
+    /// If the group's seats weigh nothing, nobody gets its votes.
     pub fn part(pot: Weight, own: Weight, group: Weight) -> Weight {
         let part = (u128::from(pot.0) * u128::from(own.0)).checked_div(u128::from(group.0));
         Weight(
@@ -65,7 +65,7 @@ impl Federation {
         )
     }
 
-    /// In a sentence, of a body with these groups.
+    /// Describes in a sentence how a body's votes are divided among these groups.
     pub fn provision(&self, groups: &[String]) -> String {
         let how = match self {
             Federation::Equal => {

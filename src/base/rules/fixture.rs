@@ -4,7 +4,7 @@ use super::route::{Decider, Guard, Judge, Next, Stage};
 use super::{Count, Facts, Mechanism, Side, Timelock};
 use crate::units::{Ratio, Ticks, Weight};
 
-/// So many seats of one vote each.
+/// Returns `n` seats of one vote each.
 pub(crate) fn seats(n: u32) -> Side {
     Side { seats: n, weight: Weight(u64::from(n) * Weight::ONE.0) }
 }
@@ -19,7 +19,7 @@ pub(crate) fn ballots(yes: u32, no: u32, abstain: u32) -> Count {
     Count { yes: seats(yes), no: seats(no), abstain: seats(abstain) }
 }
 
-/// A fraction.
+/// Returns `num / den` in lowest terms.
 pub(crate) fn ratio(num: u64, den: u64) -> Ratio {
     Ratio::new(num, den).expect("tests divide by something")
 }

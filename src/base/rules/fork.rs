@@ -4,7 +4,7 @@
 use super::exit::part_of;
 use crate::units::Ratio;
 
-/// Tokens in escrow against the supply.
+/// The tokens that decide whether a fork can take place: those in escrow, and the supply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fork {
     /// Tokens in the hands of members.
@@ -21,12 +21,13 @@ impl Fork {
         Ratio { num: self.threshold_bps, den: 10_000 }.floor_of_tokens(self.adjusted_supply)
     }
 
-    /// Whether it can be carried out; as many as the threshold are not enough.
+    /// Returns whether the fork can be carried out. The tokens in escrow must exceed the threshold.
     pub fn executable(&self) -> bool {
         self.in_escrow > self.threshold()
     }
 
-    /// What those in escrow take of an asset, rounded down; nothing if it cannot be carried out.
+    /// Returns the part of a treasury's asset that the forking members take, rounded down; 0 if the
+    /// fork cannot be carried out.
     ///
     /// # Source
     /// nounsDAO/nouns-monorepo @86a781ec, `contracts/governance/fork/NounsDAOFork.sol`.

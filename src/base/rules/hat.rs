@@ -33,7 +33,7 @@ impl Resolve for Hat {
     }
 }
 
-/// Whether a candidate can be lifted over the one in power: a tie cannot.
+/// Returns whether a challenger's approval replaces the incumbent's. A tie does not.
 ///
 /// # Source
 /// dapphub/ds-chief @4a833cda, `lift`.
@@ -42,7 +42,8 @@ pub fn lifts(approval: u128, in_force: u128) -> bool {
 }
 
 impl Rule for Hat {
-    /// There is no quorum and no deadline; nobody's approval lifts nothing.
+    /// Passes as soon as the proposal has more approval than the incumbent. There is no quorum and
+    /// no deadline.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let Weight(approval) = facts.count.yes.weight;
         if lifts(approval.into(), facts.setting.in_force.0.into()) {

@@ -59,17 +59,17 @@ pub enum Majority {
 
 /// What a majority asks of the ballots in favour.
 struct Requirement {
-    /// Among which ballots; `None` among the whole electorate.
+    /// The ballots of which the share is taken; `None` for the whole electorate.
     among: Option<QuorumBase>,
     base_total: Side,
-    /// What share of them.
+    /// The share of `base_total` that must be in favour.
     share: Ratio,
-    /// Whether the share itself is too little.
+    /// Whether the share must be exceeded, rather than only reached.
     is_strict: bool,
 }
 
 impl Majority {
-    /// What it takes, in words; `None` for more yes than no.
+    /// Describes the majority in a short clause; `None` for a simple majority.
     pub fn told(&self) -> Option<String> {
         let more = |share| format!("more than {}", part(share));
         let of_all =
@@ -111,7 +111,7 @@ impl Majority {
         }
     }
 
-    /// What there was in favour, and what it takes.
+    /// Returns the weight in favour, together with the weight that the majority requires.
     pub fn gap(&self, count: &Count, electorate: Side) -> Gap {
         let Requirement { among, base_total: whole, share, is_strict: is_more } =
             self.requirement(count, electorate);
@@ -130,7 +130,7 @@ impl Majority {
         }
     }
 
-    /// Returns the share that it requires; one half for a margin.
+    /// Returns the share that the majority requires; one half for a margin.
     pub fn share(&self) -> Ratio {
         match *self {
             Majority::Half | Majority::Margin(_) => Ratio::HALF,
@@ -177,11 +177,12 @@ impl Majority {
         }
     }
 
-    /// What carries, in full.
+    /// Describes the majority in full sentences.
     pub fn provisions(&self) -> Prose {
         if let Majority::Margin(margin) = *self {
             return margin_provisions(&in_votes(margin));
         }
+
         let Requirement { among, share, is_strict, .. } =
             self.requirement(&Count::default(), Side::default());
         let votes = match among {
@@ -192,6 +193,7 @@ impl Majority {
             Some(_) => "the votes cast, abstentions aside,",
             None => "all votes, cast or not,",
         };
+
         let enough = if is_strict {
             format!("more than {} of {votes}", exact_part(share))
         } else if share.num < share.den {
@@ -201,6 +203,7 @@ impl Majority {
         } else {
             return Prose::of("it passes only if everybody who has a vote casts it in favour");
         };
+
         let lapse = match among {
             Some(QuorumBase::Cast) => "it lapses if nobody votes or abstains",
             _ => "it lapses if nobody votes for or against",

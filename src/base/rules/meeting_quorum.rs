@@ -10,7 +10,9 @@ use crate::units::Ratio;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A share of a body's members or of their weight, between a least and a greatest number of members.
+/// The quorum of a meeting: a share of the members or of their weight, between a least and a
+/// greatest number of members.
+///
 /// A plain number is a share of 0 with that least number. Meeting either exactly is enough.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MeetingQuorum {
@@ -21,7 +23,7 @@ pub struct MeetingQuorum {
 /// What a quorum says besides its share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct QuorumTerms {
-    /// `None` if heads are counted.
+    /// The holding of which the share is taken; `None` if members are counted.
     pub weight: Option<QuorumWeight>,
     pub at_least: u32,
     pub at_most: Option<u32>,
@@ -55,7 +57,7 @@ pub struct Attendees {
 }
 
 impl Attendees {
-    /// Returns so many members whose holdings do not matter.
+    /// Returns `heads` members without holdings, for a quorum that only counts members.
     #[inline]
     pub fn counted(heads: u64) -> Attendees {
         Attendees { heads, ..Attendees::default() }
@@ -105,7 +107,7 @@ impl MeetingQuorum {
         (has_share || has_most) && present.heads >= at_least.into()
     }
 
-    /// Returns how many of so many members must be present, if all weigh the same.
+    /// Returns how many of `n_members` must be present, if all weigh the same.
     pub fn n_needed(self, n_members: u64) -> u64 {
         let most = self.terms.at_most.map_or(u64::MAX, u64::from);
         self.share.ceil_of(n_members).min(most).max(self.terms.at_least.into())

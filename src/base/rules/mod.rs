@@ -7,6 +7,18 @@
 //! Money and weight are integers and every threshold is compared exactly; each rule says which side
 //! a tie falls on.
 //!
+//! Start with the `Rule` trait in `rule.rs`, and then `executive.rs`, the simplest rule. The caller
+//! counts ballots and objections into `Facts`, and asks the stage's `Mechanism` for a verdict. A
+//! rule keeps no state: what it must remember between ticks goes into a `Memory`, which the caller
+//! stores. `route` then turns the stage's ending into the proposal's next step.
+//!
+//! Each rule's file holds its form in a scenario, its validation (`Resolve`), its verdict, and the
+//! sentences that describe it (`article`, `provisions`). A new rule is added to the `mechanisms!`
+//! list in this file.
+//!
+//! A *question* is one proposal in one stage. It is *blocked* if members stop it, and *lapses* if
+//! it misses a quorum or runs out of time. It is *tabled* once a meeting has dealt with it.
+//!
 //! # What is where
 //!
 #![doc = include_str!("coverage.md")]
@@ -79,8 +91,9 @@ pub use weight::{Holding, Weighting};
 
 use crate::units::{Money, Ratio, Ticks, Weight};
 
-/// The one list of rules that a stage may have, each with its key in a scenario; it is handed to
-/// the macro that is named. A new rule is its file, and here its module, its name and its line.
+/// Passes the list of all rules that a stage may have, each with its key in a scenario, to the
+/// named macro. A new rule needs its own file, and here its module, its re-export and a line in
+/// this list.
 #[macro_export]
 macro_rules! mechanisms {
     ($then:ident) => {
@@ -118,16 +131,16 @@ macro_rules! mechanisms {
     };
 }
 
-/// What a rule says of a question now.
+/// A rule's current decision on a proposal in a stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Not decided yet.
     Open,
     /// Accepted.
     Pass,
-    /// Stopped by somebody.
+    /// Stopped by members' votes or objections.
     Block,
-    /// Stopped by nobody: no quorum, no time left.
+    /// Ended without a decision, for lack of a quorum or of time.
     Lapse,
 }
 
@@ -136,7 +149,7 @@ pub enum Verdict {
 pub struct Side {
     /// Number of seats.
     pub seats: u32,
-    /// Their weight under the stage's weighting.
+    /// The seats' total weight under the stage's weighting.
     pub weight: Weight,
 }
 
@@ -180,26 +193,26 @@ pub struct Count {
 }
 
 impl Count {
-    /// Everybody who took part.
+    /// Returns the seats and weight of all ballots, abstentions included.
     pub fn cast(&self) -> Side {
         self.yes + self.no + self.abstain
     }
 }
 
-/// Where one group of the electorate stands, for rules that count groups.
+/// The tally of one group of the electorate, for rules that count groups.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct GroupFacts {
     /// All seats of the group.
     pub electorate: Side,
-    /// Its valid objections.
+    /// The group's valid objections.
     pub objections: Side,
-    /// Its ballots in favour, where the rule counts them by group.
+    /// The group's ballots in favour, where the rule counts by group.
     pub approvals: Side,
-    /// The others that were cast, where it does.
+    /// The group's ballots that are not in favour, where the rule counts by group.
     pub refusals: Side,
 }
 
-/// All that a rule may know of a question.
+/// The input of a rule: the tallies, time and circumstances of one proposal in one stage.
 #[derive(Clone, Copy, Debug)]
 pub struct Facts<'a> {
     /// Time since the stage opened.
@@ -213,23 +226,23 @@ pub struct Facts<'a> {
     pub objections: Side,
     /// Objections whose grounds are still being judged.
     pub pending: Side,
-    /// Per group of the electorate, for thresholds by group.
+    /// The tally of each group of the electorate, for thresholds by group.
     pub groups: &'a [GroupFacts],
     /// Whether a meeting has dealt with the question: all who attend have spoken.
     pub tabled: bool,
     /// Moving average of the turnout at this stage, for quorums that follow it.
     pub usual_turnout: Ratio,
-    /// What the rule itself noted on the evenings before.
+    /// What the rule remembers from earlier ticks.
     pub memory: Memory,
-    /// What it is like around the question.
+    /// The circumstances outside the stage, such as the money available.
     pub setting: Setting,
     /// `count` and `objections` without delegated votes; `None` where the rule has no delegation.
     pub own_ballots: Option<(Count, Side)>,
 }
 
 impl Facts<'static> {
-    /// Everybody has had a say, and nobody took a side; a quorum that follows the turnout stands
-    /// where a run begins.
+    /// Returns the facts of a proposal that a meeting has dealt with, without any ballot or
+    /// objection. The usual turnout is one half, as at the start of a run.
     pub fn all_spoken(electorate: Side) -> Facts<'static> {
         Facts {
             elapsed: Ticks(0),
@@ -247,35 +260,35 @@ impl Facts<'static> {
     }
 }
 
-/// What it is like around a question, for rules that ask.
+/// The circumstances outside a stage's tallies, which only some rules read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Setting {
     /// Whether a protest holds back what is decided.
     pub held: bool,
     /// Everybody entitled, as of now; `None` if that is the electorate of the opening.
     pub still: Option<Side>,
-    /// Approval of what is in force.
+    /// The weight that approves the incumbent proposal, under continuous approval.
     pub in_force: Weight,
-    /// Money that is asked for.
+    /// The cost of the proposal.
     pub asked: Money,
-    /// Money that is there.
+    /// The uncommitted money in the account that would pay.
     pub pool: Money,
-    /// Whether a round has chosen it; `None` before the round ends.
+    /// Whether a round has chosen the proposal; `None` before the round ends.
     pub chosen: Option<bool>,
-    /// What is staked on it.
+    /// The state of the bonded claim on the proposal, in a dispute.
     pub claim: dispute::claim::Claim,
 }
 
-/// What a rule remembers of a question from one evening to the next: who keeps it asks
-/// [`Rule::remember`].
+/// What a rule remembers of a proposal from one tick to the next. The caller stores it, and updates
+/// it with [`Rule::remember`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Memory {
-    /// Whether what the rule watches held when it last looked.
+    /// Whether the condition that the rule watches held at the last evaluation.
     pub held: bool,
-    /// Time from the opening to the evening on which it came to hold as the rule waits for; `None`
-    /// while it has not.
+    /// The time from the stage's opening at which the rule's condition came to hold; `None` while
+    /// it has not. Conviction voting stores the time of its last update.
     pub since: Option<Ticks>,
-    /// What has gathered until then.
+    /// The conviction accumulated up to `since`.
     pub gathered: u64,
 }
 

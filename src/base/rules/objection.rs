@@ -22,10 +22,10 @@ pub enum Test {
 }
 
 impl Test {
-    /// All of them, as the constitution asks.
+    /// All four tests, as the Holacracy constitution requires.
     pub const ALL: [Test; 4] = [Test::Harms, Test::IsNew, Test::IsNotSafe, Test::LimitsOwnRole];
 
-    /// What the objector has to show, after `that`.
+    /// Returns what the objector has to show, as a clause to follow `that`.
     pub fn provision(self) -> &'static str {
         match self {
             Test::Harms => "the request does harm",
@@ -36,7 +36,7 @@ impl Test {
     }
 }
 
-/// What is claimed of an objection.
+/// The facts about an objection that its validity tests examine.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Objection {
     /// The proposal would reduce the circle's capacity.
@@ -45,18 +45,18 @@ pub struct Objection {
     pub is_new: bool,
     /// The harm is certain, or it is not safe enough to try.
     pub is_not_safe: bool,
-    /// It limits one of the objector's own roles.
+    /// The proposal limits one of the objector's own roles.
     pub limits_own_role: bool,
     /// The proposal breaks the constitution.
     pub breaks_constitution: bool,
 }
 
 impl Objection {
-    /// Whether it counts where these tests are made: it passes all of them, or the proposal breaks
-    /// the constitution. One that counts stops the proposal.
+    /// Returns whether the objection is valid: it passes all of `tests`, or the proposal breaks the
+    /// constitution. A valid objection stops the proposal.
     ///
     /// # Source
-    /// holacracyone/Holacracy-Constitution v5, art. 3.2.2, which makes all of them.
+    /// holacracyone/Holacracy-Constitution v5, art. 3.2.2, which applies all four tests.
     pub fn passes(self, tests: &[Test]) -> bool {
         let passes = |test: &Test| match test {
             Test::Harms => self.harms,

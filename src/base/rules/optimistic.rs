@@ -120,13 +120,14 @@ pub struct Optimistic<T = Ticks> {
     pub bond: Money,
 }
 
-/// Nobody judges objections.
+/// Returns the default of `judged_by`, under which nobody judges objections.
 pub(super) fn default_judge() -> String {
     "nobody".to_owned()
 }
 
 impl Optimistic {
-    /// A window in which so many objections block at once, on any grounds, judged by nobody.
+    /// Creates a review in which enough objections within `window` block at once, on any grounds
+    /// and without a judge.
     pub fn of(window: Ticks, objections: Objections) -> Optimistic {
         let body = String::new();
         let weight = Basis::PerSeat;
@@ -164,6 +165,7 @@ impl Resolve for Optimistic {
             judged_by,
             bond,
         } = written.clone();
+
         let window = draft.ticks("window", window);
         objections.validate(draft);
         if bond > Money(0) {
@@ -176,14 +178,17 @@ impl Resolve for Optimistic {
                 );
             }
         }
+
         Optimistic { body, window, objections, bites, weight, curve, cap, grounds, judged_by, bond }
     }
 }
 
 impl Rule for Optimistic {
-    /// Open iff `elapsed < window`. At the end enough valid objections block; failing that, the
-    /// window waits as long as objections are being judged that could still change the result; else
-    /// silence has passed it. Meetings do not matter.
+    /// Blocks with enough valid objections, at once or when the window ends, and otherwise passes
+    /// at the end of the window.
+    ///
+    /// The stage stays open beyond the window while objections under judgement could still change
+    /// the result. Meetings do not matter.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let over = facts.elapsed >= self.window;
         let met = self.objections.is_met_by(facts.objections, facts);
@@ -224,6 +229,7 @@ impl Rule for Optimistic {
         let futile = |key, never: &str, hint: &str| {
             Some(Defect::new(Flaw::FutileObjections, key, never, hint))
         };
+
         Vec::from_iter(match &self.objections {
             Objections::Seats(needed) => Defect::too_many_objections(
                 "objections.seats",
@@ -337,6 +343,7 @@ impl Rule for Optimistic {
                 at_least(tier.each, exact_part)
             )
         };
+
         let enough = match &self.objections {
             Objections::Seats(1) if article.seats == 1 => "there is an objection".to_owned(),
             Objections::Seats(1) => "one of them objects".to_owned(),
@@ -352,6 +359,7 @@ impl Rule for Optimistic {
             }
             Objections::Groups(tiers) => tiers.iter().map(tier).collect::<Vec<_>>().join(", or "),
         };
+
         Prose::of(format!("{what} goes to {who} for {}", time(self.window)))
             .and(format!("it passes unless {enough}"))
             .and_if(!meeting.is_empty(), format!("objections can be raised only{meeting}"))
@@ -405,6 +413,7 @@ impl Objections {
     fn validate(&self, draft: &mut dyn Draft) {
         const ZERO_HINT: &str =
             "nothing could pass; `weight_above = 0` asks for any objection at all";
+
         match self {
             Objections::Seats(seats) => draft.at_least_one("objections.seats", "seat", *seats),
             Objections::Weight(share) if share.num == 0 => {
@@ -442,9 +451,10 @@ impl Objections {
         }
     }
 
-    /// Shares are compared exactly, without rounding them to a number of votes. An objection
-    /// without weight is none, so that an electorate without weight cannot object at all, even to a
-    /// share of zero.
+    /// Returns whether `objections` reach the threshold.
+    ///
+    /// Shares are compared exactly, without rounding them to a number of votes. Under a threshold
+    /// by weight, an objection without weight does not count, even against a share of zero.
     fn is_met_by(&self, objections: Side, facts: &Facts) -> bool {
         let part = objections.weight.0;
         let whole = facts.electorate.weight.0;
@@ -459,7 +469,8 @@ impl Objections {
 }
 
 impl GroupTier {
-    /// A tie within a group is enough. A group without weight never objects.
+    /// Returns whether enough groups each object with the tier's share of their weight. Exactly
+    /// that share is enough, and a group without weight never objects.
     fn is_met_by(&self, groups: &[GroupFacts]) -> bool {
         let objecting = groups.iter().filter(|group| {
             let part = group.objections.weight.0;

@@ -13,7 +13,7 @@ use crate::written::{Factor, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Why there is no game of a quorum that counts votes against.
+/// Why a vote whose quorum counts only votes against is no simple voting game.
 pub const PERVERSE: &str =
     "a vote in favour can stop a request, because the quorum counts votes against";
 
@@ -109,8 +109,10 @@ pub enum Quorum {
 }
 
 impl Quorum {
-    /// What it takes, in words; `None` for nothing. `is_plain`: whether more yes than no carries,
-    /// which a small share in favour does not say.
+    /// Describes the quorum in a short clause; `None` if it requires nothing.
+    ///
+    /// * `is_plain`: whether the vote needs a simple majority. The clause then says so where a
+    ///   small share in favour could seem enough.
     pub fn told(&self, is_plain: bool, votes: &dyn Fn(Weight) -> String) -> Option<String> {
         let must = match self.counted() {
             QuorumBase::Cast => "must take part",
@@ -120,6 +122,7 @@ impl Quorum {
             QuorumBase::No => "must say no",
         };
         let more = if is_plain { "more must say yes than no, and " } else { "" };
+
         Some(match *self {
             _ if self.share().is_some_and(|share| share.num == 0) => return None,
             Quorum::None => return None,
@@ -156,7 +159,7 @@ impl Quorum {
         })
     }
 
-    /// Which ballots count.
+    /// Returns which ballots count towards the quorum.
     pub fn counted(&self) -> QuorumBase {
         match self {
             Quorum::None
@@ -173,7 +176,7 @@ impl Quorum {
         }
     }
 
-    /// What is needed as a fixed share of the electorate's weight, where it is one.
+    /// Returns the share of the electorate's weight that the quorum needs, if it is a fixed share.
     pub fn share(&self) -> Option<Ratio> {
         match self {
             Quorum::Participation(share)
@@ -204,8 +207,8 @@ impl Quorum {
         self.is_enough(self.counted().counted_votes(facts), rounding, facts)
     }
 
-    /// What there was of what it counts, and the least that would have been enough. Under
-    /// [`Quorum::SquareRoot`] a seat weighs one vote in both.
+    /// Returns the ballots that count towards the quorum, and the least weight that would meet it.
+    /// Under [`Quorum::SquareRoot`] a seat weighs one vote in both.
     pub fn gap(&self, rounding: Rounding, facts: &Facts) -> Gap {
         let counted = self.counted();
         let whole = facts.electorate;
@@ -217,6 +220,7 @@ impl Quorum {
             };
             return Gap { needed: Weight(least(u64::MAX, enough)), ..gap };
         }
+
         let one_each = |seats: u32| Weight(u64::from(seats) * Weight::ONE.0);
         let enough = |seats: u64| {
             u32::try_from(seats)
@@ -227,10 +231,11 @@ impl Quorum {
         Gap { had, whole, needed, ..gap }
     }
 
-    /// Whether so much of what it counts meets it, all else being as it is.
+    /// Returns whether the `counted` ballots would meet the quorum, with all other facts unchanged.
     fn is_enough(&self, counted: Side, rounding: Rounding, facts: &Facts) -> bool {
         let part = counted.weight.0;
         let whole = facts.electorate.weight.0;
+
         match *self {
             Quorum::None => true,
             Quorum::Participation(share)
@@ -269,7 +274,7 @@ impl Quorum {
         }
     }
 
-    /// What it takes, in full; `votes` says a weight.
+    /// Describes the quorum in full sentences; `votes` formats a weight.
     pub fn provisions(&self, rounding: Rounding, votes: &dyn Fn(Weight) -> String) -> Prose {
         let are = match self.counted() {
             QuorumBase::Cast => "are cast, abstentions included",
@@ -282,6 +287,7 @@ impl Quorum {
         let of_all =
             |share| least(format!("{} of the votes in the body", at_least(share, exact_part)));
         let rounded = |way: &str| format!("the number needed is rounded {way} to a whole vote");
+
         match *self {
             Quorum::None => Prose::of("there is no minimum turnout"),
             Quorum::Participation(share)
@@ -304,25 +310,25 @@ impl Quorum {
     }
 }
 
-/// How far a vote stayed from what it needs.
+/// The ballots that a vote had towards a quorum or a majority, and the weight that it needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gap {
-    /// Which ballots help.
+    /// Which ballots count towards the requirement.
     pub counted: QuorumBase,
-    /// Among which ballots; `None` among the whole electorate.
+    /// The ballots of which a share is required; `None` for the whole electorate.
     pub among: Option<QuorumBase>,
-    /// How many there were that help.
+    /// The seats and weight of the ballots that count.
     pub had: Side,
-    /// How many there were in all, or are entitled.
+    /// The seats and weight of the base that `among` names.
     pub whole: Side,
-    /// How much would have been enough.
+    /// The weight that is required.
     pub needed: Weight,
-    /// Whether it takes more than that.
+    /// Whether `needed` must be exceeded, rather than only reached.
     pub is_more: bool,
 }
 
-/// The least number up to `most` that is enough, where more is never worse; `most` if none below it
-/// is.
+/// Returns, by bisection, the least number for which the monotone test `enough` holds; `most` if
+/// none below that does.
 pub fn least(most: u64, enough: impl Fn(u64) -> bool) -> u64 {
     let mut low = 0;
     let mut high = most;
@@ -346,12 +352,12 @@ impl QuorumBase {
     }
 }
 
-/// Weight down to the whole vote.
+/// Rounds a weight down to a whole number of votes.
 fn floor_to_whole_vote(weight: u64) -> u64 {
     weight / Weight::ONE.0 * Weight::ONE.0
 }
 
-/// Weight up to the whole vote.
+/// Rounds a weight up to a whole number of votes.
 fn ceil_to_whole_vote(weight: u64) -> u64 {
     weight.div_ceil(Weight::ONE.0).saturating_mul(Weight::ONE.0)
 }
@@ -429,6 +435,7 @@ mod tests {
     #[test]
     fn a_quorum_reports_the_least_that_meets_it() {
         let third = ratio(1, 3);
+
         for (quorum, rounding, had, needed) in [
             (Quorum::Participation(third), Rounding::Exact, 6, 3_333_334),
             (Quorum::For(third), Rounding::Ceil, 3, 4_000_000),

@@ -5,24 +5,24 @@ use super::Facts;
 use super::quorum::{Quorum, QuorumBase, Rounding};
 use crate::units::Ratio;
 
-/// What a rule asks of the whole electorate, so that staying away counts against it, and how one
-/// decision fared.
+/// How one decision fared against a requirement on the whole electorate, such as a quorum, which
+/// absent members count against.
 #[derive(Clone, Copy, Debug)]
 pub struct QuorumCheck {
-    /// Its key in the rule's table.
+    /// The requirement's key in the rule's table.
     pub key: &'static str,
-    /// Which ballots help.
+    /// Which ballots count towards the requirement.
     pub counted: QuorumBase,
-    /// Those that there were, over the electorate: seats or weight, as the rule counts, and not
-    /// reduced.
+    /// The counted ballots over the electorate, as an unreduced fraction of seats or of weight,
+    /// whichever the rule counts.
     pub had: Ratio,
-    /// Whether they were enough.
+    /// Whether the requirement was met.
     pub is_met: bool,
-    /// A value for the key, as TOML, for which so much would be enough.
+    /// Formats, as TOML, a value for `key` that the given participation would meet.
     pub lowered: fn(Ratio) -> String,
 }
 
-/// A share as TOML, rounded down to the percent, or below that to a hundredth of one.
+/// Formats a share as TOML, rounded down to a whole percent or, below 1 %, to a hundredth of one.
 pub fn share_below(share: Ratio) -> String {
     match (share.floor_of(100), share.floor_of(10_000)) {
         (0, hundredths @ 1..) => format!("\"0.{hundredths:02}%\""),
@@ -31,7 +31,7 @@ pub fn share_below(share: Ratio) -> String {
 }
 
 impl Quorum {
-    /// How a vote fared with it; `None` where nothing is asked for.
+    /// Returns how a vote fared against this quorum; `None` if there is no quorum.
     pub(super) fn quorum_check(&self, rounding: Rounding, facts: &Facts) -> Option<QuorumCheck> {
         let counted = self.counted();
         let lowered: fn(Ratio) -> String = match counted {

@@ -62,13 +62,14 @@ impl Reputation {
         Weight(u64::try_from(points).unwrap_or(u64::MAX))
     }
 
-    /// What is left after one loss; what is lost is rounded up, so that everything fades in the
-    /// end.
+    /// Returns the points that are left after one decay. The loss is rounded up, so that all
+    /// reputation fades in the end.
     pub fn faded(&self, points: Weight) -> Weight {
         Weight(points.0 - self.fades.ceil_of(points.0).min(points.0))
     }
 
-    /// In words, with the `reference` cost; `time` says a length.
+    /// Describes the rule in full sentences. `reference` is the formatted reference cost, and
+    /// `time` formats a length.
     pub fn provisions(&self, reference: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
         let points = |points: Weight| with_noun(points.votes(), "point");
         Prose::of(format!("everybody starts with {} of reputation", points(self.start)))

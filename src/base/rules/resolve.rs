@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-// What keys of several rules stand for where a scenario leaves them out.
+// Defaults that the keys of several rules share.
 pub(super) fn default_one() -> u32 {
     1
 }
@@ -20,7 +20,7 @@ pub(super) fn twenty_percent() -> Ratio {
 /// The scenario that a rule is written in, as far as the rule needs it. Keys are those of the
 /// rule's own table.
 pub trait Draft {
-    /// A length in ticks. One that is no whole number of them is told of.
+    /// Converts a length to ticks, and reports it if it is not a whole number of ticks.
     fn ticks(&mut self, key: &str, length: Length) -> Ticks;
 
     /// Length of a tick.
@@ -29,16 +29,16 @@ pub trait Draft {
     /// Money in the fullest purse.
     fn fullest_purse(&self) -> Money;
 
-    /// Tells of a bond or a fee that nobody could pay.
+    /// Reports a bond or a fee that no member's purse could pay.
     fn check_purses(&mut self, key: &str, money: Money);
 
     /// Whether the members of a body are drawn by lot for each proposal.
     fn is_drawn(&self, body: &str) -> bool;
 
-    /// Refuses what stands at a key, with a way out; an empty one if there is none to tell.
+    /// Reports an error in the value of `key`, with a hint on how to fix it, which may be empty.
     fn refuse(&mut self, key: &str, message: &str, hint: &str);
 
-    /// Says that what stands at a key is hardly meant so.
+    /// Warns that the value of `key` is valid, but unlikely to be meant.
     fn warn(&mut self, key: &str, message: &str, hint: &str);
 
     /// Refuses a length of zero.
@@ -56,25 +56,24 @@ pub trait Draft {
     }
 }
 
-/// Who is asked in a stage, once all bodies are known.
+/// The size of a stage's electorate, against which a rule is checked for drafting errors.
 pub struct Electors {
     /// Seats of the body, of the smallest where each team decides for itself; `None` where there is
     /// no such number.
     pub seats: Option<u32>,
-    /// By body that may be asked, members of each of its groups.
+    /// The size of each group, for each body that may decide the stage.
     pub groups: Vec<Vec<u32>>,
-    /// What all votes weigh together, in the body where that is least; `None` where it cannot be
-    /// told.
+    /// The total voting weight, in the body where that is least; `None` if it is not known.
     pub votes: Option<Weight>,
 }
 
 /// A rule that a scenario may name.
 pub trait Resolve: Sized {
-    /// The same as somebody writes it: with lengths of time where the rule has ticks. Its
+    /// The rule as a scenario file states it, with lengths of time in place of ticks. Its
     /// documentation is that of the file format.
     type Written: Clone + std::fmt::Debug + DeserializeOwned + Serialize + JsonSchema;
 
-    /// Who decides, by name; `None` where time alone does.
+    /// Returns the name of the deciding body; `None` where time alone decides.
     fn body(written: &Self::Written) -> Option<&str>;
 
     /// Who says whether an objection counts, by name: `nobody`, `other_members` or a body.
@@ -82,12 +81,12 @@ pub trait Resolve: Sized {
         "nobody"
     }
 
-    /// Whether members deal with it together where they meet: neither one decides alone, nor does
-    /// each act in its own time.
+    /// Returns whether members deal with a proposal together if their body has meetings, rather
+    /// than one deciding alone or each acting in its own time.
     fn is_talked_over(_written: &Self::Written) -> bool {
         false
     }
 
-    /// The rule, once all that is wrong with it has been told.
+    /// Converts the written rule for use in a run, and reports all its problems to `draft`.
     fn resolve(written: &Self::Written, draft: &mut dyn Draft) -> Self;
 }

@@ -48,8 +48,7 @@ pub enum Judge {
 }
 
 impl Decider {
-    /// The body that decides, where the members of `own` brought the question forward; `None` where
-    /// nobody does.
+    /// Returns the body that decides on a proposal from the body `own`; `None` if nobody decides.
     pub fn body(self, own: BodyId) -> Option<BodyId> {
         match self {
             Decider::OwnCell => Some(own),
@@ -85,7 +84,7 @@ impl Guard {
 pub enum Next {
     /// To the next stage whose guard holds; passed if none is left, even after a block or a lapse.
     Continue,
-    /// Out of the route.
+    /// Out of the route, as rejected or, after a lapse, as lapsed.
     Reject,
     /// Back to the proposer, who comes back to the same stage; withdrawn when that happened
     /// `at_most` times already.
@@ -94,7 +93,7 @@ pub enum Next {
         at_most: u8,
         /// How long a revision takes.
         takes: Ticks,
-        /// How long the last of them takes.
+        /// How long the last permitted revision takes.
         last: Ticks,
     },
     /// To the named stage, whatever its guard says.
@@ -108,33 +107,33 @@ pub enum Next {
 pub struct Stage {
     /// Name, unique in the route.
     pub name: String,
-    /// When it applies.
+    /// The condition under which the stage applies to a proposal.
     pub guard: Guard,
     /// Who decides.
     pub decider: Decider,
-    /// How.
+    /// The decision rule.
     pub mechanism: Mechanism,
     /// Who says whether an objection counts.
     pub judge: Judge,
     /// Whether ballots are cast at the body's meetings only.
     pub at_meeting: bool,
-    /// Whether the proposer's seat stays out.
+    /// Whether the proposer must stand aside.
     pub recuses_proposer: bool,
-    /// Proposals that are in it at the same time; others of the same kind wait in order. `None` for
+    /// The most proposals in the stage at a time; others of the same kind wait in order. `None` for
     /// any number.
     pub at_a_time: Option<u32>,
-    /// Length of the periods in each of which one proposal enters it; `None` lets all enter at
-    /// once. See [`super::tally::moloch`].
+    /// The length of the periods in each of which one proposal enters the stage; `None` lets all
+    /// enter at once. See [`super::tally::moloch`].
     pub one_per: Option<Ticks>,
     /// A stage still open after this long lapses.
     pub lapses_after: Option<Ticks>,
     /// How long judging takes; `None` waits for the judges' next meeting.
     pub judging: Option<Ticks>,
-    /// After acceptance.
+    /// Where a proposal goes after it passes the stage.
     pub on_pass: Next,
-    /// After a block.
+    /// Where a proposal goes after it is blocked.
     pub on_block: Next,
-    /// After a lapse.
+    /// Where a proposal goes after it lapses.
     pub on_lapse: Next,
     /// Whether everybody stays out who gains from the proposal personally.
     pub recuses_beneficiaries: bool,
@@ -142,9 +141,9 @@ pub struct Stage {
     pub chair: Option<GroupId>,
     /// The office whose holder has the casting vote instead.
     pub chair_office: Option<BodyId>,
-    /// Share of the proposals that are taken to it, where that is a choice.
+    /// The share of proposals that are taken to the stage, if it is optional.
     pub optional: Option<Ratio>,
-    /// Whether an emergency skips it.
+    /// Whether an urgent proposal skips the stage.
     pub is_skipped_if_urgent: bool,
     /// Groups that stay out of every proposal.
     pub recused_groups: Vec<GroupId>,
@@ -154,10 +153,10 @@ pub struct Stage {
     /// The later stage that decides a proposal which passes this one, and exceeds the spending
     /// limit of its body.
     pub beyond: Option<StageId>,
-    /// The rest of `meeting_quorum`.
+    /// The terms of the stage's own meeting quorum, besides the share in `meeting_quorum`.
     #[doc(hidden)]
     pub quorum_terms: QuorumTerms,
-    /// Whether the meeting that ends the stage before it takes it up at once.
+    /// Whether the meeting that ends the previous stage takes this stage up at once.
     #[doc(hidden)]
     pub is_at_same_meeting: bool,
 }
@@ -168,14 +167,14 @@ pub struct Stage {
 pub enum Ending {
     /// Accepted.
     Pass,
-    /// Stopped by somebody.
+    /// Stopped by members' votes or objections.
     Block,
-    /// Stopped by nobody.
+    /// Ended without a decision, for lack of a quorum or of time.
     Lapse,
 }
 
 impl Ending {
-    /// All of them, in the order in which they are declared.
+    /// All endings, in the order in which they are declared.
     pub const ALL: [Ending; 3] = [Ending::Pass, Ending::Block, Ending::Lapse];
 }
 
@@ -183,11 +182,12 @@ impl Ending {
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Likeness {
-    /// They ask other members, or under another rule.
+    /// The stages ask different members, or apply different rules.
     Different,
-    /// They ask the same members under the same rule, but differ in name, timing or where they lead.
+    /// The stages ask the same members under the same rule, but differ in name, timing or where
+    /// they lead.
     SameQuestion,
-    /// They do the same to a proposal.
+    /// The stages treat a proposal in the same way.
     Same,
 }
 
@@ -229,6 +229,7 @@ impl Stage {
             quorum_terms,
             is_at_same_meeting,
         } = other;
+
         let is_same_question = self.guard.only_escalated == *only_escalated
             && self.decider == *decider
             && self.mechanism == *mechanism
@@ -242,6 +243,7 @@ impl Stage {
             && self.meeting_quorum == *meeting_quorum
             && self.quorum_terms == *quorum_terms
             && discriminant(&self.on_block) == discriminant(on_block);
+
         let is_same_course = self.name == *name
             && self.at_meeting == *at_meeting
             && self.is_at_same_meeting == *is_at_same_meeting
@@ -254,6 +256,7 @@ impl Stage {
             && self.on_pass == *on_pass
             && self.on_block == *on_block
             && self.on_lapse == *on_lapse;
+
         match (is_same_question, is_same_course) {
             (false, _) => Likeness::Different,
             (true, false) => Likeness::SameQuestion,
@@ -261,8 +264,8 @@ impl Stage {
         }
     }
 
-    /// The body that judges objections, where the members of `own` brought the question forward;
-    /// `None` where nobody does.
+    /// Returns the body that judges objections to a proposal from the body `own`; `None` if nobody
+    /// judges.
     pub fn judges(&self, own: BodyId) -> Option<BodyId> {
         match self.judge {
             Judge::Nobody => None,
@@ -310,9 +313,9 @@ pub enum Step {
     Revise(StageId, Ticks),
     /// Left the route accepted.
     Passed,
-    /// Left the route stopped by somebody.
+    /// Left the route rejected.
     Rejected,
-    /// Left the route stopped by nobody.
+    /// Left the route after a stage lapsed.
     Lapsed,
     /// Left the route because its revisions were used up.
     Withdrawn,
@@ -484,6 +487,7 @@ mod tests {
             plain(ON_APPEAL),
         ];
         let up = Escalate(StageId(2));
+
         check_begin(&route, &[(0, Enter(StageId(0)))]);
         check(
             &route,
@@ -495,6 +499,7 @@ mod tests {
             ],
         );
         check(&route, &[(2, Pass, 50, 0, Passed), (2, Block, 50, 0, Rejected)]);
+
         let back = vec![
             plain(above(50)),
             stage("appeal", ALWAYS, [Next::Escalate(StageId(0)), Reject, Reject]),
@@ -513,6 +518,7 @@ mod tests {
             stage("second", ALWAYS, [Continue, again(1), again(0)]),
         ];
         let revise = |stage| Step::Revise(StageId(stage), Ticks(5));
+
         check(
             &route,
             &[

@@ -23,13 +23,14 @@ pub enum Asks {
     Ballot,
     /// Consent, or object.
     Consent,
-    /// One ballot over all that wait for the same day, on the day before it.
+    /// One ballot on all competing proposals of a round, cast on the day before it ends.
     Choice(Says),
     /// Nothing: time alone decides.
     Nothing,
 }
 
-/// A stage that opens, in words: everything that depends on the organisation and the day.
+/// The phrases with which a rule announces that its stage opens. They depend on the organisation
+/// and the day.
 pub struct Opening<'w> {
     /// Who decides.
     pub body: &'w str,
@@ -37,13 +38,14 @@ pub struct Opening<'w> {
     pub place: &'w str,
     /// ` until day 9`, where the rule has a clock.
     pub until: &'w str,
-    /// The day on which it is decided together with others.
+    /// The day on which the proposal's round is decided.
     pub ends: &'w str,
 }
 
-/// A rule in a constitution, in words.
+/// The phrases and formatters with which a rule describes itself in a constitution.
 pub struct Article<'w> {
-    /// What comes before them, as the subject of a sentence: `a proposal above €2 000`.
+    /// The proposals that the stage decides, as the subject of a sentence: `a proposal above
+    /// €2 000`.
     pub what: &'w str,
     /// Who decides: `the six stakeholders`.
     pub who: &'w str,
@@ -53,40 +55,39 @@ pub struct Article<'w> {
     pub on: &'w str,
     /// Whether each team decides on its own.
     pub is_own_cell: bool,
-    /// Whether what is stopped there is stopped for good; where not, what follows is told behind
-    /// this.
+    /// Whether a block in this stage is final. If not, the text goes on to describe what follows.
     pub is_final: bool,
     /// Seats that decide.
     pub seats: u32,
-    /// A length of time: `3 days`.
+    /// Formats a length of time: `3 days`.
     pub time: &'w dyn Fn(Ticks) -> String,
-    /// An amount: `€2 000`.
+    /// Formats an amount: `€2 000`.
     pub money: &'w dyn Fn(Money) -> String,
-    /// A weight: `400 votes`.
+    /// Formats a voting weight: `400 votes`.
     pub votes: &'w dyn Fn(Weight) -> String,
 }
 
-/// How soon and how late a rule has its word, from the opening of its stage.
+/// The earliest and latest times at which a rule reaches a verdict, from the opening of its stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tempo {
-    /// The least time until it passes, blocks and lapses; `None` for what it never does.
+    /// The least time until a pass, a block and a lapse; `None` for an ending that cannot occur.
     pub soonest: [Option<Ticks>; 3],
-    /// When it ends whatever members do, the judging of objections aside; `None` where it waits for
-    /// them.
+    /// When the stage ends whatever members do, the judging of objections aside; `None` if it waits
+    /// for them.
     pub deadline: Option<Ticks>,
     /// Whether the meeting that deals with a question settles it.
     pub is_settled_by_meeting: bool,
-    /// How often it may begin again, and after what pause.
+    /// The most appeals, and the pause before each.
     pub appeals: (u8, Ticks),
-    /// What makes it last longer than all that, after `unless`.
+    /// What can make the stage outlast these bounds, as a clause to follow `unless`.
     pub unless: Option<&'static str>,
 }
 
 impl Tempo {
-    /// As soon as members have spoken.
+    /// The least time to an ending that can come as soon as members have acted.
     pub const AT_ONCE: Option<Ticks> = Some(Ticks(0));
 
-    /// Of a rule to which meetings do not matter.
+    /// Creates the timing of a rule without appeals, which a meeting does not settle.
     pub fn of(soonest: [Option<Ticks>; 3], deadline: Option<Ticks>) -> Tempo {
         Tempo {
             soonest,
@@ -97,8 +98,8 @@ impl Tempo {
         }
     }
 
-    /// Of one that may end in any way as soon as members have spoken, as they all have at a
-    /// meeting.
+    /// Creates the timing of a rule that may end in any way as soon as members have acted, and that
+    /// a meeting settles.
     pub fn of_members(at_meeting: bool, deadline: Option<Ticks>) -> Tempo {
         Tempo { is_settled_by_meeting: at_meeting, ..Tempo::of([Tempo::AT_ONCE; 3], deadline) }
     }
@@ -109,78 +110,83 @@ impl Tempo {
 pub enum Enough {
     /// At least the share.
     AtLeast,
-    /// More than it.
+    /// More than the share.
     Above,
-    /// At least as many whole seats as are in it.
+    /// At least the share, rounded down to whole seats.
     Down,
 }
 
 /// A rule as a game of the seats in its body, once everybody has spoken.
 #[derive(Clone, Debug, PartialEq)]
 pub enum GameForm {
-    /// Whether those who act win is for the rule to say: it looks at how many they are and what
-    /// they weigh, and more is never worse.
+    /// The rule's verdict decides who wins. It depends only on the number and weight of the seats
+    /// that act, and more is never worse.
     Seats,
-    /// They win in groups, as the objections of a threshold by group do.
+    /// A coalition wins by meeting any one of these tiers of groups.
     Groups(Vec<GroupTier>),
-    /// They win with so many seats in each of so many groups.
+    /// A coalition wins with enough seats in each of enough groups.
     Committees {
-        /// Groups.
+        /// The number of groups needed.
         count: u32,
-        /// Seats in each.
+        /// The number of seats needed in each group.
         seats: u32,
     },
 }
 
 /// A rule of decision: what it makes of the facts, and what it asks of people and of the clock.
 pub trait Rule {
-    /// Its word on the facts.
+    /// Returns the rule's decision on the facts: open, pass, block or lapse.
     fn verdict(&self, facts: &Facts) -> Verdict;
 
-    /// Where in its table the body stands, with a dot at the end if that is a table of its own.
+    /// Returns the prefix of the key `body` in the rule's table, such as `retains.`; usually empty.
     fn names_body_in(&self) -> &'static str {
         ""
     }
 
-    /// What members are asked.
+    /// Returns the kind of answer that members are asked for.
     fn asks(&self) -> Asks {
         Asks::Ballot
     }
 
-    /// How seats are weighed.
+    /// Returns how the seats' voting weights are computed.
     fn weighting(&self) -> Weighting {
         Weighting::PER_SEAT
     }
 
-    /// Its own clock: members act on any day until it has run out, or until their round ends if
-    /// that comes before. `None` waits for a meeting, or for its members.
+    /// Returns the period in which members may act on any day, unless their round ends sooner. A
+    /// rule with `None` waits for a meeting, or for its members.
     fn clock(&self) -> Option<Ticks> {
         None
     }
 
-    /// The longest that clock can run: what cannot be read within it need not be put on a desk.
+    /// Returns the longest that the period can last with all extensions. A proposal that cannot be
+    /// read within it need not enter a reading queue.
     fn longest_clock(&self) -> Option<Ticks> {
         self.clock()
     }
 
-    /// When time alone may first change its word; it is asked every morning from then on. One with
-    /// a clock takes nothing more from then on, so it does not wake before that has run out.
+    /// Returns when time alone may first change the verdict. From then on the rule is evaluated at
+    /// the start of every tick.
+    ///
+    /// A rule with a clock accepts no more acts from then on, so it does not wake before its clock
+    /// has run out.
     fn wakes(&self) -> Option<Ticks> {
         self.clock()
     }
 
-    /// The same for a question with this memory: votes that have been extended end later.
+    /// Returns the time of `wakes` for a proposal with this memory, since an extended vote ends
+    /// later.
     fn wakes_after(&self, _memory: Memory) -> Option<Ticks> {
         self.wakes()
     }
 
-    /// The morning on which a question that came on at a moment is decided, together with others;
-    /// never for a rule that decides each by itself.
+    /// Returns the tick at whose start the round is decided that a proposal entered at the given
+    /// tick; never, for a rule that decides each proposal by itself.
     fn ends(&self, _opened: Tick) -> Tick {
         Tick::NEVER
     }
 
-    /// Grounds that count; `None` for any but private interest.
+    /// Returns the valid grounds for an objection; `None` for any but private interest.
     fn grounds(&self) -> Option<&[Ground]> {
         None
     }
@@ -205,13 +211,14 @@ pub trait Rule {
         false
     }
 
-    /// What it notes this evening. `None` where it has nothing to remember.
+    /// Returns the rule's memory, updated by the current facts; `None` if the rule remembers
+    /// nothing.
     fn remember(&self, _facts: &Facts) -> Option<Memory> {
         None
     }
 
-    /// What it would remember had somebody been missing from the beginning, as far as the ballots
-    /// before and without them tell.
+    /// Estimates the memory that the rule would have if some members had been absent from the
+    /// start, from the ballots with and without them.
     fn memory_without(&self, memory: Memory, _had: &Count, _left: &Count) -> Memory {
         memory
     }
@@ -221,17 +228,19 @@ pub trait Rule {
         None
     }
 
-    /// Whether it counts the ballots of each group by themselves.
+    /// Returns whether the rule counts each group's ballots separately.
     fn counts_groups(&self) -> bool {
         false
     }
 
-    /// Money that an objection takes, which is lost if its judges strike it.
+    /// Returns the bond that an objector must post, which is lost if the judges strike the
+    /// objection.
     fn bond(&self) -> Money {
         Money(0)
     }
 
-    /// What can never come about with so many seats and votes.
+    /// Returns the rule's drafting errors for an electorate of this size, such as a threshold that
+    /// can never be met.
     fn check(&self, _electors: &Electors) -> Vec<Defect> {
         Vec::new()
     }
@@ -241,18 +250,19 @@ pub trait Rule {
         electorate.seats == 0 && !matches!(self.asks(), Asks::Objection | Asks::Nothing)
     }
 
-    /// How a question that has ended fared with all that asks for a part of the whole electorate.
+    /// Returns how an ended stage fared against each requirement on the whole electorate, such as a
+    /// quorum.
     fn hurdles(&self, _facts: &Facts) -> Vec<QuorumCheck> {
         Vec::new()
     }
 
-    /// The key of its [clock](Rule::clock).
+    /// Returns the scenario key that sets the rule's [clock](Rule::clock).
     fn clock_key(&self) -> &'static str {
         "period"
     }
 
-    /// What it counts in votes, with its key: the amount, or nothing where it rounds to whole
-    /// votes. `None` where it only compares shares.
+    /// Returns the key of a setting that is measured in votes, with its amount if it has one
+    /// (rounding to whole votes has none). Returns `None` if the rule only compares shares.
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {
         None
     }
@@ -262,105 +272,112 @@ pub trait Rule {
         None
     }
 
-    /// Whether only a meeting can end it.
+    /// Returns whether only a meeting can end the stage.
     fn needs_meeting(&self) -> bool {
         false
     }
 
-    /// Seats that it draws by lot from its body, after so many appeals; `None` where all members
-    /// have a say.
+    /// Returns the number of seats that are drawn by lot in a round of appeal, from 0; `None` if
+    /// all members vote.
     fn draws(&self, _round: u8) -> Option<u32> {
         None
     }
 
-    /// Whether proposals are decided together, so that nobody's part in one of them can be told.
+    /// Returns whether proposals are decided together, so that no member's influence on a single
+    /// one can be measured.
     fn is_joint(&self) -> bool {
         false
     }
 
-    /// Whether its endings tell who turned them: not where it may be over before everybody has
-    /// spoken, for others might have said the same as whoever spoke last.
+    /// Returns whether the stage's endings show who was decisive. They do not if it can end before
+    /// all have spoken, since others might have voted like the last speaker.
     fn tells_who_turned_it(&self) -> bool {
         true
     }
 
-    /// How it is announced when it opens: `stakeholders may object until day 9`.
+    /// Returns the announcement that the stage opens: `stakeholders may object until day 9`.
     fn announced(&self, opening: &Opening) -> String;
 
-    /// What it asks of whom, for somebody who votes on the constitution:
-    /// `the six stakeholders have 3 days to object`.
+    /// Summarises the rule in a clause, for somebody who votes on the constitution: `the six
+    /// stakeholders have 3 days to object`.
     fn article(&self, article: &Article) -> String;
 
-    /// Words its cell in the table of who decides what, after the name of its body: `two sign`.
+    /// Returns the rule's entry in the table of who decides what, to follow the name of its body:
+    /// `two sign`.
     #[doc(hidden)]
     fn in_few_words(&self, article: &Article) -> String {
         self.article(article)
     }
 
-    /// The [article](Rule::article) in full, for those who adopt it: where a request goes, when it passes, when it
-    /// lapses. Every setting shows, but for those that are told alike of all rules:
+    /// Returns the [article](Rule::article) in full sentences, for those who adopt it: where a
+    /// request goes, when it passes, and when it lapses.
+    ///
+    /// Every setting shows, but for those that are described alike for all rules:
     /// [`Rule::weighting`], [`Rule::grounds`], [`Rule::tests`], [`Rule::bond`] and the judges.
     fn provisions(&self, article: &Article) -> Prose;
 
-    /// How soon and how late it ends, where members speak at meetings only or on any day.
+    /// Returns how soon and how late the stage can end. `at_meeting` says whether members act only
+    /// at meetings.
     fn tempo(&self, at_meeting: bool) -> Tempo {
         Tempo::of_members(at_meeting, self.longest_clock())
     }
 
-    /// What it takes to block, at the end of such a sentence: `if two do`. `None` where the article
-    /// says it.
+    /// Returns the condition for a block, as a clause to follow the article: `if two do`. Returns
+    /// `None` if the article states it.
     fn blocked_if(&self, _article: &Article) -> Option<String> {
         None
     }
 
-    /// What it means for the proposal that its stage passes, blocks and lapses.
+    /// Returns the phrases for a pass, a block and a lapse, such as `it is approved`.
     fn outcomes(&self) -> [&'static str; 3];
 
-    /// What an ending of its stage means for the proposal.
+    /// Returns the phrase for one ending of the stage.
     fn outcome(&self, ending: Ending) -> &'static str {
         self.outcomes()[ending as usize]
     }
 
-    /// Who stops a proposal, in a few words.
+    /// Returns a short phrase for what blocked a proposal: `refused by the board`.
     fn stopped_by(&self, _body: &str) -> String {
         self.outcome(Ending::Block).to_owned()
     }
 
-    /// Why nothing comes of it, where nobody stopped it.
+    /// Returns a clause on why a proposal lapses under this rule.
     fn lapses_as(&self) -> &'static str {
         "nobody decides in time"
     }
 
-    /// What kept ballots from carrying; `None` where that is no question of ballots.
+    /// Returns the requirement that the ballots missed, and by how much; `None` if no lack of
+    /// ballots is the cause.
     fn gap(&self, _facts: &Facts) -> Option<Gap> {
         None
     }
 
-    /// Whether it counts what ballots weigh, and not heads.
+    /// Returns whether the rule counts voting weight, rather than seats.
     fn counts_weight(&self) -> bool {
         false
     }
 
-    /// Shares of each group's own seats that it asks for, likewise.
+    /// Returns the thresholds that are shares of each group's own seats, with their keys in a
+    /// scenario.
     fn shares_of_groups(&self) -> Vec<(String, Ratio)> {
         Vec::new()
     }
 
-    /// Shares of all seats that it asks for, by their keys in a scenario; of those who vote, as if
-    /// all did.
+    /// Returns the thresholds that are shares of all seats, with their keys in a scenario. A share
+    /// of the voters counts as if all voted.
     fn shares(&self) -> Vec<(&'static str, Ratio, Enough)> {
         Vec::new()
     }
 
-    /// What it is as a game.
+    /// Returns the form of the rule's voting game, for power indices.
     ///
     /// # Errors
-    /// Why it is none: `time alone decides`.
+    /// Returns why the rule is no voting game: `time alone decides`.
     fn play(&self) -> Result<GameForm, &'static str> {
         Ok(GameForm::Seats)
     }
 
-    /// What its game at rest leaves out.
+    /// Returns notes on what the rule's voting game leaves out.
     fn remarks(&self) -> Vec<&'static str> {
         Vec::new()
     }
@@ -373,7 +390,7 @@ pub trait Rule {
 
 macro_rules! declare {
     ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
-        /// A rule of decision with its parameters; it is asked as the [`Rule`] that it is.
+        /// Any decision rule, with its parameters. It dereferences to [`Rule`].
         #[derive(Clone, Debug, PartialEq)]
         #[expect(clippy::large_enum_variant, reason = "a scenario has few stages, and they are only borrowed")]
         pub enum Mechanism {
@@ -381,7 +398,7 @@ macro_rules! declare {
         }
 
         impl Mechanism {
-            /// Its key in a scenario.
+            /// Returns the rule's key in a scenario, such as `vote`.
             pub fn key(&self) -> &'static str {
                 match self {
                     $(Mechanism::$rule(_) => stringify!($key),)*

@@ -65,7 +65,7 @@ impl Resolve for Timelock {
 }
 
 impl Timelock {
-    /// A fixed delay.
+    /// Creates a timelock with a fixed delay, which no protest extends.
     pub fn of(delay: Ticks) -> Timelock {
         Timelock { delay, held_by_protest: false, retains: None }
     }

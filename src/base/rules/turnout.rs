@@ -5,7 +5,7 @@ use crate::units::Ratio;
 /// Parts in one whole of a number with 18 decimals, as Cosmos keeps them.
 const FIXED_POINT_ONE: u128 = 1_000_000_000_000_000_000;
 
-/// Returns so many tenths of a share, in parts of [`FIXED_POINT_ONE`]. The share is capped at 1 and
+/// Returns `tenths / 10` of a share, in parts of [`FIXED_POINT_ONE`]. The share is capped at 1 and
 /// rounded down to 18 decimals; the product is rounded half to even.
 fn tenths_of_share(tenths: u128, share: Ratio) -> u128 {
     let product =
@@ -41,8 +41,8 @@ pub struct Dynamic {
 }
 
 impl Dynamic {
-    /// Votes in favour that are needed, rounded down at each of three steps; `None` without supply.
-    /// As many are enough, if they also outnumber those against.
+    /// Returns the votes in favour that are needed, rounded down at each of three steps; `None`
+    /// without supply. Exactly that many are enough, if they also outnumber the votes against.
     ///
     /// # Source
     /// nounsDAO/nouns-monorepo @86a781ec, `NounsDAOLogicV2.sol` and

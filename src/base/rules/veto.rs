@@ -79,6 +79,7 @@ mod tests {
     fn vetoes_defeat_a_majority_once_the_quorum_is_met() {
         let cosmos = Veto::AboveOfCast(ratio(1, 3));
         let tie_fails = Veto::AtLeastOfCast(ratio(1, 3));
+
         for (veto, [yes, no, vetoes, abstain], verdict) in [
             (cosmos, [60, 5, 35, 0], Verdict::Block),
             (cosmos, [60, 40, 0, 0], Verdict::Pass),

@@ -28,12 +28,12 @@ pub enum Measure {
 }
 
 impl Measure {
-    /// All of them, in the order of a [`Mix`].
+    /// All measures, in the order of a [`Mix`].
     pub const ALL: [Measure; 4] =
         [Measure::Seat, Measure::Contribution, Measure::Tokens, Measure::Reputation];
 }
 
-/// What the holder of a seat has.
+/// The holdings from which a seat's voting weight can be computed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Holding {
     /// Money pledged, in votes: one per major unit.
@@ -45,7 +45,7 @@ pub struct Holding {
 }
 
 impl Holding {
-    /// What there is under one measure, each in its own unit.
+    /// Returns the holding under one measure, in that measure's unit.
     fn amount_in_measure(&self, measure: Measure) -> u64 {
         match measure {
             Measure::Seat => Weight::ONE.0,
@@ -62,7 +62,7 @@ impl Holding {
 pub struct Totals([u64; 4]);
 
 impl Totals {
-    /// Takes in one more seat.
+    /// Adds one seat's holdings to the totals.
     pub fn add(&mut self, holding: &Holding) {
         for (total, measure) in self.0.iter_mut().zip(Measure::ALL) {
             *total = total.saturating_add(holding.amount_in_measure(measure));
@@ -109,8 +109,9 @@ impl Mix {
             == Uint320::product(parts.map(|part| part.den))
     }
 
-    /// Each part is shared out in proportion to what the seats have of it; all together have one
-    /// vote a seat. A part of which nobody has anything counts for nobody.
+    /// Returns a seat's weight under the mix. Each part is divided in proportion to the seats'
+    /// holdings, and all together have one vote a seat. A part of which nobody holds anything
+    /// counts for nobody.
     fn voting_weight(&self, holding: &Holding, all: &Totals) -> Weight {
         let body = all.0[0];
         let own = self.measure_shares().into_iter().zip(Measure::ALL).zip(all.0).map(
@@ -144,7 +145,7 @@ pub enum Basis {
 }
 
 impl Basis {
-    /// The only thing that is measured; `None` for several.
+    /// Returns the single measure of weight; `None` for a mix.
     pub fn measure(&self) -> Option<Measure> {
         match self {
             Basis::PerSeat => Some(Measure::Seat),
@@ -155,7 +156,7 @@ impl Basis {
         }
     }
 
-    /// Whether a measure plays a part.
+    /// Returns whether voting weight depends on `measure`.
     pub fn reads(&self, measure: Measure) -> bool {
         match self {
             Basis::Mixed(mix) => mix
@@ -181,12 +182,13 @@ pub enum Curve {
 }
 
 impl Curve {
-    /// Whether it is one for one: not written out.
+    /// Returns whether weight is proportional to holdings. That default is left out when a rule is
+    /// serialised.
     pub fn is_linear(&self) -> bool {
         *self == Curve::Linear
     }
 
-    /// The weight of so many votes.
+    /// Applies the curve to a holding of `votes`.
     pub fn of(self, votes: Weight) -> Weight {
         match self {
             Curve::Linear => votes,
@@ -204,7 +206,7 @@ impl Curve {
 pub struct Weighting {
     /// What is measured.
     pub basis: Basis,
-    /// How it becomes weight.
+    /// How a holding is converted into weight.
     pub curve: Curve,
     /// Cap as a share of the total before capping; what lies above it counts for nobody.
     pub cap: Option<Ratio>,
@@ -214,12 +216,12 @@ impl Weighting {
     /// One vote a seat, uncapped.
     pub const PER_SEAT: Weighting = Weighting::by(Basis::PerSeat);
 
-    /// One for one, uncapped.
+    /// Returns a linear weighting by `basis`, without a cap.
     pub const fn by(basis: Basis) -> Weighting {
         Weighting { basis, curve: Curve::Linear, cap: None }
     }
 
-    /// The weight of a seat before any cap, in a body that has so much in all.
+    /// Returns a seat's weight before any cap. `all` is the total holdings of its body.
     pub fn uncapped(&self, holding: &Holding, all: &Totals) -> Weight {
         let votes = match (&self.basis, self.basis.measure()) {
             (Basis::Mixed(mix), _) => mix.voting_weight(holding, all),
@@ -237,7 +239,7 @@ impl Weighting {
         self.cap.map_or(uncapped, |cap| uncapped.min(Weight(cap.floor_of(total.0))))
     }
 
-    /// In words; none for one vote a seat.
+    /// Describes the weighting in full sentences; empty for one vote a seat.
     pub fn provisions(&self) -> Prose {
         let basis = match self.basis {
             Basis::PerSeat => None,
@@ -264,6 +266,7 @@ impl Weighting {
                 ))
             }
         };
+
         let cap = |cap| {
             format!(
                 "what one member holds beyond {} of all votes counts for nobody",

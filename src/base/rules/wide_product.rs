@@ -14,7 +14,7 @@ impl Uint320 {
         })
     }
 
-    /// The sum. Both parts must be products of at most four factors, which leaves room for the
+    /// Adds two numbers. Both must be products of at most four factors, which leaves room for the
     /// carry.
     pub(crate) fn plus(self, other: Uint320) -> Uint320 {
         self.mul_add(1, other)

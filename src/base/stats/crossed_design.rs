@@ -10,10 +10,11 @@
 use crate::random::Stream;
 use std::collections::BTreeMap;
 
-/// Settings, worlds or replicates that are enough to be dealt out whole.
+/// The number of settings, worlds or replicates from which they no longer count as few.
 const MIN_UNITS_TO_PERMUTE: usize = 10;
 
-/// Rows that cross settings with worlds; by default rows that stand each for itself.
+/// The sampling units of rows that cross settings with worlds. The default treats every row as
+/// independent.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Crossing {
     /// Numbers of the setting and of the world of each row; empty where nothing is crossed.
@@ -23,10 +24,11 @@ pub struct Crossing {
 }
 
 impl Crossing {
-    /// Of the setting and the world of each row, which has so many replicates.
+    /// Builds the units from the setting and world of each row, and the replicates per row.
     ///
-    /// A few settings are a grid, in which other levers do not get in each other's way; the luck of
-    /// a few worlds is gone where there are many replicates. Both are dealt out row by row.
+    /// A few settings form a grid, in which the other levers do not confound each other. The noise
+    /// shared within a few worlds averages out over many replicates. In both cases that side is
+    /// permuted row by row.
     pub fn of(rows: Vec<[usize; 2]>, replicates: usize) -> Crossing {
         let [settings, worlds] = [0, 1].map(|side| distinct_units(&rows, side).len());
         let clustered = [
@@ -40,12 +42,12 @@ impl Crossing {
         if is_crossed { Crossing { unit_ids_by_row: rows, clustered } } else { Crossing::default() }
     }
 
-    /// Whether rows share luck.
+    /// Returns whether rows share noise, and so are not independent.
     pub fn is_crossed(&self) -> bool {
         !self.unit_ids_by_row.is_empty()
     }
 
-    /// Of some of the rows.
+    /// Restricts the design to the given rows.
     #[must_use]
     pub fn among(&self, rows: &[usize]) -> Crossing {
         let kept = if self.is_crossed() {
@@ -56,12 +58,12 @@ impl Crossing {
         Crossing { unit_ids_by_row: kept, clustered: self.clustered }
     }
 
-    /// The world of each row, where worlds stay together.
+    /// Returns the world of each row, if worlds are resampled as a whole.
     pub fn worlds(&self) -> Option<Vec<usize>> {
         self.clustered[1].then(|| self.unit_ids_by_row.iter().map(|row| row[1]).collect())
     }
 
-    /// How many of `n` rows have luck of their own.
+    /// Returns the number of independent units among `n` rows.
     pub fn independent(&self, n: usize) -> usize {
         let of = |side: usize| {
             if self.clustered[side] { distinct_units(&self.unit_ids_by_row, side).len() } else { n }
@@ -69,12 +71,13 @@ impl Crossing {
         if self.is_crossed() { of(0).min(of(1)) } else { n }
     }
 
-    /// `n` rows in random order: what came out of a row goes to another, with all that shares its
-    /// luck.
+    /// Returns a random order of `n` rows for a permutation test. Rows that share noise move
+    /// together.
     pub fn order(&self, n: usize, random: &mut Stream) -> Vec<usize> {
         if !self.is_crossed() {
             return random_permutation(n, random);
         }
+
         let place: BTreeMap<[usize; 2], usize> =
             self.unit_ids_by_row.iter().enumerate().map(|(at, row)| (*row, at)).collect();
         let there = [0, 1].map(|side| distinct_units(&self.unit_ids_by_row, side));
@@ -82,18 +85,20 @@ impl Crossing {
             let order = random_permutation(there[side].len(), random);
             there[side].iter().zip(order).map(|(unit, to)| (*unit, there[side][to])).collect()
         };
+
         let whole = [0, 1].map(|side| deal(side, random));
-        // What does not stay together is dealt out anew within each unit of the other side.
+        // A side that is not clustered is permuted separately within each unit of the other side.
         let apart = [0, 1].map(|side| {
             let others = if self.clustered[side] { [].iter() } else { there[1 - side].iter() };
             others.map(|other| (*other, deal(side, random))).collect::<BTreeMap<_, _>>()
         });
+
         let target = |row: &[usize; 2]| {
             [0, 1].map(|side| apart[side].get(&row[1 - side]).unwrap_or(&whole[side])[&row[side]])
         };
         let mut found = |row: &[usize; 2]| {
             let wanted = target(row);
-            // A row that is missing is stood in for by another of its world.
+            // Another row of the same world replaces a missing row.
             place.get(&wanted).copied().unwrap_or_else(|| {
                 let others: Vec<usize> =
                     (0..n).filter(|&other| self.unit_ids_by_row[other][1] == wanted[1]).collect();
@@ -103,7 +108,7 @@ impl Crossing {
         self.unit_ids_by_row.iter().map(&mut found).collect()
     }
 
-    /// How often each of `n` rows is drawn in a resample.
+    /// Draws a bootstrap resample and returns how often each of `n` rows occurs in it.
     pub fn weights(&self, n: usize, random: &mut Stream) -> Vec<f64> {
         let mut drawn = |n: usize| {
             let mut times = vec![0.0; n];
@@ -128,7 +133,7 @@ impl Crossing {
     }
 }
 
-/// The settings, or the worlds, that there are.
+/// Returns the distinct settings (`side` 0) or worlds (`side` 1), sorted.
 fn distinct_units(rows: &[[usize; 2]], side: usize) -> Vec<usize> {
     let mut units: Vec<usize> = rows.iter().map(|row| row[side]).collect();
     units.sort_unstable();

@@ -2,11 +2,11 @@
 
 use crate::sort::StableSort;
 
-/// Holm's adjusted p values, in the order given.
+/// Returns Holm's adjusted p values, in the order given.
 ///
-/// The probability that any true "no difference" gets a value at or below `x` is at most `x`,
-/// however the questions hang together. Each value is at least the one given and at most 1. A value
-/// that is not a number is a bug of the caller.
+/// The probability that any true null hypothesis gets a value at or below `x` is at most `x`, under
+/// any dependence between the tests. Each value is at least the one given and at most 1. Passing
+/// NaN is a bug of the caller.
 ///
 /// # Source
 /// Holm, "A Simple Sequentially Rejective Multiple Test Procedure" (1979): the k-th smallest of m

@@ -3,11 +3,12 @@
 use super::{Interval, Method, Paired, StandardError, f_tail, mean, wilson};
 use crate::math;
 
-/// The difference `b - a` of independent samples at `level`, 0 to 1 exclusive; `None` where one is
-/// empty.
+/// Estimates the difference in means `b - a` of independent samples at confidence `level`, 0 to 1
+/// exclusive; `None` if either sample is empty.
 ///
-/// Welch's interval and p value, good for many values of any laws with a variance; [`apart_yes_no`]
-/// is for yes or no. `n` is the number of values of the smaller sample.
+/// Uses Welch's interval and p value, which suit large samples from any distribution with a
+/// variance. Use [`apart_yes_no`] for binary values. The result's `n` is the size of the smaller
+/// sample.
 ///
 /// # Source
 /// Welch, "The Generalization of 'Student's' Problem when Several Different Population Variances
@@ -51,8 +52,8 @@ pub fn apart_yes_no(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     })
 }
 
-/// The p value of several groups having one mean: the analysis of variance by one way. `None` where
-/// no group has two values.
+/// Returns the p value of a one-way analysis of variance, which tests whether all groups have the
+/// same mean. `None` if fewer than two groups have values, or no group has two.
 ///
 /// # Source
 /// Fisher, "Statistical Methods for Research Workers" (1925).
@@ -77,7 +78,7 @@ pub fn one_way(groups: &[Vec<f64>]) -> Option<f64> {
     Some(if within > 0.0 { f_tail(ratio, freedom) } else { f64::from(u8::from(between <= 0.0)) })
 }
 
-/// Fisher's exact p value of two shares, each so many of so many.
+/// Returns Fisher's exact p value for two proportions, each given as successes and trials.
 fn fisher_exact_p_value([yes_a, n_a]: [usize; 2], [yes_b, n_b]: [usize; 2]) -> f64 {
     let ways = |n: usize, k: usize| {
         math::ln_gamma(n as f64 + 1.0)

@@ -7,7 +7,7 @@ use crate::math;
 /// The jackknife interval of `estimate` at `level`, 0 to 1 exclusive:
 /// `estimate +- t sqrt((n - 1) / n sum (w_i - mean w)^2)`. `None` for fewer than two runs.
 ///
-/// * `without`: the same number without one run, for each of the runs.
+/// * `without`: for each run, the statistic computed with that run left out.
 ///
 /// # Source
 /// Tukey, "Bias and Confidence in Not-Quite Large Samples" (1958); Student's quantile with `n - 1`

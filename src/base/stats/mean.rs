@@ -19,7 +19,7 @@ pub fn sd(values: &[f64]) -> Option<f64> {
     (values.len() > 1).then_some(if sd > 1e-13 * mean.abs() { sd } else { 0.0 })
 }
 
-/// How far an estimate strays, itself estimated.
+/// The standard error of an estimate, with its degrees of freedom.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct StandardError {
     /// Standard error, in the unit of the estimate, at least 0.
@@ -29,13 +29,13 @@ pub struct StandardError {
 }
 
 impl StandardError {
-    /// That of the mean of values; `None` for fewer than two.
+    /// Returns the standard error of the mean; `None` for fewer than two values.
     pub fn of_mean(values: &[f64]) -> Option<StandardError> {
         let n = values.len() as f64;
         Some(StandardError { size: sd(values)? / math::sqrt(n), freedom: n - 1.0 })
     }
 
-    /// The mean of the means of several groups that count alike, with its error; `None` where one
+    /// Returns the unweighted mean of the group means, with its standard error; `None` if any group
     /// has fewer than two values.
     pub fn of_strata(groups: &[Vec<f64>]) -> Option<(f64, StandardError)> {
         let n = groups.len() as f64;
@@ -46,7 +46,7 @@ impl StandardError {
         Some((mean(&means)?, StandardError { size: error.size / n, ..error }))
     }
 
-    /// That of a sum or difference of two estimates that stray independently.
+    /// Returns the standard error of the sum or difference of two independent estimates.
     ///
     /// # Source
     /// Satterthwaite, "An Approximate Distribution of Estimates of Variance Components" (1946).
@@ -58,15 +58,15 @@ impl StandardError {
         StandardError { size: math::sqrt(a + b), freedom }
     }
 
-    /// Student's interval around an estimate at `level`, 0 to 1 exclusive; `None` where nothing
-    /// varied: that few runs agree does not say how far others stray.
+    /// Returns Student's interval around an estimate at `level`, 0 to 1 exclusive. `None` if the
+    /// standard error is 0, because agreement among a few runs does not bound the others.
     pub fn around(self, estimate: f64, level: f64, method: Method) -> Option<Interval> {
         let half = student_quantile(level, self.freedom) * self.size;
         (half > 0.0).then_some(Interval { low: estimate - half, high: estimate + half, method })
     }
 
-    /// Two-sided p value of a difference that is 0 in truth. Where nothing varied, that of the sign
-    /// test: so many have the same sign.
+    /// Returns the two-sided p value for a true difference of 0. Falls back on the sign test if the
+    /// standard error is 0.
     pub fn p(self, difference: f64) -> f64 {
         match self.size {
             size if size > 0.0 => student_tail(difference / size, self.freedom),
@@ -78,8 +78,9 @@ impl StandardError {
 
 /// Student's interval of the mean at `level`, 0 to 1 exclusive; `None` for fewer than two values.
 ///
-/// Exact for normal values, good for many values of any law with a variance; none for values
-/// without spread. For heavy tails it is too narrow on the side of the tail.
+/// The interval is exact for normal values and suits large samples from any distribution with a
+/// variance. Values without spread have no interval. For heavy tails it is too narrow on the side
+/// of the tail.
 ///
 /// # Source
 /// Student, "The Probable Error of a Mean" (1908).

@@ -3,19 +3,19 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-/// Answers kept; more are forgotten all at once.
+/// Capacity of a cache. A full cache is cleared entirely.
 const MAX_CACHED_RESULTS: usize = 1024;
 
-/// A memory of what a pure function answered, one for each thread.
+/// A cache of the results of a pure function, for use by one thread.
 pub(crate) struct Memo<K, V>(RefCell<BTreeMap<K, V>>);
 
 impl<K: Ord, V: Clone> Memo<K, V> {
-    /// Nothing asked yet.
+    /// Creates an empty cache.
     pub(crate) const fn new() -> Memo<K, V> {
         Memo(RefCell::new(BTreeMap::new()))
     }
 
-    /// What `answer` says, or said before of the same `key`.
+    /// Returns the cached result for `key`, or computes it with `answer` and caches it.
     pub(crate) fn of(&self, key: K, answer: impl FnOnce() -> V) -> V {
         if let Some(known) = self.0.borrow().get(&key) {
             return known.clone();

@@ -16,17 +16,17 @@ const MIN_BASE_DEVIATIONS: f64 = 0.25;
 /// value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Paired {
-    /// Pairs.
+    /// Number of pairs.
     pub n: usize,
     /// Mean of the first of each pair, in the unit of the values.
     pub a: f64,
-    /// Mean of the second.
+    /// Mean of the second of each pair.
     pub b: f64,
-    /// Mean of second less first.
+    /// Mean of the second minus the first.
     pub difference: f64,
-    /// How far that mean strays; `None` where one pair cannot tell.
+    /// Standard error of `difference`; `None` for a single pair.
     pub error: Option<StandardError>,
-    /// The interval of that mean; `None` where one pair cannot give any.
+    /// Confidence interval of `difference`; `None` if the pairs give none.
     pub interval: Option<Interval>,
     /// Two-sided p value of "no difference"; `None` where one pair cannot give any. 1 where no pair
     /// differs.
@@ -38,8 +38,7 @@ pub struct Paired {
 }
 
 impl Paired {
-    /// How far runs lie apart on either side, were their random numbers not common: a standard
-    /// deviation, 0 where nothing is known of it.
+    /// Returns the standard deviation between runs, pooled over both samples; 0 if it is unknown.
     pub fn spread(&self) -> f64 {
         let known = self.variance_ratio.zip(self.error);
         known.map_or(0.0, |(ratio, error)| math::sqrt(0.5 * ratio * self.n as f64) * error.size)
@@ -65,12 +64,12 @@ impl Paired {
         self.percentage_base().filter(|_| self.b >= 0.0).map(|base| self.difference / base)
     }
 
-    /// The same with a further error that strays independently.
+    /// Adds an independent source of error, and recomputes the interval and p value.
     pub fn with(self, further: StandardError, level: f64) -> Paired {
         self.error.map_or(self, |own| self.straying(own.and(further), level))
     }
 
-    /// The same difference with another error.
+    /// Replaces the standard error, and recomputes the interval and p value.
     pub fn straying(self, error: StandardError, level: f64) -> Paired {
         let method = self.interval.map_or(Method::T, |interval| interval.method);
         let interval = error.around(self.difference, level, method);
@@ -78,10 +77,10 @@ impl Paired {
     }
 }
 
-/// The paired difference `b - a` at `level`, 0 to 1 exclusive; `None` without pairs.
+/// Estimates the paired difference `b - a` at `level`, 0 to 1 exclusive; `None` without pairs.
 ///
-/// The interval is Student's, good for many pairs of any law with a variance;
-/// [`super::paired_yes_no`] is for yes or no.
+/// The interval is Student's, which suits many pairs from any distribution with a variance. Use
+/// [`super::paired_yes_no`] for binary values.
 ///
 /// # Source
 /// Student, "The Probable Error of a Mean" (1908); common random numbers: Law, "Simulation Modeling
@@ -91,6 +90,7 @@ impl Paired {
 /// When the two are not equally long: a bug of the caller.
 pub fn paired(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     assert_eq!(a.len(), b.len(), "pairs have two values");
+
     let differences: Vec<f64> = a.iter().zip(b).map(|(a, b)| b - a).collect();
     let n = differences.len();
     let difference = mean(&differences)?;
@@ -100,6 +100,7 @@ pub fn paired(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
         freedom: n as f64 - 1.0,
     });
     let apart = sd(a).zip(sd(b)).map(|(a, b)| a * a + b * b);
+
     Some(Paired {
         n,
         a: mean(a)?,
@@ -115,8 +116,7 @@ pub fn paired(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     })
 }
 
-/// The share of runs in which each of several is best, by row; runs in which several are best are
-/// shared among them.
+/// Returns the share of runs in which each candidate is best. Tied candidates split a run equally.
 ///
 /// * `values`: one row each, equally long. `more`: whether more is better.
 /// * returns: shares that add up to 1; empty without runs.

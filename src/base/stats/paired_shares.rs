@@ -25,7 +25,7 @@ pub fn paired_yes_no(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     })
 }
 
-/// Pairs by what they say.
+/// Counts of the pairs with each of the four combinations of yes and no.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct ContingencyTable {
     n_both: usize,
@@ -44,8 +44,8 @@ impl ContingencyTable {
         ContingencyTable { n_both: count(true, true), only_a, only_b, neither: count(false, false) }
     }
 
-    /// The interval of the share of `b` less that of `a`: Wilson's ends of the two, put together as
-    /// their correlation says.
+    /// Returns the interval of the share of `b` minus that of `a`, by combining their Wilson
+    /// intervals according to their correlation.
     fn difference_interval(self, level: f64) -> Option<Interval> {
         let ContingencyTable { n_both, only_a, only_b, neither } = self;
         let n = n_both + only_a + only_b + neither;
@@ -66,8 +66,8 @@ impl ContingencyTable {
         Some(Interval { low: low.max(-1.0), high: high.min(1.0), method: Method::Newcombe })
     }
 
-    /// How far the two go together, with Newcombe's correction for continuity; 0 where one of them
-    /// never changes.
+    /// Returns the phi coefficient with Newcombe's continuity correction; 0 if either sample is
+    /// constant.
     fn correlation(self, n: f64) -> f64 {
         let [both, only_a, only_b, neither] =
             [self.n_both, self.only_a, self.only_b, self.neither].map(|pairs| pairs as f64);
@@ -80,8 +80,8 @@ impl ContingencyTable {
         corrected / math::sqrt(margins)
     }
 
-    /// The chance that the pairs that differ divide at least as unevenly if neither side is more
-    /// likely.
+    /// Returns the probability that the discordant pairs split at least this unevenly if neither
+    /// side is more likely.
     fn mcnemar_p_value(self) -> f64 {
         let differ = u32::try_from(self.only_a + self.only_b).expect("runs are counted in u32");
         let fewer = self.only_a.min(self.only_b);

@@ -6,8 +6,8 @@ use crate::math;
 /// The interval to print for `successes` of `n` at `level`, 0 to 1 exclusive; `None` without
 /// trials.
 ///
-/// Wilson's, except when nothing was seen, or nothing else: then the exact one-sided bound at
-/// `level`.
+/// This is Wilson's interval, unless no trial or every trial succeeded: then it is the exact
+/// one-sided bound at `level`.
 ///
 /// # Why
 /// Where nothing was seen only one side can be wrong, and the exact bound puts all the error there.
@@ -35,12 +35,12 @@ pub fn wilson(successes: usize, n: usize, level: f64) -> Option<Interval> {
     Some(Interval { low, high, method: Method::Wilson })
 }
 
-/// The exact one-sided bound when nothing, or nothing else, was seen in `n` trials; `None`
-/// otherwise, and without trials.
+/// Returns the exact one-sided bound if none or all of `n` trials succeeded; `None` otherwise, and
+/// without trials.
 ///
-/// If the probability were above `1 - (1 - level)^(1/n)`, seeing nothing would be less likely than
-/// `1 - level`. Trials count as independent: of what comes in clumps, such as several requests of
-/// one run, less can be ruled out.
+/// If the probability were above `1 - (1 - level)^(1/n)`, seeing no success would be less likely
+/// than `1 - level`. The bound assumes independent trials, and is too tight for clustered ones such
+/// as several requests of one run.
 ///
 /// # Source
 /// Clopper and Pearson (1934), one-sided; Hanley and Lippman-Hand, "If nothing goes wrong, is

@@ -4,8 +4,8 @@ use super::memoisation::Memo;
 use super::{Interval, Method};
 use crate::theory::binomial;
 
-/// The value that a share `p`, 0 to 1, of `sorted` values stays below, interpolated between
-/// neighbours; `None` of nothing.
+/// Returns the `p` quantile, 0 to 1, of `sorted` values, interpolated between neighbours; `None` if
+/// there are no values.
 ///
 /// # Source
 /// Hyndman and Fan, "Sample Quantiles in Statistical Packages" (1996), type 7: the default of R and
@@ -18,8 +18,8 @@ pub fn quantile(sorted: &[f64], p: f64) -> Option<f64> {
     Some(sorted[below] + (place - below as f64) * (sorted[above] - sorted[below]))
 }
 
-/// The two of the `sorted` values that bracket the `p` quantile of their law with probability at
-/// least `level`, whatever that law is; `None` where there are too few values to bracket it.
+/// Returns the two `sorted` values that bracket the `p` quantile of their distribution with
+/// probability at least `level`, for any distribution; `None` if there are too few values.
 ///
 /// The number of values below the quantile is binomial, so the ranks are exact. At most half of the
 /// error lies on either side, which makes the interval wider than need be where the binomial has

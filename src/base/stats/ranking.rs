@@ -5,8 +5,8 @@ use super::{Interval, Kind, Paired, Summary};
 /// A metric at one setting.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RankedSetting {
-    /// Over runs; with several worlds over the means of each world, which count alike. `None` if
-    /// there is no value.
+    /// Summary over runs, or with several worlds over their equally weighted means. `None` if there
+    /// is no value.
     pub summary: Option<Summary>,
     /// Whether no other setting has a better mean.
     pub best: bool,
@@ -14,13 +14,15 @@ pub struct RankedSetting {
     pub rivals: bool,
     /// The best mean less this one, where both can be compared.
     pub from_best: Option<Interval>,
-    /// Where nothing is better: whether it has the highest mean, and that is significantly above the lowest.
+    /// For a metric without a better direction: whether this setting has the highest mean, and that
+    /// mean is significantly above the lowest.
     #[doc(hidden)]
     pub is_above_lowest: bool,
 }
 
 impl RankedSetting {
-    /// Where it stands, in a word; `None` where no setting is better or nothing was measured.
+    /// Returns the setting's standing in one word; `None` if the metric has no better direction or
+    /// was not measured.
     pub fn standing(&self) -> Option<&'static str> {
         match (self.best, self.rivals) {
             (true, _) => Some("best"),
@@ -30,12 +32,11 @@ impl RankedSetting {
     }
 }
 
-/// The settings side by side.
+/// Finds the best setting and compares each other setting with it.
 ///
-/// * `more`: whether more is better; `None` where nothing is better.
-/// * `level`: in so many of all tables, no setting that equals the best is excluded; 0 to 1
-///   exclusive.
-/// * `compare`: the first setting against the second; `None` where nothing can be said.
+/// * `more`: whether more is better; `None` if neither direction is.
+/// * `level`: the probability that no setting equal to the best is excluded, 0 to 1 exclusive.
+/// * `compare`: compares two settings by index; `None` if they cannot be compared.
 ///
 /// The best of many settings is best by luck too, so every pair of settings may be the one that is
 /// looked at: the p value of a difference is multiplied by their number (Bonferroni), whatever the
@@ -88,14 +89,15 @@ fn highest_if_significant(
         .then_some(highest)
 }
 
-/// Whether a difference between two of `n` settings is more than luck gives to any pair of them.
+/// Returns whether a difference is significant after Bonferroni's correction for all pairs of `n`
+/// settings.
 pub fn is_significant(difference: &Paired, n: usize, level: f64) -> bool {
     let pairs = (n * n.saturating_sub(1) / 2).max(1) as f64;
     difference.p.is_some_and(|p| p * pairs < 1.0 - level)
 }
 
-/// The kind of number that means over the runs of a world are: of yes and no a share, of all else
-/// the same.
+/// Returns the kind of a world's mean over its runs: yes or no becomes a share, and other kinds
+/// stay as they are.
 pub fn of_means(kind: Kind) -> Kind {
     match kind {
         Kind::YesNo => Kind::Share,

@@ -6,7 +6,7 @@
 use crate::units::Ratio;
 use std::collections::BTreeMap;
 
-/// A member who turns up, and then takes a side, by chance and alone.
+/// A member who turns out and takes a side at random, independently of the others.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Voter {
     /// Weight in any integer unit.

@@ -2,7 +2,7 @@
 
 use super::binomial;
 
-/// What random reading lets through.
+/// The probabilities that random reading misses an item.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Oversight {
     /// Probability that nobody reads a given item.
@@ -11,8 +11,8 @@ pub struct Oversight {
     pub bad_passes: f64,
 }
 
-/// Reviewers who each read some of the open items at random, and object to a bad one with some
-/// probability.
+/// Returns the oversight achieved by reviewers who each read some of the open items at random, and
+/// object to a bad one with some probability.
 ///
 /// * `reviewers`: how many. `read`: items each reads. `open`: items open, at least 1; those who can
 ///   read more read all.

@@ -39,7 +39,8 @@ where
     }
 }
 
-/// The same counts in whole units of power, for rules. Kept for its buffers.
+/// Counts split ballots in whole units of voting power, for the rules. It reuses its buffers
+/// between counts.
 #[derive(Clone, Debug, Default)]
 pub struct Counting {
     votes: Vec<f64>,

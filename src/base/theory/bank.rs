@@ -5,16 +5,16 @@ use crate::math;
 /// The best contract for those who do not know yet whether they will need their money early.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Contract {
-    /// Paid per unit to who takes it early.
+    /// Payment per unit to a depositor who withdraws early.
     pub early: f64,
-    /// Paid per unit to who waits.
+    /// Payment per unit to a depositor who waits.
     pub late: f64,
     /// Share of withdrawals above which waiting pays less than running; `None` where no run pays.
     pub tips_at: Option<f64>,
 }
 
-/// The contract, for a share `impatient` who need money early, a return `grows` of what waits, and
-/// constant relative risk aversion `gamma`.
+/// Returns the optimal contract, given the share `impatient` who need money early, the return
+/// `grows` on deposits that stay, and constant relative risk aversion `gamma`.
 ///
 /// `c1 = R / (t R + (1 - t) R^(1/gamma))`, `c2 = c1 R^(1/gamma)`. All running is an equilibrium iff
 /// `c1 > 1`, that is iff `gamma > 1`; it tips above `(R - c1) / (c1 (R - 1))`. A claim pro rata has

@@ -2,7 +2,7 @@
 
 use crate::math;
 
-/// The cheapest coalition for who buys first against a rival who buys last.
+/// The cheapest coalition for a vote buyer who moves first, against a rival who moves last.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Coalition {
     /// Votes that are bought.
@@ -51,8 +51,9 @@ pub struct Contract {
     pub votes: u32,
 }
 
-/// With a promise of a little more than a vote is worth in case it decides, all accept, so nobody
-/// decides and nothing is paid. It takes ballots that can be seen.
+/// Returns the outcome of promising each member a little more than its vote is worth, payable only
+/// if that vote is pivotal. All accept, so nobody is pivotal and nothing is paid. This requires
+/// observable ballots.
 ///
 /// * `n`: members, odd, at least 3. `worth`: of a vote to its member. `extra`: above that, more
 ///   than 0.

@@ -2,7 +2,7 @@
 
 use crate::math;
 
-/// How many join in the end, starting with those who need nobody.
+/// Returns how many members join in the end, starting from those with a threshold of 0.
 ///
 /// * `thresholds`: how many must have joined before each does.
 ///
@@ -26,7 +26,7 @@ pub fn joined_share(mean: f64, sd: f64) -> f64 {
     if sd <= 0.0 {
         return if mean <= 0.0 { 1.0 } else { 0.0 };
     }
-    // The course rises, so it ends at the least fixed point; near the jump it creeps.
+    // The sequence rises, so it converges to the least fixed point; slowly near the jump.
     const MAX_ITERATIONS: usize = 10_000_000;
     let mut share = 0.0;
     for _ in 0..MAX_ITERATIONS {
@@ -39,8 +39,8 @@ pub fn joined_share(mean: f64, sd: f64) -> f64 {
     share
 }
 
-/// The spread of thresholds at which the least fixed point meets another and goes: below it few
-/// join, above it nearly all.
+/// Returns the standard deviation of thresholds at which the least fixed point merges with another
+/// and vanishes. Below it few join, above it nearly all.
 ///
 /// There the curve touches the diagonal: with `z = (r - mean) / sd`, `Phi(z) = r` and
 /// `phi(z) = sd`, so `Phi(z) - z phi(z) = mean`, which rises in `z`.

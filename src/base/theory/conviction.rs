@@ -16,12 +16,12 @@ pub fn after(alpha: f64, t: f64, y0: f64, stake: f64) -> f64 {
     left * y0 + stake * (1.0 - left) / (1.0 - alpha)
 }
 
-/// The rule of a pool: how dear a request is.
+/// The parameters that set how much conviction a request from a pool needs.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pool {
     /// What is left of conviction after a block, 0 to below 1.
     pub alpha: f64,
-    /// Largest share of the pool that can be asked for, and is out of reach itself.
+    /// Exclusive upper limit on the share of the pool that a request may ask for.
     pub beta: f64,
     /// Scale of the threshold.
     pub rho: f64,
@@ -30,8 +30,8 @@ pub struct Pool {
 impl Pool {
     /// Conviction that a request must exceed; `None` where it asks for too much to ever pass.
     ///
-    /// * `share`: of the pool, that is asked for. `stake`: tokens that support anything at all, at
-    ///   least the least that counts.
+    /// * `share`: the share of the pool that is requested.
+    /// * `stake`: the tokens that support any request, raised to the minimum that counts.
     ///
     /// # Source
     /// As [`after`]: `rho S / ((1 - alpha) (beta - r)^2)`.
@@ -58,13 +58,13 @@ pub fn blocks_to(alpha: f64, threshold: f64, y0: f64, stake: f64) -> Option<f64>
     if y0 >= threshold {
         return Some(0.0);
     }
-    // What only rounding leaves between the two is never covered.
+    // A threshold within rounding error of the ceiling is never reached.
     (threshold < ceiling * (1.0 - 1e-12))
         .then(|| math::ln((threshold - ceiling) / (y0 - ceiling)) / math::ln(alpha))
 }
 
-/// What is left after a tick of a conviction of which half is gone in this time, below one:
-/// `alpha`, in ten million parts as the contract has them.
+/// Converts a half-life to `alpha`, the share of conviction that remains after a tick. The result
+/// is below 1, in parts per ten million as in the contract.
 pub fn keeps(half_life: Length, tick: Length) -> Ratio {
     const DECAY_DENOMINATOR: u64 = 10_000_000;
     let ticks = half_life.0 as f64 / tick.0.max(1) as f64;

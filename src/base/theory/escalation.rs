@@ -11,7 +11,7 @@ pub struct Escalation {
     pub attempts: f64,
 }
 
-/// A block turns the proposal into a vote.
+/// Returns the mean outcome if a block sends the proposal to a vote.
 ///
 /// * `window`, `vote`: lengths in one unit of time.
 /// * `blocks`: probability that the window ends in a block, 0 to 1. `vote_passes`: that the vote
@@ -24,8 +24,7 @@ pub fn converts(window: f64, vote: f64, blocks: f64, vote_passes: f64) -> Escala
     Escalation { pass, latency: window + blocks * vote, attempts: 1.0 }
 }
 
-/// A block sends the proposal to a discussion, after which it is submitted again, as often as it
-/// takes.
+/// Returns the mean outcome if a blocked proposal is discussed and resubmitted until it passes.
 ///
 /// * returns: `None` if every window ends in a block, for then it never ends.
 ///

@@ -10,7 +10,7 @@ fn multiply_fractions(a: &Fraction, b: &Fraction) -> Fraction {
     Fraction::new(&a.num * &b.num, &a.den * &b.den).expect("no zero below")
 }
 
-/// The quotient; `None` if `b` is nothing.
+/// Returns `a / b`; `None` if `b` is zero.
 fn divide_fractions(a: &Fraction, b: &Fraction) -> Option<Fraction> {
     Fraction::new(&a.num * &b.den, &a.den * &b.num)
 }
@@ -36,13 +36,15 @@ pub fn influence(trust: &[Vec<Fraction>]) -> Option<Vec<Fraction>> {
     if n == 0 || trust.iter().any(|row| row.len() != n || sum_fractions(row.iter()) != one) {
         return None;
     }
-    // Somebody whom everybody hears in the end comes first, so that nobody who is left aside hears
-    // nobody that is left.
+
+    // Put first a member whom everybody hears, directly or not. Each member who is eliminated then
+    // listens to one who remains.
     let first = (0..n).find(|&to| (0..n).all(|from| has_trust_path(trust, from, to)))?;
     let order: Vec<usize> =
         std::iter::once(first).chain((0..n).filter(|&member| member != first)).collect();
     let mut p: Vec<Vec<Fraction>> =
         order.iter().map(|&i| order.iter().map(|&j| trust[i][j].clone()).collect()).collect();
+
     for k in (1..n).rev() {
         let out = sum_fractions(p[k][..k].iter());
         for i in 0..k {
@@ -52,6 +54,7 @@ pub fn influence(trust: &[Vec<Fraction>]) -> Option<Vec<Fraction>> {
             }
         }
     }
+
     let mut share = vec![one];
     while share.len() < n {
         let k = share.len();
@@ -59,6 +62,7 @@ pub fn influence(trust: &[Vec<Fraction>]) -> Option<Vec<Fraction>> {
             share.iter().zip(&p).map(|(share, row)| multiply_fractions(share, &row[k])).collect();
         share.push(sum_fractions(parts.iter()));
     }
+
     let all = sum_fractions(share.iter());
     let mut influence = vec![Fraction::whole(0_u8); n];
     for (place, &member) in order.iter().enumerate() {
@@ -67,7 +71,7 @@ pub fn influence(trust: &[Vec<Fraction>]) -> Option<Vec<Fraction>> {
     Some(influence)
 }
 
-/// Whether word gets from `to` to `from` in the end.
+/// Returns whether `from` listens to `to`, directly or through others.
 fn has_trust_path(trust: &[Vec<Fraction>], from: usize, to: usize) -> bool {
     let mut reached = vec![false; trust.len()];
     let mut at = vec![from];

@@ -4,7 +4,7 @@ use crate::sort::StableSort;
 use crate::units::gcd;
 use num_bigint::BigInt;
 
-/// Where bounded confidence ends.
+/// The final state of bounded-confidence dynamics.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Equilibrium {
     /// Opinions that are held, rising.
@@ -15,8 +15,8 @@ pub struct Equilibrium {
     pub steps: usize,
 }
 
-/// Everybody moves at once to the mean of all opinions within reach, its own among them; one at
-/// exactly that distance is within.
+/// Iterates opinions to their equilibrium. In each step, all members move at once to the mean of
+/// the opinions within `reach` (inclusive), their own among them.
 ///
 /// Exact: opinions are whole numbers of a unit that is divided further at every step, since a tie
 /// that rounding breaks changes where it ends. It always ends.
@@ -47,8 +47,8 @@ pub fn bounded_confidence(
     None
 }
 
-/// Everybody's next opinion in a finer unit, and how many of it make the old one. Order is kept, so
-/// neighbours are a range.
+/// Returns the next opinions in a finer unit, and the number of new units per old one. Opinions
+/// stay sorted, so each member's neighbours form a range.
 fn next_opinions(opinions: &[BigInt], reach: &BigInt) -> (Vec<BigInt>, BigInt) {
     let near = |of: &BigInt| {
         let from = opinions.partition_point(|other| of - other > *reach);

@@ -9,11 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Round {
     /// `(sum of roots)^2`, by project.
     pub ideal: Vec<f64>,
-    /// That, less the gifts.
+    /// `ideal` minus the gifts, by project.
     pub uncapped: Vec<f64>,
-    /// Scale that fits them into the pool, at most 1.
+    /// Factor that fits the matches into the pool, at most 1.
     pub scale: f64,
-    /// What is paid.
+    /// The match that is paid, by project.
     pub paid: Vec<f64>,
 }
 
@@ -58,7 +58,7 @@ pub fn pairwise(projects: &[Gifts], m: f64) -> Vec<f64> {
     matches
 }
 
-/// What a project would have in all if nothing were short: the square of the sum of the roots of
+/// Returns a project's total funding under an unlimited pool: the square of the sum of the roots of
 /// its gifts.
 ///
 /// * `roots`: of each giver's gift.
@@ -70,7 +70,7 @@ pub fn ideal(roots: impl Iterator<Item = f64>) -> f64 {
     sum * sum
 }
 
-/// What fits matches into a pool, at most 1.
+/// Returns the factor that scales matches down to fit a pool, at most 1.
 pub fn scale(asked: f64, pool: f64) -> f64 {
     if asked > pool { pool / asked } else { 1.0 }
 }
@@ -100,7 +100,7 @@ pub fn bounded(roots: &[f64], m: f64, matches: &mut [f64]) {
     }
 }
 
-/// Matches of a round in whole units of money. Kept for its buffers.
+/// Computes the matches of a round in whole units of money, reusing its buffers.
 #[derive(Clone, Debug, Default)]
 pub struct Matching {
     gift_square_roots: Vec<f64>,
@@ -136,8 +136,8 @@ impl Matching {
     }
 }
 
-/// The same as Gitcoin ran it: over unordered pairs, `(threshold + 1)` over the agreement, scaled
-/// down to the pool if need be.
+/// Returns pairwise matches as Gitcoin computed them: each unordered pair is weighted by
+/// `(threshold + 1)` over its overlap, and the matches are scaled down to the pool if need be.
 ///
 /// # Source
 /// gitcoinco/quadratic-funding @a04c99e2, `clr.py`.

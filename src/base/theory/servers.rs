@@ -1,13 +1,13 @@
 //! Queues with few servers.
 
-/// Long-run means of a queue. Whatever the order of service, as many are in it as come in the time
-/// that each stays.
+/// Long-run means of a queue. Under any order of service, the mean number in it is the arrival rate
+/// times the mean stay.
 ///
 /// # Source
 /// Little, "A Proof for the Queuing Formula: L = lambda W" (1961).
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Queue {
-    /// Probability that who comes has to wait; for one server with fixed times the load.
+    /// Probability that an arrival has to wait; for one server with fixed times, the load.
     pub waits: f64,
     /// Mean wait before service, in the unit of time.
     pub wait: f64,

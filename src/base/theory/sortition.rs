@@ -1,16 +1,16 @@
 //! Panels drawn by lot from a population of which some are captured.
 
-/// What a panel may be.
+/// The probabilities that a randomly drawn panel has captured members.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Panel {
     /// Probability that more than half of it are captured.
     pub majority: f64,
-    /// Probability that anybody is.
+    /// Probability that at least one member is captured.
     pub any: f64,
 }
 
-/// A panel of so many, drawn without returning; `None` where there are fewer to draw from, or more
-/// captured than there are.
+/// Returns the probabilities of capture for a panel of `size`, drawn without replacement; `None` if
+/// `size` or `captured` exceeds the population.
 ///
 /// # Source
 /// The hypergeometric distribution, from its most likely number outwards by the ratio of
@@ -19,12 +19,14 @@ pub fn panel(population: u32, captured: u32, size: u32) -> Option<Panel> {
     if size > population || captured > population {
         return None;
     }
+
     let honest = population - captured;
     let least = size.saturating_sub(honest);
     let most = size.min(captured);
     let mode =
         (f64::from(size + 1) * f64::from(captured + 1) / (f64::from(population) + 2.0)) as u32;
     let mode = mode.clamp(least, most);
+
     // Ratio of the probability of `k + 1` to that of `k`.
     let step = |k: u32| {
         let inside = f64::from(captured - k);
@@ -39,6 +41,7 @@ pub fn panel(population: u32, captured: u32, size: u32) -> Option<Panel> {
     for k in (least..mode).rev() {
         mass[k as usize] = mass[k as usize + 1] / step(k);
     }
+
     let all: f64 = mass.iter().sum();
     let from = |k: u32| mass.iter().skip(k as usize).sum::<f64>() / all;
     Some(Panel { majority: from(size / 2 + 1), any: from(1) })

@@ -3,12 +3,13 @@
 use super::{binomial, solve_by_bisection};
 use crate::math;
 
-/// Somebody should act for all, and each would rather leave it to others.
+/// An equilibrium of the volunteer's dilemma: somebody should act for all, and each would rather
+/// leave it to others.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Volunteers {
-    /// Probability that one acts.
+    /// Probability that a given member acts.
     pub each: f64,
-    /// Probability that nobody does.
+    /// Probability that nobody acts.
     pub nobody: f64,
 }
 
@@ -33,7 +34,7 @@ pub fn volunteers(n: u32, cost_over_benefit: f64) -> Volunteers {
     }
 }
 
-/// The regimes in which a few of many act.
+/// The mixed equilibria of a game in which a minimum number of members must act.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Threshold {
     /// Probability with which each acts, by equilibrium, rising; empty where nobody ever does.
@@ -74,7 +75,7 @@ pub fn threshold_volunteers(n: u32, needed: u32, cost_over_benefit: f64) -> Thre
     Threshold { each, enough, max_pivot }
 }
 
-/// Inspector and inspected, each of whom would do otherwise if the other were sure.
+/// The equilibrium strategies of the inspection game.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Inspection {
     /// Probability of cheating.

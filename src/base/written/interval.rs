@@ -81,7 +81,8 @@ impl Interval {
         (u64::from(self.length.ticks(clock).0.max(1)) * num, den)
     }
 
-    /// Returns the factor from the length to the mean time between two occasions: 365/360 for months.
+    /// Returns the factor from the length to the mean time between two occasions: 365/360 for
+    /// months.
     #[inline]
     fn stretch(self) -> (u64, u64) {
         if self.unit == IntervalUnit::Months { (73, 72) } else { (1, 1) }

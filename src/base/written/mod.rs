@@ -20,7 +20,7 @@ use crate::units::{Money, Ratio, Weight};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use std::borrow::Cow;
 
-/// What the schema of a file says of a quantity, at each place where one stands.
+/// Implements `JsonSchema` for quantities, with each schema inlined wherever it is used.
 macro_rules! schemas {
     ($($quantity:ident, $schema:tt;)*) => {$(
         impl JsonSchema for $quantity {

@@ -48,7 +48,7 @@ numbers! {
     Positive, "a number above 0", |number| number > 0.0;
 }
 
-/// What is said of a number that is not in its range.
+/// Returns the error for a number outside its range.
 pub fn outside<E: Error>(number: f64, expected: &str) -> E {
     if number.abs() > MOST {
         return E::custom(format!(
@@ -59,7 +59,7 @@ pub fn outside<E: Error>(number: f64, expected: &str) -> E {
 }
 
 impl Money {
-    /// Whether it is nothing: not written out.
+    /// Returns whether the amount is zero, so that serialisation can omit it.
     pub fn is_zero(&self) -> bool {
         *self == Money(0)
     }

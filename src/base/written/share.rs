@@ -18,9 +18,9 @@ impl Ratio {
         Ratio { num: percent / divisor, den: 100 / divisor }
     }
 
-    /// The fraction with a denominator up to 10 that a decimal share was rounded from, a third or a
-    /// sixth also if down or up: `2/3` for `66.7%` and `66.6%`. `None` if there is none, or the
-    /// share is such a fraction itself.
+    /// Returns the fraction with a denominator up to 10 that a decimal share was rounded from.
+    /// Thirds and sixths match whether rounded down or up: `2/3` for both `66.7%` and `66.6%`.
+    /// `None` if there is no such fraction, or the share is one itself.
     pub fn rounded_from(self) -> Option<Ratio> {
         let [found, parts] = [self.num, self.den].map(u128::from);
         // Whole percents have two places.
@@ -101,7 +101,7 @@ fn parse_factor(found: Unexpected) -> Parsed<Factor> {
     parse_fraction(found, EXPECTED_FACTOR, |ratio| Some(Factor(ratio)), hint)
 }
 
-/// The exact value of `25%`, `0.25`, `2/3` or `1`.
+/// Parses `25%`, `0.25`, `2/3` or `1` to its exact value.
 pub fn ratio_of(text: &str) -> Option<Ratio> {
     if let Some(percent) = text.strip_suffix('%') {
         let percent = parse_decimal(percent.trim())?;
@@ -128,7 +128,7 @@ pub(super) fn parse_decimal(text: &str) -> Option<Ratio> {
     Ratio::new(format!("{whole}{fraction}").parse().ok()?, den)
 }
 
-/// The decimal digits of a ratio, if at most `places` after the point tell it exactly.
+/// Formats a ratio as a decimal, if that is exact with at most `places` digits after the point.
 fn exact_decimal(ratio: Ratio, places: u32) -> Option<String> {
     let scale = 10_u128.pow(places);
     let scaled = u128::from(ratio.num) * scale;
@@ -222,6 +222,7 @@ mod tests {
             ("99.9%", None),
         ] {
             let share = ratio_of(text).expect(text);
+
             assert_eq!(
                 share.rounded_from().map(|Ratio { num, den }| (num, den)),
                 fraction,

@@ -36,12 +36,12 @@ impl Length {
         Length(days * DAY_MS)
     }
 
-    /// How many days it is.
+    /// Returns the length in days.
     pub fn in_days(self) -> f64 {
         self.0 as f64 / DAY_MS as f64
     }
 
-    /// How many whole ticks it is.
+    /// Returns the length in ticks, rounded down.
     #[inline]
     pub fn ticks(self, clock: Clock) -> Ticks {
         Ticks(u32::try_from(self.0 / clock.tick_ms.max(1)).unwrap_or(u32::MAX))
@@ -111,14 +111,14 @@ impl Serialize for Length {
 /// How often something happens: a count in a length of time, or a plain number a day.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rate {
-    /// How often.
+    /// Number of occurrences in the period.
     pub count: f64,
-    /// In how long, above 0.
+    /// Length of the period, above 0.
     pub within: Length,
 }
 
 impl Rate {
-    /// Times a day.
+    /// Returns the number of occurrences per day.
     pub fn per_day(self) -> f64 {
         self.count / self.within.in_days()
     }
@@ -139,7 +139,7 @@ impl Rate {
     /// What a message says was expected.
     pub const EXPECTED: &'static str = "a rate such as `\"2 per month\"`, or a number per day";
 
-    /// What is said of something that is no rate.
+    /// Returns the error for a value that is not a valid rate.
     pub fn refused<E: Error>(found: &dyn fmt::Display) -> E {
         E::custom(format!(
             "expected a rate, found {found}\nwrite `\"2 per month\"`, `\"1 per 90 days\"`, or a number per day"

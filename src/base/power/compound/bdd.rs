@@ -16,18 +16,18 @@ use crate::power::{Estimate, Method};
 use crate::rules::Side;
 use std::cmp::Reverse;
 
-/// Most nodes times players, of which at least `PLAYERS` are reckoned with: some seconds, and 16
-/// bytes a node.
+/// The limit on nodes times players, counting at least `MIN_COSTED_PLAYERS` players. It allows some
+/// seconds of work, at 16 bytes a node.
 const MAX_STEPS: usize = 4_000_000_000;
 const MIN_COSTED_PLAYERS: usize = 200;
 
-/// Most players: the share of one coalition among all is still a float.
+/// The most players for whom the probability of a single coalition still fits into a float.
 const MAX_PLAYERS: usize = 900;
 
 /// Most counters in the tallies of one layer.
 const MAX_COUNTERS: usize = 1 << 20;
 
-/// Probabilities below this are none, for the smallest floats are slow.
+/// Probabilities below this count as zero, because the smallest floats are slow.
 const NEGLIGIBLE_PROBABILITY: f64 = 1e-290;
 
 struct Bdd {
@@ -38,10 +38,11 @@ struct Bdd {
 }
 
 impl Compound {
-    /// By counting; `None` where that would take longer than seconds.
+    /// Computes all power indices exactly; `None` if that would take more than a few seconds.
     pub(super) fn exact_power_table(&self, group_of: &[usize]) -> Option<PowerTable> {
         let mut bdd = Bdd::from_game(self)?;
         let mut shapley = bdd.shapley();
+
         // The rarer outcome is counted: next to 1 a float has no digits for it.
         let mostly_carries = bdd.win_and_swings(|_| 0.5).0 > 0.5;
         bdd.leaf_win_probabilities
@@ -50,12 +51,14 @@ impl Compound {
             .for_each(|leaf| *leaf = 1.0 - *leaf);
         let (rare, mut swings) = bdd.win_and_swings(|_| 0.5);
         let (act, fail) = if mostly_carries { (1.0 - rare, rare) } else { (rare, 1.0 - rare) };
+
         // Equals are neighbours, and get the same rounding.
         for pair in
             bdd.layers.windows(2).filter(|pair| self.votes[pair[0].0] == self.votes[pair[1].0])
         {
             (swings[pair[1].0], shapley[pair[1].0]) = (swings[pair[0].0], shapley[pair[0].0]);
         }
+
         let all_swings: f64 = swings.iter().sum();
         let share =
             |part: f64, whole: f64| (whole > 0.0).then(|| rounded_exact_estimate(part / whole));
@@ -66,6 +69,7 @@ impl Compound {
             coleman_prevent: share(lost, act),
             coleman_initiate: share(gained, fail),
         };
+
         let of_group = |group: usize| {
             let sum = |of: &[f64]| {
                 of.iter().zip(group_of).filter(|(_, own)| **own == group).map(|(one, _)| one).sum()
@@ -77,6 +81,7 @@ impl Compound {
             };
             indices([0.0, 1.0].map(change), sum(&swings), sum(&shapley))
         };
+
         Some(PowerTable {
             method: Method::Exact,
             act: rounded_exact_estimate(act),
@@ -89,8 +94,8 @@ impl Compound {
         })
     }
 
-    /// Where those who are `left` cannot change how a stage ends, a tally becomes the first that
-    /// ends so.
+    /// Merges tallies for the stages of `player` whose ending the players who are `left` cannot
+    /// change: each takes the stage's counters from the first tally with that ending.
     fn normalise_decided(&self, player: usize, tallies: &mut [Side], left: &[Side]) {
         let mut utmost = self.full_tally.clone();
         for (hurdle, _) in &self.stages {
@@ -116,6 +121,7 @@ impl Bdd {
     fn from_game(game: &Compound) -> Option<Bdd> {
         let n = Some(game.votes.len()).filter(|n| *n <= MAX_PLAYERS)?;
         let len = game.full_tally.len();
+
         // Body by body, the largest first, and in each the heaviest first: few stages are then
         // undecided at once.
         let mut players: Vec<usize> = (0..n).collect();
@@ -128,6 +134,7 @@ impl Bdd {
                 .filter(|(hurdle, _)| counters.iter().any(|at| hurdle.counters.contains(at)));
             Reverse((own.map(|(hurdle, _)| hurdle.n_players).min(), counters, &game.votes[*player]))
         });
+
         let mut tallies = game.tally_players([]);
         let mut left = game.full_tally.clone();
         let mut layers = Vec::new();
@@ -140,6 +147,7 @@ impl Bdd {
             {
                 return None;
             }
+
             let mut children = tallies.repeat(2);
             children
                 .chunks_exact_mut(len)
@@ -147,6 +155,7 @@ impl Bdd {
                 .for_each(|tally| game.update_tally(tally, player, true));
             game.update_tally(&mut left, player, false);
             game.normalise_decided(player, &mut children, &left);
+
             let mut sorted: Vec<(&[Side], usize)> = children.chunks_exact(len).zip(0..).collect();
             sorted.sort_by_key(|(tally, _)| *tally);
             let mut edges = vec![[0; 2]; width];
@@ -157,6 +166,7 @@ impl Bdd {
             }
             layers.push((player, edges));
         }
+
         Some(Bdd {
             layers,
             leaf_win_probabilities: tallies
@@ -166,7 +176,7 @@ impl Bdd {
         })
     }
 
-    /// Integrates the swings.
+    /// Returns each player's Shapley-Shubik index, by integrating its swing probability.
     fn shapley(&self) -> Vec<f64> {
         let mut shapley = vec![0.0; self.layers.len()];
         for (p, weight) in gauss_legendre(self.layers.len().div_ceil(2)) {
@@ -178,8 +188,8 @@ impl Bdd {
         shapley
     }
 
-    /// Where each player joins with its probability: the mean of the leaves, and by how much each
-    /// player changes it.
+    /// Returns the expected value of the leaves, and each player's expected effect on it, if each
+    /// player joins with the probability that `joins` gives.
     fn win_and_swings(&self, joins: impl Fn(usize) -> f64) -> (f64, Vec<f64>) {
         let mut values = vec![self.leaf_win_probabilities.clone()];
         for (player, edges) in self.layers.iter().rev() {
@@ -192,6 +202,7 @@ impl Bdd {
                 means.map(|mean| if mean < NEGLIGIBLE_PROBABILITY { 0.0 } else { mean }).collect(),
             );
         }
+
         let mut reach = vec![1.0];
         let mut turns = vec![0.0; self.layers.len()];
         for ((player, edges), below) in self.layers.iter().zip(values.iter().rev().skip(1)) {
@@ -206,19 +217,20 @@ impl Bdd {
             }
             reach = next;
         }
+
         (values[self.layers.len()][0], turns)
     }
 }
 
-/// A share to the twelve digits that rounding has left alone.
+/// Rounds a share to the twelve digits that floating-point error has not affected.
 fn rounded_exact_estimate(share: f64) -> Estimate {
     Estimate::exact(
         format!("{:.11e}", share.abs().min(1.0)).parse().expect("a float reads as it is written"),
     )
 }
 
-/// Points between 0 and 1 with their weights, which integrate every polynomial of a degree below
-/// `2 n`.
+/// Returns the `n` Gauss-Legendre points between 0 and 1 with their weights, which integrate every
+/// polynomial of a degree below `2 n`.
 fn gauss_legendre(n: usize) -> impl Iterator<Item = (f64, f64)> {
     (0..n).map(move |root| {
         let mut x = math::cos(std::f64::consts::PI * (root as f64 + 0.75) / (n as f64 + 0.5));

@@ -22,11 +22,11 @@ use crate::sort::StableSort;
 /// The parts of a block, and the most players that a smallest block has on average.
 const N_PARTS: usize = 32;
 
-/// One order is drawn for so many players, within these bounds.
+/// The number of players for each order that is drawn, within the bounds `N_ORDERS`.
 const PLAYERS_PER_ORDER: usize = 8;
 const N_ORDERS: (usize, usize) = (128, 4096);
 
-/// A player is large with more than one in so many of the seats or of the weight of a counter.
+/// A player is large if it holds more than 1 / `LARGE_ONE_IN` of a counter's seats or weight.
 const LARGE_ONE_IN: u64 = 256;
 const MAX_LARGE_PLAYERS: usize = 64;
 
@@ -94,6 +94,7 @@ impl<'g> Blocks<'g> {
         let n_blocks = N_PARTS.pow(depth);
         let mut is_large = vec![false; n];
         large.iter().for_each(|player| is_large[*player] = true);
+
         let mut last_players = vec![NOBODY; n_blocks];
         let mut previous_players = vec![NOBODY; n];
         let mut tallies = vec![vec![Side::default(); n_blocks * width]];
@@ -102,6 +103,7 @@ impl<'g> Blocks<'g> {
             previous_players[player] = std::mem::replace(&mut last_players[block], player as u32);
             add_votes(&mut tallies[0][block * width..], &game.votes[player], true);
         }
+
         for _ in 1..depth {
             let mut sums = vec![Side::default(); tallies[0].len() / N_PARTS];
             for (part, tally) in tallies[0].chunks(width).enumerate() {
@@ -136,6 +138,7 @@ impl<'g> Blocks<'g> {
         let mut parts: [usize; N_PARTS] = std::array::from_fn(|part| part);
         // By place in the order of the parts, the tally once that part has joined.
         let mut after = vec![Side::default(); N_PARTS * width];
+
         for tallies in &self.tallies {
             stream.shuffle(&mut parts);
             after.fill(Side::default());
@@ -149,6 +152,7 @@ impl<'g> Blocks<'g> {
                 add_tally(tally, &tallies[(block * N_PARTS + part) * width..]);
                 so_far = tally;
             }
+
             let tally_at = |place: usize| &after[place * width..][..width];
             let is_above = |place: u64| game.value(tally_at(place as usize)) > bar;
             let place = least(N_PARTS as u64 - 1, is_above) as usize;
@@ -159,6 +163,7 @@ impl<'g> Blocks<'g> {
             large.retain(|(_, time)| *time as usize == place);
             large.iter_mut().for_each(|(_, time)| *time -= place as f64);
         }
+
         let mut order = self.players_of(block);
         order.extend(large.iter().map(|(player, _)| *player));
         stream.shuffle(&mut order);
@@ -167,7 +172,7 @@ impl<'g> Blocks<'g> {
     }
 }
 
-/// Adds to the counters that both have.
+/// Adds `more` to a tally counter by counter, up to the length of the shorter.
 fn add_tally(tally: &mut [Side], more: &[Side]) {
     tally.iter_mut().zip(more).for_each(|(sum, more)| *sum = *sum + *more);
 }

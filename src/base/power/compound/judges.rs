@@ -18,8 +18,8 @@ pub(super) struct Judges {
     /// The counter of the judges who cannot object. Those of `objectors` follow it.
     first_counter: usize,
     n_outside: u32,
-    /// Judges who may also object, lightest first: the stage's counter for their objections, and
-    /// all of them.
+    /// The classes of judges who may also object, lightest first. Each has the stage's counter for
+    /// its objections, and its total seats and weight.
     objectors: Vec<(usize, Side)>,
 }
 
@@ -41,11 +41,13 @@ impl Judges {
         let rank = |weight: Weight| {
             weights.partition_point(|less| *less < weight) * MAX_WEIGHTS / weights.len()
         };
+
         let mut kinds: Vec<_> = seated().map(|(counter, weight)| (rank(weight), counter)).collect();
         kinds.sort_unstable();
         kinds.dedup();
         let objectors = kinds.iter().map(|(_, counter)| (*counter, Side::default())).collect();
         let mut judges = Judges { first_counter, n_outside: 0, objectors };
+
         for party in members {
             let (offset, weight) = if let Some((counter, weight)) = objection_of(*party) {
                 let kind = kinds.partition_point(|less| *less < (rank(weight), counter));
@@ -78,6 +80,7 @@ impl Judges {
         let n_dismissing: u32 = own.iter().map(|side| side.seats).sum();
         let mut n_missing = n_dismissing.saturating_sub(self.n_outside - own[0].seats);
         let mut silent = silent.to_vec();
+
         for ((counter, all), own) in self.objectors.iter().zip(&own[1..]) {
             let opponents = *all - *own;
             let keeping_back = |n: u64| {
@@ -88,11 +91,13 @@ impl Judges {
                     silent[*counter] + Side { seats: n as u32, weight: Weight(weight as u64) };
                 silent
             };
+
             let n_spare =
                 least(n_missing.min(opponents.seats).into(), |n| !is_blocked(&keeping_back(n + 1)));
             silent = keeping_back(n_spare);
             n_missing -= n_spare as u32;
         }
+
         n_missing == 0
     }
 }

@@ -3,10 +3,18 @@
 //! members: all seats of a member act together.
 //!
 //! ```text
-//!   route, cost, who sits where -- hurdle --> Compound --+-- smallest   who can carry, who can stop
-//!                                                        +-- bdd        indices, counted
-//!                                                        +-- draws      indices, sampled
+//!   route, cost, seats -- stage_outcome --> Compound --+-- smallest_coalition  who carries, stops
+//!                                                      +-- bdd                 indices, counted
+//!                                                      +-- sampling            indices, sampled
 //! ```
+//!
+//! Start with `Compound` in this file. A coalition is represented by its *tally*: one *counter* of
+//! seats and weight for each stage, or for each group where a stage counts groups. `stage_outcome`
+//! turns a tally into a stage's ending, with `judges` for objections that are ruled on.
+//!
+//! `request_game` adds the right to propose and the elections that fill seats. `quick_shapley`
+//! computes its Shapley values cheaply enough for every run: counted in `shapley_table`, or for
+//! very large games sampled in `blocked_orders`.
 //!
 //! Nobody changes sides, so that what is sent back for revision ends as it did before. A coalition
 //! may lose a stage on purpose where that opens an easier way: a further member never does harm.
@@ -41,12 +49,13 @@ use stage_outcome::{GameStage, PanelDraw};
 /// The game of a route for proposals of one cost.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compound {
-    /// Each with where its endings lead, behind all that it leads to.
+    /// Each stage with the successors of its three endings. A stage comes after all that it leads
+    /// to.
     stages: Vec<(GameStage, [Successor; 3])>,
     first_step: Successor,
-    /// In the order of their ids.
+    /// The players, in the order of their ids.
     parties: Vec<PartyId>,
-    /// By player.
+    /// What each player adds to a tally.
     votes: Vec<TallyContribution>,
     /// The tally of all players. A tally has a counter for each stage, or for each group in a stage
     /// that counts groups.
@@ -66,40 +75,41 @@ enum Successor {
 /// The power of a party or of a group; each from 0 to 1, and absent where it is a share of nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Indices {
-    /// Probability that the outcome depends on it when all others toss a coin; a group acts as one.
+    /// The probability that the outcome depends on the party when all others toss a coin; a group
+    /// acts as one.
     pub banzhaf_absolute: Estimate,
     /// Share of all swings; of a group, the sum over its members.
     pub banzhaf: Option<Estimate>,
-    /// Share of the orders of joining in which it turns the decision; of a group, the sum over its
-    /// members.
+    /// The share of the orders of joining in which the party is pivotal; for a group, the sum over
+    /// its members.
     pub shapley_shubik: Estimate,
-    /// Share of the coalitions that carry which it breaks by leaving; a group leaves as one.
+    /// The share of winning coalitions that the party breaks by leaving; a group leaves as one.
     pub coleman_prevent: Option<Estimate>,
-    /// Share of the other coalitions which it makes carry by joining; a group joins as one.
+    /// The share of losing coalitions that the party makes win by joining; a group joins as one.
     pub coleman_initiate: Option<Estimate>,
 }
 
 /// Everybody's power in a [`Compound`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct PowerTable {
-    /// How it was found. What is exact is so but for the rounding of floats.
+    /// How the indices were computed. Exact ones are still subject to the rounding of floats.
     pub method: Method,
     /// Coleman's power to act: share of coalitions that carry, 0 to 1.
     pub act: Estimate,
-    /// In the order of [`Compound::parties`].
+    /// Each party's indices, in the order of [`Compound::parties`].
     pub parties: Vec<Indices>,
-    /// By group, up to the last that has a player.
+    /// Each group's indices, up to the last group that has a player.
     pub groups: Vec<Indices>,
 }
 
-/// A game while its route is walked.
+/// Builds a compound game by walking the stages of a route.
 struct CompoundBuilder<'r> {
     route: &'r Route,
     cost: Money,
     participants: &'r mut dyn FnMut(StageId) -> Participants,
     /// Whether a stage that is no voting game is passed by chance, instead of being an error.
     approximates: bool,
-    /// By stage, once it is entered.
+    /// The node of each stage that has been visited.
     successor_by_stage: Vec<Option<Successor>>,
     stages: Vec<(GameStage, [Successor; 3])>,
     contributions: Vec<(PartyId, (usize, Side))>,
@@ -115,6 +125,7 @@ impl CompoundBuilder<'_> {
                 return Ok(Successor::Failure);
             }
         };
+
         // Those who want a proposal avoid an optional stage unless passing it saves others, and
         // unless they can pass it.
         let other_way = bypass(self.route, step, self.cost);
@@ -126,6 +137,7 @@ impl CompoundBuilder<'_> {
         if let Some(known) = self.successor_by_stage[stage.idx()] {
             return Ok(known);
         }
+
         // What comes back to a stage goes round for ever.
         self.successor_by_stage[stage.idx()] = Some(Successor::Failure);
         let rule = &self.route[stage.idx()];
@@ -141,26 +153,28 @@ impl CompoundBuilder<'_> {
                 hurdle => hurdle?,
             };
         self.n_counters = hurdle.counters.end;
+
         let mut next = [Successor::Failure; 3];
         for ending in hurdle.endings.iter().flatten() {
             let onward = advance(self.route, stage, *ending, self.cost, u8::MAX);
             next[*ending as usize] =
                 self.add_step(other_way.filter(|_| *ending != Ending::Pass).unwrap_or(onward))?;
         }
+
         self.stages.push((hurdle, next));
         Ok(*self.successor_by_stage[stage.idx()].insert(Successor::Hurdle(self.stages.len() - 1)))
     }
 }
 
 impl Compound {
-    /// The game of a route for a proposal of this cost.
+    /// Builds the game of a route for a proposal of this cost.
     ///
     /// * `assembly`: who sits in a stage; asked once for each that some coalition can bring the
     ///   proposal to.
     ///
     /// # Errors
-    /// Why there is no game, as a clause: a rule on the way is none, or the outcome depends on
-    /// nobody.
+    /// Returns, as a clause, why there is no game: a rule on the route is no voting game, or the
+    /// outcome depends on nobody.
     pub fn of(
         route: &Route,
         cost: Money,
@@ -169,7 +183,7 @@ impl Compound {
         Compound::of_participants(route, cost, &mut |stage| assembly(stage).into())
     }
 
-    /// As [`Compound::of`], with judges and delegated votes.
+    /// Builds the game of a route as [`Compound::of`] does, with judges and delegated votes.
     #[doc(hidden)]
     pub fn of_participants(
         route: &Route,
@@ -185,7 +199,7 @@ impl Compound {
         }
     }
 
-    /// Walks the route. The outcome of what it returns may depend on nobody.
+    /// Builds the game of a route, without checking that its outcome depends on anybody.
     fn build(
         route: &Route,
         cost: Money,
@@ -212,10 +226,10 @@ impl Compound {
     /// Why a route that accepts nothing is no game.
     pub const NEVER: &'static str = "not even all together can carry it";
 
-    /// Why a route that accepts everything is none.
+    /// Why a route that accepts everything is no game.
     pub const ALWAYS: &'static str = "nobody can stop it";
 
-    /// Everybody with a seat on the way, in order.
+    /// Returns the players: all parties with a seat on the route, in the order of their ids.
     pub fn parties(&self) -> &[PartyId] {
         &self.parties
     }
@@ -226,7 +240,7 @@ impl Compound {
         self.is_sure_to_succeed(acts, &self.tally_players(self.voters(parties)))
     }
 
-    /// Whether those of these parties who play have the same say in every stage.
+    /// Returns whether all players among `parties` have the same votes in every stage.
     pub fn are_alike(&self, parties: &[PartyId]) -> bool {
         self.voters(parties).is_sorted_by(|one, other| self.votes[*one] == self.votes[*other])
     }
@@ -244,7 +258,8 @@ impl Compound {
         })
     }
 
-    /// Everybody's power: counted where that takes seconds, else sampled from the stream.
+    /// Computes every party's and group's power: by counting if that takes only seconds, else by
+    /// sampling from the stream.
     ///
     /// * `group_of`: the group of each of [`Compound::parties`], from 0.
     pub fn power(&self, group_of: &[usize], stream: &mut Stream) -> PowerTable {
@@ -261,12 +276,13 @@ impl Compound {
         tally
     }
 
-    /// A player joins a tally, or leaves it.
+    /// Adds a player's votes to a tally if it `joins`, and subtracts them otherwise.
     fn update_tally(&self, tally: &mut [Side], player: usize, joins: bool) {
         add_votes(tally, &self.votes[player], joins);
     }
 
-    /// Whether those of a tally are sure to have their way.
+    /// Returns whether the coalition with this tally carries or stops a proposal, whichever panel
+    /// is drawn.
     fn is_sure_to_succeed(&self, acts: Acts, tally: &[Side]) -> bool {
         match acts {
             Acts::Carry => self.win_prob(tally, PanelDraw::Worst) > 0.5,
@@ -276,7 +292,7 @@ impl Compound {
         }
     }
 
-    /// The probability that those of a tally carry.
+    /// Returns the probability that the coalition with this tally carries a proposal.
     fn win_prob(&self, tally: &[Side], lot: PanelDraw) -> f64 {
         let from = |next: Successor, known: &[f64]| match next {
             Successor::Success => 1.0,

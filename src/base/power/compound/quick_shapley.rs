@@ -12,8 +12,8 @@ use crate::rules::Side;
 /// interchangeable players.
 const MAX_EXACT_COALITIONS: usize = 4096;
 
-/// So is a simple game with at most this many for each player, such as one large holder among many
-/// equal ones.
+/// A simple game is also counted if it has at most this many distinct coalitions per player, as
+/// with one large holder among many equal ones.
 const MAX_COALITIONS_PER_PLAYER: usize = 4;
 
 /// With at most this many players who vote, this many whole orders are drawn. Larger games are
@@ -24,9 +24,10 @@ const N_DRAWS: usize = 48;
 /// Shapley-Shubik indices that are exact or an unbiased estimate.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QuickShapley {
-    /// In the order of [`Compound::parties`]. What they leave of 1 is the proposer's.
+    /// Each player's index, in the order of [`Compound::parties`]. Any remainder up to 1 is the
+    /// proposer's.
     pub shares: Vec<f64>,
-    /// Whether they depend on no random number.
+    /// Whether the shares were counted, and so depend on no random number.
     pub is_exact: bool,
     /// The players among whom to look for the strongest: the largest of many estimates would be too
     /// large.
@@ -34,8 +35,8 @@ pub struct QuickShapley {
 }
 
 impl Compound {
-    /// Counts a small game, and samples orders of a large one. With `needs_proposer`, nothing
-    /// passes without one more player.
+    /// Returns the players' Shapley-Shubik indices, counted in a small game and sampled in a large
+    /// one. With `needs_proposer`, nothing passes without one more player.
     pub fn quick_shapley(&self, needs_proposer: bool, stream: &mut Stream) -> QuickShapley {
         let (mut found, _) = RequestGame::of_route(self.clone(), needs_proposer).power(stream);
         found.shares.truncate(self.parties.len());
@@ -55,9 +56,11 @@ impl RequestGame {
             .filter(|at| sizes[*at] > 0)
             .map(|first| Class { first, size: sizes[first] })
             .collect();
+
         let mut stops = vec![false; n];
         let everybody = self.full_tally();
         self.mark_vetoes(&classes, &everybody, &mut stops);
+
         let mut by_class = vec![0.0; n];
         let is_exact = if let [only] = classes[..] {
             by_class[only.first] = 1.0;
@@ -87,6 +90,7 @@ impl RequestGame {
             }
             is_small
         };
+
         let shares = first_of.iter().map(|first| by_class[*first] / sizes[*first] as f64).collect();
         let contenders = if is_exact { (0..n).collect() } else { self.heaviest_players() };
         (
@@ -131,6 +135,7 @@ impl RequestGame {
             .filter(|first| outsiders.is_none_or(|class| class.first != *first))
             .collect();
         let n = order.len();
+
         for _ in 0..N_DRAWS {
             stream.shuffle(&mut order);
             let first_outsider = outsiders.map(|class| {
@@ -140,6 +145,7 @@ impl RequestGame {
                 order.insert(place, class.first);
                 place
             });
+
             let place = pivotal_place(
                 &self.votes,
                 vec![Side::default(); self.n_counters],

@@ -26,14 +26,14 @@ pub struct Rights {
     pub recused: Vec<Vec<PartyId>>,
     /// Those who hold enough tokens to back a request; `None` if it needs no backing.
     pub backers: Option<Vec<PartyId>>,
-    /// Each follows the one that elects its electors.
+    /// The elections. Each comes after any election that seats its electors.
     pub elections: Vec<ElectedSeats>,
 }
 
-/// Seats that belong to whoever wins them.
+/// The elected seats of a body, which vote with the coalition that can win them.
 #[derive(Clone, Debug)]
 pub struct ElectedSeats {
-    /// How they are filled.
+    /// The election rule by which the seats are filled.
     pub rule: Election,
     /// The electors, with weights above 0.
     pub electors: Vec<(PartyId, Weight)>,
@@ -51,7 +51,7 @@ pub struct ElectedSeats {
 pub struct RequestGame {
     /// The players, in order; stand-ins are not among them.
     pub(super) parties: Vec<PartyId>,
-    /// By player.
+    /// What each player adds to a tally.
     pub(super) votes: Vec<TallyContribution>,
     pub(super) n_counters: usize,
     /// The counters that only say whether anybody in a coalition has a right.
@@ -61,19 +61,19 @@ pub struct RequestGame {
     elections: Vec<Contest>,
 }
 
-/// The route as one set of proposers finds it.
+/// The game of the route for one set of proposers.
 #[derive(Clone, Debug, PartialEq)]
 struct Way {
     game: Compound,
     counters: Range<usize>,
     /// The counter of its proposers; `None` if every coalition that can pass the route has one.
     right: Option<usize>,
-    /// A tally counts all of the set alike. These are the votes that its proposer lacks, and those
-    /// that it has instead.
+    /// The votes to take from a tally for the member who proposes, and the votes to add instead. A
+    /// tally counts all members of the set as if they did not propose.
     proposer_votes: [TallyContribution; 2],
 }
 
-/// An election within a tally.
+/// An election within a request game, decided by the coalition's tally among the electors.
 #[derive(Clone, Debug, PartialEq)]
 struct Contest {
     rule: Election,
@@ -112,6 +112,7 @@ impl RequestGame {
         };
         let mut game = RequestGame::default();
         let mut contributions = Vec::new();
+
         if !rights.proposers.is_empty() {
             let open = route_for(None)?;
             let matters = !rights.recused.is_empty() || can_pass_without(&open, &rights.proposers);
@@ -124,12 +125,14 @@ impl RequestGame {
         for set in &rights.recused {
             game.add_way(route_for(set.first().copied())?, Some(set), true, &mut contributions);
         }
+
         game.backing =
             rights.backers.as_ref().map(|backers| game.add_right(backers, &mut contributions));
         rights
             .elections
             .iter()
             .for_each(|election| game.add_election(election, &mut contributions));
+
         (game.parties, game.votes) = votes_by_party(contributions);
         game.move_stand_in_votes_to_elections(&rights.elections);
         (game.value(&game.full_tally()) > 0.0).then_some(game)
@@ -169,6 +172,7 @@ impl RequestGame {
         let votes_of = |party: &PartyId| {
             parties.binary_search(party).map(|at| votes[at].clone()).unwrap_or_default()
         };
+
         let mut players: Vec<_> = parties.iter().copied().zip(&votes).collect();
         let mut proposer_votes: [TallyContribution; 2] = Default::default();
         if let Some([proposer, fellow, ..]) = proposers.filter(|_| is_recused) {
@@ -176,11 +180,13 @@ impl RequestGame {
             players.retain(|(party, _)| party != proposer);
             players.push((*proposer, &proposer_votes[0]));
         }
+
         for (party, votes) in players {
             into.extend(
                 votes.iter().map(|(counter, side)| (party, (counters.start + counter, *side))),
             );
         }
+
         self.n_counters = counters.end;
         let right = proposers.map(|proposers| self.add_right(proposers, into));
         self.ways.push(Way { game, counters, right, proposer_votes });
@@ -204,6 +210,7 @@ impl RequestGame {
         let rule = Election { seats: election.seats.len() as u32, ..election.rule };
         let is_even = election.electors.is_sorted_by(|one, next| one.1 == next.1);
         self.n_counters += 1;
+
         let mut caps = Vec::new();
         for (n_seats, electors) in &election.caps {
             into.extend(electors.iter().map(|party| (*party, (self.n_counters, ONE_HEAD))));
@@ -214,6 +221,7 @@ impl RequestGame {
             });
             self.n_counters += 1;
         }
+
         self.elections.push(Contest {
             rule,
             counter,
@@ -295,7 +303,7 @@ impl RequestGame {
         tally
     }
 
-    /// Returns the probability that those of a tally get the request paid.
+    /// Returns the probability that the coalition with this tally gets the request paid.
     pub(super) fn value(&self, tally: &[Side]) -> f64 {
         let mut tally = Cow::Borrowed(tally);
         for contest in &self.elections {

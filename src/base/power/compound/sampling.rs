@@ -10,10 +10,10 @@ use crate::power::{Estimate, Method};
 use crate::random::Stream;
 use std::collections::BTreeMap;
 
-/// Asking the rules takes about as long as drawing so many players.
+/// The cost of evaluating a rule once, in units of the cost of drawing one player.
 const RULE_EVALUATION_COST: usize = 10;
 
-/// A player is tossed for, shuffled, and counted in its order.
+/// The passes over each player in one draw: a coin toss, a shuffle, and the count in its order.
 const PASSES_PER_PLAYER: usize = 3;
 
 /// Sums for the ratio of two means, part over whole.
@@ -21,7 +21,7 @@ const PASSES_PER_PLAYER: usize = 3;
 struct RatioSums {
     numerator: f64,
     denominator: f64,
-    /// Part by part, part by whole, whole by whole.
+    /// The sums of part times part, part times whole, and whole times whole.
     cross_products: [f64; 3],
 }
 
@@ -36,7 +36,8 @@ impl RatioSums {
         };
     }
 
-    /// By linearisation, and wider by what so many draws may never have met.
+    /// Returns the ratio with a 95 % interval by linearisation, widened for events too rare to have
+    /// been drawn; `None` if the denominator is 0.
     fn estimate(&self) -> Option<Estimate> {
         let [parts, mixed, wholes] = self.cross_products;
         let value = (self.numerator / self.denominator).min(1.0);
@@ -51,7 +52,7 @@ impl RatioSums {
     }
 }
 
-/// What the draws say of a group, or of equals.
+/// The running sums for the sampled indices of a group, or of a class of equal players.
 #[derive(Clone, Copy, Default)]
 struct IndexSums {
     absolute_banzhaf: RatioSums,
@@ -62,8 +63,8 @@ struct IndexSums {
 }
 
 impl IndexSums {
-    /// A coalition carries with this chance, of which so much is lost by leaving and gained by
-    /// joining.
+    /// Adds one drawn coalition: its chance to carry, and the chance `lost` by leaving it or
+    /// `gained` by joining it.
     fn add(&mut self, chance: f64, [lost, gained]: [f64; 2]) {
         self.absolute_banzhaf.add_sample(lost + gained, 1.0);
         self.power_to_prevent.add_sample(lost, chance);
@@ -85,8 +86,8 @@ impl IndexSums {
 }
 
 impl Compound {
-    /// As [`Compound::power`], from so many coalitions and as many orders, at least 1; `None` for
-    /// those of a few seconds.
+    /// Estimates the indices of [`Compound::power`] from `n_draws` random coalitions and as many
+    /// orders, at least 1. `None` takes as many draws as fit into a few seconds.
     pub fn sampled(
         &self,
         group_of: &[usize],
@@ -111,6 +112,7 @@ impl Compound {
             class_of[player] = class;
             self.update_tally(&mut wholes[group_of[player]], player, true);
         }
+
         let questions: usize = self.stages.iter().map(|(hurdle, _)| hurdle.n_questions()).sum();
         let tallies = classes.len() + 2 * wholes.len() + group_of.len().ilog2() as usize;
         let n_draws = n_draws.unwrap_or_else(|| {
@@ -118,6 +120,7 @@ impl Compound {
                 PASSES_PER_PLAYER * group_of.len() + RULE_EVALUATION_COST * questions * tallies,
             )
         });
+
         let [mut equals, mut groups] =
             [classes.len(), wholes.len()].map(|n| vec![IndexSums::default(); n]);
         // The first of equals stands for each of them: the votes of a crowd lie all over the
@@ -125,6 +128,7 @@ impl Compound {
         let firsts: Vec<usize> = class_of.iter().map(|class| classes[*class][0]).collect();
         let mut act = RatioSums::default();
         let mut order = firsts.clone();
+
         for _ in 0..n_draws {
             let mut heads = vec![0; classes.len()];
             let mut parts = vec![self.tally_players([]); wholes.len()];
@@ -136,6 +140,7 @@ impl Compound {
                 parts.iter().fold(self.tally_players([]), |sum, part| add_tallies(&sum, part));
             let chance = self.win_prob(&tally, PanelDraw::Fair);
             act.add_sample(chance, 1.0);
+
             let mut by_class = Vec::with_capacity(classes.len());
             let mut by_group = vec![0.0; wholes.len()];
             for ((class, heads), sums) in classes.iter().zip(heads).zip(&mut equals) {
@@ -153,6 +158,7 @@ impl Compound {
                 by_class.push(turns[0] + turns[1]);
                 by_group[group_of[class[0]]] += turns[0] + turns[1];
             }
+
             for ((part, whole), sums) in parts.iter().zip(&wholes).zip(&mut groups) {
                 let others = subtract_tallies(&tally, part);
                 let without_and_with = [&others, &add_tallies(&others, whole)];
@@ -162,12 +168,14 @@ impl Compound {
                         .map(|tally| (self.win_prob(tally, PanelDraw::Fair) - chance).abs()),
                 );
             }
+
             let all: f64 = by_group.iter().sum();
             for (sums, own) in
                 equals.iter_mut().zip(by_class).chain(groups.iter_mut().zip(by_group))
             {
                 sums.swing_share.add_sample(own, all);
             }
+
             stream.shuffle(&mut order);
             let value = |tally: &[_]| self.win_prob(tally, PanelDraw::Fair);
             let pivot = order[pivotal_place(
@@ -180,6 +188,7 @@ impl Compound {
             equals[class_of[pivot]].n_pivots += 1.0;
             groups[group_of[pivot]].n_pivots += 1.0;
         }
+
         PowerTable {
             method: Method::Sampled { draws: n_draws },
             act: act.estimate().expect("something was drawn"),

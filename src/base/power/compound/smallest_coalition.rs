@@ -1,9 +1,9 @@
 //! Finds the smallest winning or blocking coalition: a greedy guess, then a brief branch-and-bound
 //! search.
 //!
-//! Players stand in chains, in which each has at least the say of the next in every stage. Of a
-//! chain only the first so many are worth taking, so that a body of any size under one weighting is
-//! a single choice.
+//! Players are arranged in chains, in which each has at least the votes of the next in every stage.
+//! Only a prefix of a chain is worth taking, so a body of any size under one weighting is a single
+//! choice.
 
 use super::{Compound, add_tallies, subtract_tallies};
 use crate::power::Acts;
@@ -16,18 +16,19 @@ use std::cmp::Reverse;
 /// Most chains that are searched.
 const MAX_CHAINS: usize = 64;
 
-/// Most branches that are tried: all that 16 players have.
+/// The most branches that are tried: enough for a complete search of 16 players.
 const MAX_BRANCHES: u32 = 1 << 17;
 
 impl Compound {
-    /// One smallest coalition that [`Compound::can`], in order, and whether it is proven that none
-    /// is smaller.
+    /// Returns the smallest coalition found for which [`Compound::can`] holds, in order of id, and
+    /// whether it is proven that none is smaller.
     pub fn smallest(&self, acts: Acts) -> (Vec<PartyId>, bool) {
         let stages = self.stages.iter().map(|(hurdle, _)| hurdle.counters.clone());
         let guesses = stages
             .chain((self.stages.len() > 1).then_some(0..self.full_tally.len()))
             .map(|counters| self.greedy_coalition(acts, &counters));
         let best_coalition = guesses.min_by_key(Vec::len).expect("a game has a stage");
+
         let chains = self.dominance_chains();
         let mut search = BranchAndBound {
             game: self,
@@ -37,6 +38,7 @@ impl Compound {
             best_coalition,
             branches: 0,
         };
+
         let nobody = self.tally_players([]);
         let is_proven =
             !search.may_succeed(&nobody, &self.full_tally, search.best_coalition.len() - 1)
@@ -47,8 +49,8 @@ impl Compound {
         (search.best_coalition.iter().map(|player| self.parties[*player]).collect(), is_proven)
     }
 
-    /// All, less whoever is not needed, beginning with those who have least to say in these
-    /// counters.
+    /// Returns a minimal coalition, found by dropping every player who is not needed, beginning
+    /// with the weakest in `counters`.
     fn greedy_coalition(&self, acts: Acts, counters: &std::ops::Range<usize>) -> Vec<usize> {
         let share = |&(counter, vote): &(usize, Side)| {
             let all = self.full_tally[counter];
@@ -63,6 +65,7 @@ impl Compound {
             [here.map(share).sum::<f64>(), votes.map(share).sum()]
                 .map(|voting_power| voting_power.abs().to_bits())
         });
+
         let mut tally = self.full_tally.clone();
         players.retain(|player| {
             self.update_tally(&mut tally, *player, false);
@@ -75,7 +78,8 @@ impl Compound {
         players
     }
 
-    /// By counter and number of players: the most that they add to it.
+    /// Returns, for each counter and each number of players, the most that so many players add to
+    /// the counter.
     fn max_contributions(&self) -> Vec<Vec<Side>> {
         let mut tops = vec![vec![Side::default()]; self.full_tally.len()];
         self.votes.iter().flatten().for_each(|(counter, vote)| tops[*counter].push(*vote));
@@ -86,13 +90,15 @@ impl Compound {
         tops
     }
 
-    /// The longest last; `None` where they are too many.
+    /// Arranges the players in chains of dominance, the longest last; `None` if that takes more
+    /// than `MAX_CHAINS`.
     fn dominance_chains(&self) -> Option<Vec<DominanceChain>> {
         let covers = |one: usize, other: usize| {
             self.votes[other]
                 .iter()
                 .all(|less| self.votes[one].iter().any(|more| more.0 == less.0 && more.1 >= less.1))
         };
+
         let mut players: Vec<usize> = (0..self.votes.len()).collect();
         players.stable_sort_by_key(|player| Reverse(&self.votes[*player]));
         let mut chains: Vec<DominanceChain> = Vec::new();
@@ -114,6 +120,7 @@ impl Compound {
             tallies.push(add_tallies(&tallies[players.len()], &self.tally_players([player])));
             players.push(player);
         }
+
         chains.stable_sort_by_key(|chain| chain.players.len());
         Some(chains)
     }
@@ -121,7 +128,7 @@ impl Compound {
 
 struct DominanceChain {
     players: Vec<usize>,
-    /// Of the first so many, from none to all.
+    /// The tally of each prefix of `players`, from none to all.
     tallies: Vec<Vec<Side>>,
 }
 
@@ -129,15 +136,15 @@ struct BranchAndBound<'g> {
     game: &'g Compound,
     coalition_goal: Acts,
     max_contributions: Vec<Vec<Side>>,
-    /// From each chain so far.
+    /// The players chosen from each chain so far.
     chosen_players: Vec<&'g [usize]>,
     best_coalition: Vec<usize>,
     branches: u32,
 }
 
 impl<'g> BranchAndBound<'g> {
-    /// Looks for a smaller coalition that adds to a tally from these chains, which hold `left`.
-    /// False where it gave up.
+    /// Looks for a smaller coalition by adding players from `chains`, whose total votes are `left`,
+    /// to a tally. Returns `false` if the search gave up.
     fn branch(&mut self, chains: &'g [DominanceChain], tally: &[Side], left: &[Side]) -> bool {
         let Some((DominanceChain { players, tallies }, later)) = chains.split_first() else {
             self.best_coalition = self.chosen_players.concat();
@@ -163,8 +170,8 @@ impl<'g> BranchAndBound<'g> {
         true
     }
 
-    /// Whether a tally would do with so many more of those who are left, if they were the strongest
-    /// in every stage at once.
+    /// Returns whether a tally could succeed with `more` of the remaining players, if they were the
+    /// strongest in every stage at once. This is the search's upper bound.
     fn may_succeed(&self, tally: &[Side], left: &[Side], more: usize) -> bool {
         let most = self.max_contributions.iter().zip(left).map(|(top, left)| {
             let top = top[more.min(top.len() - 1)];

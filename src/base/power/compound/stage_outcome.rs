@@ -17,9 +17,9 @@ use std::ops::Range;
 /// Who sits in a stage.
 #[derive(Clone, Debug)]
 pub struct Assembly {
-    /// Those with a say; of a panel, all who may be drawn.
+    /// The members with a vote, and their seats; for a panel, all who may be drawn.
     pub seats: Vec<(PartyId, Seat)>,
-    /// How they come to have it.
+    /// Whether the seats are held outright, drawn by lot or elected.
     pub seating: Seating,
 }
 
@@ -49,9 +49,9 @@ impl From<Assembly> for Participants {
     reason = "its variants are public, and few values exist at a time"
 )]
 pub enum Seating {
-    /// Its members hold them.
+    /// The coalition's members hold their own seats.
     Own,
-    /// So many are drawn by lot, fewer than there are.
+    /// This many seats are drawn by lot, from a larger number.
     Panel(u32),
     /// These electors play instead of the holders, and seat whoever does their will.
     Election(Election, Vec<PartyId>),
@@ -81,7 +81,7 @@ enum Appeal {
 pub(super) struct GameStage {
     stage: Stage,
     seating: Seating,
-    /// Its part of a tally: those who decide, then the judges.
+    /// The stage's counters in a tally: first those of the deciders, then those of the judges.
     pub counters: Range<usize>,
     /// All who decide, by counter.
     electorate: Vec<Side>,
@@ -91,13 +91,13 @@ pub(super) struct GameStage {
     /// Whether a coalition passes with a probability equal to its share of the weight.
     pub is_by_chance: bool,
     pub n_players: u32,
-    /// How it ends as support grows from nobody to all; `None` where it stays open.
+    /// The stage's endings as support grows from nobody to all; `None` where it stays open.
     pub endings: Vec<Option<Ending>>,
 }
 
 impl GameStage {
-    /// Its counters begin at `first`; what each party adds to them is noted in `votes`, unless it
-    /// fails.
+    /// Builds a stage of a game, whose counters begin at `first`, and appends to `votes` what each
+    /// party adds to them. Fails, leaving `votes` unchanged, if the stage is no voting game.
     pub(crate) fn new(
         stage: &Stage,
         participants: &Participants,
@@ -110,6 +110,7 @@ impl GameStage {
         let seats = if waits { &[][..] } else { &assembly.seats };
         let counter = |seat: &Seat| if counts_groups { seat.group } else { 0 };
         let heads = |at: usize| 1 + participants.n_represented.get(at).unwrap_or(&0);
+
         let mut electorate = vec![
             Side::default();
             seats.iter().map(|(_, seat)| counter(seat) + 1).max().unwrap_or(1)
@@ -121,6 +122,7 @@ impl GameStage {
                 true,
             );
         }
+
         let seating = if seats.is_empty() { Seating::Own } else { assembly.seating.clone() };
         let mut hurdle = GameStage {
             seating,
@@ -129,6 +131,7 @@ impl GameStage {
             ..GameStage::plain(stage, electorate, first)
         };
         let [mut by_heads, mut by_weight] = hurdle.relevant_measures();
+
         let places = match &hurdle.seating {
             Seating::Own => None,
             Seating::Panel(size) => Some(*size),
@@ -148,6 +151,7 @@ impl GameStage {
                 Side { seats: places, weight: Weight(each.0.saturating_mul(places.into())) };
             (by_heads, by_weight) = (true, false);
         }
+
         let relevant = |weight: Weight| if by_weight { weight } else { Weight(0) };
         let mut note = |party: PartyId, counter: usize, heads: u32, weight: Weight| {
             votes.push((
@@ -167,6 +171,7 @@ impl GameStage {
                 note(*party, counter(seat), heads(at), seat.weight)
             }),
         }
+
         let is_even = seats.iter().all(|(_, seat)| seat.weight == seats[0].1.weight);
         let all = sum_sides(&hurdle.electorate);
         let steps = if by_weight && !is_even { all.weight.0 } else { all.seats.into() };
@@ -174,6 +179,7 @@ impl GameStage {
             .into_iter()
             .map(|(_, ending)| ending)
             .collect();
+
         if let Some(judges) = &participants.judges {
             let objections =
                 seats.iter().map(|(party, seat)| (*party, (counter(seat), relevant(seat.weight))));
@@ -182,7 +188,8 @@ impl GameStage {
         Ok(hurdle)
     }
 
-    /// As [`GameStage::new`], for a stage that is no voting game.
+    /// Builds a stage as [`GameStage::new`] does, for a rule that is no voting game. A coalition
+    /// passes it with a probability equal to its share of the weight.
     pub(crate) fn by_chance(
         stage: &Stage,
         participants: &Participants,
@@ -221,7 +228,8 @@ impl GameStage {
         }
     }
 
-    /// `objections` has the counter and the weight of everybody who may object.
+    /// Adds the judges of the stage's objections. `objections` has the counter and the weight of
+    /// everybody who may object.
     fn add_judges(
         &mut self,
         members: &[PartyId],
@@ -243,9 +251,10 @@ impl GameStage {
         self.appeal = Appeal::Judges(judges);
     }
 
-    /// The probability that those of a tally carry from here on, given that after each ending.
+    /// Returns the probability that a coalition carries the proposal from this stage on, given that
+    /// probability `after` each ending.
     pub(crate) fn chance(&self, tally: &[Side], lot: PanelDraw, after: [f64; 3]) -> f64 {
-        // They may hold back, and have any ending that less support has.
+        // A coalition may hold back, and so get any ending that less support would.
         let best = |own: Option<Ending>| {
             let lesser =
                 &self.endings[..self.endings.iter().position(|ending| *ending == own).unwrap_or(1)];
@@ -256,6 +265,7 @@ impl GameStage {
                 .map(|ending| after[*ending as usize])
                 .fold(0.0, f64::max)
         };
+
         if self.is_by_chance {
             let passes_in_silence = f64::from(self.stage.mechanism.asks() == Asks::Objection);
             let share = share_of(
@@ -265,9 +275,11 @@ impl GameStage {
             let floor = best(self.endings[0]);
             return floor + share.unwrap_or(passes_in_silence) * (best(Some(Ending::Pass)) - floor);
         }
+
         let (Seating::Panel(size), PanelDraw::Fair) = (&self.seating, lot) else {
             return best(self.ending(tally, lot));
         };
+
         let heads = tally[self.counters.start].seats;
         let fewest = size.saturating_sub(self.n_players - heads);
         let most = heads.min(*size);
@@ -284,8 +296,8 @@ impl GameStage {
         .min(1.0)
     }
 
-    /// How it ends with the full support of those of a tally; a panel is the best for them, or else
-    /// the worst.
+    /// Returns how the stage ends with a coalition's full support. A panel is the best for the
+    /// coalition if `lot` says so, and otherwise the worst.
     pub(crate) fn ending(&self, tally: &[Side], lot: PanelDraw) -> Option<Ending> {
         let own = &tally[self.counters.start..][..self.electorate.len()];
         let heads = own[0].seats;
@@ -299,9 +311,9 @@ impl GameStage {
         self.ending_with_seats(tally, seats, of)
     }
 
-    /// How it ends if those of a tally come to hold so many of the equal seats.
+    /// Returns how the stage ends if a coalition comes to hold `seats` out of `of` equal seats.
     fn ending_with_seats(&self, tally: &[Side], seats: u32, of: u32) -> Option<Ending> {
-        // For each of them, one opponent must judge instead of objecting.
+        // For each of the coalition's seats, one opponent must judge instead of objecting.
         let silent = if self.appeal == Appeal::OtherSeats { (2 * seats).min(of) } else { seats };
         self.after_judging(self.ending_at_share(silent.into(), of.into()), tally, &[])
     }
@@ -329,12 +341,13 @@ impl GameStage {
         }
     }
 
-    /// About how often the rule is asked for one chance.
+    /// Returns about how often the rule is evaluated in one call of `chance`.
     pub(crate) fn n_questions(&self) -> usize {
         if let Seating::Panel(size) = self.seating { size as usize } else { 1 }
     }
 
-    /// With this share of the seats and of the weight in favour, rounded down.
+    /// Returns how the stage ends with `part / whole` of the seats and of the weight in favour,
+    /// rounded down.
     fn ending_at_share(&self, part: u64, whole: u64) -> Option<Ending> {
         let share =
             |all: u64| (u128::from(all) * u128::from(part) / u128::from(whole.max(1))) as u64;
@@ -345,8 +358,8 @@ impl GameStage {
         self.ending_for_support(&self.electorate.iter().map(side).collect::<Vec<Side>>())
     }
 
-    /// Whether heads matter to the rule, and whether weight does: coalitions that differ in nothing
-    /// else are counted as one.
+    /// Returns whether the number of seats matters to the rule, and whether their weight does.
+    /// Coalitions that differ only in what does not matter are counted as one.
     fn relevant_measures(&self) -> [bool; 2] {
         let [all] = self.electorate[..] else { return [true; 2] };
         let ask = |seats: u64, weight: u64| {
@@ -358,8 +371,8 @@ impl GameStage {
         [by_weight(0) != by_weight(all.seats.into()), by_heads(0) != by_heads(all.weight.0)]
     }
 
-    /// The last word of the stage with these in favour, by counter, while all others refuse or
-    /// object.
+    /// Returns how the stage finally ends with the given support in each counter, while all others
+    /// refuse or object.
     fn ending_for_support(&self, in_favour: &[Side]) -> Option<Ending> {
         let objects = matches!(self.stage.mechanism.asks(), Asks::Objection | Asks::Consent);
         let split = |electorate: Side, approvals: Side| {
@@ -369,6 +382,7 @@ impl GameStage {
                 if objects { (against, nobody) } else { (nobody, against) };
             GroupFacts { electorate, objections, approvals, refusals }
         };
+
         let groups = self
             .electorate
             .iter()
@@ -376,6 +390,7 @@ impl GameStage {
             .filter(|_| self.counts_groups)
             .map(|(all, yes)| split(*all, *yes));
         let whole = split(sum_sides(&self.electorate), sum_sides(in_favour));
+
         self.stage.ending(&Facts {
             elapsed: self.stage.lapses_after.unwrap_or(Ticks(u32::MAX)),
             count: Count { yes: whole.approvals, no: whole.refusals, abstain: Side::default() },
@@ -394,7 +409,8 @@ impl GameStage {
     }
 }
 
-/// Where each ending begins, from 0 to `most`; none comes back once another has followed it.
+/// Returns each ending with the least support, from 0 to `most`, at which it occurs. No ending may
+/// recur after another has followed it.
 fn ending_breakpoints(
     most: u64,
     ending: impl Fn(u64) -> Option<Ending>,

@@ -5,8 +5,9 @@ use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The first on the way from `start` who votes, and how many hands the vote passed through; `None`
-/// if nobody does, if it goes round in a circle, or if it would take more than `most` hands.
+/// Follows a chain of delegation from `start` to the first member who votes, and returns that
+/// member with the number of hops. Returns `None` if nobody votes, if the chain is a cycle, or if
+/// it takes more than `most` hops.
 ///
 /// # Source
 /// Goelz, Kahng, Mackenzie and Procaccia, "The Fluid Mechanics of Liquid Democracy" (2018). That
@@ -22,6 +23,7 @@ pub fn follow(
     let mut landmark = start;
     let mut until = 1;
     let mut hops = 0;
+
     while !votes(at) {
         if most.is_some_and(|most| hops >= most) {
             return None;
@@ -35,6 +37,7 @@ pub fn follow(
             (landmark, until) = (at, until * 2);
         }
     }
+
     Some((at, hops))
 }
 
@@ -62,19 +65,19 @@ impl Default for Passing {
 }
 
 impl Passing {
-    /// What is left of a weight after so many hands, rounded down each time.
+    /// Returns what is left of a weight after `hops` delegations, rounded down at each.
     pub fn passed_on(&self, weight: Weight, hops: u32) -> Weight {
         (0..hops).fold(weight, |left, _| Weight(self.keeps.floor_of(left.0)))
     }
 
-    /// What somebody carries in all: what lies above the cap counts for nobody, but nobody carries
-    /// less than its own.
+    /// Returns the weight that a delegate casts: its own plus the inherited weight, up to the cap.
+    /// The cap never reduces the delegate's own weight.
     pub fn carried(&self, own: Weight, inherited: Weight, electorate: Weight) -> Weight {
         let whole = own + inherited;
         self.cap.map_or(whole, |cap| whole.min(own.max(Weight(cap.floor_of(electorate.0)))))
     }
 
-    /// In words.
+    /// Describes the rules of delegation in full sentences.
     pub fn provisions(&self) -> Prose {
         let onward = match self.hops {
             None => "a delegate may pass it on, but a vote that goes round in a circle is lost"

@@ -3,20 +3,20 @@
 /// An answer with its bond.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// Who gave it.
+    /// The id of the party who gave the answer.
     pub who: u32,
-    /// What it says.
+    /// The outcome that the answer asserts.
     pub answer: u32,
-    /// Money behind it.
+    /// The money staked on the answer.
     pub bond: u128,
 }
 
-/// Calls `pay` with who gets how much once an answer is final, more than once for some; never if
-/// nobody gave it.
+/// Pays out the bonds once an answer is final, by calling `pay` with each payee and amount. A party
+/// may be paid more than once, and nobody is paid if nobody gave the final answer.
 ///
-/// The last to give it gets the bounty and the bonds of wrong answers. Where another gave it
-/// before, that one takes over all further down, and is paid a fee as large as its own bond by the
-/// one above.
+/// The last party to give that answer gets the bounty and the bonds of wrong answers. A party who
+/// gave it earlier takes over all bonds before its own, and the later party pays it a fee as large
+/// as its bond.
 ///
 /// * `history`: from the first to the last; `fee`: what is kept of a bond that is not the last.
 ///
@@ -34,6 +34,7 @@ pub fn pay_out(
     let mut queued = 0;
     let mut last_bond = 0;
     let standing = history.last().map_or(0, |last| last.bond);
+
     for entry in history.iter().rev() {
         // A bond belongs to whoever is next below it, so it waits until that one is known.
         queued += last_bond;
@@ -48,9 +49,11 @@ pub fn pay_out(
                 Some(_) => {}
             }
         }
+
         let fee = if entry.bond == standing { 0 } else { fee(entry.bond) };
         last_bond = entry.bond - fee;
     }
+
     if let Some(payee) = payee {
         pay(payee, queued + last_bond);
     }

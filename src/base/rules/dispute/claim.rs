@@ -83,26 +83,26 @@ impl Resolve for Dispute {
     }
 }
 
-/// Where a claim stands.
+/// The state of a proposer's bonded claim, and of the answers to it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Claim {
-    /// Whether its bond is missing: nothing is claimed.
+    /// Whether the proposer failed to post the bond, so that there is no claim.
     pub is_missing: bool,
-    /// Answers since, in turns against it and for it.
+    /// The number of answers so far, which are in turn against the claim and for it.
     pub answers: u32,
-    /// When the last of them came, after the opening.
+    /// When the window for the latest answer began, from the stage's opening.
     pub since: Ticks,
 }
 
 impl Claim {
-    /// Whether the last answer is against it.
+    /// Returns whether the latest answer is against the claim.
     pub fn is_answered(&self) -> bool {
         self.answers % 2 == 1
     }
 }
 
 impl Dispute {
-    /// What the next answer takes; `None` where there is none.
+    /// Returns the bond that the next answer needs; `None` if no further answer is possible.
     ///
     /// * `last`: the last bond; `answers`: answers so far.
     pub fn next_bond(&self, last: Money, answers: u32) -> Option<Money> {
@@ -145,7 +145,7 @@ impl Dispute {
 }
 
 impl Rule for Dispute {
-    /// A claim that nobody challenges passes.
+    /// Returns `false`, because a claim that nobody challenges passes without any electorate.
     fn is_locked(
         &self,
         _electorate: crate::rules::Side,
@@ -216,6 +216,7 @@ impl Rule for Dispute {
         let fee = exact_part(self.fee);
         let claim = Prose::of(format!("{what} goes to {who} for {window}"))
             .and(format!("its proposer must stake {} on it, or it lapses", money(self.bond)));
+
         let (answers, stakes) = match self.answers {
             Answers::Once => (
                 claim.and(format!(
@@ -233,6 +234,7 @@ impl Rule for Dispute {
                 "every stake but the last",
             ),
         };
+
         answers
             .and("the stakes go to the side that wins in the end")
             .and_if(self.fee.num > 0, format!("a fee of {fee} of {stakes} is kept"))
@@ -295,6 +297,7 @@ mod tests {
                 "{answers:?}: {given} at {since}, now {elapsed}"
             );
         }
+
         let setting =
             Setting { claim: Claim { is_missing: true, ..Claim::default() }, ..Setting::default() };
         assert_eq!(

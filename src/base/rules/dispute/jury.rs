@@ -1,9 +1,11 @@
 //! A jury drawn by lot, and appeals before ever larger ones.
 //!
 //! ```text
-//!   n jurors --ruling--> nobody appeals: that is it
-//!                  \--whoever lost pays 2 n + 1 fees--> 2 n + 1 jurors --ruling--> ...   at most so many appeals
+//!   n jurors --ruling--> nobody appeals: the ruling is final
+//!                  \--the loser pays 2 n + 1 fees--> 2 n + 1 jurors --ruling--> ...
 //! ```
+//!
+//! The number of appeals is limited.
 
 use crate::rules::{Article, Draft, Facts, Opening, Resolve, Rule, Tempo, Verdict};
 use crate::text::{Prose, count, counted};
@@ -73,7 +75,8 @@ impl Resolve for Jury {
 }
 
 impl Jury {
-    /// Jurors after so many appeals: `2 n + 1` of the `n` before.
+    /// Returns the number of jurors after `round` appeals. Each appeal turns `n` jurors into `2 n +
+    /// 1`.
     ///
     /// # Source
     /// kleros/kleros @03b6c1ed, `contracts/kleros/KlerosLiquid.sol`: `appealCost`.
@@ -81,17 +84,18 @@ impl Jury {
         (0..round).fold(self.jurors, |jurors, _| jurors.saturating_mul(2).saturating_add(1))
     }
 
-    /// The fees of a round; as much as there is money where numbers overflow.
+    /// Returns the total fees of a round's jurors, saturating on overflow.
     pub fn fees_of(&self, round: u8) -> Money {
         Money(self.fee.0.saturating_mul(u64::from(self.jurors_in(round))))
     }
 }
 
-/// What each juror who was right gains: of what the others lost, and of the fees; both rounded
-/// down.
+/// Returns the reward of each juror who voted with the ruling: its part of the lost stakes, and its
+/// part of the fees, both rounded down.
 ///
-/// * `lost`: stakes of those who were not; `n`: jurors who were right, and all; `is_tied`: whether
-///   the case ended without a ruling.
+/// * `lost`: the stakes of the other jurors.
+/// * `n`: the number of jurors who voted with the ruling, and of all jurors.
+/// * `is_tied`: whether the case ended without a ruling.
 ///
 /// # Source
 /// As [`Jury::jurors_in`]: `execute` and `computeTokenAndETHRewards`.
@@ -171,6 +175,7 @@ impl Rule for Jury {
                 );
         let payer =
             if self.appeals > 0 { "the proposer, or whoever appeals," } else { "the proposer" };
+
         Prose::of(format!(
             "{what} goes to a jury of {}, drawn by lot from {who}",
             count(self.jurors)

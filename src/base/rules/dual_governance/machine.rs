@@ -2,22 +2,22 @@
 
 use super::Config;
 
-/// Where the mechanism stands.
+/// A state of dual governance, which decides whether proposals can be submitted and executed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 pub enum State {
     /// Proposals are made and executed.
     Normal,
     /// Stake protests: proposals are made, none is executed.
     VetoSignalling,
-    /// The protest may be over: none is made, none is executed.
+    /// The protest may be over: no proposal is made or executed.
     VetoSignallingDeactivation,
-    /// It is over: what was there before is executed, nothing new is made.
+    /// The protest is over: earlier proposals are executed, and no new ones are made.
     VetoCooldown,
     /// Those who protested leave: proposals are made, none is executed.
     RageQuit,
 }
 
-/// The mechanism.
+/// The state machine of dual governance.
 ///
 /// Every comparison of time is strict: at the last second of a length it still runs. Rage quits in
 /// a row are counted until a cooldown or the normal state is reached.
@@ -37,10 +37,10 @@ pub struct Machine {
 }
 
 impl Machine {
-    /// Rounds are counted up to here.
+    /// The cap on the count of consecutive rage quits.
     const MAX_RAGE_QUIT_ROUNDS: u64 = 255;
 
-    /// In the normal state.
+    /// Creates a machine in the normal state.
     pub fn new(config: Config) -> Machine {
         Machine {
             config,
@@ -52,12 +52,12 @@ impl Machine {
         }
     }
 
-    /// Where it stands.
+    /// Returns the current state.
     pub fn state(&self) -> State {
         self.state
     }
 
-    /// Rage quits in a row.
+    /// Returns the number of consecutive rage quits.
     pub fn round(&self) -> u64 {
         self.round
     }
@@ -75,8 +75,8 @@ impl Machine {
         }
     }
 
-    /// Whether a proposal may be scheduled; in the cooldown one that was made before the signalling
-    /// began, or as it did.
+    /// Returns whether a proposal submitted at this time may be scheduled for execution. In the
+    /// cooldown it must have been submitted no later than the start of the signalling.
     pub fn may_schedule(&self, submitted: u64) -> bool {
         match self.state {
             State::Normal => true,
@@ -113,6 +113,7 @@ impl Machine {
             if support >= config.first_seal { Some(State::VetoSignalling) } else { None };
         let waited = over(self.activated_at, config.timelock(support));
         let enough = support >= config.second_seal;
+
         match self.state {
             State::Normal => protested.unwrap_or(State::Normal),
             State::VetoSignalling | State::VetoSignallingDeactivation if !waited => {

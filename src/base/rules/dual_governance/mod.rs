@@ -2,9 +2,9 @@
 //! they wait until it has left.
 //!
 //! ```text
-//!   Normal --R1--> VetoSignalling <--protest grows-- Deactivation --3 d--> VetoCooldown --5 h--> Normal
-//!                    |       `--timelock over, R below R2--^                   ^
-//!                    `--R2 held for the longest timelock--> RageQuit --all out-'
+//! Normal --R1--> VetoSignalling <--protest grows-- Deactivation --3 d--> VetoCooldown
+//!                  |       `--timelock over, R below R2--^                   ^   `--5 h--> Normal
+//!                  `--R2 held for the longest timelock--> RageQuit --all out-'
 //! ```
 //!
 //! Moments and lengths are seconds; support is a share of all stake in 10^-18.
@@ -14,15 +14,15 @@ pub mod machine;
 use crate::text::{Prose, exact_part};
 use crate::units::Ratio;
 
-/// One whole of support.
+/// The support of all stake, in units of 10^-18.
 pub const WHOLE: u64 = 1_000_000_000_000_000_000;
 
-/// How the mechanism is set up.
+/// The thresholds and durations of dual governance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// `R1`: support that begins to be heard.
+    /// `R1`: the support at which a protest begins to delay decisions.
     pub first_seal: u64,
-    /// `R2`: support that may leave; above `first_seal`.
+    /// `R2`: the support at which a protest can lead to a rage quit; above `first_seal`.
     pub second_seal: u64,
     /// `Lmin`: timelock at the first seal.
     pub min_duration: u64,
@@ -40,7 +40,7 @@ pub struct Config {
     pub withdraw_max: u64,
     /// Growth of the withdrawal delay with each rage quit in a row.
     pub withdraw_growth: u64,
-    /// From submission to execution, at least.
+    /// The least time from a proposal's submission to its execution.
     pub proposal_min_timelock: u64,
 }
 
@@ -77,7 +77,8 @@ impl Config {
             .min(self.withdraw_max)
     }
 
-    /// In words, with how long a `rage_quit` takes; `time` says a length.
+    /// Describes the mechanism in full sentences. `rage_quit` is how long a rage quit takes, and
+    /// `time` formats a length.
     pub fn provisions(&self, rage_quit: u64, time: &dyn Fn(u64) -> String) -> Prose {
         // A share such as a third has lost its last digits here.
         let share = |support: u64| {

@@ -24,12 +24,14 @@ fn sayings(form: Form, n: usize) -> Vec<Vec<Mark>> {
         Form::Score => (2, |half| Mark::Points(5 * half)),
         Form::Weighted | Form::Quadratic => (2, |half| Mark::Part(500 * half)),
     };
+
     let grow = |rows: Vec<Vec<u16>>| {
         rows.iter()
             .flat_map(|row| (0..=most).map(|number| [&row[..], &[number]].concat()))
             .collect()
     };
     let all: Vec<Vec<u16>> = (0..n).fold(vec![Vec::new()], |rows, _| grow(rows));
+
     let named = |row: &&Vec<u16>| row.iter().filter(|number| **number > 0).count();
     let in_places = |row: &&Vec<u16>| (1..=named(row) as u16).all(|place| row.contains(&place));
     let sum = |row: &&Vec<u16>| row.iter().sum::<u16>();
@@ -39,6 +41,7 @@ fn sayings(form: Form, n: usize) -> Vec<Vec<Mark>> {
         Form::Ranked | Form::RankedSnapshot => in_places(row),
         Form::Weighted | Form::Quadratic => [0, 2].contains(&sum(row)),
     };
+
     let marks = |row: &Vec<u16>| {
         row.iter()
             .map(|number| if *number == 0 { Mark::PassedOver } else { mark(*number) })
@@ -90,11 +93,13 @@ fn whatever_ballots_say_a_choice_keeps_its_word() {
                 (0..n).all(|at| !first[at] || names(at)),
                 "nobody names it: {ballot:?} {ballots:?}"
             );
+
             let two = choose(&Choice { winners: 2, ..one.clone() }, ballots, &mut slate);
             assert!(
                 n_passed(&two) <= 2 && (0..n).all(|at| two[at] || !first[at]),
                 "the first stays: {ballot:?} {ballots:?}"
             );
+
             let alone = |at: usize| {
                 (0..n).all(|other| (other == at) == (ballots[0][other] != Mark::PassedOver))
             };
@@ -104,6 +109,7 @@ fn whatever_ballots_say_a_choice_keeps_its_word() {
                     "four of seven votes want nothing else: {ballot:?} {ballots:?}"
                 );
             }
+
             let asked = choose(&Choice { or_none: true, ..one.clone() }, ballots, &mut slate);
             assert!(n_passed(&asked) <= 1, "{ballot:?} {ballots:?}");
             if ballots[0].iter().all(|mark| *mark == Mark::PassedOver) && ballot != Form::Quadratic
@@ -114,6 +120,7 @@ fn whatever_ballots_say_a_choice_keeps_its_word() {
                     "four of seven votes want none: {ballot:?} {ballots:?}"
                 );
             }
+
             let with_quorum =
                 choose(&Choice { quorum: Some(Ratio::percent(100)), ..one }, ballots, &mut slate);
             assert_eq!(with_quorum, first, "everybody took part");
@@ -132,6 +139,7 @@ fn who_wins_a_run_off_is_first_on_a_ballot_and_not_beaten_by_all_others() {
     let all = &all[..];
     let triples =
         all.iter().flat_map(|a| all.iter().flat_map(move |b| all.iter().map(move |c| [a, b, c])));
+
     for (ballots, votes) in
         triples.flat_map(|ballots| [[1, 1, 1], [4, 3, 2]].map(|votes| (ballots, votes)))
     {
@@ -151,10 +159,12 @@ fn who_wins_a_run_off_is_first_on_a_ballot_and_not_beaten_by_all_others() {
                 .filter(|(marks, _)| marks[wins].number() < marks[other].number());
             2 * prefer.map(|(_, votes)| votes).sum::<u64>() > votes.iter().sum::<u64>()
         };
+
         assert!(is_first(wins) && (0..4).any(beats), "{wins} wins {votes:?}: {ballots:?}");
         assert!(is_first(by_snapshot), "{by_snapshot} wins {votes:?}: {ballots:?}");
         n_differing += u32::from(wins != by_snapshot);
     }
+
     assert!(n_differing > 0, "Snapshot breaks ties in its own way");
 }
 

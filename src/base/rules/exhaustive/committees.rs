@@ -25,7 +25,7 @@ fn verdict(rule: &Council, said: Votes, tabled: bool) -> Verdict {
     })
 }
 
-/// Everything that may be said next.
+/// Returns every state that one more ballot can lead to.
 fn next(said: Votes) -> Vec<Votes> {
     let open = (0..3).filter(|group| said[*group].0 + said[*group].1 < SEATS);
     let speak = |group: usize, yes: u32| {

@@ -4,7 +4,7 @@ use super::explore;
 use crate::rules::dispute::bonds::{Answer, pay_out};
 use crate::rules::dispute::jury::rewards;
 
-/// What is paid out of bonds and a bounty of 5, of which one part in so many is kept.
+/// Returns the total payout of the bonds and a bounty of 5, with a fee of one part in `kept`.
 fn paid(history: &[Answer], answer: u32, kept: u128) -> u128 {
     let mut paid = 0;
     pay_out(

@@ -65,7 +65,7 @@ fn tally(acts: [Act; 3], delegation: Option<Passing>) -> (Count, Side) {
     (count, vetoes)
 }
 
-/// Every member is a group of one.
+/// Returns a rule's verdict on three members' acts, with each member as a group of one.
 fn verdict(rule: &dyn Rule, acts: [Act; 3], elapsed: Ticks) -> Verdict {
     let group = |member: usize| {
         let side_if = |wanted: &[Act]| {
@@ -144,6 +144,7 @@ fn no_member_can_turn_a_vote_that_ends_early() {
     let passing = Passing::default();
     let delegations =
         [None, Some(passing), Some(Passing { hops: Some(1), keeps: half, ..passing })];
+
     let rules = vec![Vote::plain(Some(PERIOD), Quorum::None, Majority::Half)];
     let rules = with(rules, &[Early::Carried, Early::Decided], |rule, early| rule.early = early);
     let rules = with(rules, &quorums, |rule, quorum| rule.quorum = quorum);
@@ -157,6 +158,7 @@ fn no_member_can_turn_a_vote_that_ends_early() {
     let rules =
         with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
     let rules = with(rules, &delegations, |rule, delegation| rule.delegation = delegation);
+
     assert!(rules.iter().map(check).sum::<usize>() > rules.len());
 }
 
@@ -195,6 +197,7 @@ fn no_member_can_turn_a_review_or_a_council_that_ends_early() {
             bites == Bites::AtOnce
         );
     }
+
     for (approvals, committees) in [(1, None), (2, None), (3, None), (1, Some(2))] {
         for vetoes in [None, Some(1), Some(2)] {
             assert!(

@@ -41,6 +41,7 @@ fn nobody_serves_more_terms_in_a_row_than_allowed() {
             !may_stand.is_empty(),
             "two of three hold a seat, so one of them rests: {served:?}"
         );
+
         let mut reached = Vec::new();
         for code in 0..8_usize {
             let votes = [0, 1, 2].map(|candidate| {
@@ -57,6 +58,7 @@ fn nobody_serves_more_terms_in_a_row_than_allowed() {
         }
         reached
     };
+
     assert!(explore([0; 3], next) > 5);
 }
 

@@ -38,6 +38,7 @@ fn every_order_of_ragequits_leaves_the_rest_their_part() {
     let start = ([3_u128, 2, 1], 17);
     let worth =
         |shares: &[u128; 3], bank: u128, own: u128| bank * own / shares.iter().sum::<u128>().max(1);
+
     let next = |(shares, bank): &([u128; 3], u128)| {
         let total: u128 = shares.iter().sum();
         let mut reached = Vec::new();
@@ -59,6 +60,7 @@ fn every_order_of_ragequits_leaves_the_rest_their_part() {
         }
         reached
     };
+
     assert!(explore(start, next) >= 4 * 3 * 2);
 }
 

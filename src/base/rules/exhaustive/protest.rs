@@ -62,6 +62,7 @@ fn dual_governance_always_finds_back_to_normal() {
             Guard::Normal,
             "once nobody protests any more: {watched:?}"
         );
+
         if watched.now >= 11 {
             return Vec::new();
         }
@@ -78,6 +79,7 @@ fn dual_governance_always_finds_back_to_normal() {
         }
         reached
     };
+
     assert!(explore(Episode { machine: Machine::new(DUAL), now: 0, began: 0 }, next) > 60);
 }
 
@@ -87,6 +89,7 @@ fn a_protest_that_nobody_leaves_over_lasts_as_long_as_its_bounds_say_on_every_pa
     // Two comparisons of time on the way are strict.
     let shortest = DUAL.min_active + DUAL.deactivation + 2;
     let longest = DUAL.timelock(most) + shortest;
+
     let next = |watched: &Episode| {
         if watched.now >= 16 {
             return Vec::new();
@@ -110,5 +113,6 @@ fn a_protest_that_nobody_leaves_over_lasts_as_long_as_its_bounds_say_on_every_pa
         }
         reached
     };
+
     assert!(explore(Episode { machine: Machine::new(DUAL), now: 0, began: 0 }, next) > 60);
 }

@@ -8,7 +8,7 @@ use crate::units::{Money, StageId, Ticks};
 const TWICE: Next = Next::Revise { at_most: 2, takes: Ticks(3), last: Ticks(5) };
 const APPEAL: StageId = StageId(2);
 
-/// All that three endings may lead to.
+/// Returns every assignment of `nexts` to the three endings of a stage.
 fn triples(nexts: &[Next]) -> Vec<[Next; 3]> {
     let pairs = nexts.iter().flat_map(|a| nexts.iter().map(move |b| (*a, *b)));
     pairs.flat_map(|(a, b)| nexts.iter().map(move |c| [a, b, *c])).collect()
@@ -38,6 +38,7 @@ fn check(route: &Route, cost: Money) {
             Step::Escalate(stage) | Step::Revise(stage, _) => stage,
             Step::Passed | Step::Rejected | Step::Lapsed | Step::Withdrawn => return Vec::new(),
         };
+
         let after = |ending| {
             let step = route::advance(route, stage, ending, cost, walk.revisions);
             let revised = u8::from(matches!(step, Step::Revise(..)));
@@ -57,6 +58,7 @@ fn check(route: &Route, cost: Money) {
                 step != Step::Withdrawn || walk.revisions == 2,
                 "it may still be revised: {walk:?}"
             );
+
             Walk {
                 step,
                 revisions: walk.revisions + revised,
@@ -65,6 +67,7 @@ fn check(route: &Route, cost: Money) {
         };
         Ending::ALL.map(after).to_vec()
     };
+
     let begun = route::begin(route, cost);
     explore(Walk { step: begun, revisions: 0, entered: u32::from(begun != Step::Passed) }, next);
 }
@@ -80,6 +83,7 @@ fn every_walk_of_a_route_that_leads_on_ends() {
     let on = [Next::Continue, Next::Reject, TWICE, Next::Escalate(APPEAL)];
     let appeals =
         [[Next::Continue, Next::Reject, Next::Reject], [Next::Reject, TWICE, Next::Continue]];
+
     let mut walked = 0;
     for (first, second) in triples(&on)
         .into_iter()
@@ -94,5 +98,6 @@ fn every_walk_of_a_route_that_leads_on_ends() {
             walked += 1;
         }
     }
+
     assert_eq!(walked, 64 * 64 * 6);
 }

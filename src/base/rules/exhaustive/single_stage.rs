@@ -44,7 +44,7 @@ impl Question {
         memory: Memory { held: false, since: None, gathered: 0 },
     };
 
-    /// What the rule is told. A no is an objection too, for rules that ask for those.
+    /// Returns the facts for the rule. A no is an objection too, for rules that ask for objections.
     fn facts(&self) -> Facts<'static> {
         let n = |word| seats(self.said.iter().filter(|said| **said == word).count() as u32);
         let count = Count { yes: n(Voice::Yes), no: n(Voice::No), abstain: n(Voice::Abstains) };
@@ -89,8 +89,7 @@ impl Question {
     }
 }
 
-/// A vote that stands for all: with what ends it, with what extends it, under quorums and
-/// majorities of every kind.
+/// Returns votes with every combination of some early endings, extensions, quorums and majorities.
 fn votes() -> Vec<Vote> {
     let half = ratio(1, 2);
     let earlies = [Early::Never, Early::Carried, Early::Decided, Early::Super(ratio(2, 3))];
@@ -117,6 +116,7 @@ fn votes() -> Vec<Vote> {
         Majority::AtLeastOfAll(half),
         Majority::AboveOfAll(half),
     ];
+
     let mut rules = Vec::new();
     for (early, late) in
         earlies.iter().flat_map(|early| lates.iter().map(move |late| (*early, *late)))
@@ -146,6 +146,7 @@ fn every_path_of_a_vote_ends_within_its_bounds() {
                 );
                 return Vec::new();
             }
+
             assert!(Ticks(asked.day) < closes, "its time is up: {rule:?} {asked:?}");
             let only_no =
                 rule.takes_only_no_from(asked.memory).is_some_and(|from| Ticks(asked.day) >= from);
@@ -154,6 +155,7 @@ fn every_path_of_a_vote_ends_within_its_bounds() {
             reached.push(Question { day: asked.day + 1, memory, ..*asked });
             reached
         };
+
         assert!(explore(Question::OPENING, next) > 60);
     }
 }
@@ -190,6 +192,7 @@ fn every_path_of_a_council_ends_once_all_have_spoken_and_its_clocks_have_run() {
         };
         let earliest = if vetoes.is_some() { not_before.max(veto_for) } else { not_before };
         assert_eq!(rule.wakes(), Some(Ticks(earliest)).filter(|wakes| wakes.0 > 0));
+
         let next = |asked: &Question| {
             let verdict = rule.verdict(&asked.facts());
             match verdict {
@@ -217,6 +220,7 @@ fn every_path_of_a_council_ends_once_all_have_spoken_and_its_clocks_have_run() {
                 }
                 Verdict::Lapse => panic!("only a meeting lets it lapse: {rule:?} {asked:?}"),
             }
+
             let over = asked.n(Voice::Nothing) == 0 && asked.day >= earliest;
             assert!(
                 !over || verdict != Verdict::Open,
@@ -229,6 +233,7 @@ fn every_path_of_a_council_ends_once_all_have_spoken_and_its_clocks_have_run() {
             reached.push(Question { day: asked.day + 1, ..*asked });
             reached
         };
+
         assert!(explore(Question::OPENING, next) > usize::from(approvals <= 3) * 10);
     }
 }
@@ -258,6 +263,7 @@ fn every_path_of_consent_and_of_one_members_word_ends_with_the_last_word() {
             assert_ne!(tabled, Verdict::Open, "a meeting settles it");
         }
     }
+
     for word in [Voice::Nothing, Voice::Yes, Voice::No, Voice::Abstains] {
         let facts = Facts {
             electorate: seats(1),
@@ -284,6 +290,7 @@ fn every_path_of_optimistic_review_ends_with_its_window() {
                 bites,
                 ..Optimistic::of(Ticks(window), Objections::Seats(objections))
             };
+
             let next = |asked: &Question| {
                 let verdict = rule.verdict(&asked.facts());
                 let stopped = asked.n(Voice::No) >= objections;
@@ -301,6 +308,7 @@ fn every_path_of_optimistic_review_ends_with_its_window() {
                     }
                     Verdict::Lapse => panic!("silence passes it: {rule:?} {asked:?}"),
                 }
+
                 if verdict != Verdict::Open {
                     return Vec::new();
                 }
@@ -327,6 +335,7 @@ fn conviction_gathers_in_time_or_never() {
             reach: Ratio::HALF,
             scale,
         };
+
         let night = |asked: &Question| {
             let morning = Question { day: asked.day + 1, ..*asked };
             Question {
@@ -334,6 +343,7 @@ fn conviction_gathers_in_time_or_never() {
                 ..morning
             }
         };
+
         let next = |asked: &Question| {
             let most = 2 * seats(3).weight.0;
             assert!(asked.memory.gathered < most, "never more than all weight for ever: {asked:?}");
@@ -341,6 +351,7 @@ fn conviction_gathers_in_time_or_never() {
                 assert!(reachable && asked.memory.gathered > 0 && asked.day > 0, "{asked:?}");
                 return Vec::new();
             }
+
             let mut all = *asked;
             all.said = [Voice::Yes; 3];
             let nights = (0..40).find(|_| {
@@ -348,6 +359,7 @@ fn conviction_gathers_in_time_or_never() {
                 rule.verdict(&all.facts()) == Verdict::Pass
             });
             assert_eq!(nights.is_some_and(|nights| nights < 2), reachable, "{scale:?} {asked:?}");
+
             if asked.day > 5 {
                 return Vec::new();
             }
@@ -355,6 +367,7 @@ fn conviction_gathers_in_time_or_never() {
             reached.push(night(asked));
             reached
         };
+
         assert!(
             explore(
                 Question {

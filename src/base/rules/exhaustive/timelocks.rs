@@ -22,6 +22,7 @@ fn a_timelock_opens_once_and_only_a_protest_keeps_it_longer() {
                 held_by_protest,
                 retains: Some(retains).filter(|_| is_retained),
             };
+
             let verdict = |elapsed: u32| {
                 let setting = Setting {
                     held: elapsed < protest,
@@ -30,6 +31,7 @@ fn a_timelock_opens_once_and_only_a_protest_keeps_it_longer() {
                 };
                 lock.verdict(&Facts { elapsed: Ticks(elapsed), setting, ..quiet(seats(3)) })
             };
+
             let opens = if held_by_protest { delay.max(protest) } else { delay };
             let after = if is_retained && left < 2 { Verdict::Lapse } else { Verdict::Pass };
             for elapsed in 0..8 {

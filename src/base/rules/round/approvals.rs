@@ -5,8 +5,8 @@ use super::Table;
 use crate::units::{Money, Ratio};
 use std::cmp::Ordering;
 
-/// The most approved first: each that fits into what is left of the budget passes. What nobody
-/// approves of does not.
+/// Funds proposals in order of approval, skipping any that does not fit into the remaining budget.
+/// A proposal that nobody approves is not funded.
 ///
 /// With satisfaction counted in money, this is the greedy rule by approvals for their cost.
 pub fn greedy(budget: Money, table: &mut Table) {
@@ -18,8 +18,9 @@ pub fn greedy(budget: Money, table: &mut Table) {
     );
 }
 
-/// The best scored first, of those whose score reaches `least`. The score is the mean of all
-/// ballots: 1 in favour, a half for an abstention, 0 against. What nobody scored does not pass.
+/// Funds proposals in order of score, among those whose score reaches `least`. The score is the
+/// mean of all ballots: 1 in favour, a half for an abstention, 0 against. A proposal without
+/// ballots is not funded.
 pub fn best_scores(budget: Money, least: Ratio, table: &mut Table) {
     let enough = |count: &Count| {
         let (points, ballots) = score_fraction(count);
@@ -32,7 +33,7 @@ pub fn best_scores(budget: Money, least: Ratio, table: &mut Table) {
     });
 }
 
-/// Half points, and how many there could be.
+/// Returns a proposal's score in half points, and the most half points that its ballots could give.
 fn score_fraction(count: &Count) -> (u128, u128) {
     let yes = count.yes.weight.0;
     let abstain = count.abstain.weight.0;
@@ -57,6 +58,7 @@ fn best_first(
     ranking.sort_unstable_by(|a, b| {
         better(&requests[*a as usize].count, &requests[*b as usize].count).then(a.cmp(b))
     });
+
     let mut left = budget;
     for at in ranking.iter().map(|at| *at as usize) {
         if requests[at].cost <= left {

@@ -5,8 +5,8 @@ use super::super::wide_product::Uint320;
 use super::Table;
 use crate::units::Money;
 
-/// What a proposal takes from each of its supporters: `rest / weight` for each unit of weight, of
-/// those who have as much.
+/// What a proposal costs the supporters who can pay in full: `remaining_cost / paying_weight` for
+/// each unit of weight.
 #[derive(Clone, Copy, Debug)]
 struct Price {
     remaining_cost: u64,
@@ -15,7 +15,7 @@ struct Price {
 }
 
 impl Price {
-    /// Whether it takes less for what it gives: satisfaction is counted in money.
+    /// Returns whether this price is lower than another, per unit of the proposal's total cost.
     fn is_cheaper_than(&self, other: &Price) -> bool {
         let takes = |one: &Price, other: &Price| {
             Uint320::product([one.remaining_cost, other.paying_weight, other.total_cost])
@@ -24,12 +24,14 @@ impl Price {
     }
 }
 
-/// Everybody on the table has the budget's part of its weight, rounded down to the unit. Of the
-/// proposals whose supporters can pay for it, the one that takes least of the one who pays most
-/// passes, again and again. What is left at the end is not given out.
+/// Allocates a round's budget by the method of equal shares.
 ///
-/// Supporters pay alike for each unit of weight; who has less pays all that it has. Of equals the
-/// oldest passes first.
+/// Each voter gets a part of the budget in proportion to its weight, rounded down. Among the
+/// proposals that their supporters can pay for, the one with the lowest price per unit of cost is
+/// funded, again and again. Money that is left at the end is not given out.
+///
+/// Supporters pay alike for each unit of weight, and one who has less pays all that it has. A tie
+/// goes to the oldest proposal.
 ///
 /// # Source
 /// Peters, Pierczynski and Skowron, "Proportional Participatory Budgeting with Additive Utilities"
@@ -68,7 +70,7 @@ fn cheapest_proposal(table: &mut Table) -> Option<usize> {
     best.map(|(at, _)| at)
 }
 
-/// What a proposal would take; `None` if its supporters cannot pay for it.
+/// Returns the price of a proposal to its supporters; `None` if they cannot pay for it.
 fn proposal_price(table: &mut Table, at: usize) -> Option<Price> {
     let n = table.requests.len();
     let total_cost = table.requests[at].cost.0;

@@ -3,10 +3,12 @@
 use super::Table;
 use crate::units::{Money, Ratio, Weight};
 
-/// Everybody on the table gives `gives` major units of money for each vote of its weight, in equal
-/// parts to all that it approves of. A proposal passes if its gifts and its match reach its cost,
-/// the match rounded down to the unit. Matches are scaled down alike where they are more than the
-/// budget; what is beyond a cost, or short of it, stays where it was and is handed on to nobody.
+/// Allocates a round's budget by quadratic funding.
+///
+/// Each voter donates `gives` major units for each vote of its weight, in equal parts to the
+/// proposals that it approves. A proposal passes if its donations and its match, rounded down,
+/// reach its cost. Matches are scaled down alike if they exceed the budget. Money beyond a
+/// proposal's cost, or short of it, is not passed on to others.
 ///
 /// * `bound`: scale of the pairwise bound; `None` matches without one.
 ///
@@ -24,7 +26,7 @@ pub fn share_out(budget: Money, gives: Ratio, bound: Option<Money>, table: &mut 
     }
 }
 
-/// Gifts in minor units of money, a row for each voter.
+/// Fills `table.donations` in minor units of money, with a row for each voter.
 fn collect_donations(gives: Ratio, table: &mut Table) {
     let Table { requests, approvals, donations, .. } = table;
     donations.clear();

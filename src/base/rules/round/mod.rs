@@ -1,8 +1,8 @@
 //! Funding rounds: proposals are decided together on a set day, within a budget.
 //!
 //! ```text
-//!   proposals -> open -> open -> the round ends -> supported and within the budget: passed
-//!                                               -> the others: lapsed (or revised, and in the next round)
+//!   proposals -> open -> the round ends -> supported and within the budget: passed
+//!                                       -> the others: lapsed (or revised, and in the next round)
 //! ```
 
 pub mod approvals;
@@ -101,6 +101,7 @@ impl Resolve for Round {
     fn resolve(written: &Round<Length>, draft: &mut dyn Draft) -> Round {
         let Round { body, every, budget, by, weight, curve, cap } = written.clone();
         draft.above_zero("every", every);
+
         match by {
             Sharing::Greedy | Sharing::EqualShares | Sharing::BestScores { .. }
                 if budget == Money(0) =>
@@ -130,12 +131,13 @@ impl Resolve for Round {
                 }
             }
         }
+
         Round { body, every: draft.ticks("every", every), budget, by, weight, curve, cap }
     }
 }
 
 impl Sharing {
-    /// Whether it asks who approved of what, besides how many.
+    /// Returns whether the method needs each voter's approvals, and not only their totals.
     pub fn asks_who(self) -> bool {
         match self {
             Sharing::Greedy | Sharing::BestScores { .. } => false,
@@ -153,6 +155,7 @@ impl Sharing {
                 .and("the round tops up a request's gifts to the square of the sum of their square roots")
                 .and("if its money falls short, all top-ups are cut in proportion")
         };
+
         match self {
             Sharing::Greedy => Prose::of(first("those with the most votes in favour")),
             Sharing::EqualShares => Prose::of("the money is divided, by their votes, among the members who approve any request")
@@ -173,14 +176,13 @@ impl Sharing {
 /// A proposal in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// What it asks for.
+    /// The money that the proposal asks for.
     pub cost: Money,
-    /// Ballots on it.
+    /// The ballots on the proposal.
     pub count: Count,
 }
 
-/// A round that is decided: what it is about, who approves of what, what came of it. Kept for its
-/// buffers.
+/// The proposals, approvals and results of one funding round. Its buffers are reused.
 #[derive(Clone, Debug, Default)]
 pub struct Table {
     /// The proposals, the oldest first.
@@ -204,8 +206,8 @@ impl Table {
         self.passes.clear();
     }
 
-    /// Adds the approvals of somebody: a weight for each proposal. Who approves of nothing takes no
-    /// part.
+    /// Adds one voter's approvals, as a weight for each proposal. A voter who approves nothing is
+    /// left out.
     pub fn add_voter(&mut self, weights: impl Iterator<Item = u64>) {
         let before = self.approvals.len();
         self.approvals.extend(weights);
@@ -220,21 +222,23 @@ impl Table {
     }
 }
 
-/// Why there is no game of proposals that wait for the same day.
+/// Why a rule that decides a round of proposals together is no simple voting game.
 pub(super) const NO_GAME_REASON: &str = "it is decided together with others";
 
-/// The end of the round under way at a moment, of rounds of this length.
+/// Returns the end of the round that is under way at `opened`, with rounds of length `every`.
 pub(super) fn round_end(every: Ticks, opened: Tick) -> Tick {
     let every = every.0.max(1);
     (opened.0 / every + 1).checked_mul(every).map_or(Tick::NEVER, Tick)
 }
 
-/// What comes on the last day of a round is decided the next morning. Nobody blocks it.
+/// Returns the timing of a rule with rounds: a proposal passes or lapses after one tick at least
+/// and one round at most, and is never blocked.
 pub(super) fn round_timing(every: Ticks) -> Tempo {
     Tempo::of([Some(Ticks(1)), None, Some(Ticks(1))], Some(every))
 }
 
-/// What a round has said of a proposal; nothing before it ends.
+/// Returns `Open` until the round ends, and then `Pass` for a chosen proposal and `Lapse` for any
+/// other.
 pub(super) fn round_verdict(chosen: Option<bool>) -> Verdict {
     match chosen {
         None => Verdict::Open,
@@ -244,7 +248,7 @@ pub(super) fn round_verdict(chosen: Option<bool>) -> Verdict {
 }
 
 impl Round {
-    /// Shares a round out: says of every proposal on the table whether it passes.
+    /// Allocates a round's budget, and marks the funded proposals in `table.passes`.
     ///
     /// * `budget`: what there is to share out, at most the round's own.
     pub fn share_out(&self, budget: Money, table: &mut Table) {
@@ -263,7 +267,7 @@ impl Round {
 }
 
 impl Rule for Round {
-    /// Nothing before the round ends.
+    /// Stays open until the round ends; then passes a funded proposal and lets any other lapse.
     fn verdict(&self, facts: &Facts) -> Verdict {
         round_verdict(facts.setting.chosen)
     }
@@ -315,6 +319,7 @@ impl Rule for Round {
                 "it is added to what they give themselves".to_owned()
             }
         };
+
         format!(
             "{} share out {} every {}; {by}",
             article.who,

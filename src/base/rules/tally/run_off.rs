@@ -2,14 +2,14 @@
 //! preference.
 //!
 //! ```text
-//!   A 4  B 3  C 2        C goes, both its ballots name B next        A 4  B 5        B has more than half
+//!   A 4  B 3  C 2  ->  C goes, and both its ballots name B next  ->  A 4  B 5: B wins
 //! ```
 
 /// Counts in rounds until a choice has more than half of the ballots that still name one, or one
 /// alone is left.
 ///
-/// Of those with equally few votes the one goes that had fewer when they last differed; if they
-/// never did, the later in `standing`.
+/// In a tie for last place, the choice that had fewer votes when they last differed is eliminated.
+/// If they never differed, it is the later in `standing`.
 ///
 /// * `ballots`: choices, numbered from 1 and best first, and power.
 /// * `standing`: choices that may go, from 0; then, those that are left.

@@ -26,7 +26,7 @@ enum Status {
     #[default]
     Continuing,
     Elected,
-    /// It may not sit beside the elected, and still has its ballots.
+    /// The candidate may not sit beside those elected, and its ballots are not yet transferred.
     Barred,
     Excluded,
 }
@@ -35,23 +35,24 @@ enum Status {
 struct Candidate {
     status: Status,
     votes: u128,
-    /// Its place after the last stage, which decides a tie; at first its lot.
+    /// The candidate's rank after the last stage, which decides a tie; at first its lot.
     place: u64,
 }
 
-/// Equal ballots.
+/// A bundle of ballots with the same preferences and value.
 #[derive(Clone, Debug)]
 struct Parcel {
     n_ballots: u64,
-    /// What each is worth.
+    /// The value of each ballot, where a full vote is `ONE_VOTE`.
     value: u128,
-    /// Its preferences, from the candidate who has it now.
+    /// The bundle's range in `Count::preferences`, from the candidate who holds it now.
     remaining: Range<usize>,
 }
 
-/// A count. Candidates are numbered from 0, and the buffers serve one count after another:
-/// [`Count::restart`], then [`Count::add_ballots`], then [`Count::next_stage`] until it returns
-/// `None`.
+/// The state of a count by the single transferable vote. Candidates are numbered from 0.
+///
+/// The buffers serve one count after another: call [`Count::restart`], then [`Count::add_ballots`],
+/// then [`Count::next_stage`] until it returns `None`.
 #[derive(Clone, Debug, Default)]
 pub struct Count {
     n_seats: usize,
@@ -139,12 +140,14 @@ impl Count {
         if self.elected.len() == self.n_seats {
             return None;
         }
+
         let barred = self.with_status(Status::Barred).next();
         let with_surplus = self.with_status(Status::Elected).find(|at| self.votes(*at) > quota);
         if let Some(winner) = with_surplus.filter(|_| barred.is_none()) {
             self.transfer(winner, quota);
             return Some(Transfer::Surplus(winner));
         }
+
         let loser = barred.or_else(|| self.with_status(Status::Continuing).last())?;
         self.candidates[loser].status = Status::Excluded;
         self.excluded.push(loser);
@@ -253,6 +256,7 @@ mod tests {
             (count.quota(), totals(&count)),
             (19 * ONE_VOTE, [6, 3, 8, 2, 1, 1, 18].map(|n| n * ONE_VOTE))
         );
+
         let published = [
             (Surplus(6), [684_848, 342_424, 842_424, 242_424, 1_245_448, 142_424, 1_800_000]),
             (Surplus(3), [780_300, 356_060, 924_240, 269_696, 1_272_720, 142_424, 1_854_544]),
@@ -263,6 +267,7 @@ mod tests {
             (Exclusion(0), [0, 0, 1_662_204, 0, 1_659_988, 0, 1_900_000]),
             (Exclusion(7), [0, 0, 1_859_172, 0, 0, 0, 1_900_000]),
         ];
+
         let mut stages: Vec<_> =
             std::iter::from_fn(|| Some((count.next_stage(ANYBODY)?, totals(&count)))).collect();
         let without_votes: Vec<_> = stages.drain(2..6).map(|(transfer, _)| transfer).collect();

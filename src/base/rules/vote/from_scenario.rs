@@ -35,6 +35,7 @@ impl Resolve for Vote {
             veto,
             ..
         } = *written;
+
         if let Some(period) = period {
             draft.above_zero("period", period);
         }
@@ -48,6 +49,7 @@ impl Resolve for Vote {
                 "",
             );
         }
+
         if ballots == Ballots::Replace && period.is_none() {
             draft.refuse(
                 "ballots",
@@ -60,10 +62,12 @@ impl Resolve for Vote {
                 "this vote never ends early: no result is certain while ballots may be replaced";
             draft.warn("early", message, "remove `early`, or remove `ballots = \"replace\"`");
         }
+
         if let Some(hops) = delegation.and_then(|delegation| delegation.hops) {
             draft.at_least_one("delegation.hops", "hand", hops);
         }
         casting_vote::check(written, draft);
+
         let late = late.resolved(period, quorum, draft);
         let (confirm, falling) = confirmation::resolve_confirmation(written, draft);
         let plain = Vote {

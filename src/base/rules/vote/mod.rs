@@ -1,9 +1,12 @@
-//! Voting: yes, no, abstain.
+//! The voting rule: members vote yes, no or abstain.
 //!
 //! ```text
-//!   opens ----------------- period ----------------> ends       early: carried, or lost, before that
-//!                              |--last--|                       quorum_extends: time left once the quorum has come
-//!                              flips here: only noes for longer objection_only
+//!   opens ----------------- period ----------------> ends
+//!                                           |--last--|
+//!
+//!   early           the vote may pass or fail before the period ends
+//!   quorum_extends  a minimum of time remains once the quorum is reached
+//!   objection_only  a vote that starts to pass within `last` is extended for ballots against
 //! ```
 
 mod casting_vote;
@@ -114,13 +117,13 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     pub casting_vote: Option<String>,
 }
 
-/// Whether something is its default, and not written out.
+/// Returns whether a value is its default, which serialisation omits.
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
 impl Vote {
-    /// A vote of one vote a seat that ends with its period, no sooner and no later.
+    /// Creates a rule with one vote per seat that neither ends early nor is extended.
     pub fn plain(period: Option<Ticks>, quorum: Quorum, majority: Majority) -> Vote {
         let body = String::new();
         let weight = Basis::PerSeat;
@@ -135,6 +138,7 @@ impl Vote {
         let veto = None;
         let confirm = None;
         let falling = None;
+
         Vote {
             body,
             period,
@@ -209,12 +213,12 @@ impl Vote {
 }
 
 impl Rule for Vote {
-    /// Open until the period has run out or a meeting dealt with it, whichever comes first, unless
-    /// it may end early.
+    /// Keeps the vote open until its period ends or a meeting deals with it, whichever comes first,
+    /// unless the vote may end early.
     ///
-    /// Then a missed quorum lapses and the majority passes or blocks. Where nobody took a side,
-    /// more yes than no is false and blocks; a share of nothing is undefined, so `AtLeast` lapses
-    /// rather than pass unseen.
+    /// At the end, a proposal that misses the quorum lapses; otherwise the majority passes or
+    /// blocks it. If nobody took a side, a simple majority blocks. A share of no ballots is
+    /// undefined, so under `AtLeast` the proposal lapses rather than pass unseen.
     fn verdict(&self, facts: &Facts) -> Verdict {
         if let Some(confirmation) = Confirmation::of(self).filter(|_| !facts.tabled) {
             return confirmation.verdict(facts);
@@ -224,7 +228,7 @@ impl Rule for Vote {
         if over { self.current_verdict(facts) } else { self.effective_early().verdict(self, facts) }
     }
 
-    /// Its length so far: what extends it is in the memory.
+    /// Returns the length of the vote, including any extension that `memory` records so far.
     ///
     /// # Source
     /// OpenZeppelin/openzeppelin-contracts @fddac901, `GovernorPreventLateQuorum.sol`.
@@ -235,7 +239,7 @@ impl Rule for Vote {
         let period = self.period?;
         Some(match (self.late, memory.since) {
             (Late::Never, _) | (_, None) => period,
-            // The evening of a day is the morning of the next: that much time is left then.
+            // The extension counts from the end of the tick, which is the start of the next.
             (Late::QuorumExtends(extension), Some(since)) => {
                 period.max(since + Ticks(1) + extension)
             }
@@ -243,7 +247,7 @@ impl Rule for Vote {
         })
     }
 
-    /// The longest it can last.
+    /// Returns the longest time that the vote can last.
     fn longest_clock(&self) -> Option<Ticks> {
         self.period.map(|period| match self.late {
             Late::Never => period + self.confirm.unwrap_or_default(),
@@ -251,12 +255,13 @@ impl Rule for Vote {
         })
     }
 
-    /// What to remember of this evening: when the quorum came, or when the vote came to carry in
-    /// the last part of its period.
+    /// Returns the state to keep at the end of the tick: when the quorum was reached, or when the
+    /// proposal started to pass in the last part of the period.
     fn remember(&self, facts: &Facts) -> Option<Memory> {
         let period = self.period?;
         let before = facts.memory;
         let now = Some(facts.elapsed);
+
         match self.late {
             Late::Never => Confirmation::of(self).map(|confirmation| confirmation.remember(facts)),
             Late::QuorumExtends(_) => {
@@ -279,8 +284,8 @@ impl Rule for Vote {
         }
     }
 
-    /// From when on only ballots against are taken, where the vote came to carry at the last
-    /// moment.
+    /// Returns the time from which only ballots against are accepted, if the proposal started to
+    /// pass at the last moment.
     fn takes_only_no_from(&self, memory: Memory) -> Option<Ticks> {
         match self.late {
             Late::ObjectionOnly { .. } => memory.since.and(self.period),
@@ -412,6 +417,7 @@ impl Rule for Vote {
             None
         };
         let approval = self.approval.map(|share| (share, Enough::AtLeast));
+
         let all = [
             ("quorum", quorum),
             ("majority", majority),
@@ -444,7 +450,7 @@ impl Rule for Vote {
             .collect()
     }
 
-    /// What keeps the ballots from carrying, first the quorum; `None` if nothing does.
+    /// Returns the first shortfall among quorum, majority and approval; `None` if all are met.
     fn gap(&self, facts: &Facts) -> Option<Gap> {
         let Facts { count, electorate, .. } = facts;
         if !self.has_quorum(facts) {
@@ -520,6 +526,7 @@ mod tests {
         );
         check(NO_QUORUM, Above(half), &[(4, 5, 0, Block), (5, 5, 0, Block), (6, 5, 0, Pass)]);
         check(NO_QUORUM, AtLeast(half), &[(4, 5, 0, Block), (5, 5, 0, Pass), (6, 5, 0, Pass)]);
+
         check(
             NO_QUORUM,
             AboveOfAll(half),
@@ -530,6 +537,7 @@ mod tests {
             AtLeastOfAll(half),
             &[(49, 0, 0, Block), (50, 50, 0, Pass), (50, 0, 0, Pass)],
         );
+
         check(
             NO_QUORUM,
             AtLeast(ratio(2, 3)),
@@ -597,6 +605,7 @@ mod tests {
         let all = None;
         let cast = Some(QuorumBase::Cast);
         let sides = Some(QuorumBase::YesAndNo);
+
         for (quorum, majority, among, had, whole, needed, is_more) in [
             (half, Half, all, 7, 20, 10, false),
             (NO_QUORUM, AtLeastOfCast(ratio(6, 7)), cast, 4, 7, 6, false),
@@ -613,6 +622,7 @@ mod tests {
             );
             assert_eq!((gap.needed, gap.is_more), (seats(needed).weight, is_more), "{majority:?}");
         }
+
         let approved = |share| Vote { approval: Some(share), ..vote(None, NO_QUORUM, Half) };
         let facts = Facts { tabled: true, count: ballots(4, 1, 2), ..quiet(seats(20)) };
         assert_eq!(approved(ratio(1, 4)).gap(&facts).map(|gap| gap.needed), Some(seats(5).weight));
@@ -643,6 +653,7 @@ mod tests {
     fn a_vote_ends_early_only_when_nobody_can_turn_it() {
         let half = Majority::Above(Ratio::HALF);
         check_early(Early::Never, NO_QUORUM, half, &[(100, 0, 0, Open)]);
+
         // Aragon's early execution: 50 of 100 do not outweigh the other 50; abstentions cannot turn
         // anything.
         check_early(
@@ -658,6 +669,7 @@ mod tests {
             half,
             &[(0, 49, 0, Open), (0, 50, 0, Block), (40, 50, 0, Block), (51, 0, 0, Pass)],
         );
+
         // Where abstentions count, one is as good as a vote against.
         let of_cast = AboveOfCast(Ratio::HALF);
         check_early(
@@ -666,6 +678,7 @@ mod tests {
             of_cast,
             &[(46, 0, 9, Open), (51, 0, 9, Pass), (0, 20, 29, Open), (0, 20, 30, Block)],
         );
+
         let quorum = Quorum::Participation(ratio(6, 10));
         check_early(Early::Carried, quorum, half, &[(51, 0, 0, Open), (51, 0, 9, Pass)]);
         check_early(Early::Decided, quorum, half, &[(0, 55, 0, Open), (0, 60, 0, Block)]);
@@ -691,7 +704,7 @@ mod tests {
         }
     }
 
-    /// What the rule remembers after evenings with these ballots: elapsed, yes, no.
+    /// Returns the rule's memory after a series of ticks, each given as elapsed, yes, no.
     fn evenings(rule: &Vote, days: &[(u32, u32, u32)]) -> Memory {
         days.iter().fold(Memory::default(), |memory, &(elapsed, yes, no)| {
             let facts = Facts {

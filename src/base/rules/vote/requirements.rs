@@ -15,6 +15,7 @@ pub(crate) fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> 
         "this quorum asks for more votes than all have together: nothing can pass";
     const LOWER_QUORUM_HINT: &str =
         "ask for less, or for a share: `quorum = { participation = \"20%\" }`";
+
     let mut found = Vec::new();
     let amount = if let Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) = vote.quorum
     {
@@ -30,6 +31,7 @@ pub(crate) fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> 
             LOWER_QUORUM_HINT,
         ));
     }
+
     let margin = if let Majority::Margin(margin) = vote.majority { Some(margin) } else { None };
     if margin.is_some_and(|margin| electors.votes.is_some_and(|all| all <= margin)) {
         let message =
@@ -41,6 +43,7 @@ pub(crate) fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> 
             "ask for a smaller lead; exactly the margin is not enough",
         ));
     }
+
     let Some(seats) = electors.seats.filter(|seats| *seats > 0) else { return found };
     let all = Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
     let facts = Facts { count: Count { yes: all, ..Count::default() }, ..Facts::all_spoken(all) };
@@ -52,6 +55,7 @@ pub(crate) fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> 
             LOWER_QUORUM_HINT,
         ));
     }
+
     if margin.is_none() && vote.majority.carries(&facts.count, all.weight) != Some(true) {
         let message = "this majority asks for more than everybody in favour: nothing can pass";
         let hint = "`above` takes more than its share; where all must agree, write `majority = { at_least = \"100%\" }`";

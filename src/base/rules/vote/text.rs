@@ -78,7 +78,7 @@ pub(crate) fn provisions(vote: &Vote, article: &Article) -> Prose {
         .and_if(vote.delegation.is_some() && vote.effective_early() != Early::Never, "delegated votes end no vote early")
 }
 
-/// The majority, where it is not that of more yes than no, the quorum, and what it takes besides.
+/// Describes the majority (unless it is a simple one), the quorum and any further conditions.
 fn describe_requirements(vote: &Vote, article: &Article) -> String {
     let majority = match vote.majority {
         Majority::Margin(margin) => {
@@ -91,6 +91,7 @@ fn describe_requirements(vote: &Vote, article: &Article) -> String {
         vote.approval.map(|share| format!("{} of all must say yes", at_least(share, part)));
     let needs: Vec<String> = majority.into_iter().chain(quorum).chain(approval).collect();
     let needs = if needs.is_empty() { String::new() } else { format!("; {}", needs.join(" and ")) };
+
     // A vote that is over sooner, or later, changes how long people wait.
     let early = vote.effective_early().told();
     let late = if vote.late == Late::Never { "" } else { "; it may last longer" };
@@ -105,5 +106,6 @@ fn describe_requirements(vote: &Vote, article: &Article) -> String {
         format!("; it passes after leading for {}", (article.time)(time))
     });
     let tie = if vote.casting_vote.is_some() { "; the chair decides a tie" } else { "" };
+
     format!("{needs}{tie}{veto}{falling}{confirm}{early}{late}{again}{silent}")
 }

@@ -8,14 +8,14 @@ use super::resample::{around, floors, middle, once, resampled, shuffled};
 use super::{ALPHA_LEVEL, Cell, Estimate, How, Luck, Measure, ROWS, replicate_mean};
 use crate::stats::Crossing;
 
-/// Numbers and outcomes of the rows that have a value.
+/// Returns the indices and mean outcomes of the rows that have a value.
 fn non_missing_outcomes(outcomes: &[Cell]) -> (Vec<usize>, Vec<f64>) {
     outcomes.iter().enumerate().filter_map(|(row, cell)| Some((row, replicate_mean(cell)?))).unzip()
 }
 
-/// Groups of inputs that move together where outcomes have a value, so that nobody can tell what
-/// each of them does: equal ones, and those of which others say all but a tenth, as numbers or by
-/// their ranks. The shape of the arguments is that of [`given`].
+/// Returns the groups of collinear inputs, whose effects cannot be separated, over the rows that
+/// have an outcome. An input is collinear if others explain all but a tenth of its variance, in
+/// values or in ranks. The arguments are as in [`given`].
 pub fn together(inputs: &[Input], outcomes: &[Cell]) -> Vec<Vec<usize>> {
     let (kept, _) = non_missing_outcomes(outcomes);
     groups(&inputs.iter().map(|input| input.select_rows(&kept)).collect::<Vec<Input>>())
@@ -55,8 +55,7 @@ pub fn given(
     found
 }
 
-/// Part of all studies in which an input without influence stays below the floor of each of the two
-/// measures.
+/// Quantile of each noise floor. The significance level is split between the two measures.
 const NOISE_FLOOR_QUANTILE: f64 = 1.0 - ALPHA_LEVEL / 2.0;
 
 fn pawn_estimates(
@@ -70,6 +69,7 @@ fn pawn_estimates(
     let all = |weights: &[f64]| {
         slices.iter().map(|slices| pawn(order, slices, weights)).collect::<Vec<Option<f64>>>()
     };
+
     let spread = resampled(n, crossing, luck, all);
     let by_chance = shuffled(n, crossing, luck, |rows| {
         let dealt =
@@ -77,6 +77,7 @@ fn pawn_estimates(
         slices.iter().map(|slices| pawn(order, &dealt(slices), &once(n))).collect()
     });
     let floors = floors(&by_chance, NOISE_FLOOR_QUANTILE);
+
     let mut found = Vec::new();
     for (input, ((value, spread), most)) in
         all(&once(n)).into_iter().zip(spread).zip(floors).enumerate()
@@ -112,6 +113,7 @@ fn correlation_estimates(
         };
         (0..owners.len()).filter(|&column| moves(owners[column])).collect::<Vec<usize>>()
     };
+
     let ranked = Ranks::new(
         columns.iter().map(Vec::as_slice).chain([outcome]),
         owners.iter().map(along).collect(),
@@ -121,6 +123,7 @@ fn correlation_estimates(
     if !owners.iter().zip(&whole).any(|(&input, value)| is_number(input) && value.is_some()) {
         return Vec::new();
     }
+
     let spread = resampled(n, crossing, luck, |weights| ranked.partial(weights, None));
     let size =
         |(input, found): (&usize, Option<f64>)| found.filter(|_| is_number(*input)).map(f64::abs);
@@ -128,6 +131,7 @@ fn correlation_estimates(
         owners.iter().zip(ranked.partial(&once(n), Some(order))).map(size).collect()
     });
     let floors = floors(&by_chance, NOISE_FLOOR_QUANTILE);
+
     let mut found = Vec::new();
     for (((input, value), spread), most) in owners.into_iter().zip(whole).zip(spread).zip(floors) {
         let Some(value) = value.filter(|_| is_number(input)) else { continue };

@@ -5,16 +5,16 @@ use super::partial_correlation::ranks;
 use super::regression::{correlations, is_open, take_out};
 use super::resample::once;
 
-/// What is left of the variance of an input once others are known, below which it moves along with
-/// them.
+/// An input counts as collinear if other inputs leave at most this share of its variance
+/// unexplained.
 ///
 /// # Source
 /// Marquardt, "Generalized inverses, ridge regression, biased linear estimation, and nonlinear
 /// estimation" (1970): a variance that others inflate ten times.
 const MIN_UNEXPLAINED_VARIANCE: f64 = 0.1;
 
-/// Groups of inputs of which some give others away, as numbers or by their ranks; inputs that move
-/// alone are in none.
+/// Returns the groups of inputs that are collinear in values or in ranks. Other inputs are in no
+/// group.
 pub(crate) fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
     let (owners, values) = design_matrix(inputs);
     let ranked: Vec<Vec<f64>> = values.iter().map(|column| ranks(column)).collect();
@@ -37,8 +37,8 @@ pub(crate) fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
     (0..inputs.len()).map(of).filter(|group| group.len() > 1).collect()
 }
 
-/// The few columns of other inputs that leave nothing of a column over `n` rows, the most telling
-/// first; empty if all of them leave something.
+/// Selects columns of other inputs, the most explanatory first, until they explain nearly all of
+/// `column` over `n` rows. Returns an empty list if even all of them do not.
 fn collinear_columns(
     mut matrix: Vec<Vec<f64>>,
     column: usize,
@@ -46,7 +46,8 @@ fn collinear_columns(
     n: usize,
 ) -> Vec<usize> {
     let mut by: Vec<usize> = Vec::new();
-    // Each column that is known takes a row's worth of variance along, whatever it is.
+
+    // Each selected column costs one degree of freedom.
     while matrix[column][column] * (n as f64 - 1.0)
         > MIN_UNEXPLAINED_VARIANCE * (n as f64 - 1.0 - by.len() as f64)
     {
@@ -60,6 +61,7 @@ fn collinear_columns(
         else {
             return Vec::new();
         };
+
         take_out(&mut matrix, most);
         by.push(most);
     }

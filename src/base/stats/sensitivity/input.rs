@@ -7,7 +7,7 @@ use super::pawn::slices;
 pub enum Input {
     /// Numbers, which have an order.
     Numbers(Vec<f64>),
-    /// Words, by number of the word; they have none.
+    /// Categories without an order, each given by its index.
     Words(Vec<usize>),
 }
 
@@ -26,8 +26,8 @@ impl Input {
         }
     }
 
-    /// Columns that stand for it in a regression: itself, or one of 0 and 1 for each word but the
-    /// first.
+    /// Returns the input's regression columns: its values, or an indicator column for each category
+    /// but the first.
     fn regression_columns(&self) -> Vec<Vec<f64>> {
         match self {
             Input::Numbers(values) => vec![values.clone()],
@@ -45,7 +45,7 @@ impl Input {
     }
 }
 
-/// The columns that stand for inputs in a regression, and the input of each.
+/// Returns the index of the input behind each regression column, and the columns.
 pub(super) fn design_matrix(inputs: &[Input]) -> (Vec<usize>, Vec<Vec<f64>>) {
     let of = |(number, input): (usize, &Input)| {
         input.regression_columns().into_iter().map(move |column| (number, column))

@@ -1,11 +1,17 @@
 //! How much an outcome depends on each of several inputs.
 //!
 //! ```text
-//!   design of the rows       what is estimated                                                 what it is ranked by
-//!   Morris' walks        ->  mu*, mu, sigma of the elementary effects                          mu*
-//!   Saltelli's blocks    ->  Sobol' indices, first and total order                             total order
-//!   any other            ->  PAWN: how far an input moves the whole distribution; PRCC         PAWN
+//!   design             file           estimates                                  ranked by
+//!   Morris' walks      morris.rs      mu*, mu, sigma of the elementary effects   mu*
+//!   Saltelli's blocks  sobol.rs       Sobol' indices, first and total order      total order
+//!   any other          any_design.rs  PAWN, partial rank correlation (PRCC)      PAWN
 //! ```
+//!
+//! Each method returns a list of `Estimate`s. Start with `Measure` below, then read the file for
+//! your design. `any_design.rs` builds on `pawn.rs` (how far an input moves the whole
+//! distribution), `partial_correlation.rs` and `collinearity.rs`; the last two share
+//! `regression.rs`. `resample.rs` supplies the intervals and noise floors of all methods, and
+//! `noise.rs` estimates how much of the variance is simulation noise.
 //!
 //! Everything here works on columns of numbers, without scenarios, files or runs. A design row has
 //! one value per replicate. Replicate `r` uses the same random numbers in every row, so paired
@@ -55,26 +61,26 @@ pub enum Measure {
     /// Standard deviation of the elementary effects, likewise: curvature and interaction with other
     /// inputs.
     Sigma,
-    /// Share of the outcome's variance that is gone once the input is known, alone and with all
-    /// others.
+    /// Share of the outcome's variance due to the input, including its interactions with all other
+    /// inputs.
     TotalOrder,
-    /// Share of the outcome's variance that the input makes alone.
+    /// Share of the outcome's variance due to the input alone.
     FirstOrder,
-    /// Mean distance of Kolmogorov and Smirnov between the outcome in a slice of the input and
-    /// everywhere, 0 to 1.
+    /// Mean Kolmogorov-Smirnov distance between the outcome within a slice of the input and the
+    /// outcome overall, 0 to 1.
     Pawn,
     /// Partial rank correlation of input and outcome, the other inputs held, -1 to 1.
     Prcc,
-    /// The same for an input that is collinear with others, which are not held constant: the
-    /// correlation is theirs as well.
+    /// Partial rank correlation of an input that is collinear with others. Those are not held
+    /// constant, so the correlation is theirs as well.
     PrccTogether,
-    /// What the ranking measure goes beyond for no input without influence, in 19 of 20 studies.
+    /// Noise floor of the ranking measure: in 19 of 20 studies, no inert input exceeds it.
     Floor,
-    /// The same of the size of [`Measure::Prcc`] and [`Measure::PrccTogether`].
+    /// Noise floor of the magnitude of [`Measure::Prcc`] and [`Measure::PrccTogether`].
     PrccFloor,
-    /// Share of the variance of one run that the random numbers make, whatever the inputs.
+    /// Share of the variance of single runs that is due to random numbers, not to inputs.
     DiceShare,
-    /// Share of the variance between the means of rows that the random numbers have left there.
+    /// Share of the variance between row means that is due to random numbers.
     NoiseShare,
 }
 
@@ -103,11 +109,11 @@ impl Measure {
     }
 }
 
-/// Walks with values that an interval needs at least: a few resemble each other more than all do.
+/// Minimum number of walks with values for an interval. Fewer understate the spread.
 pub const WALKS: usize = 4;
-/// Blocks likewise.
+/// Minimum number of complete blocks for an interval.
 pub const BLOCKS: usize = 8;
-/// Rows likewise.
+/// Minimum number of rows with values for an interval.
 pub const ROWS: usize = 20;
 
 /// How the interval, or the floor, was made.
@@ -118,10 +124,9 @@ pub enum How {
     /// 1.96 standard deviations of resamples on either side, for a measure that resampling itself
     /// raises.
     BootstrapSd,
-    /// From the differences between replicates under the same random numbers, with signs dealt out
-    /// at random.
+    /// From random sign flips of the paired differences under common random numbers.
     Pairs,
-    /// From outcomes dealt out to the rows at random.
+    /// From random permutations of the outcomes among the rows.
     Shuffles,
     /// From sums of squares, without an interval.
     Moments,
@@ -145,9 +150,9 @@ impl How {
 pub struct Estimate {
     /// Number of the input; `None` for what concerns the random numbers.
     pub input: Option<usize>,
-    /// What it is.
+    /// The measure that is estimated.
     pub measure: Measure,
-    /// Its value.
+    /// The point estimate.
     pub value: f64,
     /// The 95 % interval; `None` for a floor, and where there are too few rows.
     pub interval: Option<(f64, f64)>,
@@ -169,7 +174,7 @@ pub struct Luck<'d> {
 /// Standard normal deviate that 19 of 20 stay within, on both sides.
 const Z_95: f64 = 1.959_963_984_540_054;
 
-/// Studies in which chance may pass for influence.
+/// Significance level: the share of studies in which noise may be mistaken for influence.
 const ALPHA_LEVEL: f64 = 0.05;
 
 /// Mean over the replicates that have a value.

@@ -5,7 +5,7 @@ use super::{Cell, Estimate, How, Luck, Measure, WALKS};
 use crate::math;
 use crate::stats::{Crossing, mean};
 
-/// The means of elementary effects and of their sizes, and their spread, of each of `k` inputs.
+/// Estimates the mean, mean magnitude and spread of the elementary effects of each of `k` inputs.
 ///
 /// * `samples`: walks of `k + 1` rows in the unit cube; each step moves one input.
 /// * `outcomes`: the values at each row. A step with a row without values is left out.
@@ -27,6 +27,7 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
         samples.len() == outcomes.len() && samples.len().is_multiple_of(k + 1),
         "walks have a row more than inputs"
     );
+
     let walks: Vec<Vec<Vec<f64>>> = samples
         .chunks(k + 1)
         .zip(outcomes.chunks(k + 1))
@@ -37,6 +38,7 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
         (0..k).map(|input| walks.iter().map(|walk| walk[input].clone()).collect()).collect();
     let values: Vec<Vec<Option<f64>>> =
         effects.iter().map(|effects| effects.iter().map(|effect| mean(effect)).collect()).collect();
+
     let floors = by_signs(&effects, luck, f64::abs);
     let n = walks.len();
     let all = |weights: &[f64]| {
@@ -46,6 +48,7 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
             .collect::<Vec<Option<f64>>>()
     };
     let mut spread = resampled(n, &Crossing::default(), luck, all).into_iter();
+
     let mut found = Vec::new();
     for (input, values) in values.iter().enumerate() {
         let whole = effect_statistics(values, &once(n));
@@ -65,6 +68,7 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
             };
             found.extend(value.map(estimate));
         }
+
         let floor = |value| Estimate {
             input: Some(input),
             measure: Measure::Floor,
@@ -96,7 +100,7 @@ fn walk_effects(samples: &[Vec<f64>], outcomes: &[Cell]) -> Vec<Vec<f64>> {
     effects
 }
 
-/// Mean size, mean and standard deviation of effects that count so often.
+/// Returns the weighted mean magnitude, mean and standard deviation of the effects.
 fn effect_statistics(values: &[Option<f64>], weights: &[f64]) -> [Option<f64>; 3] {
     let sizes: Vec<Option<f64>> = values.iter().map(|value| value.map(f64::abs)).collect();
     let mu = weighted(values, weights);

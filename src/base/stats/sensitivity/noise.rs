@@ -3,11 +3,14 @@
 use super::{Cell, Estimate, How, Measure, replicate_mean};
 use crate::stats::mean;
 
-/// The shares of variance that the dice make: of single runs, and of the means of rows.
+/// Estimates the shares of variance due to random numbers, in single runs and in row means.
 ///
 /// ```text
-///   value at row x in replicate r = mean + what the row does + what the dice do everywhere + what the dice do at this row
-///                                          (row)               (dice)                          (rest)
+///   value at row x in replicate r = mean + row + dice + rest
+///
+///   row   the effect of the inputs at x
+///   dice  the effect of r's random numbers that all rows share
+///   rest  their further effect at x
 /// ```
 ///
 /// * `outcomes`: the values at each row, by replicate; replicate `r` has the same dice in every
@@ -30,11 +33,13 @@ pub fn noise(outcomes: &[Cell]) -> Vec<Estimate> {
         |r: usize| mean(&there.iter().filter_map(|cell| *cell.get(r)?).collect::<Vec<f64>>());
     let shifts: Vec<Option<f64>> = (0..replicates).map(of_replicate).collect();
     let grand = replicate_mean(&shifts).unwrap_or(0.0);
+
     let rows: Vec<RowSummary> =
         there.iter().map(|cell| RowSummary::from_cell(cell, &shifts, grand)).collect();
     let shared =
         shifts.iter().flatten().map(|shift| (shift - grand) * (shift - grand)).sum::<f64>()
             / (replicates as f64 - 1.0);
+
     let estimate = |(measure, value): (Measure, Option<f64>)| {
         value.map(|value| Estimate {
             input: None,
@@ -52,7 +57,7 @@ pub fn noise(outcomes: &[Cell]) -> Vec<Estimate> {
         .collect()
 }
 
-/// A row with its replicates taken off.
+/// Statistics of one row, after each replicate's common shift is subtracted.
 struct RowSummary {
     mean: f64,
     sum_of_squares: f64,
@@ -83,7 +88,7 @@ fn variance_shares(rows: &[RowSummary], shared: f64) -> [Option<f64>; 2] {
         let squares = over(|row| row.sum_of_squares)?;
         let freedom = over(|row| row.n_replicates - 1.0)?;
         let per_mean = over(|row| 1.0 / row.n_replicates)?;
-        // A replicate's mean takes a part of the spread along.
+        // Corrects for the degrees of freedom spent on the replicate means.
         let rest =
             Some(squares / (freedom * (n - 1.0) / n)).filter(|_| freedom > 0.0 && n > 1.0)?;
         let mean = over(|row| row.mean)?;

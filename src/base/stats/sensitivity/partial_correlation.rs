@@ -4,9 +4,9 @@ use super::pawn::steps;
 use super::regression::{correlations, is_open, take_out};
 use crate::math;
 
-/// Ranks that are compared.
+/// The rank-transformed columns of the inputs and the outcome.
 pub(crate) struct Ranks {
-    /// Those of the columns of inputs; the outcome's last.
+    /// Ranks of each input column, followed by those of the outcome.
     columns: Vec<Vec<f64>>,
     /// By column of an input: columns that move together with it, and are not held.
     collinear_columns: Vec<Vec<usize>>,
@@ -21,8 +21,9 @@ impl Ranks {
         Ranks { columns: columns.map(ranks).collect(), collinear_columns: along }
     }
 
-    /// Partial correlation of each column with the last, all other columns held but those that move
-    /// together with it; rows count so often, and the last column's rows are taken in this order.
+    /// Returns the partial correlation of each column with the outcome, controlling for all columns
+    /// not collinear with it. `weights` says how often each row counts, and `order` permutes the
+    /// outcome's rows.
     ///
     /// * returns: -1 to 1, one per column but the last; `None` for a column without variance, or
     ///   with none that others leave it, and for all columns where there are not enough rows.
@@ -39,7 +40,8 @@ impl Ranks {
         let columns: Vec<&[f64]> =
             self.columns[..last].iter().chain([outcome]).map(Vec::as_slice).collect();
         let matrix = correlations(&columns, weights);
-        // All inputs but some, taken out of the outcome.
+
+        // Regresses out all input columns except `along`.
         let without = |along: &[usize]| {
             let mut matrix = matrix.clone();
             let held = (0..last)
@@ -47,6 +49,7 @@ impl Ranks {
                 .count();
             (held + 3 <= weights.len()).then_some(matrix)
         };
+
         let all = without(&[]);
         let of = |column: usize| {
             let along = &self.collinear_columns[column];
@@ -65,9 +68,9 @@ impl Ranks {
 fn partial_correlation(matrix: &[Vec<f64>], column: usize, last: usize) -> Option<f64> {
     let coefficient = matrix[column][last];
     let inverse = matrix[column][column];
-    // Where inputs say all of the outcome, what is left of it is rounding.
+    // If the inputs explain the outcome fully, its residual variance is rounding error.
     let left = inverse * matrix[last][last].max(1e-12);
-    // Of a column that could not be taken out there is no inverse, which is 1 and more.
+    // Only a column that was swept out has an inverse here, and an inverse is at least 1.
     (inverse > 0.5)
         .then(|| (coefficient / math::sqrt(coefficient * coefficient + left)).clamp(-1.0, 1.0))
 }

@@ -3,7 +3,7 @@
 use crate::sort::{StableSort, sort_numbers};
 use crate::stats::{mean, quantile};
 
-/// Rows in a slice at least, and slices at most.
+/// Limits on the number of slices: the rows needed per slice, and the most slices.
 const MIN_ROWS_PER_SLICE: usize = 10;
 const MAX_SLICES: usize = 10;
 
@@ -25,7 +25,7 @@ pub(crate) fn slices(values: &[f64]) -> Vec<usize> {
     values.iter().map(|value| cuts.partition_point(|cut| cut <= value).saturating_sub(1)).collect()
 }
 
-/// The rows in order of their outcome, those with the same outcome together.
+/// Returns the row indices sorted by outcome, with ties grouped.
 pub(crate) fn steps(outcomes: &[f64]) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..outcomes.len()).collect();
     order.stable_sort_by(|a, b| outcomes[*a].total_cmp(&outcomes[*b]));
@@ -51,6 +51,7 @@ pub(crate) fn pawn(steps: &[Vec<usize>], slices: &[usize], weights: &[f64]) -> O
     let mut sizes = vec![0.0; n];
     slices.iter().zip(weights).for_each(|(slice, weight)| sizes[*slice] += weight);
     let whole: f64 = weights.iter().sum();
+
     let mut below = vec![0.0; n];
     let mut all = 0.0_f64;
     let mut largest = vec![0.0_f64; n];
@@ -73,6 +74,7 @@ pub(crate) fn pawn(steps: &[Vec<usize>], slices: &[usize], weights: &[f64]) -> O
         }
         look(&below, all);
     }
+
     mean(
         &(0..n)
             .filter(|&slice| sizes[slice] > 0.0)

@@ -110,6 +110,7 @@ fn sobol_indices_are_those_of_salib() {
         &[0.433_763_489_128_500, 0.437_994_562_050_072, 0.238_540_645_634_933],
         1e-12,
     );
+
     let estimates = with(|luck| sobol(6, &once(&blocks(256, 6), sobol_g), luck));
     let first = [
         0.752_981_547_697_602,
@@ -188,6 +189,7 @@ fn distances_are_those_of_scipy_and_near_those_of_salib() {
         &[0.294_717_948_717_949, 0.356_301_282_051_282, 0.134_141_025_641_026],
         0.0025,
     );
+
     let rows: Vec<Vec<f64>> =
         rows.iter().map(|row| row.iter().map(|x| (3.0 * x).round() / 3.0).collect()).collect();
     let estimates = with(|luck| {
@@ -220,6 +222,7 @@ fn partial_rank_correlations_are_those_of_ranks_less_their_regression() {
         &[0.435_389_509_602_664, 0.012_668_050_889_108, 0.043_826_284_521_82],
         1e-9,
     );
+
     let linear = with(|luck| {
         given(
             &columns(&rows),
@@ -234,6 +237,7 @@ fn partial_rank_correlations_are_those_of_ranks_less_their_regression() {
         &[0.988_938_478_546_779, -0.973_420_736_323_186, 0.201_394_471_495_058],
         1e-9,
     );
+
     let rows: Vec<Vec<f64>> =
         rows.iter().map(|row| row.iter().map(|x| (3.0 * x).round() / 3.0).collect()).collect();
     let ties = with(|luck| {
@@ -306,6 +310,7 @@ fn inputs_that_move_together_are_named_and_take_no_correlation_from_the_others()
         (&|x| math::exp(9.0 * x[2]), 1.0),
         (&|x| x[2] + 0.05 * noise(x), 1.0),
     ];
+
     for (place, (of, sign)) in linked.into_iter().enumerate() {
         let inputs = [columns(&rows), vec![column(of)]].concat();
         assert_eq!(together(&inputs, &outcomes), [[2, 3]], "{place}");
@@ -317,6 +322,7 @@ fn inputs_that_move_together_are_named_and_take_no_correlation_from_the_others()
                 [&estimates, &alone].map(|of| found(of, Measure::Prcc, input).value);
             assert!((found - expected).abs() < within, "{place}, {input}: {found} {expected}");
         }
+
         let [one, other] =
             [2, 3].map(|input| found(&estimates, Measure::PrccTogether, input).value);
         let expected = found(&alone, Measure::Prcc, 2).value;

@@ -2,12 +2,11 @@
 
 use crate::math;
 
-/// What is left of the variance of a column once others are known, below which nothing is: the rest
-/// is rounding.
+/// Residual variance up to this value is rounding error and counts as zero.
 const NEGLIGIBLE_VARIANCE: f64 = 1e-9;
 
-/// Correlations of equally long columns whose rows count so often; 0 throughout for a column
-/// without variance.
+/// Returns the correlation matrix of equally long columns with weighted rows. All entries of a
+/// constant column are 0.
 pub fn correlations(columns: &[&[f64]], weights: &[f64]) -> Vec<Vec<f64>> {
     let columns: Vec<Vec<f64>> =
         columns.iter().map(|column| standardise_column(column, weights)).collect();
@@ -24,7 +23,8 @@ pub fn correlations(columns: &[&[f64]], weights: &[f64]) -> Vec<Vec<f64>> {
     matrix
 }
 
-/// A column less its mean, over its spread; 0 where all rows that count have the same.
+/// Centres a column and scales it to unit weighted norm; all zeros if it is constant over the rows
+/// with weight.
 fn standardise_column(column: &[f64], weights: &[f64]) -> Vec<f64> {
     let sum = |of: &dyn Fn(f64) -> f64| {
         column.iter().zip(weights).map(|(value, weight)| weight * of(*value)).sum::<f64>()
@@ -39,12 +39,13 @@ fn standardise_column(column: &[f64], weights: &[f64]) -> Vec<f64> {
     column.iter().map(|value| (value - mean) / spread).collect()
 }
 
-/// Whether anything is left of a column that was not taken out.
+/// Returns whether a column that has not been swept out has residual variance.
 pub(crate) fn is_open(matrix: &[Vec<f64>], column: usize) -> bool {
     matrix[column][column] > NEGLIGIBLE_VARIANCE
 }
 
-/// Takes a column out of all others, and gives whether anything was left of it to take.
+/// Regresses a column out of all others (the sweep operator). Returns `false` and changes nothing
+/// if the column has no residual variance.
 ///
 /// Of a column `x` that was taken out and one `y` that was not, `matrix[x][y]` is the coefficient
 /// of `x` in the regression of `y` on all that were taken out; `matrix[y][y]` is what is left of

@@ -11,8 +11,8 @@ use crate::stats::{Crossing, mean, quantile, sd, student_quantile};
 /// Resamples of an estimate, and shuffles for a floor.
 const RESAMPLE_COUNT: u64 = 1000;
 
-/// Several statistics of each of many resamples of `n` rows: `of` gets how often each row is drawn.
-/// By statistic; a resample in which a statistic has no value counts for the others only.
+/// Computes statistics on many bootstrap resamples of `n` rows; `of` receives how often each row is
+/// drawn. Returns the values by statistic, omitting missing ones.
 pub(crate) fn resampled(
     n: usize,
     crossing: &Crossing,
@@ -22,7 +22,7 @@ pub(crate) fn resampled(
     draw_statistics(luck, "rows", |dice| of(&crossing.weights(n, dice)))
 }
 
-/// The same of shuffles: `of` gets the rows in random order.
+/// Computes statistics on many permutations of `n` rows; `of` receives the rows in random order.
 pub(crate) fn shuffled(
     n: usize,
     crossing: &Crossing,
@@ -32,8 +32,8 @@ pub(crate) fn shuffled(
     draw_statistics(luck, "order", |dice| of(&crossing.order(n, dice)))
 }
 
-/// What each of several inputs would show were the sign of every difference luck, and so stays
-/// below in 19 of 20 studies, together with all others.
+/// Returns each input's noise floor, found by flipping the signs of differences at random. In 19 of
+/// 20 studies, all inert inputs stay below their floors.
 ///
 /// * `differences`: by input and pair of rows that differ in it, those of their replicates under
 ///   the same random numbers.
@@ -62,6 +62,7 @@ pub(crate) fn by_signs(
                 / pairs.iter().filter(|pair| !pair.is_empty()).count() as f64
         })
     };
+
     floors(
         &draw_statistics(luck, "signs", |dice| {
             differences.iter().map(|pairs| of(pairs, dice)).collect()
@@ -75,7 +76,8 @@ pub(crate) fn differences(from: &Cell, to: &Cell) -> Vec<f64> {
     from.iter().zip(to).filter_map(|(from, to)| Some((*to)? - (*from)?)).collect()
 }
 
-/// Many draws, by statistic; each has random numbers of its own.
+/// Evaluates `of` on many draws, each with its own random stream, and returns the values by
+/// statistic.
 fn draw_statistics(
     luck: Luck,
     what: &str,
@@ -93,8 +95,8 @@ fn draw_statistics(
 /// The least number of resamples with a value that an interval is made of.
 const MIN_VALID_RESAMPLES: usize = 100;
 
-/// The 95 % interval from resamples of `n` rows, two or more: quantiles, as much further out as
-/// Student's are for so few rows.
+/// Returns the 95 % percentile interval from resamples of `n` rows, two or more, widened for small
+/// `n` as Student's interval is.
 ///
 /// # Source
 /// Hesterberg, "What Teachers Should Know About the Bootstrap" (2015), the expanded percentile
@@ -114,8 +116,8 @@ pub(crate) fn around(estimate: f64, values: &[f64], bounds: (f64, f64)) -> Optio
     Some(((estimate - half).max(bounds.0), (estimate + half).min(bounds.1)))
 }
 
-/// What each statistic stays below in so many of all studies, together with all others; nothing for
-/// those without values.
+/// Returns a floor for each statistic, such that all stay below their floors together with
+/// probability `level`; `None` for a statistic with too few values.
 ///
 /// # Source
 /// Westfall and Young, "Resampling-Based Multiple Testing" (1993): the largest of them, each in
@@ -149,7 +151,7 @@ pub(crate) fn weighted(values: &[Option<f64>], weights: &[f64]) -> Option<f64> {
     (weight > 0.0).then(|| there().map(|(value, weight)| value * weight).sum::<f64>() / weight)
 }
 
-/// Every row counts once.
+/// Returns weights under which each of `n` rows counts once.
 pub(crate) fn once(n: usize) -> Vec<f64> {
     vec![1.0; n]
 }

@@ -9,7 +9,7 @@ use crate::stats::Crossing;
 struct BlockSums {
     /// Sum and sum of squares of the outcome at the two rows that differ in all inputs.
     row_moments: [f64; 2],
-    /// By input, what first and total order are made of.
+    /// The terms of the total-order and first-order estimators, by input.
     terms_by_input: Vec<[f64; 2]>,
 }
 
@@ -31,6 +31,7 @@ struct BlockSums {
 /// When rows are no whole blocks: a bug of the caller.
 pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     assert!(outcomes.len().is_multiple_of(k + 2), "a block has two rows more than inputs");
+
     let levels = |cells: &[Cell]| cells.iter().map(replicate_mean).collect::<Option<Vec<f64>>>();
     let whole: Vec<(&[Cell], Vec<f64>)> =
         outcomes.chunks(k + 2).filter_map(|cells| Some((cells, levels(cells)?))).collect();
@@ -40,6 +41,7 @@ pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     if n < 2 || !varies {
         return Vec::new();
     }
+
     let centre = all().sum::<f64>() / (n * (k + 2)) as f64;
     let blocks: Vec<BlockSums> =
         whole.iter().map(|(_, levels)| block_sums(levels, centre)).collect();
@@ -47,6 +49,7 @@ pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     let mut spread =
         resampled(n, &Crossing::default(), luck, |weights| sobol_indices(&blocks, weights))
             .into_iter();
+
     let variance = outcome_variance(&blocks, &once(n));
     let pairs = |input: usize| {
         whole
@@ -57,6 +60,7 @@ pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     let floors = by_signs(&(0..k).map(pairs).collect::<Vec<_>>(), luck, |difference| {
         0.5 * difference * difference
     });
+
     let mut found = Vec::new();
     for (input, pair) in estimates.chunks(2).enumerate() {
         for (measure, value) in [Measure::TotalOrder, Measure::FirstOrder].into_iter().zip(pair) {
@@ -72,6 +76,7 @@ pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
             };
             found.extend(value.map(estimate));
         }
+
         let estimate = |value| Estimate {
             input: Some(input),
             measure: Measure::Floor,
@@ -99,8 +104,8 @@ fn block_sums(levels: &[f64], centre: f64) -> BlockSums {
     }
 }
 
-/// Total and first order of one input after the other, with blocks that count so often; `None`
-/// where nothing varies.
+/// Returns the total-order and first-order index of each input in turn, from weighted blocks;
+/// `None` if the outcome does not vary.
 fn sobol_indices(blocks: &[BlockSums], weights: &[f64]) -> Vec<Option<f64>> {
     let k = blocks.first().map_or(0, |block| block.terms_by_input.len());
     let n = weights.iter().sum::<f64>();
