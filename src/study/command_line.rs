@@ -9,11 +9,11 @@ use std::path::Path;
 /// An edit of a scenario: a dotted path and the value to put there.
 pub type Edit = (String, String);
 
-/// A command, each of its words as a shell takes it.
+/// A command line whose words are quoted for a shell.
 pub struct Line(pub String);
 
 impl Line {
-    /// `folkmoot VERB`.
+    /// Starts the command `folkmoot VERB`.
     pub fn new(verb: &str) -> Line {
         Line(format!("folkmoot {verb}"))
     }
@@ -23,36 +23,35 @@ impl Line {
         Line::new("sweep").words([file]).option("--seed", seed).option("--replicates", replicates)
     }
 
-    /// With these words behind it.
+    /// Appends words, quoted for a shell.
     pub fn words<W: Display>(mut self, words: impl IntoIterator<Item = W>) -> Line {
         words.into_iter().for_each(|word| self.0 += &format!(" {}", quoted(&word.to_string())));
         self
     }
 
-    /// With an option, once for each value.
+    /// Appends an option once for each value.
     pub fn option<V: Display>(self, name: &str, values: impl IntoIterator<Item = V>) -> Line {
         values
             .into_iter()
             .fold(self, |line, value| Line(format!("{} {name}", line.0)).words([value]))
     }
 
-    /// With an option that takes all values at once, with commas between them; without any, it is
-    /// left out.
+    /// Appends an option with comma-separated values, unless there are no values.
     pub fn list(self, name: &str, values: &[String]) -> Line {
         self.option(name, Some(values.join(",")).filter(|_| !values.is_empty()))
     }
 
-    /// With a flag, if it is set.
+    /// Appends a flag, if it is set.
     pub fn flag(self, name: &str, is_set: bool) -> Line {
         if is_set { Line(format!("{} {name}", self.0)) } else { self }
     }
 
-    /// With the folder for results, if it was said.
+    /// Appends `--out`, if a result folder is given.
     pub fn out(self, folder: Option<&Path>) -> Line {
         self.option("--out", folder.map(Path::display))
     }
 
-    /// With edits of the scenario.
+    /// Appends edits of the scenario as `--set` options, or as `--honest` where that is equivalent.
     pub fn sets<'e>(self, edits: impl IntoIterator<Item = &'e Edit>) -> Line {
         let mut edits = edits.into_iter().cloned().collect::<Vec<_>>();
         let honest = honest_edits();
@@ -69,7 +68,7 @@ pub fn honest_edits() -> [Edit; 2] {
     ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()))
 }
 
-/// Returns a scenario with nobody dishonest; `None` if its rules mean nothing then.
+/// Returns the scenario with nobody dishonest; `None` if that scenario is invalid.
 #[doc(hidden)]
 pub fn without_attack(scenario: &Scenario) -> Option<Scenario> {
     let (honest, _) =

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-/// A request that makes no sense as it stands: place, what was found, what was expected, a way out.
+/// An invalid request: where the error is, what was found, what was expected and how to fix it.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("expected {expected}, found {found}\n  --> {place}")]
 pub struct Refusal {
@@ -28,7 +28,7 @@ pub enum Error {
     Io {
         /// What was being done, as an infinitive.
         doing: &'static str,
-        /// On what.
+        /// The file or folder concerned.
         path: PathBuf,
         /// Why it failed.
         source: io::Error,
@@ -39,7 +39,7 @@ pub enum Error {
 }
 
 impl Error {
-    /// For `map_err`: what was being done, and on what.
+    /// Returns a closure for `map_err` that adds the action and the path to an I/O error.
     pub fn io<'p>(
         doing: &'static str,
         path: &'p Path,

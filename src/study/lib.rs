@@ -1,6 +1,27 @@
 //! Studies of many runs: experiments, their tables and plots, and their analysis.
 //!
-//! Modules in reading order.
+//! A single run says little about a rule set. This crate runs scenarios many times, stores the
+//! results and judges the differences between them. Results do not depend on how the runs were
+//! scheduled.
+//!
+//! Start with `experiment`. The data of an experiment passes through these modules:
+//!
+//! - `plan` turns an experiment file into design points and an order of runs.
+//! - `runs` executes the runs, singly or on many threads.
+//! - `folder` is the result folder that an experiment leaves behind.
+//! - `export` turns finished rows into final tables and plots, using `final_tables` and `plots`.
+//! - `tables` reads and analyses a result folder from its tables alone.
+//!
+//! Other modules each answer one question:
+//!
+//! - `comparison`: how do rule sets differ? `form` lays out the answer.
+//! - `stress`: what can dishonest members or a stranger take, and which change of the rules helps
+//!   most? `amendments` drafts the candidates.
+//! - `facts`: does the simulation agree with the organisation's minutes?
+//! - `requests`: where do requests go, and where do they wait?
+//! - `authority` and `rights`: who decides what, and what can each side do under the rules?
+//!
+//! The modules are declared below in reading order.
 
 pub mod error;
 

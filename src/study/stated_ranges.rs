@@ -29,7 +29,7 @@ pub(crate) fn magnitude(value: &toml::Value) -> Option<(f64, Dimension)> {
         .or_else(|| Some((Length::parse(text)?.in_days(), Dimension::Days)))
 }
 
-/// One entry of the table.
+/// One entry of a scenario's `[ranges]`.
 pub(crate) struct Override {
     /// A path, which covers all below it. `*` stands for any name.
     pub pattern: String,
@@ -43,6 +43,7 @@ impl Override {
     pub(crate) fn read_all(scenario: &Scenario) -> Result<Vec<Override>, Error> {
         let mut entries = Vec::new();
         scenario.ranges.0.iter().for_each(|(key, value)| flatten(key, value, &mut entries));
+
         let read = |(pattern, value): (String, &toml::Value)| {
             let entry = Override { pattern, ends: None, scenario: scenario.name.clone() };
             let end = |end: &toml::Value| magnitude(end).map(|(size, of)| (end.clone(), size, of));
@@ -59,6 +60,7 @@ impl Override {
             };
             Ok(Override { ends: Some(ends.into()), ..entry })
         };
+
         let mut all = entries.into_iter().map(read).collect::<Result<Vec<Override>, Error>>()?;
         all.sort_by_key(|entry| {
             std::cmp::Reverse(entry.pattern.split('.').filter(|part| *part != "*").count())
@@ -66,8 +68,8 @@ impl Override {
         Ok(all)
     }
 
-    /// Returns whether it applies to the number with this key. Ends are about the level of a
-    /// distribution, unless they name its spread.
+    /// Returns whether this entry applies to the number with this key. A range applies to the level
+    /// of a distribution, unless its pattern names the spread.
     pub(crate) fn covers(&self, key: &str) -> bool {
         let is_spread =
             |path: &str| [".sd", ".sigma", ".pareto.alpha"].iter().any(|it| path.ends_with(it));
@@ -86,8 +88,8 @@ impl Override {
     }
 }
 
-/// Returns whether these entries let a value become another: nothing in it that is known changes, and
-/// no number moves further out of its range.
+/// Returns whether the entries allow the value at `path` to change from `old` to `new`: nothing
+/// marked as known changes, and no number moves further out of its range.
 pub(crate) fn allows(entries: &[Override], path: &str, [old, new]: [&toml::Value; 2]) -> bool {
     let below = |word: &str, pair| allows(entries, &format!("{path}.{word}"), pair);
     if let (Some(old), Some(new)) = (old.as_table(), new.as_table()) {
@@ -117,7 +119,8 @@ pub(crate) fn is_below(pattern: &str, path: &str) -> bool {
         .all(|wanted| parts.next().is_some_and(|part| wanted == "*" || wanted == part))
 }
 
-/// TOML reads a path without quotes as nested tables.
+/// Collects the values of nested tables under dotted paths, because TOML reads an unquoted path as
+/// nested tables.
 fn flatten<'v>(path: &str, value: &'v toml::Value, entries: &mut Vec<(String, &'v toml::Value)>) {
     match value.as_table().filter(|table| !table.is_empty()) {
         Some(table) => {

@@ -9,7 +9,8 @@ use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::scenario::{Body, BodyKind, InsidersFile, Kind, Pays, Scenario};
 use folkmoot_model::story::words::count;
 
-/// Drafts a delay, and a say for each body that is fit for one. That of the insiders in `ring` is not.
+/// Drafts a payment delay, and vetoes, approvals and referrals for each suitable body. Cells,
+/// bodies held by the insiders in `ring` and bodies that only apply for money are left out.
 pub(crate) fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     let delay = "payments are made 14 days after the decision".to_owned();
     let mut drafts =
@@ -53,11 +54,13 @@ fn vote_of(body: &Body, more: &str) -> String {
     format!("vote = {{ body = \"{}\", period = \"14 days\"{more} }}", body.name)
 }
 
-/// No single member gets a veto: it takes several, or the others judge the objection.
+/// Drafts vetoes on payments for a body. No single member gets one: it takes several, or the others
+/// judge the objection.
 fn vetoes(scenario: &Scenario, body: &Body) -> Vec<Amendment> {
     let who = scenario.called(&body.name);
     let seats = body.seats(&scenario.groups);
     let several = (seats / 10).clamp(2, (seats / 100).max(3));
+
     let terms = [
         (
             several,
@@ -72,6 +75,7 @@ fn vetoes(scenario: &Scenario, body: &Body) -> Vec<Amendment> {
             ),
         ),
     ];
+
     let draft = |(needed, judges, words): (u32, &str, String)| {
         let stage = format!(
             "optimistic = {{ body = \"{}\", window = \"14 days\", objections = {{ seats = {needed} }}, judged_by = \"{judges}\" }}",
@@ -82,7 +86,8 @@ fn vetoes(scenario: &Scenario, body: &Body) -> Vec<Amendment> {
     terms.into_iter().filter(|_| seats > 2).map(draft).collect()
 }
 
-/// A vote on every payment, by heads or by money, or on large ones only.
+/// Drafts a body's vote on every payment, by heads or by contribution, and one on large payments
+/// only.
 fn approvals(scenario: &Scenario, id: BodyId) -> Vec<Amendment> {
     let body = &scenario.bodies[id.idx()];
     let every =
@@ -95,11 +100,13 @@ fn approvals(scenario: &Scenario, id: BodyId) -> Vec<Amendment> {
         };
         !kind.route.iter().any(votes)
     };
+
     let by_money = vote_of(body, ", weight = \"contribution\"");
     let mut drafts = vec![
         safeguard(scenario, every.clone(), &vote_of(body, ""), |kind| is_absent(kind, Money(1))),
         safeguard(scenario, format!("{every}, weighted by contribution"), &by_money, |_| true),
     ];
+
     drafts.extend(large_sum(scenario).map(|sum| {
         let above = format!("payment above {}", format::money(&scenario.currency, sum));
         let stage = format!("when = {{ cost_above = {} }}, {}", sum.major(), vote_of(body, ""));
@@ -117,8 +124,8 @@ fn referrals(scenario: &Scenario, higher: BodyId) -> Vec<Amendment> {
     others.filter_map(|id| referral(scenario, &[id], higher, 90)).collect()
 }
 
-/// Lets some bodies approve what honest members ask of them in so many days, and `higher` decide on
-/// the rest. `None` if each is a cell, has a limit already, or approves nothing.
+/// Drafts a limit for each of `approvers`, sized to what honest members ask of it in `days`, beyond
+/// which `higher` decides. `None` if each is a cell, has a limit already, or approves nothing.
 pub(crate) fn referral(
     scenario: &Scenario,
     approvers: &[BodyId],
@@ -178,6 +185,7 @@ pub(crate) fn appeals(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
             {
                 continue;
             }
+
             let [from, to] = [&stage.name, &body.name].map(|name| scenario.called(name));
             let on_block = format!("decisions.{}.route.{}.on_block", kind.name, stage.name);
             drafts.push(Amendment::with_edits(

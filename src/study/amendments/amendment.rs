@@ -1,4 +1,4 @@
-//! A change of the rules, and what those who draft one share.
+//! A change of the rules, and helpers shared by the modules that draft changes.
 
 use crate::runs::variants::Variant;
 use folkmoot_base::rules::Flaw;
@@ -11,7 +11,7 @@ use serde::Serialize;
 /// A change of the rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Amendment {
-    /// What it says.
+    /// Description of the change for readers.
     pub words: String,
     /// Paths and values, as `--set` takes them.
     pub edits: Vec<(String, String)>,
@@ -52,7 +52,8 @@ impl Amendment {
         self.combined.iter().map(String::as_str).collect()
     }
 
-    /// Returns the text of a scenario with this change; without its adversary, if that no longer fits.
+    /// Returns the text of the scenario with this change. The adversary is removed if the scenario
+    /// would otherwise be invalid.
     #[doc(hidden)]
     pub fn scenario_text(&self, scenario: &Scenario) -> Option<String> {
         let text = |words: String| toml::Value::from(words).to_string();
@@ -68,7 +69,7 @@ impl Amendment {
         Some(variant?.scenario.resolved)
     }
 
-    /// Both; `None` if they change the same rule.
+    /// Combines two changes; `None` if they edit the same rule.
     pub(crate) fn combine_with(&self, other: &Amendment) -> Option<Amendment> {
         let mut edits = [&self.edits[..], &other.edits].concat();
         edits.sort();

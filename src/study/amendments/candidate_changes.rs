@@ -22,19 +22,19 @@ use folkmoot_model::story::words::list;
 /// Which changes are drafted.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum AmendmentScope {
-    /// Those that make deciding harder, and those that make it easier.
+    /// Changes that make deciding harder, and changes that make it easier.
     BothWays,
-    /// In place of other numbers, each time cut to a [part](DEEP_CUT) of itself.
+    /// Instead of halving and doubling numbers, cuts each duration to a [part](DEEP_CUT) of itself.
     DeepCuts,
 }
 
 /// Halving a long wait can gain too little to count, so it is also cut to this part.
 const DEEP_CUT: f64 = 0.1;
 
-/// The one list of candidate changes. Those that tighten or loosen a rule come first, then those that
-/// add one.
+/// Drafts all candidate changes, without validating them. Changes that tighten or loosen a rule
+/// come first, then changes that add a rule.
 ///
-/// * `ring`: insiders whose body is given no more to say; `None` if no rule is to be added.
+/// * `ring`: insiders whose body is given no more power; `None` if no rule is to be added.
 fn drafts(
     scenario: &Scenario,
     scope: AmendmentScope,
@@ -55,9 +55,9 @@ fn drafts(
     [by_kind, meeting_changes(scenario, scope), admission_changes(scenario), added].concat()
 }
 
-/// Every change of one rule that is there, tighter or looser, and every safeguard against the
-/// scenario's adversary; each with the scenario that it gives. People and adversary stay as they are.
-/// Another number is tried even where `check` warns of it.
+/// Returns every change of one existing rule, tighter or looser, and every safeguard against the
+/// scenario's adversary, each with the resulting scenario. People and adversary stay as they are. A
+/// change that only sets numbers is kept even where `check` warns of it.
 pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
     let before = &baseline.scenario;
@@ -76,7 +76,7 @@ pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     })
 }
 
-/// Returns the valid changes that cut a time of the rules to less than its half.
+/// Returns the valid changes that cut a duration in the rules to less than half.
 pub(crate) fn deep_cuts(scenario: &Scenario) -> Vec<Amendment> {
     let usual = drafts(scenario, AmendmentScope::BothWays, None);
     let mut cuts = drafts(scenario, AmendmentScope::DeepCuts, None);
@@ -84,13 +84,14 @@ pub(crate) fn deep_cuts(scenario: &Scenario) -> Vec<Amendment> {
     cuts
 }
 
-/// Returns every change of one stage or of one body's meetings, tighter or looser.
+/// Drafts every change of one stage or of one body's meetings, tighter or looser, and the
+/// restrictions on submitting proposals.
 pub(crate) fn of_procedure(scenario: &Scenario) -> Vec<Amendment> {
     drafts(scenario, AmendmentScope::BothWays, None)
 }
 
-/// Returns the changes that may stop a tactic: every change of one rule, a quorum of votes in favour, an
-/// appeal to another body, and an equal limit for each proposer.
+/// Returns the changes that may stop a tactic: every change of one rule, a quorum of votes in
+/// favour, an appeal to another body, and an equal limit for each proposer.
 pub(crate) fn against_tactics(scenario: &Scenario) -> Vec<Amendment> {
     let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
     let further = draft_for_each_kind(scenario, |kind| {
@@ -107,11 +108,12 @@ pub(crate) fn against_tactics(scenario: &Scenario) -> Vec<Amendment> {
     further.into_iter().chain(single_changes(scenario)).map(|(change, _)| change).collect()
 }
 
-/// A bloc gains nothing by shutting others out if it cannot spend their part. Each proposer gets an equal
-/// part of the money of a period, or a quarter more.
+/// Drafts spending limits that give each proposer an equal part of the money of a period, or a
+/// quarter more. A bloc gains nothing by shutting others out if it cannot spend their part.
 fn equal_limits(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let days = scenario.clock.days(scenario.horizon);
     let period = days.min(365.0).floor();
+
     let streams = scenario
         .sources
         .iter()
@@ -120,6 +122,7 @@ fn equal_limits(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let n_proposers: f64 =
         bodies.iter().map(|it| f64::from(scenario.bodies[it.idx()].seats(&scenario.groups))).sum();
     let funds = Simulation::new(scenario, 0).world().ledger().funds.0 as f64;
+
     let draft = |margin: f64| {
         let most = Money(two_digits(margin * funds * period / days / n_proposers));
         let words = format!(
@@ -136,7 +139,8 @@ fn equal_limits(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
         .collect()
 }
 
-/// A quorum that counts only votes in favour gives no reason to stay away.
+/// Drafts, for each stage of `kind`, a quorum that counts only votes in favour. Such a quorum gives
+/// opponents no reason to stay away.
 fn support_quorums(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let draft = |stage: &Stage| {
         let words = format!(
@@ -186,7 +190,7 @@ pub(crate) fn distinct_variants(
     variants.filter(|(_, scenario)| known.insert(scenario.resolved.clone())).collect()
 }
 
-/// Who may ask, for all kinds alike.
+/// Drafts restrictions on submitting proposals. Each applies to all kinds of decision.
 pub(crate) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
     let rules = [
         ("each member may have only one open proposal of each kind", "open_at_most", "1"),
@@ -202,6 +206,7 @@ pub(crate) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
         ),
         ("members caught stealing may no longer submit proposals", "bars_thieves", "true"),
     ];
+
     let everywhere = |(words, key, value): (&str, &str, &str)| {
         Amendment::with_edits(
             words.to_owned(),
@@ -215,12 +220,14 @@ pub(crate) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
     rules.map(everywhere).into()
 }
 
-/// A kind is kept to what honest people use it for.
+/// Drafts changes that restrict a kind of decision to its honest use: no payments if its streams
+/// make none, and proposals only from the bodies that submit them now.
 fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let path = |key: &str| format!("decisions.{}.{key}", kind.name);
     let sources = || {
         scenario.sources.iter().filter(|source| scenario.kinds[source.kind.idx()].name == kind.name)
     };
+
     let mut drafts = Vec::new();
     if sources().all(|source| source.pays == Pays::Nothing)
         && scenario.sources.iter().any(|source| source.pays != Pays::Nothing)
@@ -231,6 +238,7 @@ fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
             "false",
         ));
     }
+
     let mut askers: Vec<&str> =
         sources().map(|source| scenario.bodies[source.body.idx()].name.as_str()).collect();
     askers.dedup();
@@ -243,7 +251,7 @@ fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     drafts
 }
 
-/// Safeguards that some rules have: words, key and value.
+/// Safeguards to try on the rule of each stage, as description, key and TOML value.
 const SAFEGUARD_EDITS: [(&str, &str, &str); 9] = [
     ("passing requires three quarters of all votes", "approval", "\"75%\""),
     ("passing requires half of all votes", "approval", "\"50%\""),
@@ -265,6 +273,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
     let path = |at: usize, key: &str| {
         format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name)
     };
+
     for (at, stage) in kind.route.iter().enumerate() {
         let mut add = |words: &str, path: String, value: &str| {
             drafts.push(Amendment::new(
@@ -273,6 +282,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
                 value,
             ));
         };
+
         let rule = path(at, &format!("{}.", stage.mechanism.key()));
         SAFEGUARD_EDITS
             .iter()
@@ -282,6 +292,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
             add("at most two proposals are considered at a time", path(at, "at_a_time"), "2");
             add("blocked proposals are rejected", path(at, "on_block"), "\"reject\"");
         }
+
         let mut others = numbers(scenario, &rule, scope);
         // Half a majority is none.
         others.retain(|(_, own, _)| !own.starts_with(&format!("{rule}majority")));
@@ -301,6 +312,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
             );
         }
         others.into_iter().for_each(|(words, path, value)| add(&words, path, &value));
+
         let Some(limit) = stage.guard.cost_above else { continue };
         let higher = (scope == AmendmentScope::BothWays).then(|| Money(limit.0.saturating_mul(2)));
         for new in [2, 10].map(|part| Money(limit.0 / part)).into_iter().chain(higher) {
@@ -324,6 +336,7 @@ fn meeting_changes(scenario: &Scenario, scope: AmendmentScope) -> Vec<Amendment>
             if body.kind == BodyKind::Cell { "cells" } else { "bodies" },
             body.name
         );
+
         let quorum = (
             "two thirds must be present".to_owned(),
             format!("{table}quorum"),
@@ -341,6 +354,7 @@ fn meeting_changes(scenario: &Scenario, scope: AmendmentScope) -> Vec<Amendment>
                 "{ after = \"14 days\", quorum = \"0%\" }".to_owned(),
             )
         });
+
         let rules = numbers(scenario, &table, scope)
             .into_iter()
             .filter(|(_, path, _)| !path.ends_with(".attendance"))
@@ -355,8 +369,9 @@ fn meeting_changes(scenario: &Scenario, scope: AmendmentScope) -> Vec<Amendment>
     drafts
 }
 
-/// Every number below a path, halved and doubled, and a count also with one more or, both ways, one
-/// less: words, path and value.
+/// Returns other values for every number under the key path `below`, as description, path and TOML
+/// value. `BothWays` halves and doubles each number, and also moves a count by one. `DeepCuts` only
+/// shortens durations.
 fn numbers(
     scenario: &Scenario,
     below: &str,
@@ -384,7 +399,8 @@ fn numbers(
     all
 }
 
-/// Returns a count with one more and, both ways, with one less; nothing if it is no count.
+/// Returns the count in `found` plus one and, for `BothWays`, minus one if that stays positive. The
+/// list is empty if `found` is not a count.
 fn neighbours(found: &str, scope: AmendmentScope) -> Vec<String> {
     let Ok(count) = found.parse::<u8>() else { return Vec::new() };
     let mut others = vec![(u32::from(count) + 1).to_string()];
@@ -394,7 +410,8 @@ fn neighbours(found: &str, scope: AmendmentScope) -> Vec<String> {
     others
 }
 
-/// Returns a time cut to whole ticks, as a value in TOML; `None` unless that is less than its half.
+/// Cuts the duration in `found` to `DEEP_CUT` of itself, rounded up to whole ticks, and returns it
+/// as a TOML value. Returns `None` unless the result is less than half of the original.
 fn deep_cut(scenario: &Scenario, found: &str) -> Option<String> {
     let before = Length::parse(found)?;
     let tick = scenario.clock.days(Ticks(1));

@@ -17,7 +17,7 @@ use folkmoot_model::scenario::{
 };
 use folkmoot_model::story::words::list;
 
-/// Share of each stream's proposals that a largest proposal allows.
+/// The share of each stream's proposals that a drafted cap on the cost of one proposal allows.
 const SHARE_ALLOWED: f64 = 0.995;
 
 /// Limits per period: the days of a period, and the standard deviations by which the limit exceeds
@@ -53,7 +53,7 @@ pub(crate) fn sanctions_accused(scenario: &Scenario) -> bool {
         .is_some_and(|sanctions| sanctions.on.contains(&Trigger::Accusation))
 }
 
-/// What some streams of honest proposals ask for, in major units.
+/// The money that some streams of honest proposals ask for, in major units of the currency.
 #[derive(Clone, Copy, Default)]
 struct Demand {
     per_day: f64,
@@ -63,8 +63,8 @@ struct Demand {
 }
 
 impl Demand {
-    /// `None` if those streams ask for no money. Moments are taken from quantiles, since a heavy
-    /// tail has none of its own.
+    /// Sums the demand of the streams that `includes` selects; `None` if they ask for no money.
+    /// Moments are estimated from quantiles, since a heavy-tailed distribution may have none.
     fn of(scenario: &Scenario, includes: impl Fn(&Source) -> bool) -> Option<Demand> {
         let mut demand = Demand::default();
         for source in scenario
@@ -84,13 +84,14 @@ impl Demand {
         (demand.per_day > 0.0).then_some(demand)
     }
 
-    /// What is asked for apart from transfers to budgets and wallets, which would count twice.
+    /// Returns the demand of all streams except transfers to budgets and wallets, which would count
+    /// twice.
     fn of_spending(scenario: &Scenario) -> Option<Demand> {
         Demand::of(scenario, |source| source.pays != Pays::Budgets)
     }
 
-    /// Returns the mean total of a period plus so many standard deviations; at least the largest
-    /// proposal.
+    /// Returns the mean total asked for in `days` days plus `margin` standard deviations, rounded
+    /// up. The result covers at least the largest proposal.
     fn within(self, days: f64, margin: f64) -> Money {
         rounded_up(
             (self.per_day * days + margin * math::sqrt(self.variance_per_day * days))
@@ -103,7 +104,8 @@ pub(crate) fn rounded_up(major: f64) -> Money {
     Money(two_digits_up(((major * Money::MAJOR as f64) as u64).max(1)))
 }
 
-/// Whether a run is long enough to show the effect of something that takes so many days.
+/// Returns whether a run lasts at least `days` days, and so can show the effect of a rule that
+/// takes that long.
 pub(crate) fn fits(scenario: &Scenario, days: u32) -> bool {
     f64::from(days) <= scenario.clock.days(scenario.horizon)
 }
@@ -129,14 +131,16 @@ struct Holder {
 }
 
 impl Holder {
-    /// Whether another period could loosen its limit, or would take it off the calendar.
+    /// Returns whether the period of the existing limit must stay, because another period could
+    /// loosen the limit or take it off the calendar.
     fn keeps_period(&self) -> bool {
         self.limit.is_some_and(|limit| {
             limit.per.is_some() || limit.within.is_some() || limit.per_member.is_some()
         })
     }
 
-    /// A lower total in the period that its limit has.
+    /// Drafts a lower total for a limit whose period must stay; `None` for other limits, or if the
+    /// total would not fall.
     fn lower_total(&self, scenario: &Scenario, margin: f64) -> Option<Amendment> {
         let limit = self.limit.filter(|_| self.keeps_period())?;
         let amount = Some(self.demand.within(limit.period_days()?, margin))
@@ -154,8 +158,8 @@ impl Holder {
     }
 }
 
-/// Every kind that can pay, or an adversary would turn to the one left out. One that honest members
-/// do not use is sized like the smallest that they do.
+/// Returns every kind of decision that can pay out, with its demand. An adversary would turn to any
+/// kind left out, so a kind that honest members do not use is sized like the smallest that they do.
 fn paying_kinds(scenario: &Scenario) -> Vec<Holder> {
     let demand = |at: usize| Demand::of(scenario, |source| source.kind.idx() == at);
     let least = (0..scenario.kinds.len())
@@ -169,7 +173,7 @@ fn paying_kinds(scenario: &Scenario) -> Vec<Holder> {
     scenario.kinds.iter().enumerate().filter(|(_, kind)| kind.pays_out).filter_map(holder).collect()
 }
 
-/// `€5 000`, or `€5 000 for research and €900 for events`.
+/// Lists amounts for a sentence: `€5 000`, or `€5 000 for research and €900 for events`.
 fn amounts_in_words(scenario: &Scenario, amounts: &[(&Holder, Money)], are_named: bool) -> String {
     let words = |(holder, amount): &(&Holder, Money)| {
         let amount = format::money(&scenario.currency, *amount);
@@ -195,8 +199,8 @@ fn largest_proposal(scenario: &Scenario) -> Option<Amendment> {
     (!amounts.is_empty()).then(|| Amendment::with_edits(words, amounts.iter().map(edit).collect()))
 }
 
-/// Limits on all kinds, on all cells, and on each body that approves. Those that would only repeat
-/// the first are left out.
+/// Drafts spending limits per period on all kinds of decision, on all cells, and on each body that
+/// approves. Limits that would only repeat the limit on all kinds are left out.
 fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> {
     let limit = |holders: &[Holder], verb: &str, are_named: bool| {
         let mut amounts: Vec<_> = holders
@@ -219,9 +223,11 @@ fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> 
         );
         Amendment::with_edits(words, amounts.iter().flat_map(edits).collect())
     };
+
     let kinds = paying_kinds(scenario);
     let all = Demand::of(scenario, |_| true).unwrap_or_default();
     let is_distinct = |holder: &Holder| kinds.len() > 1 || holder.demand.per_day < all.per_day;
+
     let cells = scenario.cells.iter().enumerate().filter_map(|(at, cell)| {
         let buys = |source: &Source| source.pays == Pays::AtOnce && source.body == cell.body;
         let demand = Demand::of(scenario, |source| {
@@ -235,6 +241,7 @@ fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> 
         })
     });
     let cells: Vec<_> = cells.filter(|cell| is_distinct(cell) || cell.keeps_period()).collect();
+
     let mut drafts = vec![
         limit(&kinds, "the organisation may commit", kinds.len() > 1),
         limit(&cells, "work may cost", true),
@@ -242,6 +249,7 @@ fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> 
     drafts.extend(
         kinds.iter().chain(&cells).filter_map(|holder| holder.lower_total(scenario, margin)),
     );
+
     for (at, body) in
         scenario.bodies.iter().enumerate().filter(|(_, body)| body.kind != BodyKind::Cell)
     {
@@ -253,6 +261,7 @@ fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> 
                 .into_iter()
                 .any(|cost| scenario.approver(source, cost) == Some(BodyId::at(at)))
         };
+
         let path = format!("bodies.{}", body.name);
         let name = scenario.called(&body.name);
         let what = if kinds.len() > 1 { ", for all kinds of decision together," } else { "" };
@@ -267,6 +276,7 @@ fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> 
             .kinds
             .iter()
             .any(|kind| kind.route.iter().any(|stage| stage.guard.cost_above.is_some()));
+
         drafts.extend(holder.as_ref().and_then(|holder| holder.lower_total(scenario, margin)));
         drafts.push(limit(
             holder.filter(|holder| shares_work || is_distinct(holder)).as_slice(),
@@ -294,8 +304,8 @@ fn wallets(scenario: &Scenario) -> Option<Amendment> {
     (!edits.is_empty()).then_some(Amendment::with_edits(words, edits))
 }
 
-/// Half a year of honest spending, and whatever that spending is unlikely to need in the whole run;
-/// at most half of the money that is there before any income.
+/// Drafts up to two reserves: half a year of honest spending, and the money that honest spending is
+/// unlikely to need in the whole run. Each is at most half of the money held before any income.
 fn reserves(scenario: &Scenario) -> Vec<Amendment> {
     let Some(demand) = Demand::of_spending(scenario) else { return Vec::new() };
     let funds = Simulation::new(scenario, 0).world().ledger().funds.0;
@@ -315,15 +325,16 @@ fn reserves(scenario: &Scenario) -> Vec<Amendment> {
         .collect()
 }
 
-/// Payment in three parts.
+/// The terms of a drafted rule that pays requests in three instalments.
 pub(crate) struct Instalments {
     pub days_apart: u32,
-    /// `None` for requests of any cost.
+    /// The cost above which the rule applies; `None` for requests of any cost.
     pub cost_above: Option<Money>,
 }
 
 impl Instalments {
-    /// Returns the edit of a kind of decision; `None` if it has instalments already.
+    /// Returns the key path and value that add these instalments to `kind`; `None` if it has
+    /// instalments already.
     pub(crate) fn edit(&self, kind: &Kind) -> Option<(String, String)> {
         if kind.instalments.is_some() {
             return None;
@@ -334,7 +345,7 @@ impl Instalments {
         Some((format!("decisions.{}.instalments", kind.name), format!("{{ {terms} }}")))
     }
 
-    /// Names the requests that are paid so, as the subject of a sentence.
+    /// Names the requests that are paid in instalments, as the subject of a sentence.
     pub(crate) fn describe_requests(&self, scenario: &Scenario) -> String {
         match self.cost_above {
             Some(sum) => format!("requests above {}", format::money(&scenario.currency, sum)),
@@ -342,7 +353,8 @@ impl Instalments {
         }
     }
 
-    /// Returns the rest of that sentence, from the space after its subject.
+    /// Describes the payment schedule, to follow the text of `describe_requests`. Starts with a
+    /// space.
     pub(crate) fn describe_payment(&self) -> String {
         let days = self.days_apart;
         format!(
@@ -376,6 +388,7 @@ fn sanctions(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     } else {
         "found stealing"
     };
+
     let mut drafts = Vec::new();
     if old.is_none_or(|old| old.suspend.is_none()) {
         let words = format!(
@@ -383,6 +396,7 @@ fn sanctions(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
         );
         drafts.push(change(&words, "suspend", "\"180 days\""));
     }
+
     if old.is_none_or(|old| old.dismiss.is_none()) {
         let by_motion = scenario
             .kinds
@@ -399,11 +413,13 @@ fn sanctions(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
         }
         drafts.extend(dismissals);
     }
+
     if old.is_none_or(|old| old.recover.is_none()) {
         let words =
             "discovered thefts are pursued, which is assumed to recover a quarter of the money";
         drafts.push(change(words, "recover", "{ share = \"25%\" }"));
     }
+
     if sanctions_accused(scenario) {
         drafts.push(change(
             "only a discovered theft opens a case, not an accusation",
@@ -414,8 +430,8 @@ fn sanctions(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     drafts
 }
 
-/// `None` unless a standing body must actively agree to a motion of this kind. The accused is
-/// suspended until the ruling.
+/// Drafts dismissal by a motion of `kind`, with the accused suspended until the ruling. Returns
+/// `None` unless a standing body that `ring` does not hold must actively agree to such a motion.
 fn dismissal_by_motion(
     scenario: &Scenario,
     kind: &Kind,
@@ -432,6 +448,7 @@ fn dismissal_by_motion(
     else {
         return None;
     };
+
     let body = Some(&scenario.bodies[judges.idx()])
         .filter(|body| body.kind != BodyKind::Cell && !is_held_by(scenario, body, ring))?;
     let movers = if kind.admission.is_open_to(judges) {
@@ -439,6 +456,7 @@ fn dismissal_by_motion(
     } else {
         *kind.admission.brought_by.first()?
     };
+
     let motion = format!(
         "{{ proposed = {{ body = \"{}\", kind = \"{}\" }} }}",
         scenario.bodies[movers.idx()].name,
@@ -449,6 +467,7 @@ fn dismissal_by_motion(
         let days = scenario.clock.days(scenario.longest_route(kind)).ceil().max(180.0);
         edits.push(("sanctions.suspend".to_owned(), format!("\"{days} days\"")));
     }
+
     let words = format!(
         "members {accused} are suspended until the {} can decide on their dismissal",
         scenario.called(&body.name)
@@ -456,7 +475,7 @@ fn dismissal_by_motion(
     Some(Amendment::with_edits(words, edits))
 }
 
-/// Drafts an audit every so many days, at its assumed fee; `None` if nothing is spent.
+/// Drafts an audit every `days` days, at its assumed fee; `None` if nothing is spent.
 pub(crate) fn audit(scenario: &Scenario, days: u32) -> Option<Amendment> {
     let spent = Demand::of_spending(scenario)?.per_day * f64::from(days);
     let fee = Money(two_digits(AUDIT_FEE * spent * Money::MAJOR as f64));
@@ -467,7 +486,8 @@ pub(crate) fn audit(scenario: &Scenario, days: u32) -> Option<Amendment> {
     Some(Amendment::new(words, "audit".to_owned(), terms))
 }
 
-/// None unless a finding has a consequence.
+/// Drafts audits every 90 and every 30 days. Drafts none if the scenario has an audit already, or
+/// if a discovered theft has no consequence.
 fn audits(scenario: &Scenario) -> Vec<Amendment> {
     let rules = &scenario.organisation;
     let has_consequence =

@@ -18,6 +18,7 @@ pub(crate) fn draft(scenario: &Scenario) -> Vec<Amendment> {
             continue;
         }
         drafts.extend(checks(scenario, body));
+
         let rule =
             format!("decisions.{}.route.{}.{}", kind.name, stage.name, stage.mechanism.key());
         let weighting = stage.mechanism.weighting();
@@ -33,7 +34,8 @@ pub(crate) fn draft(scenario: &Scenario) -> Vec<Amendment> {
     drafts
 }
 
-/// The ends of the plausible ranges of `identity`: a stricter check also shuts out more members.
+/// Drafts a lax and a strict identity check for `body`, and a fee for each further name. The checks
+/// are the ends of the plausible ranges of `identity`: the stricter also shuts out more members.
 fn checks(scenario: &Scenario, body: BodyId) -> [Amendment; 3] {
     let name = &scenario.bodies[body.idx()].name;
     let prices = &scenario.organisation.prices;
@@ -50,6 +52,7 @@ fn checks(scenario: &Scenario, body: BodyId) -> [Amendment; 3] {
             ],
         )
     };
+
     let funds = folkmoot_model::engine::Simulation::new(scenario, 0).world().ledger().funds;
     let fee = prices.insider.of(prices.base(funds)).0 / Money::MAJOR;
     let cost = format::money(&scenario.currency, Money(fee * Money::MAJOR));

@@ -1,4 +1,5 @@
-//! `authority.csv` and `say.csv`: the rows of the table and the say by seat, for each rule set.
+//! Writes and reads `authority.csv` and `say.csv`: the rows of the table of who decides what, and
+//! the voting power by seat, for each rule set.
 
 use super::{Authority, RowFigures, Segment};
 use crate::error::Error;
@@ -8,11 +9,12 @@ use csv::StringRecord;
 use folkmoot_base::text::unguarded;
 use folkmoot_model::scenario::Scenario;
 
-/// The place of the first figure in a row of `authority.csv`.
+/// The index of the first column of figures in `authority.csv`.
 const FIRST_FIGURE: usize = 6;
 
 impl Authority {
-    /// Returns the name and the content of both files, with these names for the rule sets.
+    /// Returns the file name and content of `authority.csv` and `say.csv`. `names` labels the rule
+    /// sets.
     pub fn files(&self, names: &[&str]) -> [(&'static str, Vec<u8>); 2] {
         [(AUTHORITY, self.rows_csv(names)), (VOTING_POWER, self.voting_power_csv(names))]
     }
@@ -63,7 +65,8 @@ impl Authority {
         csv_table(lines)
     }
 
-    /// Reads the results of one scenario; the table has no figures if the folder is older than them.
+    /// Reads the table of one scenario from a results folder. The table has no figures if the
+    /// folder lacks either CSV file, as older folders do.
     pub(crate) fn read(folder: &Folder, scenario: &Scenario) -> Result<Authority, Error> {
         let mut authority = Authority::of_rules(&[scenario]);
         let [rows, say] = [AUTHORITY, VOTING_POWER].map(|name| folder.path().join(name));

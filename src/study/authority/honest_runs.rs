@@ -9,14 +9,16 @@ use folkmoot_base::stats::mean;
 use folkmoot_model::metrics::{Column, StageLedger};
 use folkmoot_model::scenario::Scenario;
 
-/// The values of some metrics by replicate; NaN stands for no value.
+/// The results of a scenario's runs with nobody dishonest, by metric and replicate. NaN stands for
+/// a missing value.
 pub(crate) struct HonestRuns {
     pub scenario: Scenario,
     #[cfg_attr(not(feature = "plots"), expect(dead_code, reason = "only plots need the columns"))]
     pub metrics: Vec<Column>,
     pub values: Vec<Vec<f64>>,
     pub counts: Counts,
-    /// The ids of the metrics that have a series, and their values by date, metric and replicate.
+    /// The ids of the metrics that have a time series. `series` holds their values by date, metric
+    /// and replicate.
     pub dated: Vec<String>,
     pub series: Vec<Vec<f64>>,
     /// The sums of [`crate::runs::Run::stages`].
@@ -38,7 +40,7 @@ impl HonestRuns {
     }
 }
 
-/// Returns the mean of the values that are there.
+/// Returns the mean of the values that are not missing (NaN).
 pub(crate) fn mean_of_known(values: &[f64]) -> Option<f64> {
     mean(&known(values).collect::<Vec<f64>>())
 }

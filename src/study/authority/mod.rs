@@ -1,5 +1,5 @@
-//! The table of who decides what, with what the runs say of it: the figures of each row, and the
-//! say by seat.
+//! The table of who decides what, with results from the runs: the figures of each row, and the
+//! voting power by seat.
 
 mod files;
 pub(crate) mod honest_runs;
@@ -20,17 +20,18 @@ const DAYS_PER_YEAR: f64 = 365.0;
 /// Requests that lapse, or find no money, are shown apart from this share on.
 pub(crate) const MIN_NOTABLE_FAILURES: f64 = 0.03;
 
-/// Returns the mean over the honest runs of a rule set's metric, by its id.
+/// A lookup of a metric's mean over the honest runs, by index of the rule set and id of the metric.
 pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
 
-/// Who decides what under some rule sets, and what came of it.
+/// The table of who decides what under some rule sets, with the simulated results of each row.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Authority {
     #[serde(flatten)]
     pub table: AuthorityTable,
-    /// By row and rule set; `None` for motions, and without runs.
+    /// The simulated figures, by row and rule set; `None` for motions, and without runs.
     pub figures: Vec<Vec<Option<RowFigures>>>,
-    /// The say over the scope; empty if no row has a measure of power.
+    /// The voting power over the rows in scope, by segment of the members; empty if no row has a
+    /// measure of power.
     pub say: Vec<Segment>,
 }
 
@@ -40,19 +41,22 @@ pub struct RowFigures {
     /// The honest requests after the warm-up, counted or not.
     pub n_requests: u64,
     pub requests_per_year: f64,
-    /// The money that they ask for.
+    /// The money that the counted requests ask for in a year.
     pub money_per_year: f64,
     pub wait_days: Option<f64>,
-    /// Of the decided ones, those that were not approved, for whatever reason.
+    /// The share of the decided requests that were not approved, for whatever reason.
     pub refused_share: Option<f64>,
-    /// This and the rest are `None` in a folder that is older than them.
+    /// The requests decided in a year. This field and the later ones are `None` if read from a
+    /// results folder that predates them.
     pub decided_per_year: Option<f64>,
-    /// Turned down or withdrawn, although they could have been paid.
+    /// The share of the decided requests that were turned down or withdrawn, although they could
+    /// have been paid.
     pub rejected_share: Option<f64>,
     pub lapsed_share: Option<f64>,
-    /// Approved but not funded, or turned down when they could not be paid.
+    /// The share of the decided requests that were approved but not funded, or turned down when
+    /// they could not be paid.
     pub no_money_share: Option<f64>,
-    /// For how long after the warm-up requests count.
+    /// The length of the period after the warm-up in which requests are counted.
     pub counted_days: Option<f64>,
 }
 
@@ -64,8 +68,8 @@ impl Authority {
         Authority { table, figures, say: Vec::new() }
     }
 
-    /// Returns the table with the results of so many finished runs of each rule set. Rule sets
-    /// without a scope have none.
+    /// Builds the table with its figures. `n_runs` holds the number of finished runs of each rule
+    /// set. Rule sets without a scope get no figures.
     pub fn new(scenarios: &[&Scenario], n_runs: &[u64], mean: MeanOf) -> Authority {
         let mut authority = Authority::of_rules(scenarios);
         let Some(scope) = scenarios[0].scope.as_deref() else { return authority };
@@ -87,7 +91,8 @@ impl Authority {
         details.map(ScopeMetric::id).collect()
     }
 
-    /// Returns the wait under the first rule set if a single row pays, or is the only one with requests.
+    /// Returns the mean wait in days under the first rule set, if only one row pays or only one row
+    /// has requests.
     pub fn wait_of_only_row(&self) -> Option<f64> {
         let pays = self.table.rows.iter().any(|row| row.pays);
         let rows = self.table.rows.iter().zip(&self.figures);
@@ -117,7 +122,7 @@ impl Authority {
         self.table.differences.len()
     }
 
-    /// Returns the places of the rows with requests that a rule set changes.
+    /// Returns the indices of the rows that any rule set changes, apart from rows of motions.
     pub(crate) fn changed_rows(&self) -> Vec<usize> {
         let rows = &self.table.rows;
         (0..rows.len()).filter(|at| rows[*at].is_ever_changed() && !rows[*at].is_motion).collect()
@@ -129,7 +134,7 @@ impl Authority {
         [0, n_rows].contains(&self.changed_rows().len())
     }
 
-    /// Says what the say is about, to follow "over".
+    /// Names the requests in scope, to follow "voting power over" in a sentence.
     pub fn scope_in_words(&self) -> &'static str {
         if !self.is_whole() {
             "these requests"
@@ -174,7 +179,7 @@ impl RowFigures {
     }
 }
 
-/// Returns what tables call one of so many rule sets.
+/// Returns the label of rule set `set` in tables: "now", "proposed" or "option N".
 pub fn side_name(set: usize, n_sets: usize) -> String {
     match (set, n_sets) {
         (0, _) => "now".to_owned(),

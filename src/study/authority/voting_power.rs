@@ -1,4 +1,5 @@
-//! The say by seat: who pays and who decides, divided among the same members under every rule set.
+//! Voting power by seat: who pays and who decides, divided among the same members under every rule
+//! set.
 
 use super::MeanOf;
 use folkmoot_base::text::is_plural;
@@ -9,31 +10,33 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::seat_name;
 use serde::Serialize;
 
-/// Smaller shares disappear in whole percentages.
+/// The least share for which a segment is shown. Smaller shares disappear in whole percentages.
 const MIN_SHOWN_SHARE: f64 = 0.005;
-/// A part of a seat is named if it has this share, and its members so many times what the others
-/// have on average.
+/// The least share for which a part of a seat is named apart. Its members must also have
+/// `MIN_NAMED_RATIO` times what the others have on average.
 const MIN_NAMED_SHARE: f64 = 0.1;
 const MIN_NAMED_RATIO: f64 = 2.0;
 const MAX_NAMED_GROUPS: usize = 2;
-/// A body with more of the say than this is split by rank, if its votes are unequal.
+/// A body with more of the voting power than this is split by rank, if its votes are unequal.
 const DOMINANT_SHARE: f64 = 0.9;
-/// If more groups hold no seat, they are shown together.
+/// The most groups without a seat that are shown one by one. More are merged as "others".
 const MAX_UNSEATED_GROUPS: usize = 3;
 
-/// The members of a seat, or some of them. Lists are by rule set.
+/// One segment of the bars of money and voting power: the holders of a seat, or some of them. Lists
+/// are indexed by rule set.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Segment {
-    /// What people call them, without an article.
+    /// The display name of the segment, without an article.
     pub name: String,
-    /// Their mean number.
+    /// The mean number of members in the segment.
     pub members: Vec<f64>,
-    /// Their share of all pledges and dues.
+    /// The segment's share of all pledges and dues.
     pub money_share: Vec<f64>,
-    /// Their formal power in office; all 0 under a rule set that has no measure of it.
+    /// The segment's share of the voting power (formal power in office); 0 under a rule set that
+    /// has no measure of power.
     pub say: Vec<f64>,
-    /// The largest share of the requests that one of them can stop alone; `None` for the rest of a
-    /// body that is split by rank.
+    /// The largest share of the requests that one member of the segment can stop alone; `None` for
+    /// the rest of a body that is split by rank.
     pub veto_share: Vec<Option<f64>>,
 }
 
@@ -41,7 +44,7 @@ pub struct Segment {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Bar {
     pub label: String,
-    /// By segment.
+    /// Each segment's share of the bar.
     pub shares: Vec<f64>,
 }
 
@@ -85,7 +88,8 @@ impl Segment {
         all.iter().cloned().reduce(|sum, next| sum.combined(&next, 1.0))
     }
 
-    /// Returns its share in every bar, each with its members there.
+    /// Returns the segment's share and number of members in each bar: the voting power under each
+    /// rule set, then the money.
     fn shares(&self) -> impl Iterator<Item = (f64, f64)> {
         let says = self.say.iter().copied().zip(self.members.iter().copied());
         says.chain([(self.money_share[0], self.members[0])])
@@ -95,7 +99,8 @@ impl Segment {
         self.shares().map(|(share, _)| share).fold(0.0, f64::max)
     }
 
-    /// Returns whether its members have far more than the others of a seat, in any bar.
+    /// Returns whether this segment's members have far more per head than the other members of
+    /// `seat`, in any bar.
     fn stands_out_in(&self, seat: &Segment) -> bool {
         let others = seat.combined(self, -1.0);
         self.shares().zip(others.shares()).any(|((own, n_own), (rest, n_rest))| {
@@ -106,7 +111,7 @@ impl Segment {
     }
 }
 
-/// Removes the rounding errors of sums, so that all of the say is 1.
+/// Removes the rounding errors of a sum, so that all of the voting power comes to exactly 1.
 fn without_dust(value: f64) -> f64 {
     ((value * 1e8).round() / 1e8).max(0.0) + 0.0
 }

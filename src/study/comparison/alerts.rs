@@ -1,7 +1,7 @@
-//! What a page says before anything else: that the money runs out, or that meetings hardly ever
-//! reach their quorum; and what it supposes of blocs.
+//! The alerts that open a page: that the money runs out, that meetings hardly ever reach their
+//! quorum, and what the model assumes, for example about blocs.
 //!
-//! Each function takes the rule sets, their names as they stand in a sentence, and the mean of a
+//! The functions take the rule sets, their names as they stand in a sentence, and the mean of a
 //! metric by rule set and id. With no names, the sentence is about a single scenario.
 
 pub use crate::quantity::failures::{MeanOf, describe_money_running_out};
@@ -14,12 +14,13 @@ use folkmoot_model::metrics::CountedPeriod;
 use folkmoot_model::scenario::{Body, Scenario};
 use folkmoot_model::story::blocs::describe_blocs;
 
-/// Returns the sentences that apply, the money first.
+/// Returns a sentence for each alert that applies, starting with money that runs out.
 pub fn describe_alerts(scenarios: &[&Scenario], names: &[String], mean: MeanOf) -> Vec<String> {
     describe_alerts_of(scenarios, names, true, mean)
 }
 
-/// As [`describe_alerts`], of runs that leave out any attack unless they `include_attack`.
+/// Returns the alerts as [`describe_alerts`] does. `include_attack` says whether the runs behind
+/// `mean` include the scenario's attack.
 pub fn describe_alerts_of(
     scenarios: &[&Scenario],
     names: &[String],
@@ -31,7 +32,8 @@ pub fn describe_alerts_of(
     alerts
 }
 
-/// Returns those of the alerts that need no runs.
+/// Returns the alerts that need no runs: declared blocs, too short a horizon, and what the model of
+/// elections leaves out.
 #[doc(hidden)]
 pub fn describe_suppositions(scenarios: &[&Scenario], names: &[String]) -> Vec<String> {
     let mut sentences = describe_blocs_of(scenarios, names);
@@ -50,7 +52,7 @@ fn describe_short_run(scenario: &Scenario) -> Option<String> {
     ))
 }
 
-/// Warns where rule sets face other insiders or another plan.
+/// Returns a warning if the rule sets do not all face the same insiders and plan of attack.
 pub(crate) fn describe_different_attacks(scenarios: &[&Scenario]) -> Option<String> {
     let attacks = scenarios.iter().map(|scenario| {
         let plan = scenario.organisation.adversary.as_ref().map(|it| &it.plan);

@@ -14,17 +14,19 @@ use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NoCredit {
-    /// Its meetings hardly ever reach their quorum.
+    /// The leader's meetings hardly ever reach their quorum.
     MissesQuorum,
-    /// It runs out of money clearly more often than the other.
+    /// The leader runs out of money clearly more often than its rival.
     RunsOutOfMoney,
-    /// It leaves clearly more requests undecided.
+    /// The leader leaves clearly more requests undecided.
     LeavesUndecided,
-    /// It delivers clearly less value.
+    /// The leader delivers clearly less value.
     DeliversLess,
-    /// It has the same funders, pledges and exit terms, so it only leaves more of the money unused.
+    /// The leader has the same funders, pledges and exit terms as its rival, so it only leaves more
+    /// of the money unused.
     SpendsLess,
-    /// Its calendar only has more of the same requests decided on the day on which the run ends.
+    /// The leader's calendar merely has more of the same requests decided by the day on which the
+    /// run ends.
     EndOfRun,
 }
 
@@ -42,12 +44,12 @@ impl NoCredit {
     }
 }
 
-/// Who gives how much, on what terms it can be taken back, and how much is asked for. Names play no
-/// part.
+/// A scenario's funding, for testing whether two rule sets are funded alike: who gives how much, on
+/// what terms it can be taken back, and how much is asked for. Names play no part.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Funding {
     pledges: Vec<Pledges>,
-    /// Those of each version of the rules, without repeats.
+    /// The exit terms, income and dues of each version of the rules, without consecutive repeats.
     terms: Vec<(Exit, Option<Income>, Vec<Dues>)>,
     /// The ideas per day and their cost, of each stream that pays for work or purchases.
     requests: Vec<(f64, Distribution)>,
@@ -75,6 +77,7 @@ impl Funding {
         pledges.stable_sort_by(|one, other| {
             one.each.median().total_cmp(&other.each.median()).then(one.count.cmp(&other.count))
         });
+
         let mut terms: Vec<_> = scenario
             .all_versions()
             .map(|(.., rules)| {
@@ -83,6 +86,7 @@ impl Funding {
             })
             .collect();
         terms.dedup();
+
         let paying = scenario
             .sources
             .iter()
@@ -91,11 +95,13 @@ impl Funding {
         requests.stable_sort_by(|one, other| {
             one.0.total_cmp(&other.0).then(one.1.median().total_cmp(&other.1.median()))
         });
+
         Funding { pledges, terms, requests }
     }
 }
 
-/// What is known of the rule sets, each identified by its index.
+/// The results and funding from which credit for a lead is decided. Rule sets are identified by
+/// index.
 pub(crate) struct Evidence<'a> {
     /// Whether the first of two rule sets is worse on a criterion by enough to count, for whatever
     /// reason.
@@ -106,7 +112,7 @@ pub(crate) struct Evidence<'a> {
 }
 
 impl Evidence<'_> {
-    /// The criteria that are asked about, besides that of the lead itself.
+    /// The criteria that `no_credit` consults, besides the criterion of the lead itself.
     pub(crate) const ROWS: [Criterion; 5] = [
         Criterion::Quorum,
         Criterion::RunsOut,
@@ -123,9 +129,11 @@ impl Evidence<'_> {
         [leader, rival]: [usize; 2],
     ) -> Option<NoCredit> {
         use Criterion::*;
+
         if hardly_ever_has_quorum((self.mean)(leader, Quorum)) {
             return Some(NoCredit::MissesQuorum);
         }
+
         let lags = |row: Criterion| (self.is_behind)(row, [leader, rival]);
         let leads = |row: Criterion| (self.is_behind)(row, [rival, leader]);
         let is_starved = || lags(RunsOut) && lags(Value);
@@ -141,6 +149,7 @@ impl Evidence<'_> {
         if is_helped_by_lack_of_money {
             return Some(NoCredit::RunsOutOfMoney);
         }
+
         let row = row?;
         if matches!(
             row,
@@ -157,6 +166,7 @@ impl Evidence<'_> {
         {
             return Some(NoCredit::LeavesUndecided);
         }
+
         let [own, other] = [leader, rival].map(|set| self.fundings.get(set));
         let has_same_funders =
             || own.map(|it| (&it.pledges, &it.terms)) == other.map(|it| (&it.pledges, &it.terms));
@@ -205,6 +215,7 @@ mod tests {
             terms: vec![(Exit::resigning(folkmoot_base::units::Ticks(notice)), None, Vec::new())],
             requests: Vec::new(),
         };
+
         // The criterion, where the leader lags, where its rival lags, and whether their funding is
         // the same.
         for (row, lags, rival_lags, is_same, expected) in [

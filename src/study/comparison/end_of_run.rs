@@ -1,7 +1,7 @@
 //! Finds the leads that only the end of a run explains.
 //!
-//! A board that meets in December has paid for nearly all requests when a run ends, and one that meets
-//! in March has not. Neither gets more done in a year.
+//! A board that meets in December has paid for nearly all requests when a run ends, and one that
+//! meets in March has not. Neither gets more done in a year.
 
 use super::{Criterion, LEVEL, significant_increase};
 use crate::runs::variants::Sample;
@@ -12,11 +12,12 @@ use folkmoot_model::metrics::{
 };
 use folkmoot_model::scenario::Scenario;
 
-/// What the samples must have, besides the criteria.
+/// The metrics that `explains_lead` needs in its samples, besides the criteria.
 pub(crate) const METRICS: [&str; 4] =
     [LATE_VALUE_ID, APPROVED_VALUE_ID, REQUEST_WAIT, OVERDUE_SHARE];
 
-/// Returns whether the requests of one cycle of any calendar are enough for a lead that counts.
+/// Returns whether one cycle of any meeting calendar is so large a part of the run that its
+/// requests alone could make a lead that counts.
 pub(crate) fn has_long_cycle(scenario: &Scenario) -> bool {
     let days = scenario.clock.days(scenario.horizon) - scenario.clock.days(scenario.warm_up);
     let periods = CountedPeriod::of_kinds(scenario);

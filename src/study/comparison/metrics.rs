@@ -5,11 +5,12 @@ use folkmoot_base::format::distinct;
 use folkmoot_model::metrics::{Column, Columns, Unit, id, waits_by_kind};
 use folkmoot_model::scenario::Scenario;
 
-/// The wait until work is done.
+/// The id of the metric for the median wait until work is done.
 pub(super) const DELIVERY_DELAY: &str = id::DELIVERY_DELAY_MEDIAN_DAYS;
 
-/// Returns the organisation-wide metrics, the waits by kind of decision, the voting power and benefit
-/// of each group, and the metrics of the scope. Values are left out unless there is one currency.
+/// Returns the ids of the metrics compared by default: the organisation-wide metrics, the waits by
+/// kind of decision, the voting power and benefit of each group, and the metrics of the scope.
+/// Metrics of delivered value are left out unless all scenarios share a currency.
 pub fn default_metrics(scenarios: &[&Scenario]) -> Vec<String> {
     let columns: Vec<Columns> = scenarios.iter().copied().map(Columns::of).collect();
     let is_shared =
@@ -32,7 +33,7 @@ pub fn default_metrics(scenarios: &[&Scenario]) -> Vec<String> {
     distinct(ids)
 }
 
-/// Returns those of the default metrics that become findings.
+/// Returns the ids of the default metrics that become findings.
 pub fn finding_metrics(scenarios: &[&Scenario]) -> Vec<String> {
     let wanted = families(scenarios).concat();
     let mut ids = default_metrics(scenarios);

@@ -4,6 +4,25 @@
 //!   samples --> Comparison, honest and under attack --> ComparedRuleSets --> a View of each pair
 //! ```
 //!
+//! Start with `compare`, which runs the rule sets with common random numbers and returns a
+//! `Comparison`: the paired difference in each metric, for every two rule sets. `metrics` chooses
+//! the default metrics. Three checks then judge each difference:
+//!
+//! - `significance` tells it from simulation noise, by Holm's method.
+//! - `credit` and `end_of_run` withhold credit from a lead that comes only from doing less, from
+//!   lack of money or quorum, or from the day on which the run ends.
+//! - `robustness` gives the *verdict*: whether the difference survives other plausible assumptions.
+//!   `questions` words those assumptions for readers.
+//!
+//! A *finding*, in `finding`, is one difference with these judgements, its rank and its wording. It
+//! *counts* if it is significant, exceeds the metric's threshold, and is more than an effect of the
+//! end of the run. `rule_sets` joins the findings with and without the attack into the `View` of
+//! `view`. `alerts` words the warnings that open a report, and `authority` lays out the table of
+//! who decides what. `priced_change` is the shortest way to get the findings on one amendment.
+//!
+//! A difference is always the second rule set less the first. Findings are tested within their own
+//! pair of rule sets, so measuring more metrics changes none of them.
+//!
 //! The public paths of these items are under [`crate::experiment`].
 
 #[doc(hidden)]

@@ -21,7 +21,7 @@ pub fn measure_power(
     Ok(measured.map(|(balance, _)| balance))
 }
 
-/// As [`measure_power`], with the number of runs that failed.
+/// Returns the balance of power as [`measure_power`] does, and the number of runs that failed.
 ///
 /// # Errors
 /// As [`measure_power`].

@@ -1,4 +1,4 @@
-//! Prices a change of the rules as `compare --honest` does.
+//! Finds the gains and drawbacks of a change of the rules, as `compare --honest` does.
 
 use super::compare::{CompareRequest, compare};
 use super::finding::Findings;
@@ -11,7 +11,7 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 use std::sync::atomic::AtomicBool;
 
-/// The runs by which changes of one scenario are priced.
+/// A scenario, and the settings of the runs that measure the gains and drawbacks of changes to it.
 pub struct Pricing<'a> {
     pub scenario: &'a Scenario,
     pub replicates: u64,
@@ -20,8 +20,9 @@ pub struct Pricing<'a> {
 }
 
 impl Pricing<'_> {
-    /// Returns the findings from the scenario to a version with these edits, with nobody dishonest.
-    /// There are none if the rules mean nothing then; `None` if it was stopped.
+    /// Compares the scenario with a version that has these edits, with nobody dishonest. The
+    /// findings are empty if either version is invalid without its adversary. Returns `None` if
+    /// `stop` was set.
     ///
     /// # Errors
     /// When the machine has no room for the runs.
@@ -29,7 +30,8 @@ impl Pricing<'_> {
         Ok(self.findings_with_rows(edits)?.map(|(findings, _)| findings))
     }
 
-    /// As [`Pricing::findings`], with the figures of each row of who decides what.
+    /// Returns the result of [`Pricing::findings`], and the table of who decides what with its
+    /// figures.
     pub(crate) fn findings_with_rows(
         &self,
         edits: &[Edit],

@@ -2,32 +2,33 @@
 
 use folkmoot_model::scenario::{Change, Meetings, Scenario};
 
-/// Who asks a question, and could answer it.
+/// Who would ask a question about an assumption, and could answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 pub enum Respondent {
-    /// Every board, before anything else.
+    /// Any board, which asks such a question before all others.
     Board,
     /// Whoever knows the organisation.
     Member,
-    /// Only whoever knows how it is simulated.
+    /// Only somebody who knows how the organisation is simulated.
     Modeller,
 }
 
 impl Respondent {
-    /// Whether the question can be answered without knowing how the organisation is simulated.
+    /// Returns whether the question can be answered without knowing how the organisation is
+    /// simulated.
     pub fn is_no_modeller(self) -> bool {
         self != Respondent::Modeller
     }
 }
 
-/// A question, and the numbers that answer it: paths in which `*` stands for any name, or their
-/// ends, which begin with a dot.
+/// A plain question about an assumption, with the scenario parameters that answer it. Each of
+/// `paths` is a key path in which `*` stands for any name, or a suffix that begins with a dot.
 pub(crate) struct Question {
     pub ask: &'static str,
     /// A supposition, with `{}` for the answer.
     pub when: &'static str,
     pub paths: &'static [&'static str],
-    /// What half of the numbers means, and double.
+    /// The answers in words when the parameters are halved and when they are doubled.
     pub words: [&'static str; 2],
     pub asker: Respondent,
 }
@@ -60,7 +61,8 @@ const fn for_board(
 }
 
 pub(crate) const MUCH: [&str; 2] = ["half as much", "twice as much"];
-/// Told by its number, where all rule sets assume the same.
+/// Placeholders for an answer that is given as a percentage, where all rule sets assume the same
+/// value.
 pub(crate) const SHARE: [&str; 2] = ["#", "#"];
 pub(crate) const MANY: [&str; 2] = ["half as many", "twice as many"];
 pub(crate) const RATES: [&str; 2] = ["half as often", "twice as often"];
@@ -68,8 +70,8 @@ const DURATIONS: [&str; 2] = ["half as long", "twice as long"];
 const SPEED_ANSWERS: [&str; 2] = ["half as fast", "twice as fast"];
 const DISTANCE_ANSWERS: [&str; 2] = ["half as far", "twice as far"];
 
-/// The questions. A number belongs to the first that claims it: spreads come first, or they would
-/// be moved with what spreads.
+/// All questions about assumptions. A parameter belongs to the first question that matches its
+/// path. Spreads come first, or they would be varied together with the rest of their distribution.
 #[rustfmt::skip]
 pub(crate) const QUESTIONS: &[Question] = &[
     modeller("How much do people differ, and ideas?", "people and ideas differ {}", MUCH,
@@ -243,9 +245,9 @@ pub(crate) const QUESTIONS: &[Question] = &[
         &["people.*.lends.days", "cells.*.people.lends.days"]),
 ];
 
-/// What somebody who knows the organisation can look up, and does not assume: its rules, and how
-/// many people there are. Only attendance, the checks of instalments, and the chances, shocks and
-/// survey responses of changes in these tables have to be guessed.
+/// The path patterns of parameters that can be looked up and are not assumed: the organisation's
+/// rules, and how many people there are. Within these tables, only attendance, the checks of
+/// instalments, and the chances, shocks and survey responses of changes have to be guessed.
 pub(crate) const KNOWN_PATHS: [&str; 28] = [
     "changes*",
     "people.*.in_kind*",
@@ -282,10 +284,11 @@ pub(crate) fn amendments(scenario: &Scenario) -> impl Iterator<Item = &Change> {
     scenario.changes.iter().filter(|change| change.proposed.is_some() && !change.never)
 }
 
-/// Returns whether a number can have an effect. Some need an amendment, an adversary or a review, and
-/// a change that is switched off has none.
+/// Returns whether the parameter at `path` can affect a run. Some parameters need an amendment, an
+/// adversary or a review, and a change that is switched off has no effect.
 pub(crate) fn can_matter(scenario: &Scenario, path: &str) -> bool {
     let is_of = |change: &Change| path.starts_with(&format!("changes.{}.", change.name));
+
     match path {
         "feelings.say" => amendments(scenario).next().is_some(),
         "feelings.impunity" => scenario.organisation.adversary.is_some(),
@@ -310,8 +313,8 @@ pub(crate) fn can_matter(scenario: &Scenario, path: &str) -> bool {
     }
 }
 
-/// Whether a path is as a pattern says: `*` stands for a name, or for whatever follows at the end
-/// of one.
+/// Returns whether a key path matches `pattern`. A segment `*` matches any name, `name*` matches
+/// that key and all keys below it, and a pattern that begins with a dot matches a suffix.
 pub(crate) fn matches_pattern(pattern: &str, path: &str) -> bool {
     if pattern.starts_with('.') {
         return path.ends_with(pattern);

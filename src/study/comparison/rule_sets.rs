@@ -24,20 +24,21 @@ pub fn honest_rule_sets(scenarios: &[Scenario]) -> Option<Vec<Scenario>> {
 #[derive(Clone)]
 pub struct ComparedRuleSets<'a> {
     pub scenarios: Vec<&'a Scenario>,
-    /// In quotation marks.
+    /// The names of the rule sets, in quotation marks.
     pub names: Vec<String>,
-    /// The number of runs of each.
+    /// The number of runs of each rule set.
     pub n_runs: u64,
     /// The comparison of the scenarios as they are, with any attack.
     pub stated: &'a Comparison,
-    /// That of their [`honest_rule_sets`].
+    /// The comparison of the [`honest_rule_sets`], if they were run.
     pub honest: Option<&'a Comparison>,
     pub test: SignificanceTest,
     /// Whether the reader has asked for the metrics of power, by name or by priorities.
     pub judges_power: bool,
 }
 
-/// Takes a metric of power off the first screen. The block on power tells that, as neither gain nor drawback.
+/// Takes a finding on power off the first screen. The block on power reports it instead, as neither
+/// gain nor drawback.
 fn without_verdict_on_power(mut finding: Finding) -> Finding {
     if finding.quantity.theme == Theme::Power {
         finding.quantity.role = Role::Other;
@@ -46,7 +47,8 @@ fn without_verdict_on_power(mut finding: Finding) -> Finding {
 }
 
 impl ComparedRuleSets<'_> {
-    /// Returns two of them as readers see them; the earlier comes first.
+    /// Returns the findings on the two rule sets at the indices `pair`, arranged for readers. The
+    /// lower index comes first.
     pub fn view(&self, pair: [usize; 2]) -> View {
         let blocks = self.blocks(pair);
 
@@ -58,14 +60,15 @@ impl ComparedRuleSets<'_> {
         }
     }
 
-    /// Returns these rule sets as programs get them: with the metrics of power among the findings.
+    /// Returns a copy whose findings include the metrics of power, for machine-readable output.
     #[must_use]
     pub fn with_findings_on_power(&self) -> Self {
         ComparedRuleSets { judges_power: true, ..self.clone() }
     }
 
-    /// Returns the findings on a pair for programs: the rows of its tables, and then every other
-    /// finding that counts. A shorter screen therefore takes none of those away.
+    /// Returns the findings on a pair for machine-readable output: the rows of its tables, and then
+    /// every other finding that counts. Shortening a screen therefore removes no finding that
+    /// counts.
     pub fn all_findings(&self, pair: [usize; 2]) -> Vec<Finding> {
         let view = self.view(pair);
         let mut all: Vec<Finding> = view.shown().into_iter().flatten().cloned().collect();

@@ -6,10 +6,11 @@ use crate::runs::variants::holm_adjusted;
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::Scenario;
 
-/// Level of every interval.
+/// The confidence level of every interval.
 pub const LEVEL: f64 = 0.95;
 
-/// The interval of a difference; where nothing varied the difference itself.
+/// Returns the ends of a difference's confidence interval. If nothing varied between runs, both
+/// ends are the difference itself.
 pub fn bounds(found: &Paired) -> (f64, f64) {
     found
         .interval

@@ -11,23 +11,24 @@ use crate::quantity::STANDSTILL;
 use crate::quantity::failures::ENDED_WITHOUT_MONEY;
 use folkmoot_model::metrics::{REQUEST_WAIT, id};
 
-/// What a table shows even if it does not differ.
+/// The ids of the metrics that a table shows even if they do not differ.
 const ALWAYS_SHOWN: [&str; 3] = [id::SCOPE_WAIT_DAYS, REQUEST_WAIT, USEFUL_WORK];
 pub(super) const USEFUL_WORK: &str = id::DELIVERED_VALUE_PER_MONTH;
 
 /// The findings from one comparison.
 pub struct Block {
-    /// Who does what in its runs, to follow "if"; `None` if everybody is honest.
+    /// The attack in the runs, as a clause to follow "if"; `None` if everybody is honest.
     pub attack: Option<String>,
     pub findings: Findings,
     pub alerts: Vec<String>,
 }
 
-/// Two rule sets as readers see them.
+/// The findings on two rule sets, arranged for a report.
 pub struct View {
-    /// In quotation marks.
+    /// The names of the two rule sets, in quotation marks.
     pub names: [String; 2],
-    /// A second block is under attack.
+    /// One or two blocks of findings. Of two, the first is with nobody dishonest and the second
+    /// under attack.
     pub blocks: Vec<Block>,
     /// Who gains and who loses in the first block; `None` if no group clearly does.
     pub who_gains: Option<String>,
@@ -47,7 +48,8 @@ fn is_breakdown(finding: &Finding) -> bool {
 }
 
 impl View {
-    /// Returns what to find out first, about the honest runs if possible.
+    /// Returns the assumption that the reader should check first, preferably one from the honest
+    /// runs.
     pub fn first_question(&self) -> Option<FirstQuestion> {
         let all = self.blocks.iter().filter_map(|block| block.findings.first_question());
         all.min_by_key(|question| !question.stands_out)

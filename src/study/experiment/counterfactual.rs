@@ -17,14 +17,16 @@ use std::path::Path;
 /// are held in memory.
 pub const BESIDE: u64 = 10_000;
 
-/// The scenario without the rule that its question is about; `None` where it names none.
+/// Returns the scenario without the rule that its question is about; `None` if it names no such
+/// rule.
 ///
 /// # Errors
-/// When the rest is no scenario.
+/// When the scenario is invalid without the rule.
 pub fn counterfactual(scenario: &Scenario) -> Result<Option<Scenario>, Error> {
     if scenario.without.is_empty() {
         return Ok(None);
     }
+
     let sets: Vec<(String, String)> =
         scenario.without.iter().map(|path| (path.clone(), NONE.to_owned())).collect();
     Variant::try_new(scenario, &sets).map(|variant| Some(variant.scenario)).map_err(|problems| {
@@ -73,6 +75,7 @@ pub(super) fn run_counterfactual(
     };
     let ids = contest.kept_metrics();
     let (mut kept, before) = contest.checkpoint(folder.path(), true)?;
+
     // By metric, with NaN for no value. The runs with the rule stay on disk, and their place in the
     // checkpoint stays empty.
     let mut without: Vec<Vec<f64>> =
@@ -85,6 +88,7 @@ pub(super) fn run_counterfactual(
             .for_each(|(values, value)| values.push(value.unwrap_or(f64::NAN)));
     };
     let first = before.into_iter().map(|round| take_in(&round)).count() as u64;
+
     let stop = watch.stop;
     let ids = &ids;
     let worker = || {
@@ -103,6 +107,7 @@ pub(super) fn run_counterfactual(
     {
         return Err(Halt::Interruption);
     }
+
     let known = Columns::of(other);
     let mut scored = Vec::new();
     for (id, without) in metrics.iter().zip(&without) {
@@ -113,6 +118,7 @@ pub(super) fn run_counterfactual(
             })?;
         }
     }
+
     Ok(folder.write(
         WITHOUT,
         &differences_table(&Comparison::of_one_pair(scored), &["without", "with"]),

@@ -12,7 +12,7 @@ use folkmoot_model::scenario::{self, Problems, Scenario, knobs};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 
-/// What came of varying a parameter.
+/// Whether varying a parameter changed any metric.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Liveness {
     /// This value moved a metric.
@@ -25,22 +25,22 @@ pub enum Liveness {
     Failed(String),
 }
 
-/// A parameter, what was tried, and what came of it.
+/// A parameter, the values that were tried for it, and whether any changed a metric.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variation {
     /// The parameter.
     pub knob: scenario::Variation,
-    /// Values that were run, in this order; after one that moves a metric no more are.
+    /// The values that were run, in order. The list ends at the first value that moves a metric.
     pub tried: Vec<String>,
-    /// What came of it.
+    /// Whether any of the values changed a metric.
     pub verdict: Liveness,
 }
 
-/// Runs of a scenario as it stands.
+/// The runs of an unchanged scenario, against which varied parameters are compared.
 pub struct Baseline {
-    /// The file that it was read from: there, what is not said still follows from what is.
+    /// The scenario's file. Edits are also applied to it, so that derived defaults follow them.
     scenario_path: PathBuf,
-    /// Its edits.
+    /// The edits with which the file was loaded, as key path and value.
     overrides: Vec<(String, String)>,
     scenario: Scenario,
     runs: Vec<Run>,
@@ -68,8 +68,8 @@ impl Baseline {
         self.runs.len() as u64
     }
 
-    /// Every parameter that the scenario says, defaults included; with `absent`, those too that it
-    /// leaves out.
+    /// Returns every parameter that the scenario sets, defaults included. With `absent`, also
+    /// returns the parameters that it leaves out.
     pub fn knobs(&self, absent: bool) -> Vec<scenario::Variation> {
         knobs(&self.scenario.resolved, absent)
     }
@@ -116,8 +116,8 @@ impl Baseline {
     }
 }
 
-/// Varies every parameter that a scenario says, on so many threads; answers are in the order of the
-/// parameters, and there are none if `stop` ended it.
+/// Varies every parameter that a scenario sets, in parallel. The results are in the order of the
+/// parameters, and empty if `stop` was set.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
@@ -173,7 +173,7 @@ work = { arrivals = "1 per week", size = 1_000 }
 vote = { body = "board", period = "5 days", quorum = { participation = "40%" }, majority = "half" }
 "#;
 
-    /// What comes of varying it; `stop` says whether that is ended at once.
+    /// Varies every parameter of `SCENARIO`, with the stop flag set to `stop` from the start.
     fn answers(stop: bool) -> Vec<Variation> {
         let place = tempfile::tempdir().expect("a folder can be made");
         let path = place.path().join("small.toml");

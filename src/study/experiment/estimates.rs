@@ -8,11 +8,12 @@ use folkmoot_base::stats::Method;
 use folkmoot_model::metrics::{Column, Unit};
 use folkmoot_model::scenario::Parameter;
 
-/// Columns.
+/// The column names of `sensitivity.csv`.
 const HEADER: [&str; 9] =
     ["metric", "input", "measure", "estimate", "low", "high", "method", "n", "at"];
 
-/// The table of a sweep, one estimate a row. `docs/reference/result-files.md` defines the columns.
+/// Returns `sensitivity.csv` for a sweep, with one estimate a row. `docs/reference/result-files.md`
+/// defines the columns.
 pub fn sensitivity(answer: &Sensitivity) -> Vec<u8> {
     let rows = answer.findings.iter().flat_map(|finding| {
         finding.estimates.iter().map(|estimate| {
@@ -23,6 +24,7 @@ pub fn sensitivity(answer: &Sensitivity) -> Vec<u8> {
             let method = estimate.how.name().to_owned();
             let metric = finding.metric.id.clone();
             let measure = estimate.measure.name().to_owned();
+
             [
                 metric,
                 input,
@@ -36,13 +38,14 @@ pub fn sensitivity(answer: &Sensitivity) -> Vec<u8> {
             ]
         })
     });
+
     table::csv(std::iter::once(HEADER.map(str::to_owned)).chain(rows))
 }
 
-/// The table of a tornado, with the same columns: `input` (the path of the number); `measure`
-/// (`half`, `double`); `estimate` (mean paired difference to the scenario as it is, in units of the
-/// metric), `low`, `high` (95 %), `method` (`t`); `n` (pairs of runs); `at` (the number that stood
-/// there).
+/// Returns `sensitivity.csv` for a tornado analysis. Its columns are `metric`; `input` (the path of
+/// the number); `measure` (`half`, `double`); `estimate` (mean paired difference to the unchanged
+/// scenario, in units of the metric), `low`, `high` (95 %), `method` (`t`); `n` (pairs of runs);
+/// and `at` (the value tried).
 pub fn tornado(tornado: &Tornado, assumptions: &[Parameter]) -> Vec<u8> {
     let rows = tornado.outcomes.iter().flat_map(|outcome| {
         let ends = outcome
@@ -59,6 +62,7 @@ pub fn tornado(tornado: &Tornado, assumptions: &[Parameter]) -> Vec<u8> {
                 .paired
                 .interval
                 .map_or_else(String::new, |interval| interval.method.name().to_owned());
+
             [
                 metric,
                 input,
@@ -72,12 +76,14 @@ pub fn tornado(tornado: &Tornado, assumptions: &[Parameter]) -> Vec<u8> {
             ]
         })
     });
+
     table::csv(std::iter::once(HEADER.map(str::to_owned)).chain(rows))
 }
 
-/// The table of changes of rules, as that of a tornado: `input` and `at` are path and value, with
-/// ` | ` between several; `measure` is `final` (on fresh runs; the intervals of a metric hold
-/// together) or `screening` (each holds by itself, and the best are flattered).
+/// Returns `sensitivity.csv` for ranked rule changes. `input` and `at` are the key path and value
+/// of the edits, with ` | ` between several. `measure` is `final` (on fresh runs; the intervals of
+/// a metric hold simultaneously) or `screening` (each interval holds by itself, and noise flatters
+/// the best changes).
 pub fn reforms(found: &Reforms, metrics: &[Column]) -> Vec<u8> {
     let mut rows = vec![HEADER.map(str::to_owned)];
     for (measure, reforms) in [("final", &found.finalists), ("screening", &found.screening)] {
@@ -94,6 +100,7 @@ pub fn reforms(found: &Reforms, metrics: &[Column]) -> Vec<u8> {
                 let input = paths.join(" | ");
                 let at = values.join(" | ");
                 let n = effect.n.to_string();
+
                 rows.push([
                     metric.id.clone(),
                     input,
@@ -108,5 +115,6 @@ pub fn reforms(found: &Reforms, metrics: &[Column]) -> Vec<u8> {
             }
         }
     }
+
     table::csv(rows)
 }

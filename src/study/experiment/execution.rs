@@ -25,7 +25,7 @@ pub struct RunOptions<'a> {
     pub threads: usize,
     /// Order in which runs are started; it does not affect the results.
     pub order: Order,
-    /// Time for each run; `None` for as long as it takes.
+    /// The wall-clock time limit for each run; `None` for no limit.
     pub limit: Option<Duration>,
     /// Result folder.
     pub out: &'a Path,
@@ -79,7 +79,7 @@ pub struct RunRequest<'a> {
 
 /// A progress report of a running experiment.
 pub enum Progress<'r> {
-    /// Runs that were there at the start.
+    /// The counts of the runs that the folder already held at the start.
     There(Counts),
     /// New names of files that somebody else had put where results go.
     Aside(&'r [PathBuf]),
@@ -104,7 +104,8 @@ pub(crate) struct RunContext<'w> {
     pub pool: &'w Pool<'w>,
     pub stop: &'w AtomicBool,
     pub report: &'w mut dyn FnMut(Progress),
-    /// Takes the habits in the runs of [`run_all`]. Only a plan of one point may want any.
+    /// Collects the habits counted in the runs of [`run_all`]. Only a plan of one point may ask for
+    /// any.
     pub watched: WatchedRuns,
 }
 

@@ -1,5 +1,5 @@
-//! Repeats a scenario that has an adversary with nobody dishonest. An attack can be most of what the
-//! figures show, and readers first want to know what the rules do on an ordinary day.
+//! Repeats a scenario that has an adversary with nobody dishonest. An attack can be most of what
+//! the figures show, and readers first want to know what the rules do on an ordinary day.
 
 use super::compare::{Comparison, compare_columns, differences_table, read_differences};
 use super::counterfactual::wait_metrics_of_rule;
@@ -32,8 +32,9 @@ const FURTHER_METRICS: [&str; 8] = [
     MONEY_GAP_SHARE,
 ];
 
-/// Simulates the scenario without its adversary, and writes how the runs in `rows` differ. If `other`
-/// lacks a rule, also writes what that rule does with nobody dishonest. Returns the honest runs.
+/// Simulates the scenario without its adversary, and writes how the runs in `rows` differ. If
+/// `other` lacks a rule, also writes what that rule does with nobody dishonest. Returns the honest
+/// runs.
 pub(super) fn measure(
     request: &RunRequest,
     other: Option<&Scenario>,
@@ -50,7 +51,8 @@ pub(super) fn measure(
     let mut ids = headline_metrics(&[&with]);
     let controls = control_metrics([&with]);
     ids.extend(FURTHER_METRICS.map(str::to_owned).into_iter().chain(PowerBalance::ids(&with)));
-    // The table also keeps the rows on honest members that summaries replace by those on the innocent.
+    // The table also keeps the metrics on honest members, which summaries replace by the metrics on
+    // the innocent.
     let is_control = |id: &str| controls.contains(&id.replace("_honest", "_innocent").as_str());
     let known = Columns::of(&with);
     let measured: Vec<_> =
@@ -97,13 +99,14 @@ pub(super) fn measure(
     Ok(Some(runs))
 }
 
-/// Returns the metrics that the plots show, and those of them that they show over time.
+/// Returns the ids of the metrics that the plots need: first as final values, then as time series.
 fn plotted(scenario: &Scenario) -> [Vec<String>; 2] {
     let starts_with = |id: &str, starts: &[&str]| starts.iter().any(|start| id.starts_with(start));
     let columns = Columns::of(scenario);
     let ids = |is_wanted: &dyn Fn(&Column) -> bool| {
         columns.all().filter(|it| is_wanted(it)).map(|it| it.id.clone()).collect()
     };
+
     [
         ids(&|it| {
             starts_with(&it.id, &[id::EXITS, "members_", id::JOINED, BEGAN_DAY_OF, WAIT_OF_KIND])
@@ -125,7 +128,8 @@ fn plotted(scenario: &Scenario) -> [Vec<String>; 2] {
     ]
 }
 
-/// Reads one of the two tables of a finished folder; no differences if it lacks that.
+/// Reads the differences in `table` (`WITHOUT_ATTACK` or `WITHOUT_HONEST`) from a finished folder.
+/// The list is empty if the file is missing or the scenario has no adversary.
 pub(super) fn read(
     folder: &Folder,
     table: &str,

@@ -10,11 +10,11 @@ use crate::runs::{Dates, Run, Status, Worker, in_order};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::Scenario;
 
-/// The series of the plots come from at most so many runs, which bounds the memory.
+/// The most runs whose time series are kept for the plots, which bounds the memory.
 const MAX_RUNS_WITH_SERIES: u64 = 1_000;
 
 impl HonestRuns {
-    /// Simulates a scenario for these metrics, with a series of those that are `dated`.
+    /// Simulates a scenario and collects `metrics`, with a time series of each metric in `dated`.
     pub(super) fn simulate(
         request: &RunRequest,
         scenario: Scenario,

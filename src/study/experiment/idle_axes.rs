@@ -15,7 +15,7 @@ use std::time::Duration;
 /// The most pairs of trial runs for one axis. The first pair that differs ends the trials.
 const MAX_TRIALS: usize = 32;
 
-/// Names the axes of a finished sweep that changed no result; `None` if all did.
+/// Names the axes of a finished sweep that changed no result; `None` if every axis changed one.
 pub fn describe_idle_axes(
     plan: &Plan,
     summary: &SweepSummary,

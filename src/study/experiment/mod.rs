@@ -5,6 +5,23 @@
 //! ```
 //!
 //! Nothing here changes a run, and no byte of a result depends on threads, order or interruptions.
+//!
+//! Start with `runner`, which runs one scenario into a result folder. `sweep` does the same for the
+//! design points of an experiment file. Both use `execution` for their options and for the loop
+//! that simulates the missing runs, with one `worker_cache` for each thread.
+//!
+//! - After the main runs, `counterfactual` repeats them without the rule under study,
+//!   `honest_effect` and `honest_runs` without the adversary, and `recovery` measures how fast the
+//!   effect of a change fades.
+//! - `origin` rebuilds the plan of an existing folder, `stored` adapts a plan to the tables there,
+//!   and `verify` checks stored rows by running them again.
+//! - `sensitivity` and `front` analyse a finished sweep. `idle_axes` and `sweep_notices` warn of
+//!   results that could mislead.
+//! - `tornado` varies one assumption at a time, `reform` ranks single rule changes, and `dead`
+//!   finds parameters without effect. `estimates` writes `sensitivity.csv`.
+//! - `brief` runs the comparison behind a decision brief.
+//!
+//! The modules `compare` and `robustness` are re-exported here; their source is in `comparison`.
 
 pub mod brief;
 mod counterfactual;

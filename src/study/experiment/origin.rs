@@ -10,40 +10,43 @@ use crate::plan::{EXPERIMENT, Overrides, Plan, SCENARIO};
 use folkmoot_model::scenario::{Problems, Scenario};
 use std::path::{Path, PathBuf};
 
-/// A result folder and what made it.
+/// A result folder, with the plan from which its runs can be simulated again.
 pub struct Origin {
-    /// The folder.
+    /// The path of the result folder.
     pub folder: PathBuf,
-    /// Its manifest.
+    /// The folder's manifest.
     pub manifest: Manifest,
-    /// The shape of its rows, as this version makes them.
+    /// The layout of the folder's rows, as this version writes them.
     pub layout: Layout,
     /// What ran: a sweep, or a scenario alone.
     pub plan: Plan,
-    /// Ids of the points as the folder has them; other than ours if another version wrote it.
+    /// The ids of the design points as stored, if another version of the model gave them other ids;
+    /// otherwise empty.
     on_disk: Vec<String>,
 }
 
-/// Why rows cannot be made again.
+/// Why the runs of a result folder cannot be rebuilt.
 #[derive(Debug, thiserror::Error)]
 #[error(transparent)]
 pub enum OriginError {
-    /// The copies are not sound.
+    /// The folder's copy of the scenario or experiment is invalid.
     Problems(#[from] Problems),
     /// The folder holds no results, or those of something else.
     Folder(#[from] Error),
 }
 
 impl Origin {
-    /// Reads what made a folder.
+    /// Reads a result folder's manifest, and rebuilds its plan from the stored inputs.
     ///
     /// # Errors
-    /// When the folder holds no results of ours, or its copies no longer mean what was run.
+    /// When the folder holds no Folkmoot results, or its stored inputs no longer match what was
+    /// run.
     pub fn of(folder: &Path) -> Result<Origin, OriginError> {
         let hint = "name a folder that `run`, `sweep` or `merge` wrote; the shards of a sweep are in its `shards/I-of-N`";
         let manifest = Manifest::read(folder)?.ok_or_else(|| {
             refusal(folder, "no Folkmoot manifest", "a folder with results", hint)
         })?;
+
         let plan = match (load_stored_plan(folder, &manifest), manifest.is_current_model()) {
             (Err(_), false) => {
                 return Err(manifest.model_mismatch(folder, "simulate its runs again").into());
@@ -54,6 +57,7 @@ impl Origin {
         if !same && manifest.is_current_model() {
             return Err(changed_inputs_error(folder).into());
         }
+
         let on_disk = match manifest.sweep {
             _ if same => Vec::new(),
             Some(_) => points_of(folder)?,
@@ -69,19 +73,20 @@ impl Origin {
         })
     }
 
-    /// Whether this version of the model wrote the folder. If not, results may differ.
+    /// Returns whether this version of the model wrote the folder. If not, results may differ.
     pub fn same_version(&self) -> bool {
         self.manifest.is_current_model()
     }
 
-    /// The number of the point that the folder calls so.
+    /// Returns the index of the design point whose id, current or stored, is `point`.
     pub fn place(&self, point: &str) -> Option<usize> {
         let ours = self.layout.stems.iter().position(|stem| stem.point == point);
         ours.or_else(|| self.on_disk.iter().position(|written| written == point))
             .filter(|place| *place < self.layout.stems.len())
     }
 
-    /// The axes of a point: path and value, as tables show it.
+    /// Returns the key path and displayed value of each axis at the design point with index
+    /// `place`.
     pub fn axes(&self, place: usize) -> Vec<(&str, &str)> {
         let paths = self.plan.axes.iter().map(|axis| axis.path.as_str());
         paths.zip(self.plan.points[place].values.iter().map(String::as_str)).collect()

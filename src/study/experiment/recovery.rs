@@ -36,7 +36,7 @@ const RECOVERED_SHARE: f64 = 0.1;
 pub struct Recovery {
     /// `purpose_distance` on each day, or `delivered_value_per_month` in the 30 days before it.
     pub metric: String,
-    /// What the runs show.
+    /// Whether the metric recovered.
     pub status: RecoveryStatus,
     /// Pairs of runs in which the change began.
     pub n: usize,
@@ -103,6 +103,7 @@ pub(super) fn measure(
     if changes.is_empty() {
         return Ok(());
     }
+
     let step = scenario.horizon.0.div_ceil(MAX_MOMENTS).max(1);
     let worker = || {
         let mut workers = [scenario, other]
@@ -117,6 +118,7 @@ pub(super) fn measure(
         .pool
         .answers(request.replicates.min(MAX_PAIRS), worker)
         .ok_or(Halt::Interruption)?;
+
     let row = |(at, metric): (usize, &str)| {
         let gaps: Vec<&[f64]> = pairs.iter().flatten().map(|gaps| gaps[at].as_slice()).collect();
         let found = assess(metric, &gaps, scenario.clock.days(Ticks(step)));
@@ -132,7 +134,7 @@ pub(super) fn measure(
     Ok(folder.write(RECOVERY, &table::csv(rows))?)
 }
 
-/// Reads the table of a finished folder of this scenario; empty if it has none.
+/// Reads `recovery.csv` from a finished folder of this scenario; empty if there is no such table.
 pub(super) fn read(folder: &Folder, scenario: &Scenario) -> Result<Vec<Recovery>, Error> {
     let path = folder.path().join(RECOVERY);
     let mut found = Vec::new();
@@ -142,7 +144,8 @@ pub(super) fn read(folder: &Folder, scenario: &Scenario) -> Result<Vec<Recovery>
     Ok(found)
 }
 
-/// Runs a replicate; `None` if it was interrupted. A run that fails has an empty course.
+/// Runs a replicate and records its metrics after every tick; `None` if it was interrupted. A run
+/// that fails has an empty `Course`.
 fn follow(worker: &mut Worker, replicate: u64, changes: &[ChangeId]) -> Option<Course> {
     let mut course = Course::default();
     let run = worker.run_watched(replicate, &mut |world, events| {
@@ -209,6 +212,7 @@ fn assess(metric: &str, gaps: &[&[f64]], step_days: f64) -> Recovery {
         .map_while(|values| mean(&values).filter(|_| 2 * values.len() >= gaps.len()))
         .collect();
     let peak = (0..means.len()).max_by(|a, b| means[*a].abs().total_cmp(&means[*b].abs()));
+
     let mut found = Recovery {
         metric: metric.to_owned(),
         status: RecoveryStatus::NeverBegan,
@@ -219,6 +223,7 @@ fn assess(metric: &str, gaps: &[&[f64]], step_days: f64) -> Recovery {
         followed_days: means.len().checked_sub(1).map(|last| last as f64 * step_days),
     };
     let (Some(peak), Some(followed)) = (peak, found.followed_days) else { return found };
+
     let exceeds = |moment: usize, size: f64, level: f64| {
         let values = at(moment);
         // Pairs that all agree have no interval.
@@ -230,6 +235,7 @@ fn assess(metric: &str, gaps: &[&[f64]], step_days: f64) -> Recovery {
         .iter()
         .rposition(|gap| gap.abs() >= bound)
         .map_or(0.0, |last| (last + 1) as f64 * step_days);
+
     // The peak is the largest of many gaps, so its level is corrected for about one independent
     // look a week (Bonferroni).
     found.status = if !exceeds(peak, 0.0, 1.0 - (1.0 - LEVEL) / (followed / 7.0).max(1.0)) {

@@ -2,7 +2,8 @@
 //! unchanged.
 //!
 //! ```text
-//!   all changes, n runs each --> the few that seem best --> 5 n other runs each --> paired differences, the best first
+//!   all changes, n runs each --> the few that seem best --> 5 n other runs each
+//!     --> paired differences, the best first
 //! ```
 //!
 //! # Why
@@ -22,40 +23,40 @@ use folkmoot_model::scenario::Scenario;
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
 
-/// Changes that are run again, at most.
+/// The most changes that are run again after the screening.
 const MAX_FINALISTS: usize = 6;
 
-/// How many times as many runs each of them gets.
+/// The number of runs of a finalist, as a multiple of its runs in the screening.
 pub const FINAL_FACTOR: u64 = 5;
 
-/// What is never decided is never decided wrongly: a change that raises this metric by more than so
-/// much is no finalist.
+/// The metric of undecided proposals, and the largest rise in it that a finalist may cause.
+/// Stalling would look good otherwise, since what is never decided is never decided wrongly.
 const BACKLOG_RISE_LIMIT: (&str, f64) = (id::OPEN_AT_HORIZON_SHARE, 0.01);
 
 /// A gain below this part of the goal's value is no reason to change a rule, however sure it is.
 const MIN_RELATIVE_GAIN: f64 = 0.005;
 
-/// What is asked for.
+/// The input of `reforms`: a scenario, the goal, and the number of runs.
 pub struct ReformRequest<'a> {
     /// The scenario as it is.
     pub scenario: &'a Scenario,
-    /// What is told of each change. The first is the goal, and has a better side.
+    /// The metrics reported for each change. The first is the goal, and must have a better side.
     pub metrics: &'a [Column],
     /// Runs of each change in the screening.
     pub replicates: u64,
-    /// Threads; they change nothing.
+    /// The number of threads; it does not affect the results.
     pub threads: usize,
 }
 
-/// What came out.
+/// The ranked single rule changes, from the screening and the final runs.
 #[derive(Serialize)]
 pub struct Reforms {
-    /// The changes that seemed best, on other runs: those that surely help first, then by their
-    /// gain.
+    /// The best changes of the screening, measured on fresh runs. Changes that help significantly
+    /// come first, then by their gain.
     pub finalists: Vec<Reform>,
     /// Every change, on the runs of the screening; each interval holds by itself.
     pub screening: Vec<Reform>,
-    /// Changes that are no finalists because they leave more undecided.
+    /// The number of changes that are no finalists because they leave more proposals undecided.
     pub n_stalling: usize,
     /// Runs that failed; their replicates are left out of pairs.
     pub runs_failed: usize,
@@ -64,12 +65,12 @@ pub struct Reforms {
 /// A change of one rule, and what it does.
 #[derive(Serialize)]
 pub struct Reform {
-    /// What changes.
+    /// The change of the rule.
     pub change: Amendment,
-    /// One for each metric; `None` where no pair of runs has values.
+    /// The change's effect on each metric; `None` where no pair of runs has values.
     pub effects: Vec<Option<RuleEffect>>,
-    /// Its gains and prices with nobody dishonest, as `compare` finds them; `None` until the command
-    /// has priced it.
+    /// The change's gains and drawbacks with nobody dishonest, as `compare` finds them; `None`
+    /// until the command has measured them.
     #[doc(hidden)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub findings: Option<Findings>,
@@ -82,17 +83,17 @@ pub struct RuleEffect {
     pub n: usize,
     /// Mean without the change.
     pub before: f64,
-    /// Mean with it.
+    /// Mean with the change.
     pub after: f64,
-    /// Of the second less the first; `None` of a single pair.
+    /// The confidence interval of `after` less `before`; `None` for a single pair of runs.
     pub interval: Option<[f64; 2]>,
-    /// Whether it is for the better; `None` where the interval holds 0, or the metric has no better
-    /// side.
+    /// Whether the effect is for the better; `None` if the interval contains 0, or the metric has
+    /// no better side.
     pub is_gain: Option<bool>,
 }
 
 impl Reform {
-    /// Whether it serves the goal by more than chance, and by enough to matter.
+    /// Returns whether the change improves the goal significantly, and by enough to matter.
     pub fn helps(&self) -> bool {
         self.effects[0].is_some_and(|effect| {
             effect.is_gain == Some(true)
@@ -134,6 +135,7 @@ fn rank_changes(
         .collect();
     let evaluator = Evaluator { metrics: &ids, threads, stop };
     let mut runs_failed = 0;
+
     // Returns the effects of each chosen change, and whether it leaves more proposals undecided.
     let mut evaluate =
         |chosen: &[usize], replicates, level: f64| -> Result<(Vec<Reform>, Vec<bool>), Halt> {
@@ -155,6 +157,7 @@ fn rank_changes(
             };
             Ok(chosen.iter().zip(&samples[1..]).map(reform).unzip())
         };
+
     let mut chosen: Vec<usize> = (0..changes.len()).collect();
     let (screening, stalls) = evaluate(&chosen, 0..replicates, LEVEL)?;
     chosen.retain(|at| !stalls[*at]);
@@ -167,6 +170,7 @@ fn rank_changes(
     chosen.dedup_by_key(|at| &screening[*at].effects);
     chosen.dedup_by_key(|at| changes[*at].0.edits.first().map(|(path, _)| path));
     chosen.truncate(MAX_FINALISTS);
+
     let joint_level = 1.0 - (1.0 - LEVEL) / chosen.len().max(1) as f64;
     let (finals, stalls) =
         evaluate(&chosen, replicates..(1 + FINAL_FACTOR) * replicates, joint_level)?;
@@ -176,6 +180,7 @@ fn rank_changes(
         .filter_map(|(one, stalls)| (!stalls).then_some(one))
         .collect();
     n_stalling += chosen.len() - finalists.len();
+
     finalists.stable_sort_by(|a, b| {
         b.helps()
             .cmp(&a.helps())

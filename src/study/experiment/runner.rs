@@ -33,14 +33,14 @@ use std::sync::atomic::AtomicBool;
 pub struct RunResults {
     /// Runs by status.
     pub runs: Counts,
-    /// One per metric, in their order.
+    /// The summary of each metric, in the order of the columns.
     pub findings: Vec<Finding>,
     /// What each stage of each kind did.
     pub stages: Vec<StageTotals>,
     /// What differs without the rule that the question is about, by metric; empty where it is about
     /// none.
     pub differences: Vec<(String, Paired)>,
-    /// Why pictures are missing, if any are.
+    /// The error that kept a plot from being drawn, if any.
     pub undrawn: Option<Error>,
     /// How the organisation recovers from the changes that the question is about; empty where it is
     /// about anything else.
@@ -53,7 +53,7 @@ pub struct RunResults {
     /// Who decides what, with nobody dishonest.
     #[doc(hidden)]
     pub authority: Authority,
-    /// The habits that were counted on the way.
+    /// The habits that were counted during the runs.
     #[doc(hidden)]
     pub watched: WatchedRuns,
     /// What each side can do.
@@ -87,6 +87,7 @@ pub fn run_scenario(
     let identity = Identity { scenario: plan.hash.clone(), point: plan.points[0].id.clone() };
     let mut manifest = Manifest::new(request.scenario, &identity, how.command, request.replicates);
     let mut asked = (how.format, how.raw);
+
     let results = |folder: &Folder, runs, (findings, undrawn), watched| -> Result<_, Error> {
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
         let recovery = recovery::read(folder, request.scenario)?;
@@ -106,6 +107,7 @@ pub fn run_scenario(
             attack_differences: honest_effect::read(folder, WITHOUT_ATTACK, request.scenario)?,
         })
     };
+
     let folder = match Folder::claim(how.out, how.mode, &identity, request.replicates)? {
         Claim::Start(folder) => {
             // First of all, so that whatever a crash leaves is known as ours.
@@ -132,6 +134,7 @@ pub fn run_scenario(
                 .map(Completion::Already);
         }
     };
+
     let how = RunOptions { format: asked.0, raw: asked.1, ..how };
     let request = &RunRequest { how, ..*request };
     let mut schedule = Schedule::new(&plan, None);
@@ -178,6 +181,7 @@ fn write_results(
         "columns.csv",
         &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw),
     )?;
+
     (watch.report)(Progress::There(rows.counts()));
     run_all(how.limit, &ExistingRows::none(), rows, schedule, watch)?;
     if let Some(other) = other {

@@ -14,7 +14,8 @@ use std::fs::File;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 
-/// Hands on every whole line of a file, without its end, with its number from 1; stops at `false`.
+/// Calls `take` with the number, from 1, and the text of every complete line of a file, without its
+/// line break. Stops when `take` returns `false`.
 ///
 /// # Errors
 /// When the file is not there or cannot be read.
@@ -35,17 +36,17 @@ pub fn each_line(path: &Path, take: &mut dyn FnMut(u64, &str) -> bool) -> Result
     Ok(())
 }
 
-/// The ids in the `points.csv` of a sweep.
+/// Reads the ids of a sweep's design points from its `points.csv`.
 ///
 /// # Errors
-/// When it is not there or cannot be read.
+/// When the file is missing or cannot be read.
 pub fn points_of(folder: &Path) -> Result<Vec<String>, Error> {
     let path = folder.join(POINTS);
     let text = Limit::STORED.read_text(&path).map_err(Error::io("read", &path))?;
     Ok(text.lines().skip(1).filter_map(|line| line.split(',').next()).map(str::to_owned).collect())
 }
 
-/// The header of a folder's `runs.csv`.
+/// Reads the column names of a folder's `runs.csv`.
 ///
 /// # Errors
 /// When the file cannot be read.
@@ -58,8 +59,8 @@ pub(crate) fn header(folder: &Path) -> Result<Vec<String>, Error> {
     Ok(names)
 }
 
-/// The plan with only the metrics that the folder has, in the folder's order; `None` if that
-/// changes nothing, or if the folder has no table of this plan's shape.
+/// Returns the plan with only the metrics that the folder has, in the folder's order; `None` if
+/// that changes nothing, or if the folder has no table of this plan's shape.
 ///
 /// # Errors
 /// When the folder's tables cannot be read.
@@ -69,6 +70,7 @@ pub(crate) fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<P
         column_names(OF_RUNS).chain(plan.axes.iter().map(|axis| axis.path.clone())).collect();
     let Some(metrics) = header.strip_prefix(keys.as_slice()) else { return Ok(None) };
     let mut kept: Vec<usize> = metrics.iter().filter_map(|id| plan.column(id)).collect();
+
     if kept.len() < plan.columns.len() && folder.join(POINTS).is_file() {
         // A column that only newly added points have is not a new metric: leaving it out would lose
         // results.
@@ -82,11 +84,12 @@ pub(crate) fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<P
             kept.extend(places(new).difference(&places(old)));
         }
     }
+
     let is_same = kept.is_empty() || kept.iter().copied().eq(0..plan.columns.len());
     Ok((!is_same).then(|| select_columns(plan.clone(), &kept)))
 }
 
-/// The plan that adds rows to a folder: see [`with_stored_columns`].
+/// Returns the plan with which to append rows to an existing folder: see [`with_stored_columns`].
 ///
 /// # Errors
 /// When the folder has a metric that this build does not know, or lacks the one that the plan's
@@ -120,6 +123,7 @@ pub(crate) fn for_writing<'p>(
             ));
         }
     }
+
     let Some(stored) = with_stored_columns(plan, folder)? else { return Ok(Cow::Borrowed(plan)) };
     match &plan.replicates {
         Replicates::Until(target) if stored.column(&target.metric).is_none() => {
@@ -138,7 +142,8 @@ pub(crate) fn for_writing<'p>(
     }
 }
 
-/// Refuses rows with other measures of a dispute than the plan: their columns would be lost, or stay empty.
+/// Refuses a folder whose rows have other measures of a dispute than the plan: their columns would
+/// be lost, or stay empty.
 fn ensure_same_disputes(plan: &Plan, folder: &Path) -> Result<(), Error> {
     let header = if folder.join(RUNS).is_file() { header(folder)? } else { Vec::new() };
     let stored: Vec<&String> = header.iter().filter(|id| is_dispute_metric(id)).collect();
@@ -160,7 +165,7 @@ fn ensure_same_disputes(plan: &Plan, folder: &Path) -> Result<(), Error> {
     ))
 }
 
-/// The plan with only the columns of these numbers.
+/// Returns the plan with only the columns at the indices `kept`, in that order.
 fn select_columns(mut plan: Plan, kept: &[usize]) -> Plan {
     let mut numbers = vec![None; plan.columns.len()];
     kept.iter().enumerate().for_each(|(new, old)| numbers[*old] = Some(new));
@@ -186,6 +191,7 @@ pub(crate) fn take_stored_points(
         plan.points.iter().map(|point| (point.values.as_slice(), point)).collect();
     let mut points = Vec::new();
     let n_axes = plan.axes.len();
+
     table::each_row(&folder.join(POINTS), |row| {
         let values: Vec<String> =
             row.iter().skip(1).take(n_axes).map(|cell| unguarded(cell).to_owned()).collect();
@@ -200,6 +206,7 @@ pub(crate) fn take_stored_points(
         }
         points.push(Point { id: row[0].to_owned(), values, ..point });
     })?;
+
     let numbers: BTreeMap<&str, usize> =
         points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
     let mut rows = Vec::new();
@@ -209,6 +216,7 @@ pub(crate) fn take_stored_points(
     } else {
         rows.extend(0..points.len());
     }
+
     (plan.points, plan.rows) = (points, rows);
     (plan.hash, plan.model_version) =
         (manifest.scenario_hash.clone(), manifest.model_version.clone());

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-/// The most trial runs for one step. A busy one ends them after the first.
+/// The most trial runs for one stage. A busy stage ends the trials after the first.
 const MAX_TRIALS: usize = 20;
 
 /// With this load a team leaves half of its work undone, so no rule can move useful work much.
@@ -21,8 +21,8 @@ const HOPELESS_LOAD: f64 = 2.0;
 /// The load at which a suggested `day_rate` aims.
 const EASY_LOAD: f64 = 0.6;
 
-/// Warns of the values that `fit` gave one file of a list, and that another lacks. Sharing them, as a comparison does,
-/// would change the ids of the points.
+/// Warns of the values that `fit` gave one scenario file of a sweep, and that another lacks.
+/// Sharing the values, as a comparison does, would change the ids of the points.
 pub fn unshared_values(plan: &Plan) -> Vec<Caveat> {
     let all: Vec<&Scenario> = [&plan.base].into_iter().chain(&plan.further_scenarios).collect();
     let is_varied = |path: &String| plan.axes.iter().any(|axis| axis.path == *path);
@@ -168,7 +168,8 @@ fn step_of<'p>(axis: &'p AxisHead, scenario: &'p Scenario) -> Option<[&'p str; 2
     Some([kind, numbered.map_or(stage, |it| &it.name)])
 }
 
-/// Counts the entries into a step, in runs spread over the points that have it; `None` from one a run on, or if a run fails.
+/// Counts the proposals that enter a stage, in `n_trials` runs spread over the points that have it.
+/// Returns `None` if they average one a run or more, or if a run fails.
 fn count_rare_entries(
     plan: &Plan,
     [kind, stage]: [&str; 2],

@@ -11,71 +11,72 @@ use folkmoot_base::random::Key;
 use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::atomic::AtomicBool;
 
-/// What is asked for.
+/// The input of `verify`: a result folder, and how to sample the rows to recompute.
 pub struct VerifyRequest<'o> {
-    /// The folder.
+    /// The result folder to verify, with its plan.
     pub origin: &'o Origin,
-    /// Rows to make again; all of them if there are fewer.
+    /// The number of rows to recompute; all rows if the table has fewer.
     pub sample: u64,
-    /// Which ones.
+    /// The seed that selects the rows to recompute.
     pub seed: u64,
-    /// Threads; they change nothing.
+    /// The number of threads; it does not affect the results.
     pub threads: usize,
 }
 
-/// What there is to say of the files.
+/// Whether a result folder's files match the hash in its manifest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Files {
-    /// As they were written.
+    /// The files are as they were written.
     Same,
-    /// Not as they were written.
+    /// The files have changed since they were written.
     Changed,
-    /// Not finished: nothing says how they should be.
+    /// The experiment is unfinished, so the manifest has no hash of the results.
     Unfinished,
 }
 
-/// A row that does not come out again.
+/// A stored row of `runs.csv` that differs from its recomputed row.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct Difference {
-    /// Its run, as the row says.
+    /// The id of the run, as the stored row gives it.
     pub run_id: String,
     /// Line of the table, from 1.
     pub line: u64,
     /// The first column that differs.
     pub column: String,
-    /// What the row says there.
+    /// The stored value in `column`.
     pub found: String,
-    /// What comes out.
+    /// The recomputed value in `column`.
     pub expected: String,
 }
 
-/// What was found.
+/// The result of verifying a result folder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verification {
-    /// The files.
+    /// Whether the files match the hash in the manifest.
     pub files: Files,
-    /// Rows of the table.
+    /// The number of rows in `runs.csv`.
     pub rows: u64,
-    /// Rows made again.
+    /// The number of rows that were sampled for recomputing.
     pub sampled: u64,
-    /// Rows among them that say nothing to compare: they ran out of time, which depends on the
-    /// machine.
+    /// The number of sampled rows that were skipped because their run had timed out, which depends
+    /// on the machine.
     pub left_out: u64,
-    /// Rows that came out otherwise, in order.
+    /// The sampled rows that differ when recomputed, in the order of the table.
     pub differing: Vec<Difference>,
 }
 
-/// A row of the table.
+/// A stored row of `runs.csv` that is to be recomputed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RowCheck {
     /// Line of the table, from 1.
     pub line: u64,
-    /// The line.
+    /// The text of the row, without its line break.
     pub text: String,
 }
 
-/// Checks a folder; `None` if it was stopped.
+/// Checks a result folder's files against its manifest, and recomputes a sample of its rows; `None`
+/// if `stop` was set.
 ///
 /// # Errors
 /// When a file is not there or cannot be read.
@@ -86,6 +87,7 @@ pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verif
         Some(_) if origin.manifest.fits(&origin.folder)? => Files::Same,
         Some(_) => Files::Changed,
     };
+
     let header = header(origin)?;
     let (rows, sample) = sample_rows(request)?;
     let sample = &sample;
@@ -97,6 +99,7 @@ pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verif
     let sampled = sample.len() as u64;
     let found = Pool::start(request.threads, sampled, WorkerCache::bytes(&origin.plan), stop)?
         .answers(sampled, worker);
+
     Ok(found.map(|found| {
         let left_out = found.iter().filter(|found| **found == Agreement::OutOfTime).count() as u64;
         let differing = found
@@ -106,7 +109,7 @@ pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verif
     }))
 }
 
-/// The names of the table's columns.
+/// Reads the column names of the folder's `runs.csv`.
 ///
 /// # Errors
 /// When the table is not there or cannot be read.
@@ -114,8 +117,8 @@ pub fn header(origin: &Origin) -> Result<Vec<String>, Error> {
     super::stored::header(&origin.folder)
 }
 
-/// How many rows there are, and those to make again, in order: each has a key under the seed, and
-/// the smallest keys are taken.
+/// Returns the number of rows in `runs.csv`, and a random sample of them in table order. Each row
+/// gets a key from the seed, and the smallest keys are taken.
 fn sample_rows(request: &VerifyRequest) -> Result<(u64, Vec<RowCheck>), Error> {
     let mut kept: BinaryHeap<(u64, RowCheck)> = BinaryHeap::new();
     let mut rows = 0;
@@ -139,18 +142,18 @@ fn sample_rows(request: &VerifyRequest) -> Result<(u64, Vec<RowCheck>), Error> {
     Ok((rows, sample))
 }
 
-/// What became of a row.
+/// The result of comparing a stored row with its recomputed row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Agreement {
-    /// The same bytes.
+    /// The rows agree in every column that can be compared.
     Same,
-    /// It ran out of time, which says nothing of the model.
+    /// The stored run timed out, which says nothing about the model.
     OutOfTime,
-    /// Other bytes.
+    /// The rows differ; holds the first column that does.
     Differs(Difference),
 }
 
-/// Makes rows again and compares them.
+/// Recomputes rows of `runs.csv` and compares them with the stored rows.
 pub struct RowVerifier<'o> {
     stored_inputs: &'o Origin,
     column_names: &'o [String],
@@ -158,7 +161,7 @@ pub struct RowVerifier<'o> {
 }
 
 impl<'o> RowVerifier<'o> {
-    /// For one thread; `names` are those of the table's columns.
+    /// Creates a verifier for one thread. `names` are the column names of the stored table.
     pub fn new(origin: &'o Origin, names: &'o [String], stop: &'o AtomicBool) -> RowVerifier<'o> {
         RowVerifier {
             stored_inputs: origin,
@@ -167,13 +170,15 @@ impl<'o> RowVerifier<'o> {
         }
     }
 
-    /// The point and the replicate of a row; `None` if the experiment has no such run.
+    /// Returns the index of a row's design point, and its replicate; `None` if the point is unknown
+    /// or the row is malformed.
     pub fn place(&self, row: &RowCheck) -> Option<(usize, u64)> {
         let cells = cells(&row.text);
         Some((self.stored_inputs.place(cells.get(1)?)?, cells.get(2)?.parse::<u64>().ok()?))
     }
 
-    /// Checks a row; `None` if its run was given up. A row that ran out of time is not run.
+    /// Recomputes and compares a row; `None` if its run was interrupted. A row whose stored run
+    /// timed out is not run again.
     pub fn check(&mut self, row: &RowCheck) -> Option<Agreement> {
         if has_timed_out(row) {
             return Some(Agreement::OutOfTime);
@@ -188,8 +193,8 @@ impl<'o> RowVerifier<'o> {
         self.make(row).map(|(_, found)| found)
     }
 
-    /// Makes the run of a row again and compares; `None` if it was given up, or there is no such
-    /// run.
+    /// Simulates a row's run again, and returns the run and whether it matches the row; `None` if
+    /// it was interrupted, or there is no such run.
     pub fn make(&mut self, row: &RowCheck) -> Option<(Run, Agreement)> {
         let (place, replicate) = self.place(row)?;
         let run = self.worker_cache.run(Job {

@@ -9,23 +9,24 @@ use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-/// Points whose buffers a thread keeps, and how much memory they may take together, bytes.
+/// The most design points whose buffers a thread keeps.
 const MAX_WORKERS: usize = 64;
+/// The most memory that one thread's cached buffers may take together, in bytes.
 const MAX_CACHE_BYTES: f64 = 100e6;
 
-/// A worker for each point that the thread met lately.
+/// One thread's cache of workers, with a worker for each design point that it ran recently.
 pub struct WorkerCache<'p> {
     plan: &'p Plan,
     stop: &'p AtomicBool,
     run_time_limit: Option<Duration>,
     workers_by_point: BTreeMap<u32, (Worker<'p>, DisputeMetrics<'p>)>,
-    /// Bytes that their buffers take, about.
+    /// The estimated bytes that the cached workers' buffers take.
     used_bytes: f64,
 }
 
 impl<'p> WorkerCache<'p> {
-    /// A bench that gives the run at hand up when `stop` turns true, and each that takes longer
-    /// than `limit`.
+    /// Creates an empty cache. Its workers abandon a run when `stop` is set, or when the run takes
+    /// longer than `limit`.
     pub fn new(plan: &'p Plan, limit: Option<Duration>, stop: &'p AtomicBool) -> WorkerCache<'p> {
         WorkerCache {
             plan,
@@ -36,7 +37,7 @@ impl<'p> WorkerCache<'p> {
         }
     }
 
-    /// Bytes that a thread takes for the points of a plan, about.
+    /// Estimates the bytes that one thread needs to run the points of a plan.
     pub fn bytes(plan: &Plan) -> f64 {
         let all: f64 = plan.points.iter().map(estimated_buffer_bytes).sum();
         let largest = plan.points.iter().map(estimated_buffer_bytes).fold(0.0, f64::max);
@@ -46,7 +47,7 @@ impl<'p> WorkerCache<'p> {
         largest.max(all.min(MAX_CACHE_BYTES)) + staged
     }
 
-    /// Runs a job; `None` if it was given up.
+    /// Runs a job; `None` if the stop flag interrupted it.
     pub fn run(&mut self, job: Job) -> Option<Run> {
         self.run_watched(job, &mut |_, _| {})
     }
@@ -87,12 +88,13 @@ impl<'p> WorkerCache<'p> {
     }
 }
 
-/// Bytes that the buffers of a point take, about; one that is too large is never run.
+/// Estimates the bytes that the buffers of a point take; 0 for a point that is too large to be run.
 fn estimated_buffer_bytes(point: &Point) -> f64 {
     if point.scenario.too_large.is_some() { 0.0 } else { point.scenario.demand.bytes() }
 }
 
-/// A worker for one point, with the values at reporting dates that the plan wants.
+/// Creates a worker for one design point, which records the time series and stage counts that the
+/// plan asks for.
 pub(crate) fn worker<'p>(plan: &'p Plan, point: usize, stop: &'p AtomicBool) -> Worker<'p> {
     let Point { places, scenario, .. } = &plan.points[point];
     let own = |column: &usize| places.iter().position(|place| place == column);

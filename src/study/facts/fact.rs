@@ -11,19 +11,19 @@ use folkmoot_model::metrics::habits::{meets_on, objection_stage, vote_stage};
 use folkmoot_model::scenario::{FactsFile, Scenario, nearest_or_all};
 use serde::Serialize;
 
-/// The errors that no number of cases removes: of a count or a wait in logarithms, and of a share in
-/// log odds. Assumed.
+/// The assumed model error of a count or a wait, in logarithms. No number of cases removes it.
 const MODEL_ERROR_OF_COUNT: f64 = 0.05;
+/// The assumed model error of a share, in log odds.
 const MODEL_ERROR_OF_SHARE: f64 = 0.1;
 
-/// A fact agrees within so many errors.
+/// The most standard errors by which a simulated value may differ from a fact and still agree.
 pub(super) const MAX_ERRORS: f64 = 2.0;
 
-/// Shares nearer than this to 0 or 1 are all alike, where no number of cases says otherwise.
+/// The turnout below which all turnouts count as equal, as do all above `MAX_TURNOUT`.
 const MIN_TURNOUT: f64 = 0.002;
 const MAX_TURNOUT: f64 = 0.95;
 
-/// A share that comes without a count is taken at its word, as if it rested on so many requests.
+/// The number of requests on which a share is taken to rest if it comes without a count.
 const N_CASES_IF_UNKNOWN: f64 = 100.0;
 
 /// What a fact counts.
@@ -55,14 +55,14 @@ impl Measure {
 /// A figure from the minutes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Fact {
-    /// The place of its kind of decision.
+    /// The index of the fact's kind of decision.
     pub kind: usize,
     pub measure: Measure,
     /// A count within `days`, a share, or a wait in days.
     pub known: f64,
     /// The period that was counted.
     pub days: f64,
-    /// The number of requests or meetings on which it rests.
+    /// The number of requests or meetings on which the fact rests.
     pub n_cases: f64,
 }
 
@@ -70,14 +70,15 @@ pub(super) struct Fact {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Check {
     pub kind: String,
-    /// Its key under `[facts]`.
+    /// The fact's key under `[facts]`.
     pub fact: &'static str,
     /// The body whose special meetings are counted.
     pub body: Option<String>,
     pub known: f64,
-    /// `None` if the runs have no case of it.
+    /// The simulated value; `None` if the runs have no case to count.
     pub simulated: Option<f64>,
-    /// `None` if these rules send the body nothing.
+    /// Whether the simulation agrees with the fact; `None` for the special meetings of a body to
+    /// which these rules send nothing.
     pub agrees: Option<bool>,
     #[serde(skip)]
     pub(super) of: Fact,
@@ -87,9 +88,9 @@ pub struct Check {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gap {
     pub size: f64,
-    /// The error of the fact.
+    /// The standard error of the fact, including the model error.
     pub error: f64,
-    /// That of the simulated value.
+    /// The standard error of the simulated value.
     pub noise: f64,
 }
 
@@ -177,7 +178,8 @@ impl Fact {
         }
     }
 
-    /// Returns the gap; `None` if the runs have no case of the fact.
+    /// Returns how far the simulated value lies above the fact; `None` if the runs have no case to
+    /// count.
     pub(super) fn gap(&self, tally: &Tally) -> Option<Gap> {
         let (simulated, n_simulated) = self.simulated(tally)?;
         Some(self.gap_to(simulated, n_simulated.max(1.0)))
@@ -220,7 +222,8 @@ impl Fact {
         }
     }
 
-    /// Returns whether it counts the special meetings of a body to which these rules send nothing.
+    /// Returns whether the fact counts the special meetings of a body to which these rules send
+    /// nothing.
     pub(super) fn is_idle(&self, scenario: &Scenario) -> bool {
         matches!(self.measure, Measure::SpecialMeetings(body) if !has_business(scenario, body))
     }
@@ -254,7 +257,7 @@ pub(super) fn has_business(scenario: &Scenario, body: BodyId) -> bool {
 /// Checks that every fact is about a kind, a step or a body that the rules have.
 ///
 /// # Errors
-/// If one is not.
+/// If a fact names a kind, a step or a body that the rules lack.
 pub fn check_against_rules(scenario: &Scenario) -> Result<(), Error> {
     for (name, facts) in &scenario.facts {
         let refusal = |found: String, expected: &str, hint: String| {

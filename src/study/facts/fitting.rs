@@ -17,7 +17,7 @@ use serde::Serialize;
 /// Beyond this factor, a change in the number of requests makes the money worth a second look.
 const NOTABLE_FACTOR: f64 = 1.5;
 
-/// A count is met on so many times the runs of the search, which halves their noise.
+/// The runs that fit the final counts, as a multiple of the search's runs. This halves the noise.
 const FINAL_RUNS_FACTOR: u64 = 4;
 const MAX_FINAL_STEPS: usize = 3;
 /// A count within this gap is met, in logarithms.
@@ -25,21 +25,21 @@ const MAX_GAP_OF_COUNT: f64 = 0.01;
 
 const SECOND_LOOK: &str = "vigilance.second_look";
 
-/// An assumption that was moved.
+/// An assumption that fitting changed, with its old and new value.
 #[derive(Clone, Debug, Serialize)]
 pub struct Move {
-    /// The kind of decision whose facts moved it.
+    /// The kind of decision whose facts moved the assumption.
     pub kind: String,
     pub path: String,
-    /// The values, as TOML.
+    /// The value before fitting, as TOML.
     pub old: String,
     pub new: String,
 }
 
-/// What a match came to.
+/// The result of fitting a scenario to its facts.
 #[derive(Serialize)]
 pub struct Fitted {
-    /// The facts beside the matched scenario.
+    /// Each fact beside its simulated value in the fitted scenario.
     pub facts: Vec<Check>,
     pub moves: Vec<Move>,
     /// A sentence on each fact, and on each change that goes with one.
@@ -77,7 +77,8 @@ pub fn fit_to_facts(
         }
     }
 
-    // A dial that fails would only spoil an assumption, so the others are matched again without it.
+    // A parameter that fails to match its fact would only spoil an assumption, so the others are
+    // fitted again without it.
     let has_failed: Vec<bool> =
         first.facts.iter().map(|check| check.agrees == Some(false)).collect();
     let mut is_repeated = false;
@@ -118,7 +119,8 @@ fn may_stop_asking(scenario: &Scenario, values: &Values) -> bool {
         && values.allows(&Key::parse(SECOND_LOOK), &toml::Value::from("0%"))
 }
 
-/// Searches with these dials. The sentences begin with one for each dial.
+/// Fits these parameters once, and describes the result. The sentences begin with one for each
+/// parameter.
 fn attempt(
     scenario: &Scenario,
     load: &dyn Fn(&[Edit]) -> Option<Scenario>,
@@ -184,8 +186,8 @@ fn attempt(
     })
 }
 
-/// Moves the arrivals until each number of requests is met; the other dials have disturbed it.
-/// Returns the facts beside the result, or none if its scenario is invalid.
+/// Moves the arrivals until each number of requests is met, since the other fitted parameters have
+/// disturbed it. Returns the facts beside the result, or none if its scenario is invalid.
 fn meet_counts(
     search: &Search,
     offsets: &mut Vec<f64>,
@@ -235,7 +237,7 @@ fn n_agreeing(checks: &[Check]) -> usize {
 }
 
 /// Returns how far the number of requests is too high, in logarithms; 0 if it is met, and for any
-/// other dial. Arrivals that are still as the user wrote them do not move for noise.
+/// other fitted parameter. Arrivals that are still as the user wrote them do not move for noise.
 fn gap_of_count(parameter: &FittedParameter, offset: f64, tally: &Tally) -> f64 {
     if parameter.fact.measure != Measure::Decided || parameter.keys.is_empty() {
         return 0.0;
@@ -246,7 +248,8 @@ fn gap_of_count(parameter: &FittedParameter, offset: f64, tally: &Tally) -> f64 
     if gap.size.abs() > MAX_GAP_OF_COUNT.max(noise) { gap.size } else { 0.0 }
 }
 
-/// Says that far more or far less money is asked for. Rules depend on amounts, so no size ever moves.
+/// Warns if the fitted arrivals ask for far more or far less money. Rules depend on amounts, so the
+/// size of requests is never fitted.
 fn describe_demand(
     scenario: &Scenario,
     values: &Values,
@@ -293,7 +296,8 @@ fn first_changes(
     (edits, notes)
 }
 
-/// Returns `None` for an edit that rounds to the old value.
+/// Turns an edit into a `Move`, with its old value and the kind whose facts caused it; `None` if
+/// the edit rounds to the old value.
 fn move_of(
     scenario: &Scenario,
     values: &Values,
@@ -327,7 +331,7 @@ fn describe(
     let [known, simulated] = words::levels(check);
     let has_moved = offset.abs() > 0.0;
 
-    // The search leaves a dial at rest if no move of it has any effect.
+    // The search leaves a parameter at rest if moving it has no effect.
     let is_stuck = !has_moved && check.agrees == Some(false);
     let wanted = if is_stuck { parameter.limits[1] } else { offset };
     if (has_moved || is_stuck)

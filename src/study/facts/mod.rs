@@ -1,11 +1,27 @@
-//! Known facts: what the minutes say, whether a simulation agrees, and the assumptions that make it.
+//! Known facts: what the minutes say, whether a simulation agrees, and the assumptions under which
+//! it does.
 //!
 //! ```text
 //!   [facts] --> Fact --+--> Check: agrees, or differs --> "Check against your records:"
 //!   honest runs --> Tally    |
 //!        ^                   v
-//!        +---- edits <---- Dial, one for each fact; rules never move
+//!        +---- edits <---- FittedParameter, one for each fact; rules never move
 //! ```
+//!
+//! Start with `fact`, which reads `[facts]` and measures the *gap* between a fact and its simulated
+//! value, in logarithms or log odds. A fact *agrees* if the gap is within two standard errors, so a
+//! count of few cases binds only loosely. `tally` counts the simulated values, in runs with nobody
+//! dishonest.
+//!
+//! A `FittedParameter` holds the scenario keys that move one fact. They share one *offset*, which
+//! `values` applies to each form of value, within the limits of `[ranges]`. `search` adjusts the
+//! offsets, on the same replicates at every step. It has three users:
+//!
+//! - `fitting` is `folkmoot fit`, which reports the edits that match the facts.
+//! - `within_facts` matches each set of assumptions behind a verdict, or rejects it.
+//! - `other_rule_sets` gives the other rule sets of a comparison the habits of the first.
+//!
+//! `words` and `workload` write the sentences under "Check against your records:".
 //!
 //! # Source
 //! History matching: Craig, Goldstein, Seheult and Smith (1997).

@@ -11,11 +11,11 @@ use crate::runs::variants::{Halt, Variant};
 use folkmoot_base::units::BodyId;
 use folkmoot_model::scenario::Scenario;
 
-/// What another rule set takes from the first.
+/// The fitted values that another rule set takes over from the first.
 #[derive(Default)]
 pub struct Carried {
     pub edits: Vec<Edit>,
-    /// The paths of matched values that it does not have.
+    /// The paths of fitted values that the other rule set lacks.
     pub missing: Vec<String>,
 }
 
@@ -53,7 +53,8 @@ fn records(scenario: &Scenario) -> impl Iterator<Item = (&String, &toml::Value)>
 }
 
 /// Matches the special meetings of bodies to which the first rule set sends nothing, each under the
-/// first other rule set that does. Returns the edits, which apply to all rule sets that have the key.
+/// first other rule set that does. Returns the edits for each rule set; one that states another
+/// rate than the first gets none.
 ///
 /// # Errors
 /// If it is stopped, or the machine has no room for the runs.

@@ -12,7 +12,7 @@ use folkmoot_model::metrics::habits::{objection_stage, vote_stage};
 use folkmoot_model::scenario::{Scenario, Source};
 use toml::{Table, Value};
 
-/// The words of the path of a key.
+/// The path of a scenario key, split into its segments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Key(Vec<String>);
 
@@ -67,7 +67,8 @@ impl Values {
         rest.iter().try_fold(self.table.get(first)?, |value, word| value.get(word))
     }
 
-    /// Returns the edits that move those of these keys that it has, as far as `[ranges]` allows.
+    /// Returns the edits that move each of `keys` by `offset`, as far as `[ranges]` allows. Keys
+    /// that the scenario lacks are skipped.
     pub(super) fn moved(&self, keys: &[(Key, Movement)], offset: f64) -> Vec<Edit> {
         if offset.abs() <= 0.0 {
             return Vec::new();
@@ -83,7 +84,8 @@ impl Values {
         self.get(key).is_some_and(|old| allows(&self.stated, &key.0.join("."), [old, new]))
     }
 
-    /// Returns the first of these keys that `[ranges]` keeps from moving so far.
+    /// Returns the path of the first of `keys` that `[ranges]` keeps from moving by the whole
+    /// `offset`.
     pub(super) fn first_held(&self, keys: &[(Key, Movement)], offset: f64) -> Option<String> {
         keys.iter().find_map(|(key, movement)| {
             let wanted = movement.apply(self.get(key)?, offset)?;
@@ -93,7 +95,7 @@ impl Values {
 
     /// Moves a value by an offset, or to the end of its range; `None` if it may not move.
     fn moved_within_range(&self, key: &Key, movement: Movement, offset: f64) -> Option<Value> {
-        /// Enough for the three digits of a moved value.
+        /// The number of bisections, which is enough for the three digits of a moved value.
         const N_BISECTIONS: usize = 16;
 
         let old = self.get(key)?;
@@ -123,14 +125,15 @@ impl Values {
 #[derive(Clone, Debug)]
 pub(super) struct FittedParameter {
     pub fact: Fact,
-    /// Empty for a fact that is only checked.
+    /// The keys to move, and how each moves; empty for a fact that is only checked.
     pub keys: Vec<(Key, Movement)>,
     /// The least and the largest offset.
     pub limits: [f64; 2],
 }
 
 impl FittedParameter {
-    /// Returns a dial for each fact. A key that two facts would move belongs to the first.
+    /// Returns a fitted parameter for each fact. A key that two facts would move belongs to the
+    /// first.
     pub(super) fn all_of(
         scenario: &Scenario,
         values: &Values,
@@ -201,7 +204,7 @@ fn streams(scenario: &Scenario, kind: usize) -> impl Iterator<Item = &Source> {
         .filter(move |it| it.kind.idx() == kind && !it.is_motion && !it.is_attack())
 }
 
-/// Returns one key of every honest stream of a kind.
+/// Returns the key named `word` of every honest stream of a kind of decision.
 pub(super) fn stream_keys(scenario: &Scenario, kind: usize, word: &str) -> Vec<Key> {
     let key = |source: &Source| {
         if scenario.cells.iter().any(|cell| cell.name == source.name) {
@@ -243,8 +246,8 @@ fn meetings_key(scenario: &Scenario, body: BodyId) -> Key {
     Key::of(&[if is_cell(scenario, name) { "cells" } else { "bodies" }, name, "meets"])
 }
 
-/// Returns the attendance at a meeting; for a vote, each group's turnout, or else its attention
-/// and diligence.
+/// Returns the keys that move a kind's turnout: the attendance for a meeting; for a vote, each
+/// group's turnout, or else its attention and diligence.
 fn turnout_keys(scenario: &Scenario, values: &Values, kind: usize) -> Vec<(Key, Movement)> {
     let stage = vote_stage(&scenario.kinds[kind]);
     let bodies = deciding_bodies(scenario, kind, stage);
@@ -281,11 +284,11 @@ fn turnout_keys(scenario: &Scenario, values: &Values, kind: usize) -> Vec<(Key, 
 
 /// An assumption that a fact would settle.
 pub(crate) struct Countable {
-    /// It covers all numbers below it.
+    /// The key path of the assumption, which covers all numbers below it.
     pub path: String,
     /// What to count, as a question.
     pub question: String,
-    /// Whether the scenario states that fact.
+    /// Whether the scenario already states the fact that settles the assumption.
     pub is_stated: bool,
 }
 

@@ -1,4 +1,5 @@
-//! Moves the dials until the simulation agrees with their facts. Every step uses the same replicates.
+//! Moves the fitted parameters until the simulation agrees with their facts. Every step uses the
+//! same replicates.
 
 use super::fact::{Gap, MAX_ERRORS, Measure};
 use super::parameters::{FittedParameter, Values};
@@ -9,25 +10,30 @@ use folkmoot_base::math::sqrt;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
-/// A dial that has begun to move goes on until its gap is this small, however loose its fact is.
+/// The gap that a close fit must reach once its parameter has begun to move, however loose the fact
+/// is.
 const MAX_MATCHED_GAP: f64 = 0.2;
 
-/// The first step of a dial that is bisected; each further one before the bracket is half longer.
+/// The first step of a parameter that is bisected. Until a bracket is found, each further step is
+/// longer by half of this.
 const FIRST_STEP: f64 = 0.4;
 
-/// A bracket narrower than this, or one from before another dial moved by more, is forgotten.
+/// The width below which a bracket of the bisection is forgotten.
 const MIN_BRACKET: f64 = 0.02;
+/// The step of one parameter above which the brackets of later parameters are forgotten.
 const MIN_DISTURBANCE: f64 = 0.15;
 
-/// The share that passes waits for at most so many steps of the objections, to keep some of its own.
+/// The most steps for which fitting the share that passes waits for the objections to be fitted, so
+/// that it keeps some steps of its own.
 const MAX_STEPS_OF_OBJECTIONS_FIRST: usize = 3;
 
 /// How closely the facts are matched.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Aim {
-    /// Within one error, for a scenario that is written down.
+    /// Matches within one standard error, for a scenario that is written to a file.
     Close,
-    /// Until they agree, allowing for the noise of a few runs. Rival explanations stay alive.
+    /// Matches only until the facts agree, allowing for the noise of a few runs. Rival explanations
+    /// stay alive.
     Agreement,
 }
 
@@ -50,13 +56,13 @@ impl Aim {
 
 /// The best offsets that a search has tried.
 pub(super) struct Setting {
-    /// By dial.
+    /// The offset of each fitted parameter.
     pub offsets: Vec<f64>,
-    /// Whether every fact is within the aim, the ones without a dial too.
+    /// Whether every fact is within the aim, including the facts that no key moves.
     pub agrees: bool,
 }
 
-/// A search from the values of one scenario.
+/// A search for the offsets of the fitted parameters at which one scenario matches its facts.
 pub(super) struct Search<'a> {
     pub parameters: &'a [FittedParameter],
     pub values: &'a Values,
@@ -66,7 +72,7 @@ pub(super) struct Search<'a> {
     pub aim: Aim,
 }
 
-/// Returns the edits that move some values by the offset of each dial.
+/// Returns the edits that move the keys of each fitted parameter by its offset.
 pub(super) fn edits_at(
     values: &Values,
     parameters: &[FittedParameter],
@@ -79,7 +85,7 @@ pub(super) fn edits_at(
         .collect()
 }
 
-/// Where a dial stands, and the last offsets at which it was too low and too high.
+/// A fitted parameter's current offset, and the last offsets at which it was too low and too high.
 #[derive(Clone, Copy, Default)]
 struct Position {
     offset: f64,
@@ -88,7 +94,7 @@ struct Position {
 }
 
 impl Position {
-    /// Returns the next offset of a dial with this gap.
+    /// Returns the next offset to try, given the gap at the current one.
     fn next(&mut self, measure: Measure, gap: f64) -> f64 {
         let rises = match measure {
             Measure::Passed => gap < 0.0,
@@ -117,7 +123,7 @@ impl Position {
 }
 
 impl Search<'_> {
-    /// Searches from the scenario as it is, which has nobody dishonest.
+    /// Returns the best offsets found from `start`, the unmoved scenario with nobody dishonest.
     pub(super) fn run(&self, start: &Scenario, counter: Counter) -> Result<Setting, Halt> {
         let mut positions = vec![Position::default(); self.parameters.len()];
         let mut best = Setting { offsets: vec![0.0; positions.len()], agrees: false };
@@ -162,8 +168,8 @@ impl Search<'_> {
         gap.map_or(10.0, |gap| (gap.size.abs() - self.aim.tolerance(gap, has_moved)).max(0.0))
     }
 
-    /// Returns whether too few requests pass while more of them lapse than the minutes say. That may
-    /// be within its own error, but no merit makes up for it.
+    /// Returns whether too few requests pass while more requests lapse than the minutes say. The
+    /// excess of lapses may be within its own error, but no merit makes up for it.
     fn holds_back_passing(&self, at: usize, gaps: &[Option<Gap>], excesses: &[f64]) -> bool {
         let fact = self.parameters[at].fact;
         let passes_too_few = |other: usize| {
@@ -196,7 +202,7 @@ impl Search<'_> {
             && self.parameters.iter().enumerate().any(objects_too_often)
     }
 
-    /// Moves each dial whose fact is off, and returns whether any could move.
+    /// Moves each parameter whose fact is off, and returns whether any could move.
     fn step(
         &self,
         positions: &mut [Position],

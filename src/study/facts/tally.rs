@@ -12,12 +12,12 @@ use std::sync::atomic::AtomicBool;
 
 pub(super) const DAYS_PER_YEAR: f64 = 365.0;
 
-/// So many decisions give a share to within about two points.
+/// The number of decisions to simulate, which gives a share to within about two percentage points.
 const N_DECISIONS: f64 = 600.0;
 const MIN_RUNS: u64 = 4;
 const MAX_RUNS: u64 = 60;
 
-/// The counts of some runs together.
+/// The counts of decisions, votes, objections and meetings, summed over some runs.
 pub(super) struct Tally<'s> {
     pub scenario: &'s Scenario,
     pub counts: HabitCounts<'s>,
@@ -44,7 +44,7 @@ impl<'s> Tally<'s> {
         share_of(self.counts.kinds[kind].n_decided(), years * f64::from(self.n_runs))
     }
 
-    /// Returns how often something happens in so many days, if it was counted `n` times.
+    /// Returns how often an event happens in `days` days, if the runs had `n` of them in all.
     pub(super) fn rate(&self, n: f64, days: f64) -> Option<f64> {
         share_of(n * days, self.days)
     }
@@ -55,7 +55,7 @@ impl<'s> Tally<'s> {
 #[derive(Default)]
 pub struct WatchedRuns {
     n_wanted: u64,
-    /// By replicate, from 0 and without a gap.
+    /// The counts of each replicate, from 0 and without a gap.
     counts: Vec<HabitCounts<'static>>,
 }
 
@@ -83,7 +83,7 @@ impl WatchedRuns {
     }
 }
 
-/// The means to run scenarios for their counts.
+/// The threads and stop flag with which scenarios are run to count their habits.
 #[derive(Clone, Copy)]
 pub struct Counter<'a> {
     pub threads: usize,
@@ -165,7 +165,8 @@ fn days_counted(scenario: &Scenario) -> f64 {
 }
 
 /// Returns the replicates that are counted: enough for the rarest kind with facts, or for all
-/// requests together. With facts they follow from those alone, so that every report agrees with `fit`.
+/// requests together. With facts, the number follows from the stated counts and not from the
+/// arrivals, so that every report agrees with `fit`.
 pub(super) fn counted_replicates(scenario: &Scenario) -> Range<u64> {
     if scenario.facts.iter().any(|(_, facts)| !facts.special_meetings.is_empty()) {
         return 0..MAX_RUNS;

@@ -5,19 +5,19 @@ use folkmoot_base::math::exp;
 use folkmoot_base::written::{Rate, ratio_of};
 use toml::Value;
 
-/// A share of 100 % has no odds, and moves as this one does.
+/// The share that stands in for 100 % when odds are moved, since 100 % has no finite odds.
 pub(super) const NEARLY_ALL: f64 = 0.99;
 
 /// How an offset moves a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Movement {
-    /// It is the logarithm of a factor.
+    /// The value is multiplied by the exponential of the offset.
     Scale,
-    /// It is added.
+    /// The offset is added to the value.
     Shift,
-    /// It is added, but takes no value below 0.
+    /// The offset is added to the value, which stays at least 0.
     ShiftFromZero,
-    /// It is the logarithm of a factor of the odds.
+    /// The odds of a share are multiplied by the exponential of the offset.
     Odds,
 }
 
@@ -26,6 +26,7 @@ impl Movement {
     pub(super) fn apply(self, value: &Value, offset: f64) -> Option<Value> {
         let factor = exp(offset);
         let shifted = |level: f64| (100.0 * (level + offset)).round() / 100.0;
+
         match (self, value) {
             (Movement::Odds, _) => {
                 let share = share_of(value)?.min(NEARLY_ALL);
@@ -83,7 +84,8 @@ fn rounded(number: f64) -> f64 {
     format!("{number:.2e}").parse().unwrap_or(number)
 }
 
-/// Money has two decimals at most.
+/// Returns a number as a TOML value, rounded to three significant digits. A whole number becomes an
+/// integer.
 fn number_value(number: f64) -> Value {
     let number = rounded(number);
     if number.fract().abs() > 0.0 { Value::Float(number) } else { Value::Integer(number as i64) }
@@ -93,7 +95,7 @@ fn share_value(share: f64) -> Value {
     Value::String(format!("{}%", plain(rounded(100.0 * share), 3)))
 }
 
-/// Keeps the period of a rate, and calls it as people do.
+/// Multiplies a rate by `factor`, and writes it over the same period, such as `28 per year`.
 fn rate_value(rate: Rate, factor: f64) -> Value {
     let period = match rate.within.to_string().as_str() {
         "365 days" => "year".to_owned(),
@@ -137,6 +139,7 @@ mod tests {
     #[test]
     fn each_form_of_a_value_moves_as_a_whole() {
         let double = ln(2.0);
+
         for (movement, offset, before, after) in [
             (Movement::Scale, double, "\"14 per 365 days\"", Some("\"28 per year\"")),
             (Movement::Scale, double, "\"70%\"", Some("\"100%\"")),

@@ -10,14 +10,16 @@ use crate::runs::variants::{Halt, Variant};
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
-/// The facts with which the first rule set agrees as it is stated. Others filter nothing.
+/// The facts with which the first rule set agrees as it is stated. Only these facts filter the sets
+/// of assumptions.
 pub(crate) struct KnownFacts {
     parameters: Vec<FittedParameter>,
     pub has_differing_fact: bool,
 }
 
 impl KnownFacts {
-    /// Returns `None` if there are none.
+    /// Simulates the scenario and keeps the facts with which it agrees; `None` if there are no such
+    /// facts.
     pub(crate) fn of(scenario: &Scenario, counter: Counter) -> Result<Option<KnownFacts>, Halt> {
         let mut facts = Fact::all_of(scenario);
         if facts.is_empty() {
@@ -33,8 +35,8 @@ impl KnownFacts {
         Ok((!parameters.is_empty()).then_some(KnownFacts { parameters, has_differing_fact }))
     }
 
-    /// Moves the dials of all rule sets of one set of assumptions alike, until the first agrees with
-    /// the facts. Returns whether it does.
+    /// Moves the fitted parameters of all rule sets in one set of assumptions alike, until the
+    /// first rule set agrees with the facts. Returns whether it does.
     pub(crate) fn match_all(
         &self,
         scenarios: &mut [(usize, Scenario)],

@@ -1,4 +1,5 @@
-//! "Check against your records:": the rates that a simulation assumes, and whether it agrees with the known ones.
+//! Words "Check against your records:": the rates that a simulation assumes, and whether it agrees
+//! with the known ones.
 
 use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
 use super::tally::{Counter, DAYS_PER_YEAR, Tally, WatchedRuns, counted_replicates};
@@ -20,10 +21,10 @@ use serde::Serialize;
 use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
 
-/// A share that agrees although it is further off than this needs its reason.
+/// The gap in a share above which an agreeing fact is reported as having too few cases to tell.
 const NOTABLE_GAP_OF_SHARE: f64 = 0.05;
 
-/// A warning names so many facts.
+/// The number of facts that a sentence names before it only counts the rest.
 const MAX_NAMED_FACTS: usize = 2;
 
 /// The habits of the first of some rule sets, with nobody dishonest.
@@ -51,7 +52,7 @@ pub struct Habits {
 /// A rate that the simulation has, and that `[facts]` could state.
 #[derive(Clone, Debug)]
 pub struct Rate {
-    /// The key of the kind, and the path below its facts.
+    /// The key of the kind of decision. `path` is the rate's key below that kind's facts.
     pub kind: String,
     pub path: String,
     pub label: String,
@@ -72,7 +73,8 @@ pub(super) fn honest(scenario: &Scenario) -> Cow<'_, Scenario> {
 }
 
 impl Habits {
-    /// Counts the habits. Without facts it takes at most `max_runs`.
+    /// Simulates the first rule set, counts its habits, and checks them against its facts. Without
+    /// facts it makes at most `max_runs` runs.
     ///
     /// # Errors
     /// If a fact does not fit the first rule set, the runs are stopped, or the machine has no room.
@@ -80,7 +82,8 @@ impl Habits {
         Habits::with_watched_runs(scenarios, &WatchedRuns::default(), max_runs, counter)
     }
 
-    /// Counts the habits like [`Habits::of`], without repeating the watched runs of the first rule set.
+    /// Counts the habits like [`Habits::of`], without repeating the watched runs of the first rule
+    /// set.
     ///
     /// # Errors
     /// As [`Habits::of`].
@@ -125,8 +128,8 @@ impl Habits {
         Ok(habits)
     }
 
-    /// Takes over the figures of a table of who decides what, so that a page has one figure for one thing.
-    /// Whether a fact agrees stays as `fit` finds it, however many runs the table has.
+    /// Takes over the figures of a table of who decides what, so that a page has one figure for one
+    /// thing. Whether a fact agrees stays as `fit` finds it, however many runs the table has.
     pub fn align_with(&mut self, scenario: &Scenario, table: &Authority) {
         for check in &mut self.facts {
             check.simulated = check.of.in_table(&check.kind, table).or(check.simulated);
@@ -135,7 +138,8 @@ impl Habits {
         self.put_into_words(scenario);
     }
 
-    /// Takes over the figures that `run` shows with so many replicates.
+    /// Simulates `n_runs` replicates, and takes over the figures that `folkmoot run` would show for
+    /// them.
     ///
     /// # Errors
     /// If the runs are stopped, or the machine has no room.
@@ -173,7 +177,8 @@ impl Habits {
         format!("{} {}", self.agreement, self.describe_assumed()).trim().to_owned()
     }
 
-    /// Returns the same for a board, which has seen neither the file nor the program.
+    /// Describes the matched and differing facts and the assumed rates for a board, which has seen
+    /// neither the file nor the program.
     pub fn describe_for_board(&self) -> String {
         let mut matched = Vec::new();
         let mut differing = Vec::new();
@@ -210,7 +215,8 @@ impl Habits {
     }
 }
 
-/// Returns whether a scenario states how many requests pass or meet an objection, and its runs agree.
+/// Returns whether a scenario states how many requests pass or meet an objection, and its runs
+/// agree.
 pub(crate) fn do_facts_confirm_refusals(scenario: &Scenario) -> bool {
     if scenario.facts.is_empty() || scenario.too_large.is_some() {
         return false;
@@ -222,7 +228,8 @@ pub(crate) fn do_facts_confirm_refusals(scenario: &Scenario) -> bool {
     !checks.is_empty() && checks.iter().all(|it| it.agrees == Some(true))
 }
 
-/// Returns the kinds whose rows an amendment changes, or else all; first the one that asks for most money.
+/// Returns the kinds of decision whose rows an amendment changes, or else all kinds with decisions.
+/// The kind that asks for most money comes first.
 fn kinds_at_issue(scenarios: &[&Scenario], tally: &Tally) -> Vec<usize> {
     let first = scenarios[0];
     let mut kinds: Vec<usize> = (0..first.kinds.len()).collect();
@@ -330,7 +337,7 @@ impl Assumed<'_> {
         ))
     }
 
-    /// Tells of the body with most special meetings, if they outnumber its regular ones.
+    /// Describes the body with most special meetings, if they outnumber its regular ones.
     fn describe_special_meetings(&self) -> Option<String> {
         let bodies = self.tally.counts.bodies.iter().enumerate();
         let unusual = bodies.filter(|(body, it)| {
@@ -357,7 +364,8 @@ impl Assumed<'_> {
     }
 }
 
-/// Says `owners hold 7 special meetings a year`; `None` if they hold none.
+/// Words a body's rate of special meetings: `owners hold 7 special meetings a year`. Returns `None`
+/// if it holds none.
 fn describe_meetings(tally: &Tally, body: BodyId) -> Option<String> {
     let n = tally.counts.bodies[body.idx()].n_special;
     if n == 0 {
@@ -395,6 +403,7 @@ pub(super) fn odds(share: f64) -> String {
         (9., 10.),
         (19., 20.),
     ];
+
     match share {
         ..0.0005 => "none".to_owned(),
         ..0.01 => "under 1 in 100".to_owned(),
@@ -433,6 +442,7 @@ fn label_of(scenario: &Scenario, kind: usize, measure: Measure, days: f64) -> St
     } else {
         format!("in {}", duration_words(days))
     };
+
     match measure {
         Measure::Decided => format!("{requests} decided {period}"),
         Measure::Turnout => {

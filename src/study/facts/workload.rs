@@ -1,4 +1,5 @@
-//! The sentence of "Check against your records:" on how many requests are decided, and how many fail.
+//! The sentence of "Check against your records:" on how many requests are decided, and how many
+//! fail.
 
 use super::tally::Tally;
 use super::words::{odds, requests, yearly};
@@ -12,13 +13,14 @@ pub(super) struct Workload {
     kind: usize,
     is_count_stated: bool,
     decided_per_year: f64,
-    /// The share that is not approved, and the share that somebody turns down on its merits.
+    /// The share of the decided requests that is not approved. `rejected` is the share that
+    /// somebody turns down on its merits.
     failed: f64,
     rejected: f64,
 }
 
 impl Workload {
-    /// Returns `None` if none is decided.
+    /// Returns the simulated workload of a kind of decision; `None` if no request of it is decided.
     pub(super) fn of(tally: &Tally, kind: usize, is_count_stated: bool) -> Option<Workload> {
         let counts = &tally.counts.kinds[kind];
         Some(Workload {
@@ -31,7 +33,8 @@ impl Workload {
         })
     }
 
-    /// Returns the same with the figures of a table; `None` if it has none.
+    /// Returns the workload with its figures taken from the table of who decides what; `None` if
+    /// the table has none.
     pub(super) fn in_table(self, scenario: &Scenario, table: &Authority) -> Option<Workload> {
         let kind = &scenario.kinds[self.kind].name;
         let n = table.decided_per_year(kind, |_| Some(1.0))?;

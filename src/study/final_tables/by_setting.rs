@@ -7,8 +7,8 @@ use crate::folder::{cell, table, unit};
 use crate::tables::{Answer, Settings, Tables};
 use folkmoot_base::stats::Paired;
 
-/// `summary.csv` as a sweep writes it, a row per point and metric; without axes as runs of one
-/// scenario do. `settings` are those of all axes.
+/// Returns `summary.csv` as a sweep writes it, with a row per point and metric. Without axes, it
+/// has the form of a single scenario's summary. `settings` must group by all axes.
 pub fn summary(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec<u8> {
     let has_points = !settings.by.is_empty();
     let point = has_points.then(|| "point".to_owned()).into_iter();
@@ -21,7 +21,7 @@ pub fn summary(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec<
     table::csv(std::iter::once(header.collect::<Vec<String>>()).chain(rows))
 }
 
-/// `settings.csv`: a row per setting of the levers and metric, over all worlds.
+/// Returns `settings.csv`: a row per setting of the levers and metric, over all worlds.
 pub fn settings(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec<u8> {
     let header = axis_column_names(tables, settings)
         .chain(column_names(OF_SUMMARY))
@@ -34,7 +34,8 @@ pub fn settings(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec
     table::csv(std::iter::once(header.collect::<Vec<String>>()).chain(rows))
 }
 
-/// `contrasts.csv`: a row per setting but the baseline and metric.
+/// Returns `contrasts.csv`: the difference from the baseline, with a row per other setting and
+/// metric.
 pub fn contrasts(
     tables: &Tables,
     settings: &Settings,
@@ -59,7 +60,7 @@ pub fn contrasts(
     table::csv(std::iter::once(header.collect::<Vec<String>>()).chain(rows))
 }
 
-/// Every metric at every setting.
+/// Yields each setting's index with the results of each metric, setting by setting.
 fn setting_metric_pairs<'a>(
     settings: &Settings,
     answers: &'a [Answer],
@@ -67,12 +68,12 @@ fn setting_metric_pairs<'a>(
     (0..settings.len()).flat_map(move |setting| answers.iter().map(move |answer| (setting, answer)))
 }
 
-/// Names of the columns that tell settings apart.
+/// Returns the key paths of the axes that distinguish the settings, as column names.
 fn axis_column_names(tables: &Tables, settings: &Settings) -> impl Iterator<Item = String> {
     settings.by.iter().map(move |&axis| tables.axes[axis].path.clone())
 }
 
-/// A setting, and what it says of a metric.
+/// Returns the cells of a summary row: the setting's values, then the statistics of one metric.
 fn summary_cells(
     tables: &Tables,
     settings: &Settings,
@@ -90,8 +91,8 @@ fn summary_cells(
     ))
 }
 
-/// What a difference says: pairs, both means, the difference and its interval; then how much the
-/// common random numbers help, and p values.
+/// Formats a paired difference as two groups of cells: the number of pairs, both means, the
+/// difference and its interval; then the variance ratio, and the raw and adjusted p values.
 pub(crate) fn paired_difference_cells(
     paired: Option<Paired>,
     p_holm: Option<f64>,

@@ -8,13 +8,14 @@ use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 use folkmoot_model::metrics::StageLedger;
 use folkmoot_model::scenario::Scenario;
 
-/// Writes `summary.csv`, `stages.csv`, `series.csv`, the course of every run if it is wanted, and
-/// the pictures of a finished experiment, whose plan has one point; `order` holds the point of each
-/// row. Gives the answers, and why pictures are missing if any are: no number waits for them.
+/// Writes `summary.csv`, `stages.csv`, `series.csv`, every run's time series if wanted, and the
+/// plots of a finished experiment whose plan has one point. `order` holds the point of each row.
+/// Returns each metric's summary, and the error of any plot that failed: that does not hold up the
+/// tables.
 ///
 /// # Errors
-/// When the sidecar cannot be read or the disk refuses a table. Each file is then either as it was
-/// or whole.
+/// When the sidecar cannot be read or a table cannot be written. Each file is then either unchanged
+/// or complete.
 pub fn finish(
     ending: &FinishedSweep,
     rows: &Rows,
@@ -93,7 +94,8 @@ pub(crate) fn finish_with(
     Ok((findings, undrawn))
 }
 
-/// Follows the requests of the first runs. The folder is all but finished, so a signal does not stop that.
+/// Measures the waits of the requests in the first runs, by simulating them again. The folder is
+/// all but finished, so a signal does not stop this.
 #[cfg(feature = "plots")]
 fn waits_of(story: &crate::plots::draw::Story) -> crate::requests::Waits {
     use crate::requests::{Selection, Waits};

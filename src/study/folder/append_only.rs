@@ -8,15 +8,15 @@ use std::path::PathBuf;
 
 /// A file that grows at its end.
 pub(crate) struct AppendOnlyFile {
-    /// Where it is.
+    /// The path of the file.
     pub path: PathBuf,
     file: File,
-    /// Bytes that are whole.
+    /// The length, in bytes, up to which the file is known to be complete.
     complete_length: u64,
 }
 
 impl AppendOnlyFile {
-    /// Opens a file, or makes it; nothing of it is known to be whole yet.
+    /// Opens or creates a file. None of its content counts as complete yet.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -25,14 +25,14 @@ impl AppendOnlyFile {
         Ok(AppendOnlyFile { path, file, complete_length: 0 })
     }
 
-    /// Writes a piece that is whole by itself: all of it, or nothing if the disk refuses.
-    /// Unbuffered: what a crash can lose is the piece that was being written.
+    /// Appends `bytes` entirely, or not at all if the write fails. Nothing is buffered, so a crash
+    /// can lose only the bytes being written.
     ///
     /// # Errors
     /// When the disk refuses.
     pub(crate) fn add(&mut self, bytes: &[u8]) -> Result<(), Error> {
         if let Err(error) = self.file.write_all(bytes) {
-            // The first error is the one to tell.
+            // The first error is the one to report.
             let _ = self.truncate_to(self.complete_length);
             return Err(Error::io("write", &self.path)(error));
         }
@@ -55,7 +55,7 @@ impl AppendOnlyFile {
         read
     }
 
-    /// Cuts the file to what is whole: this much.
+    /// Truncates the file to `length` bytes, which then count as complete.
     ///
     /// # Errors
     /// When the disk refuses.

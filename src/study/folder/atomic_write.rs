@@ -1,18 +1,18 @@
-//! Single files of a result folder, whose lock is held and whose manifest says when it is whole;
-//! all others go through [`super::Writer`]. Links are never followed, since their targets are not
-//! Folkmoot's: a rename replaces the link, and an in-place write is rejected.
+//! Replaces single files of a result folder, whose lock is held and whose manifest says when it is
+//! complete. All other files go through [`super::Writer`]. Links are never followed, since their
+//! targets are not Folkmoot's: a rename replaces the link, and an in-place write is rejected.
 
 use crate::error::{Error, refusal};
 use std::fs::{self, File, OpenOptions};
 use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-/// Characters of a name that its temporary file keeps: with the longest of them it is still a name
-/// that every disk takes.
+/// The most characters of a file's name that its temporary name keeps, so that every file system
+/// accepts it even with multi-byte characters.
 const MAX_TEMPORARY_NAME_CHARS: usize = 60;
 
-/// The temporary name beside `path`. One writer holds the folder's lock, so the name needs no
-/// number.
+/// Returns the path of the temporary file beside `path`. One writer holds the folder's lock, so the
+/// name needs no number.
 fn temporary_path(path: &Path) -> PathBuf {
     let name: String = path
         .file_name()
@@ -24,22 +24,23 @@ fn temporary_path(path: &Path) -> PathBuf {
     path.with_file_name(format!(".{name}.tmp"))
 }
 
-/// Whether a file name is one of ours that a crash may leave behind.
+/// Returns whether a name has the form of Folkmoot's temporary files, which a crash may leave
+/// behind.
 pub(crate) fn is_temporary(name: &str) -> bool {
     name.starts_with('.') && name.ends_with(".tmp")
 }
 
-/// Whether anything has this name, even a link that leads nowhere.
+/// Returns whether anything exists at `path`, even a dangling link.
 pub(crate) fn exists(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok()
 }
 
-/// Whether there is a link here, wherever it leads.
+/// Returns whether `path` is a symbolic link, wherever it leads.
 pub(crate) fn is_link(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok_and(|found| found.is_symlink())
 }
 
-/// Opens a file that is written in place, or makes it; nothing of it is changed yet.
+/// Opens or creates a file for writing in place, without truncating it.
 ///
 /// # Errors
 /// When a link, a folder or anything else but a file lies there, and when the disk refuses.
@@ -73,7 +74,7 @@ pub(crate) fn open_existing(path: &Path) -> Result<Option<File>, Error> {
     }
 }
 
-/// What puts bytes into a file that is to lie at `path`.
+/// Returns a callback for `replace_with` that writes `bytes`. `path` appears only in errors.
 pub(crate) fn bytes_writer<'b>(
     path: &'b Path,
     bytes: &'b [u8],
@@ -102,7 +103,7 @@ pub(crate) fn replace_with(
         .inspect_err(|_| remove_temporary(path))
 }
 
-/// Puts a file on disk, as far as its file system can.
+/// Syncs a file to disk. Succeeds too if the file system does not support syncing.
 pub(crate) fn flush(file: &File) -> std::io::Result<()> {
     let flushed = file.sync_all();
     // There `sync_all` asks for more than `fsync`, and a shared drive may refuse only that.
@@ -113,7 +114,8 @@ pub(crate) fn flush(file: &File) -> std::io::Result<()> {
     flushed.or_else(|error| if is_unsupported(&error) { Ok(()) } else { Err(error) })
 }
 
-/// Returns whether a file system lacks an optional ability. Not every such error has the kind `Unsupported`.
+/// Returns whether an error means that the file system lacks an optional feature. Not every such
+/// error has the kind `Unsupported`.
 pub(crate) fn is_unsupported(error: &std::io::Error) -> bool {
     #[cfg(unix)]
     let codes = {
@@ -127,15 +129,16 @@ pub(crate) fn is_unsupported(error: &std::io::Error) -> bool {
         || error.raw_os_error().is_some_and(|code| codes.contains(&code))
 }
 
-/// Removes what a crash left of a new file, or a link that somebody put there.
+/// Removes the temporary file of `path` that a crash left behind, or a link that somebody put in
+/// its place.
 pub(crate) fn remove_temporary(path: &Path) {
     let _ = fs::remove_file(temporary_path(path));
 }
 
-/// Refuses a file that is there already and may not be replaced; `hint` says what leads on.
+/// Refuses to replace an existing file unless `force` is set. `hint` tells the user how to proceed.
 ///
 /// # Errors
-/// When there is one, without `force`.
+/// When something exists at `path` and `force` is not set.
 pub fn refuse_old(path: &Path, force: bool, hint: &str) -> Result<(), Error> {
     if force || !exists(path) {
         return Ok(());
@@ -143,7 +146,7 @@ pub fn refuse_old(path: &Path, force: bool, hint: &str) -> Result<(), Error> {
     Err(refusal(path, "a file that is already there", "a new file", hint))
 }
 
-/// Removes the file at `path` and its temporary file; a file that is not there is removed already.
+/// Removes the file at `path` and its temporary file. A missing file is no error.
 ///
 /// # Errors
 /// When a file is there and cannot be removed.

@@ -13,9 +13,9 @@ use std::io::{BufRead, BufReader, Seek, SeekFrom, Write};
 use std::marker::PhantomData;
 use std::path::{Path, PathBuf};
 
-/// What is studied, so that no other study goes on with its steps.
+/// The identity of a checkpointed study, which keeps any other study from resuming its steps.
 pub struct Subject {
-    /// Name of the file.
+    /// The name of the checkpoint file.
     pub file: &'static str,
     /// What people call such a study: "comparison".
     pub noun: &'static str,
@@ -23,7 +23,7 @@ pub struct Subject {
     pub head: String,
 }
 
-/// The file of a study under way, which nobody else may write.
+/// The locked checkpoint file of a running study, whose steps have the type `T`.
 pub struct Checkpoint<T> {
     path: PathBuf,
     file: File,
@@ -32,9 +32,9 @@ pub struct Checkpoint<T> {
 }
 
 impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
-    /// Opens the file in a folder, which is made, and gives the steps that it holds; without
-    /// `resume` there are none. It is cut before the first that is torn, or of which `fits` denies
-    /// that it is the step of this number, from 0.
+    /// Opens the checkpoint in `folder`, which is created if needed, and returns it with the saved
+    /// steps; without `resume` there are none. The file is truncated before the first step that is
+    /// corrupt, or that `fits` rejects given its index from 0.
     ///
     /// # Errors
     /// When another process writes into it, it holds another study, or the disk refuses.
@@ -61,7 +61,7 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         Ok((kept, steps))
     }
 
-    /// Adds a step.
+    /// Appends a finished step to the checkpoint, with its checksum.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -70,7 +70,7 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         self.append_line(&format!("{} {line}", seal(&line)))
     }
 
-    /// Removes the file, once everything that was made of it is there.
+    /// Deletes the checkpoint file. Call this once the study's results are written.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -82,7 +82,7 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         self.file.write_all(format!("{line}\n").as_bytes()).map_err(Error::io("write", &self.path))
     }
 
-    /// The steps, and the length of the file that is whole.
+    /// Reads the valid steps, and returns them with the length in bytes of the file's valid part.
     fn read_steps(
         &self,
         subject: &Subject,
@@ -92,6 +92,7 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         let mut line = String::new();
         let mut steps = Vec::new();
         let mut whole = 0;
+
         while reader.read_line(&mut line).map_err(Error::io("read", &self.path))? > 0
             && line.ends_with('\n')
         {
@@ -110,9 +111,11 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
                     hint,
                 ));
             }
+
             whole += line.len() as u64;
             line.clear();
         }
+
         Ok((steps, whole))
     }
 }

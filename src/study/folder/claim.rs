@@ -2,10 +2,10 @@
 //! never, and no two processes write to the same folder.
 //!
 //! ```text
-//!              | nothing | complete, same scenario | not complete, same | another scenario | not ours
-//!   start      | start   | refused                 | refused            | refused          | refused
-//!   --resume   | start   | done, or go on          | go on              | refused          | refused
-//!   --force    | start   | start over              | start over         | start over       | refused
+//!            | nothing | same scenario, done | same, unfinished | another scenario | not ours
+//!   start    | start   | refused             | refused          | refused          | refused
+//!   --resume | start   | done, or go on      | go on            | refused          | refused
+//!   --force  | start   | start over          | start over       | start over       | refused
 //! ```
 //!
 //! Starting over records what will be run and removes the old results in one write, but only the
@@ -30,21 +30,21 @@ use std::sync::{Mutex, PoisonError};
 /// What to do about results that are there already.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// Refuse.
+    /// Refuses a folder that already holds results.
     Fresh,
-    /// Go on where they end.
+    /// Continues the existing results where they end.
     Resume,
-    /// Remove them.
+    /// Replaces the existing results.
     Force,
 }
 
 /// What a claimed folder holds.
 pub enum Claim {
-    /// Nothing of use.
+    /// The folder holds no results to build on.
     Start(Folder),
-    /// A beginning; its manifest.
+    /// The folder holds some of the requested runs, as its manifest describes.
     Continue(Folder, Manifest),
-    /// All that was asked for; its manifest.
+    /// The folder holds all of the requested runs, as its manifest describes.
     Done(Folder, Manifest),
 }
 
@@ -52,7 +52,7 @@ pub enum Claim {
 pub struct Folder {
     path: PathBuf,
     _lock: Lock,
-    /// Results to be replaced.
+    /// The manifest of the results that `--force` is about to replace.
     previous_manifest: Option<Manifest>,
     /// Files that the repair of an interrupted write has renamed.
     set_aside: Vec<PathBuf>,
@@ -60,14 +60,14 @@ pub struct Folder {
     file_hashes: Mutex<Hashes>,
 }
 
-/// The file that is locked.
+/// The name of a result folder's lock file.
 const LOCK_FILE: &str = ".lock";
 
-/// Where the parts of a cluster job have folders of their own.
+/// The name of the subfolder that holds a folder for each shard of a sweep.
 pub const SHARDS: &str = "shards";
 
-/// How often somebody who writes a few files asks for a folder in which another process may do the
-/// same.
+/// The number of retries for a folder's lock when only a few files are to be written, as another
+/// process may be doing too.
 pub(super) const LOCK_RETRIES: u32 = 100;
 
 impl Folder {
@@ -85,6 +85,7 @@ impl Folder {
         let (folder, manifest) = Folder::open(path, mode)?;
         let Some(manifest) = manifest else { return Ok(Claim::Start(folder)) };
         ensure_results_match(path, &manifest, identity, replicates)?;
+
         if manifest.status == State::Complete
             && manifest.runs.total() == replicates
             && !manifest.is_to_go_on()
@@ -110,7 +111,8 @@ impl Folder {
             )?;
             return Ok(Claim::Done(folder, manifest));
         }
-        // Finished results are made anew; pictures that somebody took away are not missed.
+
+        // Finished results are written again, so plots that somebody removed do not matter.
         let written: Vec<&str> =
             owned_files::result_files(false).filter(|name| !name.starts_with("plots/")).collect();
         folder.refuse_changed(
@@ -144,7 +146,8 @@ impl Folder {
         }
     }
 
-    /// The folder as soon as nobody else holds it, asked for so many times more.
+    /// Locks the folder at `path`, and retries up to `patience` times while another process holds
+    /// it.
     pub(super) fn lock_with_retries(path: &Path, patience: u32) -> Result<Folder, Error> {
         Ok(Folder {
             _lock: Lock::take(path, LOCK_FILE, patience)?,
@@ -155,12 +158,12 @@ impl Folder {
         })
     }
 
-    /// Begins new results: writes down what they are made of and that they are ours, and then
-    /// removes what there was. Files of somebody else that are in the way get other names, which
-    /// are given.
+    /// Starts new results: writes the manifest and the copies of the inputs, and removes the old
+    /// results, all in one commit. Other people's files that are in the way are renamed; returns
+    /// their new paths.
     ///
     /// # Errors
-    /// When the disk refuses. What there was is then still there.
+    /// When I/O fails. The old files are then still there.
     pub fn begin(
         &self,
         manifest: &Manifest,
@@ -168,6 +171,7 @@ impl Folder {
     ) -> Result<Vec<PathBuf>, Error> {
         let mut writer = Writer::lock(&self.path)?;
         writer.put(MANIFEST, manifest.text().as_bytes(), Existing::Overwrite)?;
+
         for name in owned_files::known_file_names().filter(|name| *name != MANIFEST) {
             let path = self.path.join(name);
             if owned_files::is_beyond_link(&self.path, name) {
@@ -192,21 +196,24 @@ impl Folder {
                 None => {}
             }
         }
+
         for (name, bytes) in inputs.iter().filter(|(name, _)| !owned_files::is_known_file(name)) {
             writer.put(name, bytes, Existing::Overwrite)?;
         }
+
         let aside = writer.commit()?;
         // The folder of plots stays if somebody else's files are in it.
         let _ = fs::remove_dir(self.path.join("plots"));
         Ok([self.set_aside.clone(), aside].concat())
     }
 
-    /// Where it is.
+    /// Returns the path of the folder.
     pub fn path(&self) -> &Path {
         &self.path
     }
 
-    /// Whether nothing is lost with a file that is to be replaced.
+    /// Returns whether the file `name` can be replaced without loss: it is missing, Folkmoot wrote
+    /// it, or no earlier results are being replaced.
     fn is_replaceable(&self, name: &str) -> bool {
         let is_there = fs::symlink_metadata(self.path.join(name)).is_ok();
         let is_ours = |before: &Manifest| {
@@ -246,7 +253,7 @@ impl Folder {
         atomic_write::replace_with(&owned_files::prepare_path(&self.path, name)?, write)
     }
 
-    /// Removes a file of the folder; one that is not there is removed already.
+    /// Removes a file of the folder. A missing file is no error.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -262,7 +269,8 @@ impl Folder {
         }
     }
 
-    /// The hashes of the files that the results of a sweep consist of, or runs of one scenario.
+    /// Returns the hashes of the existing result files: a sweep's if `of_sweep`, and otherwise a
+    /// single scenario's.
     ///
     /// # Errors
     /// When a file cannot be read.
@@ -271,8 +279,8 @@ impl Folder {
         owned_files::hashes(&self.path, owned_files::result_files(of_sweep), &known)
     }
 
-    /// Takes the hash of the table of runs, which nobody may write any more, while others make
-    /// something of it.
+    /// Hashes the finished `runs.csv` and caches the hash for `hashes`, so that this can run while
+    /// the final tables are built. The file must not change afterwards.
     ///
     /// # Errors
     /// When it cannot be read.
@@ -286,7 +294,8 @@ impl Folder {
         Ok(())
     }
 
-    /// Removes the sidecar, and the rows of an extended sweep, once nothing depends on it.
+    /// Removes the working files once the results no longer need them: the sidecar, the checkpoint,
+    /// and the kept rows of an extended sweep.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -296,7 +305,8 @@ impl Folder {
             .try_for_each(|name| atomic_write::remove(&self.path.join(name)))
     }
 
-    /// Removes what was made from the results of a manifest, which are about to change.
+    /// Removes the tables and plots that other commands derived from the results of `before`, which
+    /// are about to change.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -307,10 +317,10 @@ impl Folder {
             .try_for_each(|name| self.remove(name))
     }
 
-    /// Refuses to build upon files if they were changed.
+    /// Refuses to build on result files that were modified after they were written.
     ///
     /// # Errors
-    /// If they were.
+    /// If `changed` is true.
     pub fn refuse_changed(&self, changed: bool) -> Result<(), Error> {
         if !changed {
             return Ok(());
@@ -326,8 +336,9 @@ impl Folder {
 }
 
 impl Manifest {
-    /// Writes down how it ended. The sidecar goes last: until then, everything can be made again
-    /// from it.
+    /// Writes `timing.csv` and the manifest, with the files' hashes if the results are complete.
+    /// The sidecar of complete results is removed last: until then, everything can be rebuilt from
+    /// it.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -345,22 +356,25 @@ impl Manifest {
     }
 }
 
-/// Refuses what is no folder, and a folder with files but without a manifest of ours.
+/// Refuses a path that is not a folder, and a folder that has files but no Folkmoot manifest.
 fn ensure_no_foreign_files(path: &Path) -> Result<(), Error> {
     if !path.exists() {
         return Ok(());
     }
+
     let hint = "`--out DIR` writes elsewhere; nothing in this folder was changed";
     let expected = "a new or empty folder, or one with Folkmoot results";
     if !path.is_dir() {
         return Err(refusal(path, "a file", expected, hint));
     }
+
     let mut names = Vec::new();
     for entry in fs::read_dir(path).map_err(Error::io("read the folder", path))? {
         let entry = entry.map_err(Error::io("read the folder", path))?;
         names.push(entry.file_name().to_string_lossy().into_owned());
     }
     names.sort();
+
     let strange = names.iter().find(|name| {
         ![LOCK_FILE, SHARDS].contains(&name.as_str())
             && !atomic_write::is_temporary(name)
@@ -394,7 +408,8 @@ fn existing_results_error(path: &Path, manifest: &Manifest) -> Error {
     refusal(path, found, "a new or empty folder", hint)
 }
 
-/// Refuses to go on with what is not a beginning of the results asked for.
+/// Refuses to resume a sweep, results of another model, scenario or seed, or more runs than
+/// requested.
 fn ensure_results_match(
     path: &Path,
     manifest: &Manifest,
@@ -404,12 +419,14 @@ fn ensure_results_match(
     if !manifest.is_current_model() {
         return Err(manifest.model_mismatch_error(path));
     }
+
     let elsewhere = "`--force` replaces the results, `--out DIR` writes elsewhere";
     // The manifest of a sweep names no point.
     if manifest.point.is_empty() {
         let found = "results of a sweep".to_owned();
         return Err(refusal(path, found, "runs of one scenario", elsewhere));
     }
+
     if manifest.scenario_hash != identity.scenario {
         let found = format!(
             "results of another scenario or seed (point {}, seed {})",
@@ -425,7 +442,7 @@ fn ensure_results_match(
     refuse_more(path, manifest.runs.total(), replicates)
 }
 
-/// Refuses to go on with more runs than are asked for.
+/// Returns an error if a folder holds more runs (`there`) than the `replicates` requested.
 pub fn refuse_more(path: &Path, there: u64, replicates: u64) -> Result<(), Error> {
     if there <= replicates {
         return Ok(());

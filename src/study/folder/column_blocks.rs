@@ -2,7 +2,8 @@
 //! column by column.
 //!
 //! ```text
-//!   "folkmoot" | n_values || words | place, value of each field | a column of ROWS | another | ... | check || ...
+//!   file:   "folkmoot" | n_values | block | block | ...
+//!   block:  length in words | place, value of each field | column | column | ... | checksum
 //! ```
 //!
 //! Every field is 8 bytes, little-endian, as in the journal: point, replicate, status, then values;
@@ -22,19 +23,19 @@ use std::io::{self, Seek, SeekFrom};
 use std::ops::Range;
 use std::path::PathBuf;
 
-/// Bytes of a block, at most about; fewer rows than [`MIN_BLOCK_ROWS`] would make its columns too
-/// short to be worth a reading.
+/// The approximate largest size of a block, in bytes. A block still has at least [`MIN_BLOCK_ROWS`]
+/// rows: shorter columns would not be worth a read.
 const TARGET_BLOCK_BYTES: usize = 1 << 20;
 const MIN_BLOCK_ROWS: usize = 64;
 
-/// The blocks of a run under way.
+/// The file of column blocks of a running experiment.
 pub(crate) struct Blocks {
     file: AppendOnlyFile,
-    /// Fields of a row: what it belongs to, and its values.
+    /// The number of fields in a row: point, replicate, status and values.
     n_fields: usize,
-    /// Rows of a block.
+    /// The number of rows in each block.
     rows_per_block: usize,
-    /// Where each block ends.
+    /// The byte offset at which each block ends.
     ends: Vec<u64>,
 }
 
@@ -53,17 +54,17 @@ impl Blocks {
         })
     }
 
-    /// Rows of a block.
+    /// Returns the number of rows in each block.
     pub(crate) fn rows(&self) -> usize {
         self.rows_per_block
     }
 
-    /// Blocks so far.
+    /// Returns the number of blocks written or read so far.
     pub(crate) fn n_blocks(&self) -> usize {
         self.ends.len()
     }
 
-    /// Adds a block of as many rows as each has, which [`encode_block`] has made.
+    /// Appends a full block that [`encode_block`] has made.
     ///
     /// # Errors
     /// When the disk refuses; the file then ends with the block before.
@@ -77,8 +78,8 @@ impl Blocks {
         Ok(())
     }
 
-    /// The rows of the next block that is in the file, field after field of each, which is kept
-    /// with them; `None` if it is not there or torn.
+    /// Reads the next block of the file, and adds it to the known blocks. Returns its fields row by
+    /// row; `None` if the block is missing or corrupt.
     ///
     /// # Errors
     /// When the file cannot be read.
@@ -90,6 +91,7 @@ impl Blocks {
         {
             return Ok(None);
         }
+
         let start = self.block_offset(self.n_blocks());
         file.seek(SeekFrom::Start(start))?;
         let mut first = [0; 8];
@@ -102,6 +104,7 @@ impl Blocks {
         if length < 2 + 2 * self.n_fields as u64 || length > most {
             return Ok(None);
         }
+
         let mut bytes = vec![0; 8 * (length as usize - 1)];
         if !journal::read_exact_or_eof(&mut file, &mut bytes)? {
             return Ok(None);
@@ -109,6 +112,7 @@ impl Blocks {
         let words: Vec<u64> =
             std::iter::once(length).chain(journal::decode_words(&bytes)).collect();
         let Some(body) = journal::verify_checksum(&words) else { return Ok(None) };
+
         let mut rows = vec![0; self.rows_per_block * self.n_fields];
         for (field, [place, value]) in
             body[1..].as_chunks::<2>().0[..self.n_fields].iter().enumerate()
@@ -118,16 +122,17 @@ impl Blocks {
                     if *place == 0 { *value } else { body[*place as usize + row] };
             }
         }
+
         self.ends.push(start + 8 * length);
         Ok(Some(rows))
     }
 
-    /// Forgets the last block: its rows did not hold.
+    /// Drops the last block from the known blocks, for when its rows fail validation.
     pub(crate) fn forget_last(&mut self) {
         self.ends.pop();
     }
 
-    /// Cuts off what is no known block.
+    /// Truncates the file after the last known block.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -158,11 +163,13 @@ impl Blocks {
                 .read_at(start + 8 * (1 + 2 * (columns.start + KEY_FIELDS) as u64), &mut places)?;
             let words: Vec<u64> = journal::decode_words(&places).collect();
             let (places, _) = words.as_chunks::<2>();
+
             let laid = places.iter().map(|[place, _]| *place).filter(|place| *place > 0);
             if let (Some(first), Some(last)) = (laid.clone().min(), laid.max()) {
                 bytes.resize(8 * ((last - first) as usize + self.rows_per_block), 0);
                 self.file.read_at(start + 8 * first, &mut bytes)?;
             }
+
             let mut laid = bytes.chunks_exact(8 * self.rows_per_block);
             for ([place, value], values) in places.iter().zip(values.iter_mut()) {
                 let column = if *place > 0 { laid.next() } else { None };
@@ -179,18 +186,19 @@ impl Blocks {
         Ok(())
     }
 
-    /// Where a block begins, or the one that comes after all.
+    /// Returns the byte offset at which a block begins. `block` may be one past the last.
     fn block_offset(&self, block: usize) -> u64 {
         if block == 0 { HEADER_LEN } else { self.ends[block - 1] }
     }
 }
 
-/// Rows of a block whose rows have so many fields.
+/// Returns the number of rows in a block whose rows have `fields` fields.
 pub(crate) fn rows(fields: usize) -> usize {
     (TARGET_BLOCK_BYTES / (8 * fields)).max(MIN_BLOCK_ROWS)
 }
 
-/// Rows as a block.
+/// Encodes rows of `fields` words each as one block: column by column, with constant columns stored
+/// once, and a checksum.
 pub(crate) fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
     let first = &rows[..fields];
     let n = rows.len() / fields;
@@ -201,6 +209,7 @@ pub(crate) fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
             .zip(row.iter().zip(first))
             .for_each(|(differs, (word, first))| *differs |= word != first);
     }
+
     let mut columns = Vec::with_capacity(fields);
     let mut length = 1 + 2 * fields;
     for (differs, value) in differs.iter().zip(first) {
@@ -212,6 +221,7 @@ pub(crate) fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
     for (field, (place, value)) in columns.iter().enumerate() {
         (words[1 + 2 * field], words[2 + 2 * field]) = (*place, *value);
     }
+
     // Eight rows at a time: what they write of a column lies side by side.
     for (eight, group) in rows.chunks(8 * fields).enumerate() {
         for (field, (place, _)) in columns.iter().enumerate().filter(|(_, (place, _))| *place > 0) {
@@ -223,6 +233,7 @@ pub(crate) fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
                 .for_each(|(word, place)| *place = *word);
         }
     }
+
     let mut bytes = Vec::with_capacity(8 * (words.len() + 1));
     journal::append_with_checksum(&words, &mut bytes);
     bytes
@@ -232,7 +243,7 @@ pub(crate) fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
 mod tests {
     use super::*;
 
-    /// Rows of which the first value is always the same.
+    /// Returns one block's worth of test rows, whose first value is always NaN.
     fn rows(blocks: &Blocks, from: u64) -> Vec<u64> {
         let word = |at: u64| if at % 5 == 3 { f64::NAN } else { (from + at) as f64 };
         (0..(blocks.rows_per_block * blocks.n_fields) as u64).map(word).map(f64::to_bits).collect()

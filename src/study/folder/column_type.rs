@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-/// What a column holds.
+/// The data type of a column in a Parquet table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ColumnType {
-    /// Texts.
+    /// UTF-8 strings.
     Text,
-    /// Whole numbers.
+    /// 64-bit integers.
     Whole,
-    /// Numbers.
+    /// 64-bit floating-point numbers.
     Number,
 }
 
-/// The axes of a sweep, by what they hold; runs of one scenario have none.
+/// The column type of each axis of a sweep, by key path; runs of one scenario have no axes.
 pub type Axes = BTreeMap<String, ColumnType>;

@@ -8,15 +8,15 @@ use std::fs::File;
 use std::io::{BufRead, BufReader, BufWriter, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
-/// Rows found in a file, by the hash of their run.
+/// An index, by run id, of the rows that a sweep had before it was extended.
 pub struct ExistingRows {
     path: Option<PathBuf>,
-    /// Hash of a run and place of its line; sorted.
+    /// Each run's id as a number, and the byte offset of its line; sorted.
     offsets_by_run_hash: Vec<(u64, u64)>,
 }
 
 impl ExistingRows {
-    /// Finds the rows of a table that has this first line.
+    /// Indexes the rows of the table at `path`, whose first line must be `header`.
     ///
     /// # Errors
     /// When the file cannot be read or has other columns.
@@ -44,18 +44,18 @@ impl ExistingRows {
         Ok(ExistingRows { path: Some(path), offsets_by_run_hash })
     }
 
-    /// No rows at all.
+    /// Returns an empty index, for a sweep with no rows to reuse.
     pub fn none() -> ExistingRows {
         ExistingRows { path: None, offsets_by_run_hash: Vec::new() }
     }
 
-    /// A reader for one thread, of rows of this shape.
+    /// Returns a reader with which one thread looks up rows of this layout.
     pub fn reader<'e>(&'e self, layout: &'e Layout) -> Lookup<'e> {
         Lookup { existing_rows: self, row_layout: layout, reader: None, line_buffer: String::new() }
     }
 
-    /// Copies the rows of a folder to where they are looked for while it is extended, beside those
-    /// that lie there already because it was being extended before.
+    /// Copies the rows of a folder's `runs.csv` to `runs.earlier`, with checksums, for reuse while
+    /// the sweep is extended. Rows that an earlier extension left there are kept.
     ///
     /// # Errors
     /// When those have other columns, or the disk refuses.
@@ -66,11 +66,13 @@ impl ExistingRows {
         let mut reader = BufReader::new(File::open(&rows).map_err(read())?);
         let mut line = String::new();
         reader.read_line(&mut line).map_err(read())?;
+
         let before = if place.is_file() {
             ExistingRows::find(place.clone(), &line)?
         } else {
             ExistingRows::none()
         };
+
         atomic_write::replace_with(&place, |file| {
             let mut out = BufWriter::new(file);
             let write = || Error::io("write", &place);
@@ -81,6 +83,7 @@ impl ExistingRows {
                 None => out.write_all(line.as_bytes()),
             }
             .map_err(write())?;
+
             loop {
                 line.clear();
                 reader.read_line(&mut line).map_err(read())?;
@@ -94,7 +97,7 @@ impl ExistingRows {
         })
     }
 
-    /// The rows that [`ExistingRows::keep`] left in a folder, if it did.
+    /// Returns the path of the file that [`ExistingRows::keep`] left in a folder, if there is one.
     pub fn kept(folder: &Path) -> Option<PathBuf> {
         Some(folder.join(EARLIER)).filter(|path| path.is_file())
     }
@@ -108,14 +111,14 @@ impl ExistingRows {
     }
 }
 
-/// What stands between a row and its seal. One that does not fit is run again.
+/// The character between a kept row and its checksum. A row whose checksum is wrong is run again.
 const CHECKSUM_SEPARATOR: char = '|';
 
 fn parse_run_id(id: &str) -> Option<u64> {
     u64::from_str_radix(id, 16).ok()
 }
 
-/// Reads rows back.
+/// One thread's reader of the rows in an `ExistingRows` index.
 pub struct Lookup<'e> {
     existing_rows: &'e ExistingRows,
     row_layout: &'e Layout,
@@ -124,8 +127,8 @@ pub struct Lookup<'e> {
 }
 
 impl Lookup<'_> {
-    /// The run of a replicate at a point of this number and identity; `None` if it is not there or
-    /// no longer reads as a run.
+    /// Returns the stored run of a replicate at the design point with index `number` and id
+    /// `point`; `None` if it is missing, corrupt or had timed out.
     pub fn run(&mut self, number: usize, point: &str, replicate: u64) -> Option<Run> {
         if self.existing_rows.offsets_by_run_hash.is_empty() {
             return None;

@@ -31,13 +31,14 @@ pub const RAW: &str = "series_raw.csv";
 pub(crate) const TABLES: [&str; 8] =
     ["design", "points", "runs", "series", "series_raw", "stages", "summary", "without"];
 
-/// Those among them that only the runs of one scenario have.
+/// The stems in `TABLES` that only the runs of one scenario have.
 pub(crate) const OF_ONE_SCENARIO: [&str; 2] = ["stages", "without"];
 
-/// The table of a result folder: without the rule, and with it.
+/// The table of paired differences without and with the rule under study.
 pub const WITHOUT: &str = "without.csv";
 
-/// The same with nobody dishonest, if the scenario has an adversary.
+/// The table of differences without and with the rule under study when nobody is dishonest, if the
+/// scenario has an adversary.
 pub(crate) const WITHOUT_HONEST: &str = "without_honest.csv";
 
 /// The table of what an adversary changes.
@@ -48,10 +49,10 @@ pub(crate) const RECOVERY: &str = "recovery.csv";
 
 /// The table of who decides what.
 pub(crate) const AUTHORITY: &str = "authority.csv";
-/// The table of the say by seat.
+/// The table of voting power by seat.
 pub(crate) const VOTING_POWER: &str = "say.csv";
 
-/// What each side can stop and withdraw.
+/// The table of what each side can stop and withdraw.
 pub(crate) const SIDES: &str = "sides.csv";
 /// The table of what each stage did.
 pub const STAGES: &str = "stages.csv";
@@ -62,7 +63,7 @@ pub const SETTINGS: &str = "settings.csv";
 /// The table of differences from the baseline.
 pub const CONTRASTS: &str = "contrasts.csv";
 
-/// The table of what the replicates of each point say.
+/// The table of each metric's statistics over the replicates of each point.
 pub const SUMMARY: &str = "summary.csv";
 
 /// The table of points.
@@ -72,18 +73,18 @@ pub const POINTS: &str = "points.csv";
 /// own.
 pub const SEED: &str = "seed";
 
-/// The table of what outcomes depend on.
+/// The table of sensitivity estimates.
 pub const SENSITIVITY: &str = "sensitivity.csv";
 
-/// The runs of a comparison under way.
+/// The checkpoint file of a running comparison.
 pub const CHECKPOINT: &str = "compare.partial";
 
-/// Kinds of picture.
+/// The kinds of plot that can be drawn from a sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// A cell for each pair of values of two levers.
+    /// A heat map, with a cell for each pair of values of two levers.
     Map,
-    /// Along one lever of numbers.
+    /// A line with a band around it, along one numeric lever.
     Ribbon,
     /// The same small panel for each value of a second lever, or for each axis of a sampled design.
     Multiples,
@@ -98,7 +99,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// All of them, in the order in which they are drawn.
+    /// All kinds of plot, in the order in which they are drawn.
     pub const ALL: [Kind; 7] = [
         Kind::Map,
         Kind::Ribbon,
@@ -109,7 +110,7 @@ impl Kind {
         Kind::Time,
     ];
 
-    /// The word on the command line, and the stem of the file.
+    /// Returns the kind's name on the command line, which is also the stem of its file.
     pub fn word(self) -> &'static str {
         match self {
             Kind::Map => "map",
@@ -122,7 +123,7 @@ impl Kind {
         }
     }
 
-    /// What its design has to be.
+    /// Describes the design that a sweep needs for this kind of plot.
     pub fn needs(self) -> &'static str {
         match self {
             Kind::Map => "two levers whose values are combined",

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-/// Bytes of a name, about: with a number and an ending it is one that every disk takes.
+/// The approximate longest stem, in bytes. With a number and an extension, every file system still
+/// accepts the name.
 const MAX_STEM_BYTES: usize = 150;
 
-/// A file stem for each list of names: `first` and they, with `_` between them and in the place of
-/// anything but letters, digits and `-`. Where two would be one file, on a disk that does not tell
-/// capitals apart, the later one gets a number.
+/// Returns a file stem for each list of names: `first` and the names, joined by `_`. Anything but
+/// letters, digits and `-` also becomes `_`. Where two stems would collide on a case-insensitive
+/// file system, the later one gets a number.
 pub fn stems<'n>(first: &str, lists: impl IntoIterator<Item = Vec<&'n str>>) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let own = |names: Vec<&str>| {

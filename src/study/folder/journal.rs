@@ -13,13 +13,13 @@ use std::io::{self, Read};
 
 const MAGIC: [u8; 8] = *b"folkmoot";
 
-/// Fields of a record before its values.
+/// The number of fields before a record's values: point, replicate and status.
 pub(crate) const KEY_FIELDS: usize = 3;
 
 /// Bytes before the first record.
 pub(crate) const HEADER_LEN: u64 = 16;
 
-/// The head of a sidecar whose records hold `n_values` values.
+/// Returns the header of a sidecar file whose records hold `n_values` values.
 pub(crate) fn header(n_values: usize) -> [u8; HEADER_LEN as usize] {
     let mut bytes = [0; HEADER_LEN as usize];
     bytes[..8].copy_from_slice(&MAGIC);
@@ -27,12 +27,12 @@ pub(crate) fn header(n_values: usize) -> [u8; HEADER_LEN as usize] {
     bytes
 }
 
-/// Bytes of a record of `n_values` values.
+/// Returns the length in bytes of a record of `n_values` values, with its checksum.
 pub(crate) fn record_len(n_values: usize) -> usize {
     8 * (KEY_FIELDS + n_values + 1)
 }
 
-/// The fields of a run's record.
+/// Encodes a run as the fields of its record, without the checksum.
 pub(crate) fn encode_run(run: &Run) -> Vec<u64> {
     let status = Status::ALL
         .iter()
@@ -47,7 +47,7 @@ pub(crate) fn encode_run(run: &Run) -> Vec<u64> {
     [run.point as u64, run.replicate, status as u64].into_iter().chain(values).collect()
 }
 
-/// Appends words and their checksum to bytes, little end first.
+/// Appends `words` and their checksum to `bytes`, in little-endian order.
 pub(crate) fn append_with_checksum(words: &[u64], bytes: &mut Vec<u8>) {
     let start = bytes.len();
     bytes.resize(start + 8 * words.len(), 0);
@@ -56,18 +56,18 @@ pub(crate) fn append_with_checksum(words: &[u64], bytes: &mut Vec<u8>) {
     bytes.extend(checksum(words).to_le_bytes());
 }
 
-/// The words of bytes.
+/// Decodes bytes as little-endian 64-bit words.
 pub(crate) fn decode_words(bytes: &[u8]) -> impl Iterator<Item = u64> {
     bytes.as_chunks::<8>().0.iter().map(|word| u64::from_le_bytes(*word))
 }
 
-/// The words before their checksum; `None` if they are torn.
+/// Returns the words without their trailing checksum; `None` if the checksum is wrong.
 pub(crate) fn verify_checksum(words: &[u64]) -> Option<&[u64]> {
     let (end, body) = words.split_last()?;
     (*end == checksum(body)).then_some(body)
 }
 
-/// The run of the fields of a record, without its values.
+/// Decodes a record's point, replicate and status into a run without values.
 pub(crate) fn decode_run_key(fields: &[u64]) -> Option<Run> {
     let status = *Status::ALL.get(usize::try_from(*fields.get(2)?).ok()?)?;
     let point = usize::try_from(fields[0]).ok()?;
@@ -82,8 +82,8 @@ pub(crate) fn decode_run_key(fields: &[u64]) -> Option<Run> {
     })
 }
 
-/// The run of the fields of a record without its checksum; all that follows its metrics stands as
-/// its series.
+/// Decodes a run from the fields of a record without its checksum. All values after the first
+/// `n_metrics` go into its series.
 pub(crate) fn decode_run(fields: &[u64], n_metrics: usize) -> Option<Run> {
     let head = decode_run_key(fields)?;
     let known = |bits: &u64| Some(f64::from_bits(*bits)).filter(|value| !value.is_nan());
@@ -100,7 +100,8 @@ pub(crate) fn read_exact_or_eof(file: &mut impl Read, buffer: &mut [u8]) -> io::
     }
 }
 
-/// The checksum of words: four at a time, because each has to wait for the one before.
+/// Returns the checksum of `words`. It hashes in four lanes, because each step of a lane must wait
+/// for the one before.
 fn checksum(words: &[u64]) -> u64 {
     let (fours, rest) = words.as_chunks::<4>();
     let mut lanes = [Key(1), Key(2), Key(3), Key(4)];

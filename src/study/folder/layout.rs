@@ -8,7 +8,7 @@ use crate::runs::{Dates, MODEL_VERSION, Run, Status, identity};
 use folkmoot_model::metrics::Column;
 use std::ops::Range;
 
-/// The shape of a row.
+/// The layout of an experiment's rows, in `runs.csv` and in the binary sidecar.
 #[derive(Clone, Debug)]
 pub struct Layout {
     /// The points that rows belong to.
@@ -17,9 +17,9 @@ pub struct Layout {
     pub n_metrics: usize,
     /// Ids of the metrics that have a value at every reporting date.
     pub dated: Vec<String>,
-    /// Their values of a run, at most: points that end earlier have fewer dates.
+    /// The most time-series values of one run. Points that end earlier have fewer dates.
     pub n_series: usize,
-    /// Values of a run that tell what its stages did; they come last.
+    /// The number of values of a run that count what its stages did; they come last.
     pub n_stage_values: usize,
     /// First line of the table.
     pub header: String,
@@ -30,38 +30,38 @@ pub struct Layout {
 /// What the rows of a point have in common.
 #[derive(Clone, Debug)]
 pub struct Stem {
-    /// Identity of the point.
+    /// The id of the design point.
     pub point: String,
-    /// Its values of the axes, as cells with a comma before each.
+    /// The point's values of the axes, as CSV cells with a comma before each.
     pub cells: String,
-    /// Its reporting dates.
+    /// The point's reporting dates.
     pub dates: Dates,
 }
 
-/// A run as the files take it.
+/// A run, encoded for `runs.csv` and for the journal.
 pub struct Entry {
     /// The run; its series and stages are in the fields alone.
     pub run: Run,
-    /// Its line of the table.
+    /// The run's line of `runs.csv`.
     pub line: String,
-    /// Its fields, as the journal has them.
+    /// The run's fields, as the journal stores them.
     pub fields: Vec<u64>,
 }
 
-/// Many runs as the files take them.
+/// A batch of runs, encoded for `runs.csv` and for the sidecar.
 pub struct Entries {
     /// The runs without their values.
     pub heads: Vec<Run>,
-    /// Their lines of the table.
+    /// The runs' lines of `runs.csv`.
     pub lines: Vec<u8>,
-    /// Their fields, one run after the other, unless they are a block.
+    /// The journal fields of the runs, one run after another; empty if `block` holds them.
     pub fields: Vec<u64>,
-    /// The block that they are; nothing if they are none.
+    /// The runs as an encoded column block; empty unless they fill exactly one block.
     pub block: Vec<u8>,
 }
 
 impl Layout {
-    /// The shape of the rows of some points.
+    /// Creates the layout for the rows of these points, without stage counts.
     pub fn new(stems: Vec<Stem>, n_metrics: usize, dated: Vec<String>, header: String) -> Layout {
         let n_series = dated.len() * stems.iter().map(|stem| stem.dates.len()).max().unwrap_or(0);
         Layout {
@@ -75,7 +75,7 @@ impl Layout {
         }
     }
 
-    /// The line of a run.
+    /// Formats a run as its line of `runs.csv`, with the line break.
     pub fn row(&self, run: &Run) -> String {
         // Ids, hashes and numbers need no quotes; cells of axes have theirs.
         let stem = &self.stems[run.point];
@@ -89,11 +89,11 @@ impl Layout {
         line
     }
 
-    /// A run made ready to be written.
+    /// Encodes a run for `runs.csv` and for the journal.
     ///
     /// # Why
-    /// Whoever runs it does this too: one thread writes for all, and text costs more than writing
-    /// it.
+    /// The thread that simulates a run also encodes it: one thread writes for all, and formatting
+    /// costs more than writing.
     pub fn entry(&self, mut run: Run) -> Entry {
         run.series.resize(self.n_series, None);
         run.stages.resize(self.n_stage_values, None);
@@ -103,8 +103,8 @@ impl Layout {
         Entry { run, line, fields }
     }
 
-    /// Runs of which the lines and the fields are there already, made ready to be written;
-    /// `aligned` says that a block begins with them.
+    /// Bundles runs whose lines and fields are already encoded, for `Rows::append_all`. `aligned`
+    /// says that they start a block.
     pub fn entries(&self, lines: Vec<u8>, fields: Vec<u64>, aligned: bool) -> Entries {
         let heads = fields
             .chunks_exact(self.n_fields())
@@ -121,28 +121,28 @@ impl Layout {
         Entries { heads, lines, fields, block: Vec::new() }
     }
 
-    /// Runs that are best made ready together.
+    /// Returns the number of rows in a column block, which is the best size for a batch.
     pub fn rows_of_block(&self) -> usize {
         column_blocks::rows(self.n_fields())
     }
 
-    /// All values of a run.
+    /// Returns the number of values of a run: metrics, time series and stage counts.
     pub fn n_values(&self) -> usize {
         self.series().end + self.n_stage_values
     }
 
-    /// Where among them those at reporting dates are.
+    /// Returns the range of a run's values that holds its time series.
     pub fn series(&self) -> Range<usize> {
         self.n_metrics..self.n_metrics + self.n_series
     }
 
-    /// What a row belongs to, and its values.
+    /// Returns the number of journal fields in a row: point, replicate, status and values.
     pub fn n_fields(&self) -> usize {
         KEY_FIELDS + self.n_values()
     }
 
-    /// Reads the line of a run, without its end, and appends its fields as the journal has them, up
-    /// to its metrics. `None` if it is another line.
+    /// Parses a line of `runs.csv`, without its line break, and appends its key fields and metrics
+    /// to `fields`. Returns `None` if the line is malformed or belongs to another run.
     pub fn read(
         &self,
         line: &str,
@@ -159,8 +159,8 @@ impl Layout {
         parse_number_cells(cells, self.n_metrics, fields)
     }
 
-    /// Reads the lines of a run at its dates, as `series_raw.csv` has them, and appends their
-    /// values. `None` if they are others.
+    /// Parses a run's lines of `series_raw.csv`, and appends their values to `fields`. Returns
+    /// `None` if the lines are malformed or belong to another run.
     pub fn read_dates(
         &self,
         lines: &str,
@@ -171,6 +171,7 @@ impl Layout {
         if self.dated.is_empty() {
             return lines.is_empty().then_some(());
         }
+
         let stem = &self.stems[point];
         let end = fields.len() + self.n_series;
         let head = self.row_prefix(&stem.point, replicate);
@@ -183,11 +184,13 @@ impl Layout {
                 .strip_prefix(',')?;
             parse_number_cells(cells, self.dated.len(), fields)?;
         }
+
         fields.resize(end, f64::NAN.to_bits());
         lines.next().is_none().then_some(())
     }
 
-    /// The first cells of the row of a run, with a comma after each.
+    /// Returns the first cells of a run's row (run id, point and replicate), with a comma after
+    /// each.
     pub(super) fn row_prefix(&self, point: &str, replicate: u64) -> String {
         format!(
             "{},{point},{replicate},",
@@ -217,8 +220,8 @@ fn parse_number_cells(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()
     (fields.len() - start == n).then_some(())
 }
 
-/// The first line of `runs.csv`; `axes` are the names of its axes, as cells with a comma before
-/// each.
+/// Returns the header line of `runs.csv`. `axes` are the names of the axes, as cells with a comma
+/// before each.
 pub(crate) fn header<'c>(columns: impl IntoIterator<Item = &'c Column>, axes: &str) -> String {
     let ids: String = columns.into_iter().map(|column| format!(",{}", column.id)).collect();
     format!("{}{axes}{ids}\n", column_names(OF_RUNS).collect::<Vec<String>>().join(","))

@@ -1,6 +1,6 @@
 //! What systems, file managers, editors and syncing tools leave in a folder by themselves.
 
-/// In lower case; each stands for all names that begin with it.
+/// The lower-case prefixes of the names of files that systems and tools leave behind.
 const NAMES: [&str; 26] = [
     ".ds_store",
     "._",
@@ -30,7 +30,8 @@ const NAMES: [&str; 26] = [
     ".~lock.",
 ];
 
-/// Returns whether a name is one of those. Such a file is ignored, and never deleted.
+/// Returns whether a file name belongs to a system or tool, such as `.DS_Store`. Such a file is
+/// ignored, and never deleted.
 pub fn is_litter(name: impl AsRef<std::ffi::OsStr>) -> bool {
     let name = name.as_ref().to_string_lossy().to_lowercase();
     NAMES.iter().any(|known| name.starts_with(known))

@@ -34,7 +34,7 @@ const RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
 #[derive(Clone, Copy)]
 struct LockMethod {
     flock: fn(&File) -> Result<(), TryLockError>,
-    /// Pauses after which a lease that was not renewed is stale.
+    /// The number of retries after which a lease that was not renewed is stale.
     max_retries: u32,
 }
 
@@ -46,7 +46,7 @@ pub(crate) struct Lock {
     renewal_thread: AssertUnwindSafe<Option<(Sender<()>, JoinHandle<()>)>>,
 }
 
-/// The outcome of one attempt.
+/// The outcome of one attempt to take a lock.
 enum LockAttempt {
     Taken(Lock),
     /// The file was replaced or removed in the meantime.
@@ -80,11 +80,13 @@ fn acquire_lock(
     let mut pauses = 0;
     let mut watched = None::<String>;
     let mut unchanged = 0;
+
     loop {
         let attempt = try_acquire(&path, method).map_err(|error| match error {
             Error::Io { source, .. } => Error::io("lock", folder)(source),
             error => error,
         })?;
+
         let is_busy = match attempt {
             LockAttempt::Taken(lock) => return Ok(lock),
             LockAttempt::Retry => continue,
@@ -110,6 +112,7 @@ fn acquire_lock(
                 unchanged >= expiry
             }
         };
+
         if is_busy && pauses >= patience {
             return Err(busy_error(folder, &path, method));
         }
@@ -130,6 +133,7 @@ fn try_acquire(path: &Path, method: LockMethod) -> Result<LockAttempt, Error> {
                 None => return Ok(LockAttempt::Retry),
             },
         };
+
     let has_flock = match (method.flock)(&file) {
         Ok(()) => true,
         Err(TryLockError::WouldBlock) => return Ok(LockAttempt::Busy),
@@ -140,6 +144,7 @@ fn try_acquire(path: &Path, method: LockMethod) -> Result<LockAttempt, Error> {
     if !is_file_at_path(&file, path) {
         return Ok(LockAttempt::Retry);
     }
+
     let text = if is_new {
         String::new()
     } else {
@@ -158,6 +163,7 @@ fn try_acquire(path: &Path, method: LockMethod) -> Result<LockAttempt, Error> {
         None if !is_new && !has_flock => return Ok(LockAttempt::Unknown(text)),
         _ => {}
     }
+
     let holder = Holder::this_process(!has_flock);
     let written = file.set_len(0).and_then(|()| write_holder(&mut file, &holder));
     let mut lock = Lock { path: path.to_owned(), file, renewal_thread: AssertUnwindSafe(None) };
@@ -231,7 +237,7 @@ impl Drop for Lock {
             drop(stop);
             let _ = thread.join();
         }
-        // Removed while still locked: see `attempt`. After a takeover the file at this path is
+        // Removed while still locked: see `try_acquire`. After a takeover the file at this path is
         // another process's.
         if is_file_at_path(&self.file, &self.path) {
             let _ = fs::remove_file(&self.path);

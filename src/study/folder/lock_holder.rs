@@ -6,7 +6,7 @@ use std::{fmt, fs};
 /// The holder of a lock. Only Linux supplies the texts; elsewhere they are empty.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct Holder {
-    /// Whether it holds a lease, and not a `flock`.
+    /// Whether the process holds a lease, and not a `flock`.
     pub has_lease: bool,
     /// Host name, for messages.
     pub host: String,

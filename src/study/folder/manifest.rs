@@ -26,7 +26,7 @@ pub const FORMAT_VERSION: u32 = 2;
 /// The commit of a program that was built outside a repository.
 pub(super) const UNKNOWN: &str = "unknown";
 
-/// Who says so in a manifest of ours.
+/// The value of `made_by` that identifies a Folkmoot manifest.
 const PROGRAM_NAME: &str = "folkmoot";
 
 /// The largest integer that every JSON reader keeps exact.
@@ -38,30 +38,30 @@ pub struct Build {
     pub commit: &'static str,
     /// The compiler's name and version.
     pub rustc: &'static str,
-    /// The machine.
+    /// The target triple.
     pub target: &'static str,
 }
 
-/// Said once by the program, which alone is built again with every commit; whoever uses the library
-/// without it leaves this unknown.
+/// The build information for manifests. The executable sets it once, because only that is rebuilt
+/// with every commit. For other users of the library it stays unknown.
 pub static BUILD: OnceLock<Build> = OnceLock::new();
 
-/// How far a result folder, or a part of it, is.
+/// The progress of a result folder, or of one session of work on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum State {
-    /// Under way, or ended without a word.
+    /// Still running, or ended without recording how.
     Running,
-    /// All there.
+    /// All runs are done and the tables are written.
     Complete,
-    /// Stopped by a person; can be taken up again.
+    /// Stopped by the user; can be resumed.
     Interrupted,
-    /// Stopped by the machine; can be taken up again.
+    /// Stopped by an error; can be resumed.
     Failed,
 }
 
 impl State {
-    /// The word in files.
+    /// Returns the state's name in the manifest and in `timing.csv`.
     pub fn word(self) -> &'static str {
         match self {
             State::Running => "running",
@@ -72,7 +72,7 @@ impl State {
     }
 }
 
-/// Runs by status.
+/// The numbers of runs, by status.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counts {
     /// Runs that reached the horizon.
@@ -84,13 +84,13 @@ pub struct Counts {
     /// Runs that took longer than they were given.
     #[serde(default)]
     pub timed_out: u64,
-    /// Runs that asked for more than one may take.
+    /// Runs whose scenario exceeds the size limits for one run.
     #[serde(default)]
     pub too_large: u64,
 }
 
 impl Counts {
-    /// Counts one more.
+    /// Counts one more run with this status.
     pub fn add(&mut self, status: Status) {
         match status {
             Status::Ok => self.ok += 1,
@@ -101,55 +101,56 @@ impl Counts {
         }
     }
 
-    /// Runs that left no values.
+    /// Returns the number of runs that failed, and so left no values.
     pub fn failed(&self) -> u64 {
         self.panicked + self.non_finite + self.timed_out + self.too_large
     }
 
-    /// All runs.
+    /// Returns the number of runs of any status.
     pub fn total(&self) -> u64 {
         self.ok + self.failed()
     }
 }
 
-/// One start, or one resumption.
+/// One session of work on a result folder: its start, or a resumption.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Part {
-    /// When it began, UTC.
+    /// When the session began, in UTC.
     pub started: String,
-    /// How it ended; `running` if it never said.
+    /// How the session ended; `running` if that was never recorded.
     pub status: State,
-    /// How long it took, seconds.
+    /// The session's wall-clock time, in seconds.
     pub wall_seconds: f64,
     /// Threads used.
     pub threads: usize,
-    /// Runs that were there before.
+    /// The number of runs that the folder held before the session.
     pub from: u64,
-    /// Runs that it added.
+    /// The number of runs that the session added.
     pub runs: u64,
 }
 
 /// What a manifest says of a sweep.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SweepNote {
-    /// Points.
+    /// The number of design points.
     pub points: u64,
-    /// Runs at most.
+    /// The most runs that the sweep, or this shard, will make.
     pub runs: u64,
-    /// `I/N` for the part of a cluster job; `None` for the whole.
+    /// `I/N` for a shard; `None` for a whole sweep.
     pub shard: Option<String>,
 }
 
-/// The content of the file.
+/// The content of `manifest.json`: what was run, by which build, its progress, and the hashes of
+/// the results.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Manifest {
     /// Always `folkmoot`: tells our manifest from other programs'.
     pub made_by: String,
-    /// How far the folder is.
+    /// Whether the results are complete, still running, or were stopped.
     pub status: State,
     /// The scenario's name.
     pub name: String,
-    /// The line that gives the same results.
+    /// The command line that reproduces the results.
     pub command: String,
     /// SHA-256 of the resolved scenario without the number of replicates; of a sweep, of all its
     /// points.
@@ -160,19 +161,20 @@ pub struct Manifest {
     pub model_version: String,
     /// Commit of the source, or `unknown`.
     pub commit: String,
-    /// Compiler.
+    /// The name and version of the compiler that built the program.
     pub rustc: String,
     /// Machine that the program was built for.
     pub target: String,
-    /// Root of all randomness; text where a float would not hold it.
+    /// The seed of all random numbers. It is serialised as text if a float could not hold it
+    /// exactly.
     #[serde(serialize_with = "exact", deserialize_with = "deserialize_lenient_u64")]
     pub seed: u64,
     /// Replicates asked for; of a sweep, of each point at most.
     pub replicates: u64,
-    /// What there is to know of a sweep; `None` for runs of one scenario.
+    /// The size and shard of a sweep; `None` for runs of one scenario.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sweep: Option<SweepNote>,
-    /// Runs there, by status.
+    /// The number of runs in the folder, by status.
     pub runs: Counts,
     /// Every start and resumption.
     pub parts: Vec<Part>,
@@ -196,7 +198,7 @@ pub struct Manifest {
 }
 
 impl Manifest {
-    /// The manifest of a folder in which nothing has run yet.
+    /// Creates the manifest of a folder in which nothing has run yet.
     pub fn new(
         scenario: &Scenario,
         identity: &Identity,
@@ -205,6 +207,7 @@ impl Manifest {
     ) -> Manifest {
         let Build { commit, rustc, target } =
             BUILD.get().unwrap_or(&Build { commit: UNKNOWN, rustc: UNKNOWN, target: UNKNOWN });
+
         Manifest {
             made_by: PROGRAM_NAME.to_owned(),
             status: State::Running,
@@ -229,12 +232,13 @@ impl Manifest {
         }
     }
 
-    /// Runs asked for, at most.
+    /// Returns the most runs that were requested, over all points.
     pub fn asked(&self) -> u64 {
         self.sweep.as_ref().map_or(self.replicates, |sweep| sweep.runs)
     }
 
-    /// Begins a part after the runs that are there.
+    /// Records the start of a session of work. `there` counts the runs that the folder already
+    /// holds.
     pub fn begin_part(&mut self, threads: usize, there: Counts) {
         self.runs = there;
         let started = clock::now();
@@ -249,7 +253,7 @@ impl Manifest {
         });
     }
 
-    /// Ends the part at hand.
+    /// Records how the current session ended, and updates the folder's status and counts of runs.
     pub fn end_part(&mut self, status: State, wall_seconds: f64, runs: Counts) {
         self.status = status;
         self.runs = runs;
@@ -259,7 +263,8 @@ impl Manifest {
         }
     }
 
-    /// Whether runs or pictures of finished results are still to be made.
+    /// Returns whether finished results still have work to resume: missing plots, or runs that
+    /// timed out.
     pub fn is_to_go_on(&self) -> bool {
         self.undrawn || self.runs.timed_out > 0
     }
@@ -278,11 +283,13 @@ impl Manifest {
             }
             read => read.map_err(Error::io("read", &path))?,
         };
+
         match serde_json::from_slice::<serde_json::Value>(&text) {
             Ok(value) if value["made_by"] != PROGRAM_NAME => return Ok(None),
             Ok(value) => ensure_supported_format(&path, &value)?,
             Err(_) => {}
         }
+
         let found = match serde_json::from_slice::<Manifest>(&text) {
             Ok(manifest) => match manifest.run_count_error() {
                 None => return Ok(Some(manifest)),
@@ -294,7 +301,7 @@ impl Manifest {
         Err(refusal(&path, found, "a manifest as folkmoot wrote it", hint))
     }
 
-    /// Numbers of runs that no folder has.
+    /// Describes the inconsistency if the manifest counts more runs than were requested.
     fn run_count_error(&self) -> Option<String> {
         let Counts { ok, panicked, non_finite, timed_out, too_large } = self.runs;
         let total = [ok, panicked, non_finite, timed_out, too_large]
@@ -305,13 +312,13 @@ impl Manifest {
             .then(|| format!("more runs by status than the {} that were requested", self.asked()))
     }
 
-    /// The file's text.
+    /// Returns the manifest as pretty-printed JSON.
     pub fn text(&self) -> String {
         serde_json::to_string_pretty(self).expect("a manifest holds nothing that JSON cannot")
             + "\n"
     }
 
-    /// Writes it.
+    /// Writes `manifest.json` into `folder`, replacing it atomically.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -321,8 +328,8 @@ impl Manifest {
         atomic_write::replace_with(&path, atomic_write::bytes_writer(&path, text.as_bytes()))
     }
 
-    /// Whether the file of this name is as Folkmoot wrote it; see [`owned_files`]. Links are never
-    /// written or followed.
+    /// Returns whether the file of this name is as Folkmoot wrote it; see [`owned_files`]. Links
+    /// are never written or followed.
     pub(super) fn owns_file(&self, folder: &Path, name: &str) -> bool {
         let path = folder.join(name);
         if owned_files::is_beyond_link(folder, name) || atomic_write::is_link(&path) {
@@ -336,7 +343,7 @@ impl Manifest {
         }
     }
 
-    /// Whether all that the results consist of is as it was written.
+    /// Returns whether the folder's result files still match the manifest's `result_hash`.
     ///
     /// # Errors
     /// When a file cannot be read.
@@ -351,8 +358,8 @@ impl Manifest {
         Ok(self.result_hash.as_ref() == Some(&owned_files::combined_hash(&found)))
     }
 
-    /// Those of some files of finished results that are no longer as they were written. An older
-    /// manifest knows of all files together only, and so names all of them.
+    /// Returns the files among `names` that have changed since the results were finished. An older
+    /// manifest has only one hash for all files, so any change returns all of `names`.
     ///
     /// # Errors
     /// When a file cannot be read.
@@ -367,7 +374,7 @@ impl Manifest {
         Ok(names.iter().filter(is_other).copied().collect())
     }
 
-    /// `timing.csv`: the parts as a table.
+    /// Returns the content of `timing.csv`, with a row for each start or resumption.
     pub fn timing(&self) -> String {
         let mut table = "part,started,status,wall_seconds,threads,from,runs\n".to_owned();
         for (idx, part) in self.parts.iter().enumerate() {
@@ -398,7 +405,8 @@ fn ensure_supported_format(path: &Path, manifest: &serde_json::Value) -> Result<
     ))
 }
 
-/// An integer that any JSON reader keeps exact: a number, or text beyond 2^53.
+/// Serialises an integer so that any JSON reader keeps it exact: as a number, or as text beyond
+/// 2^53.
 pub(crate) fn exact<S: Serializer>(value: &u64, serializer: S) -> Result<S::Ok, S::Error> {
     if *value <= MAX_SAFE_INTEGER {
         serializer.serialize_u64(*value)

@@ -1,17 +1,34 @@
 //! The result folder: what an experiment leaves behind, for people, spreadsheets and papers.
 //!
 //! ```text
-//!   manifest.json   what ran, how far it is, the hash of the rest      runs.csv      one row per replicate
-//!   scenario.toml   the scenario, every default written out            series.csv    spread over replicates at each date
-//!   columns.csv     every column of every file, with its unit          summary.csv   one row per metric, with interval
-//!   timing.csv      how long it took                                   plots/        pictures
-//!   stages.csv      what each stage did                                series_raw.csv  one row per run and date, if asked for
-//!                                                                      without.csv     what differs without a rule, if one is named
+//!   manifest.json   what ran, its progress, and the hashes of the other files
+//!   scenario.toml   the scenario, every default written out
+//!   columns.csv     every column of every file, with its unit
+//!   runs.csv        one row per replicate
+//!   summary.csv     one row per metric, with interval
+//!   series.csv      spread over replicates at each date
+//!   series_raw.csv  one row per run and date, if asked for
+//!   stages.csv      what each stage did
+//!   without.csv     what differs without a rule, if one is named
+//!   timing.csv      how long it took
+//!   plots/          the plots
 //! ```
 //!
 //! Except for `manifest.json` and `timing.csv`, every byte depends only on the scenario, seed and
-//! number of replicates. During an experiment, a binary sidecar holds the data for the final
+//! number of replicates. During an experiment, a binary *sidecar* holds the data for the final
 //! tables, so memory stays constant and work can resume after a crash.
+//!
+//! Start with `claim`, which decides whether to start, resume or refuse, and takes the `lock`.
+//! `manifest` records the progress, and `version` tells which model wrote a folder. `rows` appends
+//! each run, formatted by `layout`, to `runs.csv` and to the sidecar (`journal` and
+//! `column_blocks`). `summary`, `series`, `stages` and `raw` then make the final tables, and
+//! `table_format` their Parquet copies. `checkpoint` saves the steps of other studies.
+//!
+//! Files are replaced whole: singly by `atomic_write`, and in sets by `writer` and `staging`. A
+//! file that Folkmoot did not write is never deleted, and links inside the folder are never
+//! followed.
+//!
+//! A new table needs its name in `file_names` and `owned_files`, and its columns in `columns`.
 
 mod append_only;
 mod atomic_write;

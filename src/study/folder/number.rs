@@ -2,14 +2,14 @@
 
 use std::fmt::Write;
 
-/// A cell of a table: empty for `None`.
+/// Formats a number as a table cell that reads back exactly; empty for `None`.
 pub fn cell(value: Option<f64>) -> String {
     let mut text = String::new();
     push_cell(value, &mut text);
     text
 }
 
-/// Appends the same to a row.
+/// Appends a number to `row` as a table cell, or nothing for `None`.
 ///
 /// It is the shortest decimal that reads back as the same number, with an exponent where there
 /// would be many zeros.

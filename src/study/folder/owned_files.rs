@@ -20,7 +20,7 @@ use std::sync::LazyLock;
 /// SHA-256 of files, by name.
 pub(crate) type Hashes = BTreeMap<String, String>;
 
-/// Pictures that results have.
+/// The file stems of the plots that are part of the results.
 const RESULT_PLOTS: [&str; 6] =
     ["delay_and_errors", "levers", "money", "people", "power", "throughput"];
 
@@ -50,7 +50,7 @@ pub(crate) static DERIVED_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
     sorted_file_names(tables, Kind::ALL.map(Kind::word).into_iter().chain(["boxes", "sensitivity"]))
 });
 
-/// These files and both forms of these pictures, by name.
+/// Returns the sorted names of `files` and of the PNG and SVG file of each plot in `pictures`.
 fn sorted_file_names<'n>(
     files: impl IntoIterator<Item = String>,
     pictures: impl IntoIterator<Item = &'n str>,
@@ -67,17 +67,18 @@ fn sorted_file_names<'n>(
 pub(crate) const BOOKKEEPING_FILES: [&str; 6] =
     [MANIFEST, TIMING, BLOCKS, SIDECAR, EARLIER, CHECKPOINT];
 
-/// All files that belong into a result folder.
+/// Returns the names of all files that Folkmoot may write into a result folder.
 pub(crate) fn known_file_names() -> impl Iterator<Item = &'static str> {
     DERIVED_FILES.iter().chain(RESULT_FILES.iter()).map(String::as_str).chain(BOOKKEEPING_FILES)
 }
 
-/// Whether a file belongs into a result folder.
+/// Returns whether Folkmoot may write a file of this name into a result folder.
 pub(crate) fn is_known_file(name: &str) -> bool {
     known_file_names().any(|known| known == name)
 }
 
-/// Files that a sweep may consist of, or runs of one scenario.
+/// Returns the names of the result files that a sweep may have if `of_sweep`, and otherwise those
+/// of a single scenario.
 pub(crate) fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str> {
     const SWEEP_FILE_STEMS: [&str; 4] = ["design", "experiment", "plots/levers", "points"];
     RESULT_FILES.iter().map(String::as_str).filter(move |name| {
@@ -91,18 +92,20 @@ pub(crate) fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str>
     })
 }
 
-/// Whether a file still has the hash that it was written with, if that is known. A link has none.
+/// Returns whether a file still has the hash that it was written with. False for a link, and if
+/// `hash` is `None`.
 pub(crate) fn is_as_written(path: &Path, hash: Option<&String>) -> bool {
     !atomic_write::is_link(path)
         && hash.is_some_and(|hash| identity::sha256_of(path).is_ok_and(|found| found == *hash))
 }
 
-/// Whether `plots` is a link that a name leads through: to another folder, which is not ours.
+/// Returns whether `name` lies in a subfolder, such as `plots`, that is a link and so not
+/// Folkmoot's.
 pub(crate) fn is_beyond_link(folder: &Path, name: &str) -> bool {
     name.split_once('/').is_some_and(|(inside, _)| atomic_write::is_link(&folder.join(inside)))
 }
 
-/// Where a file of a folder goes; the folder for it is made.
+/// Returns the path of the file `name` in `folder`, and creates its parent folder.
 ///
 /// # Errors
 /// When a link would lead elsewhere, and when the disk refuses.
@@ -122,7 +125,7 @@ pub(crate) fn prepare_path(folder: &Path, name: &str) -> Result<PathBuf, Error> 
     Ok(path)
 }
 
-/// The hashes of files, of those that are there.
+/// Returns the SHA-256 of each named file that exists, reusing the hashes in `known`.
 ///
 /// # Errors
 /// When one cannot be read.
@@ -142,12 +145,12 @@ pub(crate) fn hashes(
     Ok(hashes)
 }
 
-/// SHA-256 over name and content of the files that results consist of.
+/// Returns one SHA-256 over the names and hashes of these files.
 pub(crate) fn combined_hash(hashes: &Hashes) -> String {
     identity::sha256(checksum_list(hashes).as_bytes())
 }
 
-/// Hashes and names line by line, as `sha256sum` writes and checks them.
+/// Formats hashes and names line by line, as `sha256sum` writes and checks them.
 pub(crate) fn checksum_list(hashes: &Hashes) -> String {
     hashes.iter().map(|(name, hash)| format!("{hash}  {name}\n")).collect()
 }

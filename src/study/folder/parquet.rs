@@ -18,16 +18,16 @@ use std::io::{self, BufWriter};
 use std::path::Path;
 use std::sync::Arc;
 
-/// Cells of a group of rows: 8 MB.
+/// The most cells in a Parquet row group, which is 8 MB of numbers.
 const CELLS_PER_ROW_GROUP: usize = 1 << 20;
 
-/// Rows of a group at most.
+/// The most rows in a Parquet row group.
 const MAX_ROWS_PER_GROUP: usize = 1 << 16;
 
 const TEXT_COLUMNS: [&str; 6] = ["run_id", "point", "status", "metric", "unit", "method"];
 const INTEGER_COLUMNS: [&str; 3] = ["replicate", "n", "row"];
 
-/// Writes the table at `from` into a file.
+/// Converts the CSV table at `from` to Parquet, and writes it into `file`.
 ///
 /// # Errors
 /// When it cannot be read or the disk refuses.
@@ -38,6 +38,7 @@ pub(crate) fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Err
         reader.headers().map_err(read)?.iter().map(unguarded).map(str::to_owned).collect();
     let mut columns: Vec<ColumnBuffer> =
         names.iter().map(|name| ColumnBuffer::new(column_type(name, axes))).collect();
+
     let failed = |error: io::Error| Error::io("write as Parquet", from)(error);
     let writing = |error: ParquetError| failed(io::Error::other(error));
     let mut out = BufWriter::new(file);
@@ -45,6 +46,7 @@ pub(crate) fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Err
     let mut writer =
         SerializedFileWriter::new(&mut out, schema, Arc::new(writer_properties(&names, &columns)))
             .map_err(writing)?;
+
     let most = (CELLS_PER_ROW_GROUP / names.len().max(1)).clamp(1, MAX_ROWS_PER_GROUP);
     let mut row = csv::StringRecord::new();
     let mut n = 0;
@@ -63,6 +65,7 @@ pub(crate) fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Err
         if !more {
             break;
         }
+
         for (column, cell) in columns.iter_mut().zip(row.iter().map(unguarded)) {
             column
                 .push(cell)
@@ -70,11 +73,12 @@ pub(crate) fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Err
         }
         n += 1;
     }
+
     writer.close().map_err(writing)?;
     out.into_inner().map(drop).map_err(|error| failed(error.into_error()))
 }
 
-/// What a column holds, by its name.
+/// Returns a column's data type, given its name and the types of the axes.
 fn column_type(name: &str, axes: &Axes) -> ColumnType {
     match name {
         _ if axes.contains_key(name) => axes[name],
@@ -114,7 +118,7 @@ fn writer_properties(names: &[String], columns: &[ColumnBuffer]) -> WriterProper
     properties.build()
 }
 
-/// A column of the rows at hand.
+/// The buffered values of one column in the current row group.
 struct ColumnBuffer {
     /// 1 where there is a value, 0 where there is none.
     definition_levels: Vec<i16>,
@@ -137,7 +141,7 @@ impl ColumnBuffer {
         ColumnBuffer { definition_levels: Vec::new(), values }
     }
 
-    /// Adds a cell; `None` if it is not what the column holds.
+    /// Parses and buffers a cell; `None` if it is not of the column's type.
     fn push(&mut self, cell: &str) -> Option<()> {
         self.definition_levels.push(i16::from(!cell.is_empty()));
         if cell.is_empty() {
@@ -185,7 +189,7 @@ mod tests {
     use ::parquet::file::reader::{FileReader, SerializedFileReader};
     use ::parquet::record::Field;
 
-    /// Every cell of a file as the CSV would say it.
+    /// Reads every cell of a Parquet file, formatted as in a CSV table.
     fn cells(path: &Path) -> Vec<Vec<String>> {
         let reader = SerializedFileReader::new(File::open(path).expect("it is there"))
             .expect("it is Parquet");
@@ -220,9 +224,11 @@ mod tests {
             text += &format!("{row:016x},{row},ok,\"{} h, or so\",{value}\n", row % 5);
         }
         std::fs::write(&table, &text).expect("it can be written");
+
         let axes = Axes::from([("window".to_owned(), ColumnType::Text)]);
         write(&table, &axes, &mut File::create(&copy).expect("it can be made"))
             .unwrap_or_else(|error| panic!("{error}"));
+
         let reader = SerializedFileReader::new(File::open(&copy).expect("it is there"))
             .expect("it is Parquet");
         assert!(reader.metadata().num_row_groups() > 1);
@@ -233,6 +239,7 @@ mod tests {
                 "no dictionary of numbers"
             );
         }
+
         let mut csv = csv::Reader::from_reader(text.as_bytes());
         let expected = csv
             .records()

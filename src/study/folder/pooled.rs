@@ -19,20 +19,21 @@ const IMBALANCE_METRIC: &str = id::POWER_IMBALANCE;
 #[derive(Default)]
 pub(crate) struct Decisiveness {
     fair_shares: Vec<f64>,
-    /// Column of the metric.
+    /// The index of the column of `IMBALANCE_METRIC`.
     imbalance_column: Option<usize>,
-    /// Columns of the shares, by group.
+    /// The index of the column of each group's share of decisive votes.
     share_columns: Vec<usize>,
-    /// Columns of the decisions, by kind.
+    /// The index of the column of each kind's number of decisions.
     decision_columns: Vec<usize>,
-    /// Decisions, by group.
+    /// The number of decisions in which each group was decisive, over all runs.
     decisive_totals: Vec<f64>,
-    /// The distance without one run, for each of the runs; `None` once it is undefined.
+    /// The pooled imbalance with each run left out in turn; `None` once any of these is undefined.
     jackknife_distances: Option<Vec<f64>>,
 }
 
 impl Decisiveness {
-    /// Nothing seen yet; `columns` are those of the scenario, with their numbers in the table.
+    /// Creates an empty pool. `columns` are the scenario's metrics, with their indices in the
+    /// table.
     pub(crate) fn new<'c>(
         scenario: &Scenario,
         columns: impl IntoIterator<Item = (usize, &'c Column)>,
@@ -55,20 +56,21 @@ impl Decisiveness {
         pooled
     }
 
-    /// The columns that it has to see.
+    /// Returns the range of columns that `count` and `leave_out` need.
     pub(crate) fn columns(&self) -> Option<Range<usize>> {
         let all = || self.share_columns.iter().chain(&self.decision_columns);
         Some(*all().min()?..all().max()? + 1)
     }
 
-    /// First look at a run: counts it. `cells` are the columns from `first` on.
+    /// Adds a run's counts to the totals, in the first pass. `cells` are the columns from `first`
+    /// on.
     pub(crate) fn count(&mut self, first: usize, cells: &[f64]) {
         if let Some(counts) = self.decisive_counts(first, cells) {
             self.decisive_totals.iter_mut().zip(counts).for_each(|(sum, count)| *sum += count);
         }
     }
 
-    /// Second look at a run, when all are counted: leaves it out.
+    /// Records the imbalance without this run for the jackknife, in the second pass.
     pub(crate) fn leave_out(&mut self, first: usize, cells: &[f64]) {
         let Some(counts) = self.decisive_counts(first, cells) else { return };
         let rest: Vec<f64> =
@@ -79,8 +81,8 @@ impl Decisiveness {
         }
     }
 
-    /// Puts what all runs say together in the place of the mean over runs, where this is the column
-    /// of the metric.
+    /// Replaces the mean over runs by the pooled imbalance and its jackknife interval, if `column`
+    /// is the imbalance metric's.
     pub(crate) fn correct(&self, column: usize, answer: &mut Statistics) {
         let summary = answer.summary.as_mut().filter(|_| self.imbalance_column == Some(column));
         let (Some(summary), Some(estimate)) =
@@ -100,8 +102,8 @@ impl Decisiveness {
         });
     }
 
-    /// Decisions of one run in which each group was decisive; `None` if the run decided nothing, or
-    /// failed.
+    /// Returns the number of one run's decisions in which each group was decisive; `None` if the
+    /// run decided nothing, or failed.
     fn decisive_counts(&self, first: usize, cells: &[f64]) -> Option<Vec<f64>> {
         let of = |place: &usize| Some(cells[*place - first]).filter(|value| !value.is_nan());
         let decisions: f64 = self.decision_columns.iter().filter_map(of).sum();
@@ -112,7 +114,8 @@ impl Decisiveness {
     }
 }
 
-/// Shows the rows to those that pool them, twice; `order` holds the place of each row among them.
+/// Feeds every row to its pool twice: to count it, and then for the jackknife. `order` maps a row
+/// to the index of its pool.
 ///
 /// # Errors
 /// When the rows cannot be read.
@@ -138,7 +141,8 @@ mod tests {
     use super::*;
     use folkmoot_model::metrics::Columns;
 
-    /// What two groups' decisive decisions, of ten each run, say together.
+    /// Returns the pooled imbalance of two groups, given how often each was decisive in each run of
+    /// ten decisions.
     fn found(runs: &[[f64; 2]]) -> stats::Summary {
         let text = &std::fs::read_to_string("../../scenarios/attacker_alone.toml")
             .expect("a shipped scenario");
@@ -147,6 +151,7 @@ mod tests {
         let mut pooled = Decisiveness::new(&scenario, columns.all().enumerate());
         pooled.fair_shares = vec![0.0; scenario.groups.len()];
         pooled.fair_shares[..2].copy_from_slice(&[0.5, 0.5]);
+
         let row = |run: &[f64; 2]| -> Vec<f64> {
             let mut group = 0;
             let value = |column: &Column| match column.family() {
@@ -160,6 +165,7 @@ mod tests {
             };
             columns.all().map(value).collect()
         };
+
         for see in [Decisiveness::count, Decisiveness::leave_out] {
             runs.iter().for_each(|run| see(&mut pooled, 0, &row(run)));
         }

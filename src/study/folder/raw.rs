@@ -15,13 +15,13 @@ use std::fs::File;
 use std::io::{BufRead, BufReader, BufWriter, Write};
 use std::path::Path;
 
-/// Its first line.
+/// Returns the header line of `series_raw.csv`.
 pub fn header(layout: &Layout) -> String {
     format!("run_id,point,replicate,day,{}\n", layout.dated.join(","))
 }
 
-/// Writes it, in the order of `runs.csv`, whose first cells its rows begin with; `order` holds the
-/// point of each row, `threads` share the work.
+/// Writes `series_raw.csv`, in the order of `runs.csv` and with the same key cells. `order` holds
+/// the point of each row.
 ///
 /// # Errors
 /// When the rows cannot be read or the disk refuses.
@@ -35,6 +35,7 @@ pub(crate) fn write(
     let path = folder.path().join(RUNS);
     let mut table =
         BufReader::new(File::open(&path).map_err(Error::io("read", &path))?).lines().skip(1);
+
     folder.fill(RAW, |file| {
         let mut out = BufWriter::new(file);
         let mut wrong = out.write_all(header(layout).as_bytes()).err();
@@ -45,6 +46,7 @@ pub(crate) fn write(
                 wrong.get_or_insert(error);
                 Vec::new()
             });
+
             let lines = |(row, head): (usize, &String)| {
                 format_run_rows(
                     layout,
@@ -59,13 +61,14 @@ pub(crate) fn write(
                 wrong = wrong.take().or_else(|| out.write_all(text.as_bytes()).err());
             }
         })?;
+
         wrong
             .or_else(|| out.flush().err())
             .map_or(Ok(()), |source| Err(Error::io("write", &folder.path().join(RAW))(source)))
     })
 }
 
-/// Refuses a finished folder that lacks the table: the values that it would be made of are gone.
+/// Refuses a finished folder that lacks `series_raw.csv`: the values to build it from are gone.
 ///
 /// # Errors
 /// When it is not there.
@@ -82,14 +85,14 @@ pub fn refuse_missing(folder: &Path) -> Result<(), Error> {
     ))
 }
 
-/// The first three cells of a row, with the commas behind them.
+/// Returns the first three cells of a row, each with its trailing comma.
 fn key_cells(mut line: String) -> String {
     let end = line.match_indices(',').nth(2).map_or(0, |(at, _)| at + 1);
     line.truncate(end);
     line
 }
 
-/// The lines of a run, whose values come date by date.
+/// Formats a run's lines of `series_raw.csv`, from values that come date by date.
 fn format_run_rows(
     layout: &Layout,
     head: &str,

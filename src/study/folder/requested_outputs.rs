@@ -18,31 +18,31 @@ use std::path::{Path, PathBuf};
 /// The list of hashes in folders without a manifest.
 pub const WRITTEN: &str = ".written";
 
-/// What became of files.
+/// The files that `write_outputs` wrote, left alone or renamed.
 #[derive(Default)]
 pub struct Delivery {
-    /// Those that were written.
+    /// The paths of the files that were written.
     pub written: Vec<PathBuf>,
-    /// Those that had been there and were to stay.
+    /// The paths of existing files that were left alone, because `force` was not set.
     pub kept: Vec<PathBuf>,
     /// New names of files that somebody else had put in their places.
     pub aside: Vec<PathBuf>,
 }
 
-/// How files are left in a folder.
+/// The options of `write_outputs_on`.
 #[derive(Default)]
 pub struct Terms<'t> {
     /// Whether files that are there already are replaced.
     pub force: bool,
-    /// How the names begin of files that this command may have written earlier. Those that it does
-    /// not write now are taken away.
+    /// The name prefixes of files that this command may have written earlier. Such files are
+    /// removed unless they are written again now.
     pub earlier: &'t [&'t str],
-    /// Refuses the write, at a time when nobody else can change the folder.
+    /// A check that can refuse the write. It runs while the folder is locked.
     pub check: Option<&'t dyn Fn() -> Result<(), Error>>,
 }
 
-/// Leaves files in a folder, which is made, all of them or none; an empty one takes away what lies
-/// under its name. What is there already stays unless `force` says otherwise.
+/// Writes files into a folder, all of them or none, and creates the folder if needed. Empty content
+/// removes the file of that name. Existing files stay unless `force` is set.
 ///
 /// # Errors
 /// When another process holds the folder for long, and when the disk refuses; the old files are
@@ -74,10 +74,12 @@ pub fn write_outputs_on(
     let _folder = Folder::lock_with_retries(path, LOCK_RETRIES)?;
     let mut writer = Writer::lock(path)?;
     terms.check.map_or(Ok(()), |check| check())?;
+
     let mut manifest = Manifest::read(path)?;
     let mut alone = read_written_hashes(path);
     let outdated = outdated_names(&alone, files, terms.earlier);
     let mut left = Delivery::default();
+
     for (name, bytes) in
         files.iter().copied().chain(outdated.iter().map(|name| (name.as_str(), &[][..])))
     {
@@ -94,6 +96,7 @@ pub fn write_outputs_on(
             left.kept.push(place);
             continue;
         }
+
         let existing = match &manifest {
             // Other commands may be reading the results, and would miss the file.
             Some(manifest) if manifest.owns_file(path, name) => Existing::Overwrite,
@@ -105,11 +108,13 @@ pub fn write_outputs_on(
             alone.remove(name);
             continue;
         }
+
         let hash = writer.put(name, bytes, existing)?;
         let known = manifest.as_mut().map_or(Some(&mut alone), |manifest| manifest.files.as_mut());
         known.into_iter().for_each(|known| drop(known.insert(name.to_owned(), hash.clone())));
         left.written.push(place);
     }
+
     let known = match &manifest {
         Some(manifest) => manifest.files.as_ref().map(|_| (MANIFEST, manifest.text())),
         None => Some((WRITTEN, owned_files::checksum_list(&alone))),
@@ -121,7 +126,8 @@ pub fn write_outputs_on(
     Ok(left)
 }
 
-/// Returns the listed files whose names begin in one of these ways, but for the new ones.
+/// Returns the names in `listed` that start with one of `beginnings` and are not among the new
+/// `files`.
 fn outdated_names(listed: &Hashes, files: &[(&str, &[u8])], beginnings: &[&str]) -> Vec<String> {
     // Anybody may have edited the list, so a name must stay in the folder that its beginning names.
     let is_earlier = |name: &&String| {
@@ -145,18 +151,18 @@ pub fn written_list(files: &[(&str, Vec<u8>)]) -> String {
     )
 }
 
-/// The hashes of what we wrote into a folder without a manifest; where nobody says, nothing there
-/// is ours.
+/// Reads the hashes of the files that Folkmoot wrote into a folder without a manifest. Without the
+/// list, no file there counts as Folkmoot's.
 fn read_written_hashes(folder: &Path) -> Hashes {
     let text = Limit::SMALL.read_text(&folder.join(WRITTEN)).unwrap_or_default();
     let lines = text.lines().filter_map(|line| line.split_once("  "));
     lines.map(|(hash, name)| (name.to_owned(), hash.to_owned())).collect()
 }
 
-/// Refuses a folder with results as the place of tables that are no part of them.
+/// Refuses a result folder as the destination of tables that are not part of its results.
 ///
 /// # Errors
-/// When it is one, and when its manifest cannot be read.
+/// When `folder` holds results, and when its manifest cannot be read.
 pub fn refuse_results(folder: &Path) -> Result<(), Error> {
     let Some(manifest) = Manifest::read(folder)? else { return Ok(()) };
     let found = format!("results of `{}`", manifest.name);

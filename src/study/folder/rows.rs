@@ -20,28 +20,28 @@ use std::io::{self, BufReader, Read};
 use std::ops::Range;
 use std::path::Path;
 
-/// Values held in memory at once while the tables of the end are made: 1 MB, or one column for each
-/// that is asked for.
+/// The most values held in memory while the final tables are made, which is 1 MB. At least one
+/// whole column is always read.
 const MAX_VALUES_IN_MEMORY: usize = 1 << 17;
 
 /// Tells whether a run is the next one in the schedule.
 type IsDue<'f> = &'f mut dyn FnMut(&Run) -> bool;
 
-/// The rows of a run under way.
+/// The rows of a running experiment, kept in `runs.csv` and its binary sidecar.
 pub struct Rows {
     layout: Layout,
     runs_csv: AppendOnlyFile,
     journal: AppendOnlyFile,
     column_blocks: Blocks,
     run_counts: Counts,
-    /// The rows after the last full block, field after field of each.
+    /// The fields of the rows after the last full block, row by row.
     pending_rows: Vec<u64>,
 }
 
 impl Rows {
-    /// Opens the rows in a folder and keeps the beginning that is whole in both files and belongs
-    /// to this layout; all else is cut off. In an empty folder that is nothing at all. `due` says
-    /// of each row whether it is the one that has its turn.
+    /// Opens the rows in a folder. Keeps the leading rows that are complete in both `runs.csv` and
+    /// the sidecar and match `layout`, and truncates the rest. `due` says of each row whether it is
+    /// the next in the schedule.
     ///
     /// # Errors
     /// When a file cannot be opened, read or cut.
@@ -68,22 +68,22 @@ impl Rows {
         Ok(rows)
     }
 
-    /// The shape of the rows.
+    /// Returns the layout of the rows.
     pub fn layout(&self) -> &Layout {
         &self.layout
     }
 
-    /// Whether the next row begins a block.
+    /// Returns whether the next row begins a column block.
     pub fn at_block(&self) -> bool {
         self.pending_rows.is_empty()
     }
 
-    /// Whole rows so far, by status.
+    /// Returns the number of complete rows so far, by status.
     pub fn counts(&self) -> Counts {
         self.run_counts
     }
 
-    /// Adds a row.
+    /// Appends one run to the journal and to `runs.csv`.
     ///
     /// # Errors
     /// When the disk refuses. A row that only the journal has is cut off when the run is taken up
@@ -98,7 +98,8 @@ impl Rows {
         self.flush_full_block()
     }
 
-    /// Adds many rows. What a crash leaves of them may end with the last full block.
+    /// Appends a batch of runs, bypassing the journal. After a crash, only the rows up to the last
+    /// full block may be recovered.
     ///
     /// # Errors
     /// When the disk refuses. The table then ends with the rows before.
@@ -120,8 +121,8 @@ impl Rows {
         Ok(())
     }
 
-    /// Gives the values of columns, some of them at a time: for each one value per row; NaN where a
-    /// row has none.
+    /// Calls `take` with these columns, as many at a time as the memory budget allows. Each column
+    /// has one value per row, with NaN for a missing value.
     ///
     /// # Errors
     /// When they cannot be read.
@@ -147,7 +148,8 @@ impl Rows {
         Ok(())
     }
 
-    /// Gives some metrics of every row, with the row's number from 0; NaN where it has no value.
+    /// Calls `take` with each row's index, from 0, and its values in `columns`; NaN stands for a
+    /// missing value.
     ///
     /// # Errors
     /// When they cannot be read.
@@ -165,8 +167,8 @@ impl Rows {
         })
     }
 
-    /// Gives some metrics of the rows part by part: the number of the first row of the part, and
-    /// for each metric its values; NaN where a row has none.
+    /// Calls `take` for each block of rows, with the index of its first row and the values of each
+    /// of `columns`; NaN stands for a missing value.
     ///
     /// # Errors
     /// When they cannot be read.
@@ -217,13 +219,15 @@ impl Rows {
         self.journal.truncate_to(journal::HEADER_LEN)
     }
 
-    /// Reads how much of the files is whole and alike.
+    /// Loads the leading rows on which `runs.csv`, the sidecar and the schedule agree, and returns
+    /// how far they reach.
     fn recover_consistent_rows(&mut self, due: IsDue) -> io::Result<ConsistentPrefix> {
         let mut table = BufReader::with_capacity(1 << 16, File::open(&self.runs_csv.path)?);
         let head = &self.layout.header;
         if !next_bytes_match(&mut table, head.as_bytes())? {
             return Ok(ConsistentPrefix::default());
         }
+
         let mut common =
             ConsistentPrefix { table_bytes: head.len() as u64, ..ConsistentPrefix::default() };
         let n_fields = self.layout.n_fields();
@@ -236,6 +240,7 @@ impl Rows {
             }
             self.pending_rows.clear();
         }
+
         let mut journal = BufReader::new(File::open(&self.journal.path)?);
         common.has_journal_rows =
             next_bytes_match(&mut journal, &journal::header(self.layout.n_values()))?;
@@ -250,7 +255,8 @@ impl Rows {
         Ok(common)
     }
 
-    /// Keeps a row if the table says the same and it has its turn.
+    /// Keeps a row of the sidecar if it matches the next line of `runs.csv` and is next in the
+    /// schedule. Returns whether it was kept.
     fn recover_row(
         &mut self,
         row: &[u64],
@@ -271,7 +277,7 @@ impl Rows {
         Ok(true)
     }
 
-    /// Cuts off what is not common, and writes what a fresh beginning needs.
+    /// Truncates all files to the recovered rows, and writes any missing headers.
     fn truncate_to_prefix(&mut self, common: &ConsistentPrefix) -> Result<(), Error> {
         self.runs_csv.truncate_to(common.table_bytes)?;
         if common.table_bytes == 0 {
@@ -294,16 +300,16 @@ impl Rows {
     }
 }
 
-/// What the files of a run under way have in common.
+/// The extent of the leading rows on which `runs.csv` and the sidecar agree.
 #[derive(Default)]
 struct ConsistentPrefix {
-    /// Bytes of the table.
+    /// The valid length of `runs.csv`, in bytes.
     table_bytes: u64,
-    /// Whether the rows after them are those of the journal.
+    /// Whether the rows after the last full block were read from a valid journal.
     has_journal_rows: bool,
 }
 
-/// Whether the next bytes are these.
+/// Reads the next bytes of a file, and returns whether they equal `expected`.
 fn next_bytes_match(file: &mut impl Read, expected: &[u8]) -> io::Result<bool> {
     let mut found = vec![0; expected.len()];
     Ok(journal::read_exact_or_eof(file, &mut found)? && found == expected)

@@ -11,14 +11,14 @@ use rayon::prelude::*;
 /// The quantiles of a spread.
 pub(crate) const QUANTILES: [f64; 5] = [0.05, 0.25, 0.5, 0.75, 0.95];
 
-/// One metric at one date.
+/// The distribution of one metric over the runs at one reporting date.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Spread {
-    /// Metric.
+    /// The id of the metric.
     pub metric: String,
     /// Runs that have a value.
     pub n: usize,
-    /// How they spread.
+    /// The day, with the mean and quantiles of the values.
     pub date: Date,
 }
 
@@ -34,7 +34,7 @@ pub struct Date {
 }
 
 impl Date {
-    /// A date of which all quantiles are known, or none.
+    /// Creates the spread on one day. The quantiles are kept only if all five are known.
     pub fn new(day: f64, mean: Option<f64>, quantiles: [Option<f64>; 5]) -> Date {
         let quantiles = match quantiles {
             [Some(a), Some(b), Some(c), Some(d), Some(e)] => Some([a, b, c, d, e]),
@@ -52,7 +52,7 @@ impl Date {
         Date::new(day, mean, QUANTILES.map(|p| stats::quantile(&values, p)))
     }
 
-    /// The same in another unit.
+    /// Returns the spread with its mean and quantiles multiplied by `factor`.
     #[must_use]
     pub fn times(self, factor: f64) -> Date {
         let quantiles = self.quantiles.map(|all| all.map(|value| factor * value));
@@ -60,7 +60,8 @@ impl Date {
     }
 }
 
-/// The spreads of finished runs of one scenario, date by date; `threads` share the work.
+/// Returns the spread of each metric at each reporting date, over the finished runs of one
+/// scenario, ordered by date.
 ///
 /// # Errors
 /// When the sidecar cannot be read.
@@ -81,12 +82,12 @@ pub(crate) fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, E
     Ok(spreads)
 }
 
-/// How the values that are there spread.
+/// Returns the spread of a metric's values on one day, ignoring NaN.
 pub(crate) fn spread(day: f64, metric: String, values: &[f64]) -> Spread {
     Spread { metric, n: known(values).count(), date: Date::of(day, values) }
 }
 
-/// The table.
+/// Returns the content of `series.csv`.
 pub(crate) fn to_csv(spreads: &[Spread]) -> Vec<u8> {
     table::csv(
         std::iter::once(column_names(OF_SERIES).collect())
@@ -94,7 +95,7 @@ pub(crate) fn to_csv(spreads: &[Spread]) -> Vec<u8> {
     )
 }
 
-/// The row of a spread, in the order of [`OF_SERIES`].
+/// Formats a spread as a row, in the order of [`OF_SERIES`].
 pub(crate) fn row(spread: &Spread) -> [String; 9] {
     let Date { day, mean, quantiles } = spread.date;
     let [q05, q25, q50, q75, q95] = quantiles.map_or([None; 5], |all| all.map(Some)).map(cell);

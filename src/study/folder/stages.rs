@@ -9,7 +9,7 @@ use folkmoot_base::text::unguarded;
 use folkmoot_model::metrics::{StageCounts, StageTotals};
 use folkmoot_model::scenario::Scenario;
 
-/// The table of finished runs of one scenario.
+/// Returns the content of `stages.csv` for the finished runs of one scenario.
 ///
 /// # Errors
 /// When the sidecar cannot be read.
@@ -29,7 +29,8 @@ pub(crate) fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error>
     ))
 }
 
-/// What the table of a finished folder says; nothing where a version wrote it that kept none.
+/// Reads `stages.csv` from a finished folder; empty if an older version wrote the folder without
+/// that table.
 ///
 /// # Errors
 /// When it cannot be read.

@@ -59,11 +59,13 @@ impl Staging {
         super::atomic_write::flush(&file)
     }
 
-    /// Takes steps 1 to 3, from the journal on.
+    /// Commits the staged changes: writes the journal, moves the old files out, and moves the new
+    /// files in.
     pub(crate) fn apply(&self, changes: &[Change]) -> Result<(), Error> {
         let rename = |from: &Path, to: &Path, place: &Path| {
             fs::rename(from, to).map_err(Error::io("write", place))
         };
+
         if let [
             Change {
                 name,
@@ -76,6 +78,7 @@ impl Staging {
             let place = self.folder.join(name);
             return rename(&self.new_file(0), &place, &place);
         }
+
         self.write_journal(changes).map_err(Error::io("write", &self.folder))?;
         for (index, change) in changes.iter().enumerate() {
             let place = self.folder.join(&change.name);
@@ -85,6 +88,7 @@ impl Staging {
                 OldFile::SetAside(name) => rename(&place, &self.folder.join(name), &place)?,
             }
         }
+
         for (index, change) in
             changes.iter().enumerate().rev().filter(|(_, change)| change.hash.is_some())
         {
@@ -152,6 +156,7 @@ impl Staging {
             OldFile::SetAside(name) => is_inside(&change.name) && is_inside(name),
             _ => is_inside(&change.name),
         };
+
         let changes = read_journal(&self.folder)
             .ok()
             .filter(|changes| !is_link(&self.path()) && changes.iter().all(is_sound));
@@ -206,7 +211,7 @@ impl Staging {
         Ok(aside)
     }
 
-    /// Takes step 4.
+    /// Removes the journal, and then the rest of the staging folder.
     pub(crate) fn remove(&self) -> io::Result<()> {
         let journal = journal_path(&self.folder);
         if exists(&journal) {

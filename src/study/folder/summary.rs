@@ -6,57 +6,57 @@ use folkmoot_base::stats::{Interval, Kind, Method, Summary, quantile_interval};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::Scenario;
 
-/// Level of every interval.
+/// The confidence level of every interval.
 pub const LEVEL: f64 = 0.95;
 
-/// What the replicates say of one metric.
+/// A metric with its summary over the replicates.
 pub struct Finding {
     /// The metric.
     pub metric: Column,
-    /// Over the runs that have a value; `None` if no run has.
+    /// The mean, interval and quantiles over the runs that have a value; `None` if no run has one.
     pub summary: Option<Summary>,
 }
 
-/// What the replicates say of one metric, without its name.
+/// The statistics of one metric over the replicates, without the metric's name.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Statistics {
-    /// Over the runs that have a value; `None` if no run has.
+    /// The mean, interval and quantiles over the runs that have a value; `None` if no run has one.
     pub summary: Option<Summary>,
     /// Interval of the median over runs.
     pub median: Option<Interval>,
 }
 
 impl Statistics {
-    /// Sums up the values of those runs that have one, in the order of the runs: sums must not
-    /// depend on anything else. Leaves them sorted.
+    /// Summarises the values of a metric, and leaves them sorted. Pass them in the order of the
+    /// runs: floating-point sums must not depend on anything else.
     pub fn of(values: &mut [f64], kind: Kind) -> Statistics {
         let summary = Summary::and_sort(values, kind, LEVEL);
         Statistics { summary, median: quantile_interval(values, 0.5, LEVEL) }
     }
 
-    /// The same with the name of the metric.
+    /// Pairs the summary with its metric.
     pub fn about(self, metric: &Column) -> Finding {
         Finding { metric: metric.clone(), summary: self.summary }
     }
 }
 
-/// The values that are there.
+/// Returns the values that are not missing (NaN).
 pub fn known(values: &[f64]) -> impl Iterator<Item = f64> {
     values.iter().copied().filter(|value| !value.is_nan())
 }
 
-/// The table.
+/// Returns the content of `summary.csv` for one scenario.
 pub(crate) fn to_csv<'a>(answers: impl Iterator<Item = (&'a Column, &'a Statistics)>) -> Vec<u8> {
     let rows = answers.map(|(metric, answer)| row(metric, answer));
     table::csv(std::iter::once(columns::column_names(columns::OF_SUMMARY).collect()).chain(rows))
 }
 
-/// The row of a metric, in the order of [`columns::OF_SUMMARY`].
+/// Formats a metric's row, in the order of [`columns::OF_SUMMARY`].
 pub(crate) fn row(metric: &Column, answer: &Statistics) -> Vec<String> {
     cells(&metric.id, columns::unit(metric.unit), answer.summary.as_ref(), answer.median)
 }
 
-/// The same of a metric of which only id and unit are known.
+/// Formats a row of `summary.csv` for a metric of which only id and unit are known.
 pub(crate) fn cells(
     id: &str,
     unit: &str,
@@ -65,6 +65,7 @@ pub(crate) fn cells(
 ) -> Vec<String> {
     let of = |value: fn(&Summary) -> f64| cell(summary.map(value));
     let interval = summary.and_then(|summary| summary.interval);
+
     vec![
         id.to_owned(),
         unit.to_owned(),
@@ -98,7 +99,8 @@ pub fn read_back(folder: &Folder, scenario: &Scenario) -> Result<Vec<Finding>, E
     Ok(findings)
 }
 
-/// Gives the rows of `summary.csv`: what stands before the metric's id, and what the metric says.
+/// Calls `take` with the first cell and the statistics of each row of `summary.csv`. `before` is
+/// the number of columns before the metric's id.
 ///
 /// # Errors
 /// When it is not there or is no such table.
@@ -112,7 +114,8 @@ pub(crate) fn each_answer(
     })
 }
 
-/// What a row says behind its first cells; `None` where the metric has no value.
+/// Parses the statistics in a row of `summary.csv`, after its first `before` cells; `None` if the
+/// metric has no value.
 fn parse_statistics(row: &csv::StringRecord, before: usize) -> Option<Statistics> {
     let cell = |place: usize| row.get(before + place).filter(|cell| !cell.is_empty());
     let number = |place: usize| cell(place)?.parse::<f64>().ok();

@@ -6,7 +6,7 @@ use csv::StringRecord;
 use folkmoot_base::text::guarded;
 use std::path::Path;
 
-/// A text as a cell: in quotes where it would otherwise be several.
+/// Formats a text as a CSV cell: quoted if needed, and guarded against being read as a formula.
 pub(crate) fn csv_cell(text: &str) -> String {
     let mut cell = String::new();
     push_csv_cell(text, &mut cell);
@@ -23,7 +23,7 @@ pub(crate) fn push_csv_cell(text: &str, row: &mut String) {
     }
 }
 
-/// The rows as CSV; the first is the header.
+/// Formats rows as CSV; the first row is the header.
 pub fn csv<R: IntoIterator<Item = String>>(rows: impl IntoIterator<Item = R>) -> Vec<u8> {
     let mut writer = csv::WriterBuilder::new().flexible(false).from_writer(Vec::new());
     for row in rows {
@@ -33,7 +33,7 @@ pub fn csv<R: IntoIterator<Item = String>>(rows: impl IntoIterator<Item = R>) ->
     writer.into_inner().expect("memory does not fail")
 }
 
-/// Gives every row of a table that we wrote, without the header.
+/// Calls `take` with every row of a CSV table that Folkmoot wrote, without the header.
 ///
 /// # Errors
 /// When it is not there or is no such table.
@@ -47,7 +47,7 @@ pub(crate) fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Resu
     Ok(())
 }
 
-/// The cells of one line.
+/// Splits one line of CSV into its cells.
 pub(crate) fn cells(line: &str) -> Vec<String> {
     let mut table =
         csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(line.as_bytes());

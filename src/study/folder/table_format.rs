@@ -9,18 +9,18 @@ use super::{Folder, Manifest, POINTS, RAW};
 use crate::error::{Error, refusal};
 use crate::plan::Plan;
 
-/// In which forms tables are written.
+/// The file formats in which tables are written.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Format {
-    /// As CSV.
+    /// CSV only.
     #[default]
     Csv,
-    /// As Parquet too.
+    /// CSV, and a Parquet copy of each table.
     Parquet,
 }
 
-/// What each axis of a plan holds, where its tables have Parquet copies at all: whole numbers,
-/// numbers, or texts if any point has one.
+/// Returns the Parquet column type of each axis of a plan: the narrowest of integer, number and
+/// text that fits all its values. Empty if `format` is CSV.
 pub fn axes_for(plan: &Plan, format: Format) -> Axes {
     if format == Format::Csv {
         return Axes::new();
@@ -39,11 +39,11 @@ pub fn axes_for(plan: &Plan, format: Format) -> Axes {
     plan.axes.iter().enumerate().map(|(at, axis)| (axis.path.clone(), of(at))).collect()
 }
 
-/// Forms in which results that are added to are written: those asked for, and those that the folder
-/// has; the course of every run is one too.
+/// Returns the table format, and whether to write every run's time series, for results that are
+/// resumed. Parquet and the series are written if requested, or if the folder already has them.
 ///
 /// # Errors
-/// When this build does not write one of them.
+/// When this build cannot write the resulting format.
 pub fn forms(
     folder: &Folder,
     before: &Manifest,
@@ -55,10 +55,10 @@ pub fn forms(
     refuse(format).map(|()| (format, raw || has(RAW)))
 }
 
-/// Refuses a form that this build does not write.
+/// Refuses a table format that this build cannot write.
 ///
 /// # Errors
-/// When it is Parquet and that was left out.
+/// When the format is Parquet and the feature `parquet` is off.
 pub fn refuse(format: Format) -> Result<(), Error> {
     if format == Format::Csv || cfg!(feature = "parquet") {
         return Ok(());
@@ -72,8 +72,8 @@ pub fn refuse(format: Format) -> Result<(), Error> {
     ))
 }
 
-/// Gives every table of a folder its Parquet copy, or takes away the Parquet copies of what was
-/// there before.
+/// Writes a Parquet copy of every table in a folder if `format` asks for it, and removes any copies
+/// that are outdated.
 ///
 /// # Errors
 /// When the disk refuses.

@@ -5,20 +5,20 @@ use crate::error::{Error, refusal};
 use crate::runs::MODEL_VERSION;
 use std::path::Path;
 
-/// The release of format 0. It called its model 0.1.0, but its results differ from those of model
-/// 0.1.0.
+/// The commit of the release that wrote format 0. It called its model 0.1.0, but its results differ
+/// from those of model 0.1.0.
 const FORMAT_0_COMMIT: &str = "1af6806";
 
-/// The release of format 1, which defines model 0.1.0.
+/// The commit of the release that wrote format 1, which defines model 0.1.0.
 const FORMAT_1_COMMIT: &str = "867b4b4";
 
 impl Manifest {
-    /// The folder's format; see [`FORMAT_VERSION`](super::FORMAT_VERSION).
+    /// Returns the folder's format; see [`FORMAT_VERSION`](super::FORMAT_VERSION).
     pub fn format(&self) -> u32 {
         self.format_version.unwrap_or(u32::from(self.files.is_some()))
     }
 
-    /// Whether this build simulates the model that produced the folder's rows.
+    /// Returns whether this build simulates the model that produced the folder's rows.
     pub fn is_current_model(&self) -> bool {
         self.model() == (MODEL_VERSION, None)
     }
@@ -34,14 +34,14 @@ impl Manifest {
         (&self.model_version, (!is_versioned).then(|| self.short_commit()))
     }
 
-    /// The model version for JSON output. The commit is appended for a model that had no version of
-    /// its own: `0.1.0+1af6806`.
+    /// Returns the model version for JSON output. The commit is appended for a model that had no
+    /// version of its own: `0.1.0+1af6806`.
     pub fn model_label(&self) -> String {
         let (version, commit) = self.model();
         commit.map_or_else(|| version.to_owned(), |commit| format!("{version}+{commit}"))
     }
 
-    /// The first seven digits of the commit that wrote the folder, or `unknown`.
+    /// Returns the first seven digits of the commit that wrote the folder, or `unknown`.
     pub fn short_commit(&self) -> &str {
         self.commit.get(..7).unwrap_or(&self.commit)
     }
@@ -64,8 +64,8 @@ impl Manifest {
         }
     }
 
-    /// The error for a request that needs the folder's own model; `action` completes "Use that
-    /// build to ...".
+    /// Returns the error for a request that needs the folder's own model; `action` completes "Use
+    /// that build to ...".
     pub fn model_mismatch(&self, folder: &Path, action: &str) -> Error {
         let hint = format!(
             "this build simulates a different model. Use {} to {action}",
@@ -75,7 +75,7 @@ impl Manifest {
         refusal(folder, format!("results of {}", self.describe_model()), expected, hint)
     }
 
-    /// The error for adding runs to a folder of another model.
+    /// Returns the error for adding runs to a folder of another model.
     pub(crate) fn model_mismatch_error(&self, folder: &Path) -> Error {
         self.model_mismatch(folder, "add runs to this folder, or start a new one with `--out DIR`; the stored rows stay readable")
     }

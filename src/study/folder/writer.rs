@@ -12,23 +12,23 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-/// How often a writer asks for a folder that another holds: for 30 seconds.
+/// The number of retries for a folder that another writer has locked, which take 30 seconds.
 const LOCK_RETRIES: u32 = 600;
 
 /// What to do with a file that has the name already. A link counts as the file; its target is never
 /// touched.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Existing {
-    /// Remove it before any new file comes.
+    /// Removes the old file before any new file is moved in.
     Remove,
-    /// Leave it until the new file takes its place: for a file that must never be missing, such as
-    /// a manifest.
+    /// Leaves the old file until the new file takes its place: for a file that must never be
+    /// missing, such as a manifest.
     Overwrite,
-    /// Rename it, `summary.csv` to `summary.kept.csv`.
+    /// Renames the old file, such as `summary.csv` to `summary.kept.csv`.
     SetAside,
 }
 
-/// Changes to the files of one folder, which no other writer has meanwhile. Dropping it without
+/// A transaction on the files of one folder, which it keeps locked. Dropping it without
 /// [`Writer::commit`] changes nothing.
 ///
 /// Name first the file without which readers reject the others: it is missing for as long as the
@@ -41,7 +41,7 @@ pub struct Writer {
 }
 
 impl Writer {
-    /// Waits for a folder, and takes back a write that was interrupted there.
+    /// Waits for a folder's lock, and rolls back any write that was interrupted there.
     ///
     /// # Errors
     /// When the folder is missing, another process holds it for long, or the disk refuses.
@@ -74,7 +74,7 @@ impl Writer {
         if exists(&folder.join(STAGING)) { Writer::lock(folder)?.commit() } else { Ok(Vec::new()) }
     }
 
-    /// Adds a file by its path within the folder, and returns its SHA-256.
+    /// Stages a file for the commit, by its path within the folder, and returns its SHA-256.
     ///
     /// # Errors
     /// When the disk refuses, or a folder would be replaced.
@@ -93,7 +93,8 @@ impl Writer {
         Ok(hash)
     }
 
-    /// Takes a file away, if it is there.
+    /// Stages the removal of a file, or its renaming if `existing` is `SetAside`. A missing file is
+    /// ignored.
     ///
     /// # Errors
     /// When a folder would be removed.
@@ -155,7 +156,7 @@ pub fn folder_and_name(path: &Path) -> (&Path, &Path) {
     (path.parent().unwrap_or(path), path.file_name().unwrap_or_default().as_ref())
 }
 
-/// Writes a file, whether one is there or not; its folder is made.
+/// Writes or atomically replaces one file, and creates its folder if needed.
 ///
 /// # Errors
 /// When the disk refuses; the old file is then still there.

@@ -8,7 +8,7 @@ use crate::rights::{describe_taking_part_in, differ_in_time_to_retract};
 use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_base::text::capital;
 
-/// The place of the habits among the notes. It is empty until they have been counted.
+/// The index of the note on the simulated habits. That note is empty until they have been counted.
 const PLACE_OF_RECORDS: usize = 1;
 
 const NOT_SIMULATED: &str = "Not simulated: bargaining and lobbying; whether people find the rules \

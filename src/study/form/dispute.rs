@@ -9,13 +9,16 @@ use folkmoot_base::rules::exit::Takes;
 use folkmoot_model::attack::Role;
 use folkmoot_model::metrics::id;
 
-/// Staged disputes have few runs, so smaller differences in a share are noise.
+/// The least difference in a share that marks a line as differing. Staged disputes have few runs,
+/// so smaller differences are noise.
 const MIN_DIFFERENCE: f64 = 0.05;
 
-/// A smaller share would be printed as none.
+/// The least share of all money that a side must stop in a row for the row to be listed. A smaller
+/// share would be printed as none.
 const MIN_SHOWN_SHARE: f64 = 0.005;
 
-/// Returns the section; `None` where nobody has a dispute to stage, and nobody attacks.
+/// Builds the section "Power balance in a dispute"; `None` if there is no dispute to stage and no
+/// theft.
 pub(super) fn section(results: &Results) -> Option<FormSection> {
     let mut lines = Vec::new();
     for power in &results.rights.sides {

@@ -14,8 +14,9 @@ pub struct SimulatedForm {
 }
 
 impl SimulatedForm {
-    /// Returns this form of an event, given the `calm` form of the same rule sets without the event.
-    /// Section 4 comes first, since an event changes no rule, and it includes any money stolen.
+    /// Returns this form of an event, with the figures of `calm`, the same rule sets without the
+    /// event, in brackets. Section 4 comes first, since an event changes no rule, and it includes
+    /// any money stolen.
     pub fn beside(mut self, calm: &SimulatedForm) -> ComparisonForm {
         let mut sections = std::mem::take(&mut self.form.sections);
         sections.retain(|section| section.id != "overall");
@@ -40,7 +41,8 @@ impl SimulatedForm {
         ComparisonForm { sections, ..self.form }
     }
 
-    /// Returns the useful work on one base: the present rules without the event.
+    /// Returns the line of useful work, as an index on which the present rules without the event
+    /// are 100.
     fn work_line(&self, own: Option<&FormLine>, calm: &SimulatedForm) -> FormLine {
         let index = |of: &SimulatedForm, set: usize| {
             Some(100.0 * (*of.useful_work.get(set)?)? / calm.base?)

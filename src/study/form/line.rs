@@ -30,7 +30,7 @@ pub struct FormLine {
     pub label: String,
     /// Small print below the label; may be empty.
     pub note: String,
-    /// One for each rule set.
+    /// The line's cell under each rule set.
     pub cells: Vec<FormCell>,
     /// Whether the rule sets differ here. Layouts tint such a line, or set the others in grey.
     pub differs: bool,
@@ -58,7 +58,7 @@ pub enum Subject {
     Clause(String),
 }
 
-/// A line under one rule set.
+/// The content of one line of the form under one rule set.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct FormCell {
     /// The number in the text, if there is exactly one to compare.

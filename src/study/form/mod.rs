@@ -1,16 +1,30 @@
 //! The fixed form of every comparison: five sections, with a column for each rule set.
 //!
 //! ```text
-//!   the rules --> changes, rules ---------------------+
-//!   staged disputes --> dispute                       +--> ComparisonForm --> terminal | page | JSON
-//!   paired runs --> throughput, assumptions ----------+
+//!   the rules --> changes, rules ------------+
+//!   staged disputes --> dispute              +--> ComparisonForm --> terminal | page | JSON
+//!   paired runs --> throughput, assumptions -+
 //! ```
 //!
 //! The rules that differ decide which lines appear; the size of a result never does. A figure is
 //! about one step, row or named group. What is unknown reads "not computed", never "the same".
 //! Layouts hold no condition on a result.
 //!
-//! Start with `line`, which has the parts of a form. Each section has a module of its name.
+//! Start with `line`, which has the parts of a form: a section has lines, and a line has a cell for
+//! each rule set. Each section has a module of its name:
+//!
+//! 1. `changes` words every difference between the rule sets.
+//! 2. `rules` counts, without simulating, who can approve, block or pay themselves.
+//! 3. `dispute` shows what each side can stop or withdraw, and what an attack takes.
+//! 4. `throughput` shows waits, effort and outcomes, with the missed quorums from `quorums`.
+//! 5. `assumptions` says what the figures rest on.
+//!
+//! `results` turns findings into cells, each with its `verdict`. `pending` fills a form whose runs
+//! have not ended, `event` sets the figures under an event beside those without it, and `html`
+//! renders the form.
+//!
+//! Here a *row* is a row of the table of who decides what: one kind of decision in one band of
+//! costs. A *step* is a stage, and a row's *way* is the stages that its requests can enter.
 
 mod assumptions;
 mod changes;
@@ -52,7 +66,7 @@ const OVERALL: [&str; 4] = ["stop_share", "mean_wait", "useful_work", "money_sto
 /// One rule set or several, as every report lays them out.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ComparisonForm {
-    /// One for each rule set; the first is the present one.
+    /// The heading of each rule set; the first is the present rules.
     pub columns: Vec<FormColumn>,
     pub sections: Vec<FormSection>,
 }
@@ -60,11 +74,11 @@ pub struct ComparisonForm {
 /// The heading of a rule set.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct FormColumn {
-    /// `Now`, `Proposed` or `Option 2`.
+    /// The column's label: `Now`, `Proposed` or `Option 2`.
     pub side: String,
     /// What people call the rule set.
     pub name: String,
-    /// Its author's description; may be empty.
+    /// The scenario author's description of the rule set; may be empty.
     pub summary: String,
 }
 
@@ -85,7 +99,8 @@ impl ComparisonForm {
     pub fn of_columns(sets: &[&Scenario], names: &[String]) -> ComparisonForm {
         let mut columns = Vec::new();
         for (at, (set, name)) in sets.iter().zip(names).enumerate() {
-            // A variant of the first file inherits its summary, which does not describe the variant.
+            // A variant of the first file inherits its summary, which does not describe the
+            // variant.
             let is_inherited = at > 0 && set.summary == sets[0].summary;
             let summary = if is_inherited { String::new() } else { set.summary.clone() };
             columns.push(FormColumn {
@@ -186,7 +201,7 @@ impl ComparisonForm {
 }
 
 impl FormSection {
-    /// Returns whether its cells follow from the rules alone.
+    /// Returns whether the section's cells follow from the rules alone, without simulation.
     pub fn is_from_rules(&self) -> bool {
         ["changes", "rules"].contains(&self.id)
     }

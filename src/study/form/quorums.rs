@@ -8,7 +8,8 @@ use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{capital, verb_ending_after};
 use folkmoot_model::scenario::Scenario;
 
-/// Quorums are counted in few runs, so smaller differences are noise.
+/// The least difference in the share of missed quorums that counts. Quorums are counted in few
+/// runs, so smaller differences are noise.
 const MIN_DIFFERENCE: f64 = 0.05;
 
 /// Returns a line for the meetings and for the written votes of each body that needs a quorum.

@@ -22,13 +22,13 @@ pub(super) struct Results<'a> {
     pub stated: Runs<'a>,
 }
 
-/// The runs of all rule sets under one supposition.
+/// The runs of all rule sets, either with the attack or with nobody dishonest.
 pub(super) struct Runs<'a> {
     first: &'a Scenario,
     pub comparison: &'a Comparison,
-    /// Who does what in them, to follow "if"; `None` if everybody is honest.
+    /// The attack in the runs, as a clause to follow "if"; `None` if everybody is honest.
     pub attack: Option<String>,
-    /// Each further rule set against the first.
+    /// The findings on each further rule set against the first.
     findings: Vec<Findings>,
 }
 
@@ -92,7 +92,8 @@ impl Runs<'_> {
         self.findings.iter().all(|all| all.get(metric).is_some_and(|it| it.base.is_some()))
     }
 
-    /// Returns the cell of a metric that has no pair.
+    /// Returns a cell with a metric's plain mean under one rule set, for when there is no paired
+    /// finding.
     fn mean(&self, set: usize, metric: &str) -> FormCell {
         let quantity = Quantity::of(metric, self.first);
         let Some(mean) = self.comparison.mean(set, quantity.metric_id()) else {

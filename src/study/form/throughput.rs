@@ -49,7 +49,8 @@ fn horizon(results: &Results) -> String {
     duration_words(results.sets[0].clock.days(results.sets[0].horizon))
 }
 
-/// Returns the wait of each changed row, and below several their mean.
+/// Returns a line with the wait of each changed row and, if there are several, a line with their
+/// mean.
 fn waits(results: &Results) -> Vec<FormLine> {
     let rows = &results.authority.table.rows;
     let scope = results.sets[0].scope.as_deref();
@@ -114,7 +115,8 @@ pub(super) fn add_workloads(changes: &mut FormSection, sets: &[&Scenario], autho
     }
 }
 
-/// `about 13 a year, 42 % of the money requested`; empty without figures.
+/// Describes the requests in the rows `about`: `about 13 a year, 42 % of the money requested`.
+/// Empty without figures.
 fn describe_workload(about: &[Subject], sets: &[&Scenario], authority: &Authority) -> String {
     let rows = || authority.table.rows.iter().zip(&authority.figures);
     let is_meant = |row: &Row| about.iter().any(|subject| includes(subject, row));

@@ -2,8 +2,10 @@
 //! baseline.
 //!
 //! ```toml
-//! cases    = "drained_share > 15%"                                  # `folkmoot discover` says where
-//! baseline = { "review.optimistic.window" = "72 hours", seats = 2 } # paths of levers, or ends of them
+//! # `folkmoot discover` finds where these cases occur.
+//! cases    = "drained_share > 15%"
+//! # The keys are paths of levers, or their ends.
+//! baseline = { "review.optimistic.window" = "72 hours", seats = 2 }
 //! ```
 
 use super::file::Experiment;
@@ -12,19 +14,19 @@ use super::point::Point;
 use folkmoot_model::scenario::{Problem, Problems, quantity};
 use std::ops::Range;
 
-/// What is wanted.
+/// The analyses that an experiment file requests after its runs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Analysis {
     /// A condition that marks cases, as `folkmoot discover --where` takes it.
     pub cases: Option<String>,
-    /// The setting that the others are compared with: numbers of levers and their values, as tables
-    /// show them.
+    /// The setting that the others are compared with: the indices of levers and their values, as
+    /// tables show them.
     pub baseline: Vec<(usize, String)>,
-    /// Whether the design is one that tells what outcomes depend on.
+    /// Whether the design is one for sensitivity analysis.
     pub depends: bool,
 }
 
-/// What is wanted of these points.
+/// Returns the analyses that an experiment requests, with its baseline checked against `points`.
 ///
 /// # Errors
 /// When the baseline names no lever, or not one setting that is run.
@@ -48,6 +50,7 @@ fn resolve_baseline(
     let wrong = |span: &Range<usize>, message: String| {
         experiment.document.problem(Some(span.clone()), message)
     };
+
     let mut parts = Vec::new();
     for (path, span, value) in &experiment.baseline {
         let axis = named(path, &paths).map_err(|what| Problems::from(wrong(span, what)))?;
@@ -58,6 +61,7 @@ fn resolve_baseline(
         };
         parts.push((axis.ok_or_else(none)?, value.shown()));
     }
+
     let same = |cell: &str, value: &str| {
         cell == value || quantity(cell).is_some_and(|one| quantity(value) == Some(one))
     };
@@ -65,6 +69,7 @@ fn resolve_baseline(
     let mut settings: Vec<usize> = points.iter().filter(fits).map(|point| point.lever).collect();
     settings.sort_unstable();
     settings.dedup();
+
     let describe =
         |message: &str, hint: &str| -> Problem { wrong(&first.1, message.to_owned()).hint(hint) };
     match settings.len() {

@@ -1,11 +1,15 @@
 //! An experiment axis: a scenario path and the values that it takes.
 //!
 //! ```toml
-//! "captured.drained_above" = ["10%", "20%"]                      # values, tables and lists among them
-//! "people.core.count"      = { from = 3, to = 7, step = 2 }      # a range
+//! # Listed values, which may be tables or lists.
+//! "captured.drained_above" = ["10%", "20%"]
+//! # Ranges.
+//! "people.core.count" = { from = 3, to = 7, step = 2 }
 //! "decisions.a.route.b.optimistic.window" = { from = 1, to = 14, step = 1, unit = "days" }
-//! "people.core.context"    = { uniform = [0.2, 0.8] }            # a distribution, for designs that sample
-//! "people.core.theta"      = { uniform = [0.1, "core.context"] } # a bound may be an earlier axis
+//! # A distribution, for designs that sample.
+//! "people.core.context" = { uniform = [0.2, 0.8] }
+//! # A bound may be an earlier axis.
+//! "people.core.theta" = { uniform = [0.1, "core.context"] }
 //! ```
 
 use super::dependent_bounds::{self, Between};
@@ -19,25 +23,25 @@ use serde::Deserialize;
 use std::ops::Range;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
-/// What an axis may be.
+/// The values that an axis can take.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Domain {
-    /// One of these.
+    /// An explicit list of values, or a stepped range expanded into one.
     Listed(Vec<Value>),
-    /// A number drawn from a law, and how it is written.
+    /// A number drawn from a distribution, and the notation in which it is written.
     Drawn(Distribution, Notation),
-    /// What stands between bounds of which another axis sets one.
+    /// A range with at least one bound that another axis sets.
     Between(Between),
 }
 
-/// A path of the scenario and what may stand there.
+/// A key path of the scenario that an experiment varies, and the values that it can take.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
-    /// Dotted path.
+    /// The dotted key path in the scenario.
     pub path: String,
-    /// Place of the path in the experiment.
+    /// The byte range of the path in the experiment file.
     pub span: Range<usize>,
-    /// What may stand there.
+    /// The values that the axis can take.
     pub levels: Domain,
 }
 
@@ -47,10 +51,11 @@ impl Axis {
         problem.text.starts_with(&format!("--set {}=", self.path))
     }
 
-    /// Reads what stands at a path; `above` are the axes that its bounds may name.
+    /// Parses the axis for `path` from its TOML `node`. `above` are the earlier axes, which its
+    /// bounds may name.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// If the node is not a non-empty list, a valid range or a distribution.
     pub fn read(
         document: &Document,
         path: &str,
@@ -70,6 +75,7 @@ impl Axis {
                 return Err(document.problem(Some(node.span()), message).hint(hint).into());
             }
         };
+
         if matches!(&levels, Domain::Listed(values) if values.is_empty()) {
             return Err(document
                 .problem(Some(node.span()), "expected at least one value, found none")
@@ -79,17 +85,18 @@ impl Axis {
         Ok(Axis { path: path.to_owned(), span, levels })
     }
 
-    /// The first value that is listed again.
+    /// Returns the first value that the axis lists twice.
     pub fn repeated(&self) -> Option<&Value> {
         let Domain::Listed(values) = &self.levels else { return None };
         let mut seen = std::collections::BTreeSet::new();
         values.iter().find(|value| !seen.insert(&value.text))
     }
 
-    /// The value at a place between 0 and 1, where the axes above have these values.
+    /// Returns the axis's value at the quantile `place`, from 0 to 1, given the values of the axes
+    /// above it.
     ///
     /// # Errors
-    /// In words, when the bounds leave no room there.
+    /// A message if those values leave no room between its bounds.
     pub fn at(&self, place: f64, above: &[Value]) -> Result<Value, String> {
         match &self.levels {
             Domain::Listed(values) => Ok(value_at_quantile(place, values)),
@@ -129,6 +136,7 @@ fn read_range_or_distribution(
         };
         to.insert(key.clone(), value.clone());
     }
+
     let worded =
         |error: toml::de::Error| Problems::from(document.worded(&error, Some(node.span())));
     let part =
@@ -139,6 +147,7 @@ fn read_range_or_distribution(
             .map_err(|message| document.problem(Some(node.span()), message).hint(RANGE_HINT))?;
         Ok(Domain::Listed(values.map(|value| Value { span: Some(node.span()), ..value }).collect()))
     };
+
     match parse_units(&rest)
         .filter(|_| form.unit.is_none())
         .as_ref()
@@ -153,6 +162,7 @@ fn read_range_or_distribution(
         }
         _ => {}
     }
+
     if dependent_bounds::has_named_bound(&rest) {
         return Between::read(document, node, &rest, form, |word| find_bounding_axis(word, above))
             .map(Domain::Between);
@@ -162,6 +172,7 @@ fn read_range_or_distribution(
         let DistributionSpec(law) = DistributionSpec::deserialize(part(rest)).map_err(worded)?;
         return Ok(Domain::Drawn(law, form));
     }
+
     let SteppedRange { from, to, step } =
         SteppedRange::deserialize(part(rest)).map_err(|error| {
             let problem = document.worded(&error, Some(node.span()));
@@ -188,6 +199,7 @@ fn parse_units(table: &DeTable) -> Option<(Vec<f64>, String)> {
     };
     let texts: Vec<&str> =
         nodes.into_iter().map(|node| node.get_ref().as_str()).collect::<Option<_>>()?;
+
     let units = texts.iter().map(|text| {
         text.trim_start_matches(|c: char| c.is_ascii_digit() || "._ ".contains(c)).to_owned()
     });
@@ -199,6 +211,7 @@ fn parse_units(table: &DeTable) -> Option<(Vec<f64>, String)> {
     };
     let ((scale, size), unit) =
         units.filter_map(sized).max_by(|one, other| other.0.1.total_cmp(&one.0.1))?;
+
     let in_unit = |text: &&str| {
         quantity(text)
             .filter(|(other, _)| *other == scale)
@@ -325,7 +338,7 @@ mod dependent_bound_tests {
     use super::*;
     use crate::plan::design::{Design, Samples, Walks};
 
-    /// The axes of a table, read one after the other.
+    /// Parses axes from their paths and TOML values, in order.
     fn axes(lines: &[(&str, &str)]) -> Result<Vec<Axis>, String> {
         let text: String =
             lines.iter().map(|(path, value)| format!("{path:?} = {value}\n")).collect();
@@ -370,6 +383,7 @@ mod dependent_bound_tests {
             ("low", "{ uniform = [1, \"high\"] }"),
             ("x", "{ uniform = [0, 1] }"),
         ];
+
         for design in [
             Design::Morris(Walks { walks: 6 }),
             Design::Saltelli(Samples { samples: 8 }),
@@ -389,6 +403,7 @@ mod dependent_bound_tests {
                 );
             }
         }
+
         let stepped = [
             ("n", "{ uniform = [1, 5], whole = true }"),
             ("m", "{ from = 1, to = \"n\", step = 1 }"),
@@ -430,6 +445,7 @@ mod dependent_bound_tests {
                 "{first} {second}"
             );
         }
+
         let zip = settings(&Design::Zip, &[("a", "[1, 2]"), ("b", &to("a"))]);
         assert_eq!(
             zip,

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-/// Names of paths, by their ends; `*` stands for any word, and `{}` for what people call the first
-/// of these.
+/// The built-in display names of axes, by the end of their path. `*` matches any segment, and `{}`
+/// is replaced by the display name of the first such segment.
 #[rustfmt::skip]
 const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("route.*.when.cost_above", "cost that needs the {}"),
@@ -50,8 +50,8 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("exit.notice.length", "notice before leaving"),
 ];
 
-/// Names of axes in the order of their paths, each of them once. `names` are what the author calls
-/// an end of a path, and what people call the parts of the scenario.
+/// Returns a distinct display name for each axis, in the order of `paths`. `names` holds the
+/// author's names for ends of paths, and for the parts of the scenario.
 pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
     let all: Vec<String> = paths
         .iter()
@@ -74,7 +74,7 @@ pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
     paths.iter().zip(&all).map(unique).collect()
 }
 
-/// The first word of a path that none of its namesakes has in that place.
+/// Returns the first segment of `path` that none of the other `namesakes` has in that position.
 fn distinguishing_word<'a>(path: &'a str, namesakes: &[&str]) -> Option<&'a str> {
     let others = || namesakes.iter().filter(|other| **other != path);
     let is_unique =
@@ -104,13 +104,13 @@ fn built_in_name(
     fits.then(|| words.replace("{}", &owner))
 }
 
-/// The end of a path that no other has.
+/// Returns the shortest end of `path` that no other path has, with spaces for dots and underscores.
 fn name_from_path(path: &str, paths: &[&str]) -> String {
     short(path, paths).replace(['.', '_'], " ")
 }
 
-/// The short name, and the word before it where it is a single word: `count` says less than
-/// `core.count`.
+/// Returns `short`, an end of `path`, with the preceding segment added if it has only one: `count`
+/// says less than `core.count`.
 pub fn two_words(path: &str, short: String) -> String {
     if short.contains('.') {
         return short;
@@ -123,12 +123,12 @@ pub fn two_words(path: &str, short: String) -> String {
     before.map_or(short.clone(), |word| format!("{word}.{short}"))
 }
 
-/// Whether a path ends in these words, or is all of them.
+/// Returns whether `path` ends in the whole segments of `end`, or equals it.
 pub fn ends_in(path: &str, end: &str) -> bool {
     path.strip_suffix(end).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
 }
 
-/// The shortest end of a path, in whole words, that no other path has.
+/// Returns the shortest end of `path`, in whole segments, that no other of `paths` has.
 pub fn short(path: &str, paths: &[&str]) -> String {
     let words: Vec<&str> = path.split('.').collect();
     let ends = (1..=words.len()).map(|n| words[words.len() - n..].join("."));
@@ -136,11 +136,11 @@ pub fn short(path: &str, paths: &[&str]) -> String {
     own.next().unwrap_or_else(|| path.to_owned())
 }
 
-/// The number of the axis that a word names: by its path, or an end of it that no other path has.
-/// `None` if there is none.
+/// Returns the index of the axis that `word` names, by its path or by an end of it; `None` if no
+/// axis matches.
 ///
 /// # Errors
-/// In words, when several paths end so.
+/// A message if several paths end in `word`.
 pub fn named(word: &str, paths: &[&str]) -> Result<Option<usize>, String> {
     let mut matching = (0..paths.len()).filter(|&idx| ends_in(paths[idx], word));
     match (matching.next(), matching.next()) {

@@ -12,7 +12,7 @@ pub(super) struct AxisWarnings {
 }
 
 struct AxisWarning {
-    /// As the first point has it, at the line of the axis.
+    /// The warning as the first point gave it, located at the axis's line in the experiment.
     problem: Problem,
     axis: usize,
     n_points: usize,

@@ -9,7 +9,8 @@ use super::value::Value;
 use folkmoot_base::format::{distinct, money};
 use folkmoot_model::scenario::{NONE, Scenario, UNCHANGED};
 
-/// What a reader must know before the finding, in sentences without a capital or a full stop.
+/// A warning on how to read a sweep's results, and its fix. Both are sentences without a capital or
+/// a full stop.
 #[derive(Clone, Debug)]
 pub struct Caveat {
     /// What is wrong.
@@ -81,7 +82,9 @@ impl SharedLimit<'_> {
         limits
     }
 
-    /// Returns `None` if a step still takes over at the lower one's limit, or a step or a limit was taken out.
+    /// Describes the gap or overlap between the two stages' cost limits in `scenario`. Returns
+    /// `None` if a stage still takes over at the lower stage's limit, or if a stage or a limit was
+    /// removed.
     fn describe_break(&self, scenario: &Scenario) -> Option<String> {
         let route = &scenario.kinds.iter().find(|kind| kind.name == self.kind)?.route;
         let guard =

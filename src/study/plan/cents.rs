@@ -7,10 +7,10 @@ use super::file::Experiment;
 use super::value::{Notation, Value};
 use folkmoot_model::scenario::Term;
 
-/// Tried where an axis has no typical value of its own.
+/// The amount with which a key is probed if its axis has no typical value.
 const ANY_AMOUNT: f64 = 1_000.0;
 
-/// Returns the places of those axes whose key refuses a fraction of a cent.
+/// Returns the indices of the axes whose key refuses a fraction of a cent.
 pub(super) fn axes_in_cents(experiment: &Experiment, axes: &[Axis]) -> Vec<usize> {
     (0..axes.len()).filter(|at| takes_whole_cents(experiment, &axes[*at])).collect()
 }

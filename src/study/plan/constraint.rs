@@ -4,7 +4,7 @@
 use super::named;
 use folkmoot_model::scenario::{NONE, number};
 
-/// `left relation right`.
+/// An inequality between axes or numbers that every design point must satisfy.
 #[derive(Clone, Debug)]
 pub(crate) struct Constraint {
     left: Operand,
@@ -14,7 +14,7 @@ pub(crate) struct Constraint {
 
 #[derive(Clone, Debug)]
 enum Operand {
-    /// The axis of this number.
+    /// The value of the axis with this index.
     Axis(usize),
     /// A quantity as [`number`] reads it.
     Number(f64),
@@ -40,8 +40,8 @@ impl Constraint {
         })
     }
 
-    /// Whether the values of a point meet it; of a part that was taken out nothing is asked, and
-    /// another value that is no number meets nothing.
+    /// Returns whether the axis values of a point satisfy the constraint. It always holds if either
+    /// side's part was removed, and fails for any other value that is not a number.
     pub(crate) fn holds(&self, values: &[String]) -> bool {
         let is_gone = |side: &Operand| matches!(side, Operand::Axis(idx) if values[*idx] == NONE);
         if is_gone(&self.left) || is_gone(&self.right) {

@@ -1,8 +1,8 @@
-//! An axis with a bound set by another axis, such as no more objections than partners.
+//! An axis with a bound set by another axis, such as no more approvals than partners.
 //!
 //! ```toml
 //! "people.partners.count" = { from = 2, to = 6, step = 1 }
-//! "decisions.a.route.b.optimistic.objections.seats" = { from = 1, to = "partners.count", step = 1 }
+//! "decisions.a.route.b.council.approvals" = { from = 1, to = "partners.count", step = 1 }
 //! "people.partners.theta" = { uniform = [0.1, "partners.context"] }
 //! ```
 //!
@@ -13,7 +13,7 @@ use super::value::{Notation, Value, stepped_values, value_at_quantile};
 use folkmoot_model::scenario::{Document, Node, Problem, Problems, number};
 use toml::de::{DeTable, DeValue};
 
-/// What stands between two bounds.
+/// A stepped range or a uniform distribution whose bounds can be the values of earlier axes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Between {
     /// Lower and upper bound.
@@ -26,11 +26,12 @@ pub struct Between {
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Bound {
     Number(f64),
-    /// The axis of this number in the same table.
+    /// The value of the axis with this index in the same table.
     Axis(usize),
 }
 
-/// Whether a bound of a range or of a uniform law is a word.
+/// Returns whether a bound of a range or of a uniform distribution is a string, which names an
+/// axis.
 pub(crate) fn has_named_bound(table: &DeTable) -> bool {
     let is_word = |node: &Node| matches!(node.get_ref(), DeValue::String(_));
     let uniform = table.get("uniform").and_then(|node| node.get_ref().as_array());
@@ -60,6 +61,7 @@ impl Between {
         let missing = || {
             expected().hint("`{ from = 1, to = \"partners.count\", step = 1 }`, `{ uniform = [0.1, \"core.context\"] }`")
         };
+
         let (low, high, step) = match table.get("uniform").map(Node::get_ref) {
             Some(DeValue::Array(bounds)) if bounds.len() == 2 && table.len() == 1 => {
                 (bounds.first(), bounds.get(1), None)
@@ -71,12 +73,14 @@ impl Between {
                 Some(table.get("step").filter(|_| table.len() == 3).ok_or_else(missing)?),
             ),
         };
+
         let read_step = |step: &Node| -> Result<f64, Problems> {
             let hint = "write a plain number, and its unit as in `unit = \"days\"`";
             let refused = || wrong(step, "expected a step above 0".to_owned()).hint(hint).into();
             plain_number(step).filter(|step| *step > 0.0).ok_or_else(refused)
         };
         let step = step.map(read_step).transpose()?;
+
         let bound = |node: Option<&Node>| -> Result<Bound, Problems> {
             let node = node.ok_or_else(missing)?;
             let DeValue::String(word) = node.get_ref() else {
@@ -95,7 +99,7 @@ impl Between {
         Ok(Between { bounds: [bound(low)?, bound(high)?], step, notation: form })
     }
 
-    /// The value at a place between 0 and 1, where the axes above have these values.
+    /// Returns the value at the quantile `place`, from 0 to 1, given the values of the axes above.
     ///
     /// # Errors
     /// In words, when the bounds leave no room there.
@@ -106,7 +110,8 @@ impl Between {
         Ok(self.notation.quantile(self.resolve_bounds(above)?, place))
     }
 
-    /// All its values, where the axes above have these; none for an axis without a step.
+    /// Returns every value of the range, given the values of the axes above; empty for an axis
+    /// without a step.
     ///
     /// # Errors
     /// In words, when the bounds leave no room there.
@@ -116,7 +121,7 @@ impl Between {
         Ok(stepped_values([low, high.max(low), step], self.notation.unit.clone())?.collect())
     }
 
-    /// The bounds in its own unit.
+    /// Returns the lower and upper bound in this axis's unit, given the values of the axes above.
     fn resolve_bounds(&self, above: &[Value]) -> Result<[f64; 2], String> {
         let size = number(&self.notation.value(1.0).shown()).unwrap_or(1.0);
         let of = |bound: Bound| match bound {

@@ -28,19 +28,19 @@ pub enum Design {
     Saltelli(Samples),
 }
 
-/// How many samples.
+/// The size of a sampled design.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Samples {
-    /// Samples, from 1.
+    /// The number of samples; at least 1.
     pub samples: usize,
 }
 
-/// How many walks.
+/// The size of a Morris design.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Walks {
-    /// Walks, from 1.
+    /// The number of trajectories; at least 1.
     pub walks: usize,
 }
 
@@ -50,14 +50,15 @@ pub(crate) const MAX_SETTINGS: usize = 100_000;
 /// Most axes in `[levers]`, in `[worlds]` or in a table of points.
 pub(crate) const MAX_AXES: usize = 1000;
 
-/// Most values that they may have together.
+/// The most values that a design may have: its settings times its axes.
 const MAX_VALUES: usize = 3_000_000;
 
-/// What is wrong with a design: message and way out.
+/// An error in a design: its message, and a hint on how to fix it.
 pub(crate) type DesignError = (String, &'static str);
 
 impl Design {
-    /// Whether axes may be laws, and settings may repeat.
+    /// Returns whether the design draws samples. Its axes may then be distributions, and its
+    /// settings may repeat.
     pub fn samples(&self) -> bool {
         match self {
             Design::Grid | Design::Zip | Design::Table(_) => false,
@@ -69,8 +70,8 @@ impl Design {
         }
     }
 
-    /// The settings: one value per axis each. No axes make one setting, that of the scenario
-    /// itself.
+    /// Returns the design's settings, each with one value per axis. Without axes there is one
+    /// setting, the unchanged scenario.
     ///
     /// # Errors
     /// When the axes do not fit the design, or there are too many settings.
@@ -78,6 +79,7 @@ impl Design {
         if axes.is_empty() {
             return Ok(vec![Vec::new()]);
         }
+
         let setting = |sample: &Sample| {
             let mut values = Vec::with_capacity(axes.len());
             for (axis, place) in axes.iter().zip(sample) {
@@ -88,6 +90,7 @@ impl Design {
             }
             Ok(values)
         };
+
         match self {
             Design::Grid => grid_points(axes),
             Design::Zip => zipped_points(
@@ -105,11 +108,11 @@ impl Design {
         }
     }
 
-    /// The places in the unit cube that settings come from, row by row; none for a design that does
-    /// not sample.
+    /// Returns the points in the unit cube from which the settings are made, row by row; empty for
+    /// a design that does not sample.
     ///
     /// # Errors
-    /// When there are too many, or too many axes.
+    /// When there are too many samples or axes, or a Sobol' sample size is not a power of two.
     pub fn samples_of(&self, axes: &[Axis], seed: u64) -> Result<Vec<Sample>, DesignError> {
         let source = Source { seed, paths: axes.iter().map(|axis| axis.path.as_str()).collect() };
         let check_size = |n| check_design_size(n, axes);
@@ -134,7 +137,8 @@ impl Design {
     }
 }
 
-/// What to say where the bounds of an axis leave no room.
+/// Returns the error for an axis whose bounds leave no room, quoting the values of the axes above
+/// it.
 fn empty_bounds_error(axis: &Axis, axes: &[Axis], above: &[Value], wrong: &str) -> DesignError {
     let at: Vec<String> = axes
         .iter()
@@ -178,7 +182,7 @@ fn check_sobol_size(n: usize, dimensions: usize) -> Result<usize, DesignError> {
     Ok(n)
 }
 
-/// The values of an axis that has a list.
+/// Returns an axis's listed values, or an error if it is a distribution or depends on another axis.
 fn listed_values(axis: &Axis) -> Result<&[Value], DesignError> {
     match &axis.levels {
         Domain::Listed(values) => Ok(values),
@@ -205,6 +209,7 @@ fn needs_sampling_error(axis: &Axis) -> DesignError {
 fn grid_points(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
     let lengths = axes.iter().filter_map(|axis| listed_values(axis).ok()).map(<[Value]>::len);
     check_design_size(lengths.fold(1, usize::saturating_mul), axes)?;
+
     let mut settings = vec![Vec::new()];
     for axis in axes {
         let mut longer = Vec::new();
@@ -220,6 +225,7 @@ fn grid_points(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
                 }
                 Domain::Listed(_) | Domain::Drawn(..) => listed_values(axis)?.to_vec(),
             };
+
             check_design_size(longer.len() + values.len(), axes)?;
             longer.extend(
                 values
@@ -287,6 +293,7 @@ mod tests {
         let message = |design: &Design, axes: &[Axis]| {
             design.settings(axes, 1).expect_err("it does not fit").0
         };
+
         assert_eq!(
             message(&Design::Zip, &axes),
             "expected axes of equal length, found 2 values and 3"

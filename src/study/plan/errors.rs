@@ -5,7 +5,7 @@ use super::file::{Experiment, Overrides};
 use super::value::Value;
 use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario, Term, report};
 
-/// The seed of every point is that of its axis, or one for all.
+/// Refuses an experiment that both varies the seed as an axis and sets one seed for all points.
 pub(crate) fn refuse_two_seeds(
     experiment: &Experiment,
     instead: Overrides,
@@ -55,6 +55,7 @@ pub(crate) fn check_comparable(
             "amounts are not converted: compare shares and times, not sums of money or value delivered",
         ),
     ];
+
     let mut errors = Vec::new();
     let mut warnings = Vec::new();
     let files = &experiment.scenarios;
@@ -67,6 +68,7 @@ pub(crate) fn check_comparable(
         else {
             continue;
         };
+
         let message = format!(
             "expected the {key} of `{}`, {expected}, found {}",
             files[0].name(),
@@ -75,10 +77,11 @@ pub(crate) fn check_comparable(
         let problem = experiment.document.problem(Some(file.span.clone()), message).hint(hint);
         if key == "currency" { warnings.push(problem.warning()) } else { errors.push(problem) }
     }
+
     if errors.is_empty() { Ok(warnings) } else { Err(Problems(errors)) }
 }
 
-/// Refuses more runs than anybody can wait for, or read.
+/// Refuses an experiment whose points times replicates exceed `MOST_RUNS`.
 pub(crate) fn refuse_too_many_runs(
     document: &Document,
     points: usize,
@@ -96,7 +99,8 @@ pub(crate) fn refuse_too_many_runs(
         .into())
 }
 
-/// Adds the problems of a point, once each, and put where the experiment says what is wrong.
+/// Adds the problems `found` in a point's scenario to `problems`, once each, located at the axis or
+/// value in the experiment that caused them.
 pub(crate) fn add_point_problems(
     problems: &mut Vec<Problem>,
     found: Problems,
@@ -119,9 +123,10 @@ pub(crate) fn add_point_problems(
                     value.span.clone().unwrap_or(axis.span.clone())
                 };
                 if problems.iter().any(|known| known.span.as_ref() == Some(&span)) {
-                    // A law gives another wrong number at every point.
+                    // A distribution gives another wrong number at every point.
                     continue;
                 }
+
                 let said = experiment
                     .document
                     .problem(Some(span), problem.message.clone() + &file.mention());
@@ -142,6 +147,7 @@ pub(crate) fn add_point_problems(
                 }
             }
         };
+
         if !problems.contains(&problem) {
             report::add(problems, problem);
         }
@@ -170,7 +176,8 @@ fn distribution_hint(axis: &Axis, drawn: &Value) -> Option<&'static str> {
     })
 }
 
-/// Returns how to vary a key that takes a list, if the axis has none. The key's own hint would have the same fault.
+/// Returns a hint on how to vary a key that takes a list, if no value of the axis is a list. The
+/// key's own hint would have the same fault.
 fn list_hint(axis: &Axis) -> Option<String> {
     let Domain::Listed(values) = &axis.levels else { return None };
     let takes_list = Term::at(&axis.path)?.forms.first()?.starts_with('[');

@@ -17,7 +17,7 @@ use rayon::prelude::*;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// One setting of all axes before it is read.
+/// The values of all axes at one design point, before its scenario is loaded.
 struct AxisCombination<'v> {
     values: Vec<&'v Value>,
     labels: Vec<String>,
@@ -25,18 +25,18 @@ struct AxisCombination<'v> {
     world_index: usize,
 }
 
-/// The scenario at a point, without its text unless disputes are staged from it: thousands of points have to fit
-/// into memory.
+/// The scenario at a design point. Its text is dropped unless disputes are staged from it:
+/// thousands of points have to fit into memory.
 pub(super) struct LoadedPoint {
     pub scenario: Scenario,
     id: String,
     warnings: Vec<Problem>,
 }
 
-/// Settings that are read side by side before any of their problems are told.
+/// The number of points that are loaded in parallel before their problems are checked.
 const POINTS_PER_BATCH: usize = 64;
 
-/// Failing points whose problems are told.
+/// The number of problems at which expansion gives up, checked after each point that loads.
 const MAX_REPORTED_PROBLEMS: usize = 5;
 
 impl Plan {
@@ -65,6 +65,7 @@ impl Plan {
                 .hint("use fewer values, or split the experiment")
                 .into());
         }
+
         let constraints = parse_constraints(experiment)?;
         let may_repeat =
             may_repeat(&experiment.levers, &levers) || may_repeat(&experiment.worlds, &worlds);
@@ -78,6 +79,7 @@ impl Plan {
             })
             .collect();
         refuse_too_many_runs(document, settings.len(), self.replicates.most())?;
+
         for settings in settings.chunks(POINTS_PER_BATCH) {
             // Reading takes a millisecond each, and there may be thousands.
             let one = |setting: &AxisCombination| {
@@ -100,6 +102,7 @@ impl Plan {
                         continue;
                     }
                 };
+
                 axis_warnings.add(experiment, &setting.values, &warnings);
                 let texts = setting.values.iter().map(|value| value.text.clone()).collect();
                 let values = setting.labels.clone();
@@ -121,6 +124,7 @@ impl Plan {
                 }
             }
         }
+
         if problems.is_empty() && self.points.is_empty() {
             problems.push(infeasibility_problem(
                 experiment,
@@ -176,7 +180,7 @@ fn find_present_setting(
     })
 }
 
-/// Every setting of the levers in every world.
+/// Yields every setting of the levers in every world; the world changes fastest.
 fn combine<'v>(
     paths: &[&str],
     levers: &'v [Vec<Value>],
@@ -252,7 +256,7 @@ pub(super) fn load_point(
     Ok(LoadedPoint { scenario, id, warnings })
 }
 
-/// A point that keeps no text of its scenario beside what it says of its size.
+/// Removes the copy of the scenario's text from a point's `too_large` problem, if it has one.
 fn drop_scenario_text(mut point: Point) -> Point {
     if let Some(problem) = &mut point.scenario.too_large {
         (problem.text, problem.span) = (String::new(), None);
@@ -260,7 +264,8 @@ fn drop_scenario_text(mut point: Point) -> Point {
     point
 }
 
-/// The problem of constraints that no point meets, at the one that leaves out the most.
+/// Returns the error for constraints that no point meets, located at the constraint that excludes
+/// the most points.
 fn infeasibility_problem(
     experiment: &Experiment,
     constraints: &[Constraint],

@@ -15,32 +15,32 @@ use folkmoot_model::scenario::{Problem, Scenario};
 pub struct Plan {
     /// Name of the experiment.
     pub name: String,
-    /// Its question.
+    /// The question that the experiment asks, in its author's words.
     pub question: String,
     /// The scenario without any axis; the first, where the experiment lists several.
     pub base: Scenario,
-    /// Levers, then worlds.
+    /// The axes: levers first, then the axes of the worlds.
     pub axes: Vec<AxisHead>,
     /// The points in order: levers first, each in every world.
     pub points: Vec<Point>,
-    /// Point of each row of the design.
+    /// The index in `points` of each row of the design. Several rows can share a point.
     pub rows: Vec<usize>,
-    /// How often each is run.
+    /// How often each point is run.
     pub replicates: Replicates,
     /// Whether worlds are asked for one by one, and not drawn.
     pub lists_worlds: bool,
     /// Columns of all points, in order of their first appearance.
     pub columns: Vec<Column>,
-    /// Numbers of the columns to report.
+    /// The indices in `columns` of the metrics to report.
     pub reported: Vec<usize>,
-    /// Numbers of those among them that are followed over time, where the experiment says
-    /// `report_every`.
+    /// The indices in `columns` of the metrics that get a time series. A sweep has some only if the
+    /// experiment sets `report_every`.
     pub dated: Vec<usize>,
     /// Whether runs count what each stage does: those of one scenario do, those of a sweep do not.
     pub counts_stages: bool,
-    /// What is wanted at the end.
+    /// The analyses to make once the runs are done.
     pub asked: Analysis,
-    /// SHA-256 of all that decides which runs there are but their number.
+    /// The SHA-256 of everything that determines the runs, except a fixed number of replicates.
     pub hash: String,
     /// Experiment and scenario as the result folder keeps them.
     pub copies: [String; 2],
@@ -56,7 +56,7 @@ pub struct Plan {
     /// The scenarios of a list after the first, without any axis.
     #[doc(hidden)]
     pub further_scenarios: Vec<Scenario>,
-    /// Where the label of a setting is untrue, each with its fix.
+    /// Warnings on settings that do not mean what their labels say, each with its fix.
     #[doc(hidden)]
     pub caveats: Vec<Caveat>,
     /// `base` without a step or an attack that `set` adds and a lever takes out, if there is one.
@@ -65,8 +65,8 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// The plan of a scenario as it is: a single point, of which every metric is wanted, and
-    /// followed over time if it can be.
+    /// Returns the plan for one unchanged scenario: a single point with every metric, and every
+    /// available time series.
     pub fn of(scenario: &Scenario, replicates: u64) -> Plan {
         let Identity { scenario: hash, point: id } = Identity::of(&scenario.resolved);
         let columns: Vec<Column> = Columns::of(scenario).all().cloned().collect();
@@ -126,7 +126,8 @@ impl Plan {
         }
     }
 
-    /// Points that ask for more than a run may take: their rows say so, and the others are run.
+    /// Returns the number of points that exceed the size limits of a run. Their rows say so, and
+    /// the other points are run.
     pub fn n_too_large(&self) -> usize {
         self.points.iter().filter(|point| point.scenario.too_large.is_some()).count()
     }
@@ -139,27 +140,27 @@ impl Plan {
         (is_shared && self.model_version == MODEL_VERSION).then(|| self.base.value_unit())
     }
 
-    /// Whether points are run until a target is met.
+    /// Returns whether points are run until a target precision is met.
     pub fn is_adaptive(&self) -> bool {
         matches!(self.replicates, Replicates::Until(_))
     }
 
-    /// Whether an axis names the seeds.
+    /// Returns whether the seed is an axis.
     pub fn varies_seed(&self) -> bool {
         self.axes.iter().any(|axis| axis.path == "seed")
     }
 
-    /// Whether worlds have random numbers of their own, which no axis names.
+    /// Returns whether worlds have seeds of their own, although the seed is not an axis.
     pub fn has_seeds(&self) -> bool {
         !self.varies_seed() && self.points.iter().any(|point| point.scenario.seed != self.base.seed)
     }
 
-    /// Whether each row of the design is a point of its own, in order.
+    /// Returns whether each row of the design is a point of its own, in order.
     pub fn rows_are_points(&self) -> bool {
         self.rows.iter().copied().eq(0..self.points.len())
     }
 
-    /// Numbers of the axes that are levers.
+    /// Returns the indices of the axes that are levers.
     pub fn levers(&self) -> Vec<usize> {
         (0..self.axes.len()).filter(|&idx| self.axes[idx].role == Role::Lever).collect()
     }
@@ -174,7 +175,7 @@ impl Plan {
         self.ids().filter(|id| is_dispute_metric(id)).collect()
     }
 
-    /// The number of the column with this id.
+    /// Returns the index of the column with this id.
     pub fn column(&self, id: &str) -> Option<usize> {
         self.columns.iter().position(|column| column.id == id)
     }

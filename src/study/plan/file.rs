@@ -36,10 +36,10 @@ use std::path::Path;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
-/// The format that this version reads.
+/// The version of the experiment file format that this build reads.
 const SCHEMA_VERSION: u32 = 1;
 
-/// The keys of the file, word for word.
+/// The top-level keys of an experiment file, as they are deserialised.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct TopLevelKeys {
@@ -50,7 +50,7 @@ pub(crate) struct TopLevelKeys {
     /// How often each point is run.
     #[serde(default)]
     pub replicates: Replicates,
-    /// Root of all randomness; `None` for the scenario's.
+    /// The seed of all random numbers; `None` to use the scenario's.
     pub seed: Option<Seed>,
     /// Time between two reporting dates, with its place; `None` where nobody asks for a series.
     pub report_every: Option<Spanned<Length>>,
@@ -86,35 +86,35 @@ pub(crate) enum SummaryRows {
 /// Overrides of the settings in an experiment file; `None` keeps the value in the file.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Overrides {
-    /// Root of all randomness.
+    /// The seed of all random numbers.
     pub seed: Option<u64>,
     /// Replicates of every point.
     pub replicates: Option<u64>,
 }
 
-/// An experiment as it was asked for.
+/// A parsed experiment file, with the overrides of the command line applied.
 pub(crate) struct Experiment<'t> {
-    /// Its text, for problems with it.
+    /// The parsed TOML document, for locating problems.
     pub document: Document<'t>,
-    /// Name: the file's.
+    /// The name of the file, without its extension.
     pub name: String,
-    /// What it says at its top, or what stands in for that.
+    /// The top-level keys, with overrides and defaults applied.
     pub top: TopLevelKeys,
-    /// Its scenario, or those of its list; never empty.
+    /// The scenario files that the experiment names; never empty.
     pub scenarios: Vec<ScenarioFile>,
-    /// What it changes in every scenario.
+    /// The values of `set`, which apply at every point.
     pub fixed: Vec<FixedValue>,
     /// The setting of the levers that the others are compared with.
     pub baseline: BaselineEntries,
-    /// What designers choose.
+    /// The table `[levers]`: the inputs that the organisation can choose.
     pub levers: Section,
-    /// What nobody controls.
+    /// The table `[worlds]`: the uncertain inputs that nobody controls.
     pub worlds: Section,
     /// Whether the command line takes the attack out.
     pub is_honest: bool,
 }
 
-/// The text of an experiment file.
+/// Reads the text of an experiment file.
 ///
 /// # Errors
 /// When it cannot be read.
@@ -126,15 +126,15 @@ pub(crate) fn text(path: &Path) -> Result<String, Problems> {
     })
 }
 
-/// Whether a file names a scenario, as experiments do and scenarios do not. One that cannot be read
-/// is none.
+/// Returns whether a file is an experiment, by its top-level key `scenario`. An unreadable file is
+/// not.
 pub fn is_experiment(path: &Path) -> bool {
     let text = read_toml(path).unwrap_or_default();
     DeTable::parse_recoverable(&text).0.get_ref().contains_key("scenario")
 }
 
 impl<'t> Experiment<'t> {
-    /// Reads the text of the file at `path`, shown as `shown`.
+    /// Parses `text` as the experiment file at `path`. Problems name the file as `shown`.
     ///
     /// # Errors
     /// Everything that is wrong with it, each with its place; of the scenarios, only the titles in
@@ -157,6 +157,7 @@ impl<'t> Experiment<'t> {
                 .hint(hint)
                 .into());
         }
+
         let node = Spanned::new(0..0, DeValue::Table(document.root.clone()));
         let mut top = TopLevelKeys::deserialize(ValueDeserializer::from(node))
             .map_err(|error| key_places::with_place(&document, document.worded(&error, None)))?;
@@ -168,6 +169,7 @@ impl<'t> Experiment<'t> {
                 .hint("this version reads only that schema")
                 .into());
         }
+
         let _ = (&top.scenario, &top.set, &top.baseline, &top.levers, &top.worlds);
         top.seed = instead.seed.map(Seed).or(top.seed);
         top.replicates = instead.replicates.map_or(top.replicates, Replicates::Fixed);
@@ -177,6 +179,7 @@ impl<'t> Experiment<'t> {
             .map(|node| read_baseline(&document, node))
             .transpose()?
             .unwrap_or_default();
+
         let folder = path.parent().unwrap_or(Path::new(""));
         let mut levers = read_section(&mut document, "levers", folder)?;
         let worlds = read_section(&mut document, "worlds", folder)?;
@@ -191,6 +194,7 @@ impl<'t> Experiment<'t> {
             );
             return Err(problem.hint("keep it under `[levers]` if you can choose it, and under `[worlds]` if you cannot").into());
         }
+
         let fixed = fixed_values::read(&document, text)?;
         let is_varied = |fixed: &&FixedValue| {
             levers.axes.iter().chain(&worlds.axes).any(|axis| axis.path == fixed.path)
@@ -202,6 +206,7 @@ impl<'t> Experiment<'t> {
             );
             return Err(problem.hint("remove one of the two").into());
         }
+
         let node = document.root.get(scenario_files::KEY).expect("the key is required");
         let scenarios = scenario_files::read(&document, node, folder)?;
         if let Some(axis) = scenario_files::lever(&scenarios, node.span()) {
@@ -247,7 +252,7 @@ impl<'t> Experiment<'t> {
         Ok(())
     }
 
-    /// Returns the measures of a dispute that it reports, or runs until.
+    /// Returns the measures of a dispute that the experiment reports, or uses in its stopping rule.
     pub(crate) fn dispute_metrics(&self) -> impl Iterator<Item = &'static Metric> {
         DISPUTE_METRICS.iter().filter(|metric| {
             matches!(&self.top.replicates, Replicates::Until(target) if target.metric == metric.id)
@@ -303,7 +308,8 @@ impl<'t> Experiment<'t> {
         edits.into_iter().chain(seed).chain(dates).collect()
     }
 
-    /// A problem of a scenario, put where the experiment says what is wrong.
+    /// Moves a scenario's problem to the line of the experiment that caused it, if that is in `set`
+    /// or is `report_every`.
     pub(crate) fn relocate_problem(&self, problem: Problem, file: &ScenarioFile) -> Problem {
         let dates = self.top.report_every.iter().map(|every| (REPORT_EVERY_KEY, every.span()));
         let mut edits =
@@ -341,16 +347,16 @@ impl<'t> Experiment<'t> {
         warnings
     }
 
-    /// All axes: levers, then worlds.
+    /// Returns all axes: levers, then worlds.
     pub(crate) fn axes(&self) -> impl Iterator<Item = &Axis> + Clone {
         self.levers.axes.iter().chain(&self.worlds.axes)
     }
 }
 
-/// The scenario's key that the experiment has too.
+/// The key for the time between reporting dates, which an experiment passes on to its scenario.
 const REPORT_EVERY_KEY: &str = "report_every";
 
-/// The problem of a metric that is not there.
+/// Returns the error for an unknown metric id, with a suggestion from `known`.
 pub(crate) fn unknown_metric_problem(
     document: &Document,
     id: &str,
@@ -363,7 +369,8 @@ pub(crate) fn unknown_metric_problem(
     problem.hint(suggestion.as_deref().unwrap_or("`folkmoot metrics SCENARIO` lists them")).into()
 }
 
-/// The setting of the levers under a key, as it stands in the file.
+/// The entries of an experiment's `baseline`: a lever's path, its byte range in the file, and its
+/// value.
 pub(crate) type BaselineEntries = Vec<(String, Range<usize>, Value)>;
 
 /// Reads a table of paths and values.
@@ -381,7 +388,7 @@ fn read_baseline(document: &Document, node: &Node) -> Result<BaselineEntries, Pr
         .collect()
 }
 
-/// A seed as TOML: text beyond what its integers hold.
+/// Formats a seed as a TOML integer, or as a string if it is too large for one.
 pub(crate) fn seed_as_toml(seed: u64) -> String {
     if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") }
 }

@@ -12,11 +12,11 @@ use std::ops::Range;
 
 /// A path of the scenario and the value that it has at every point.
 pub(crate) struct FixedValue {
-    /// Dotted path.
+    /// The dotted key path in the scenario.
     pub path: String,
     /// The value, in TOML.
     pub text: String,
-    /// Place of the path in the experiment.
+    /// The byte range of the path in the experiment file.
     pub span: Range<usize>,
 }
 
@@ -49,8 +49,8 @@ pub(crate) fn read(document: &Document, text: &str) -> Result<Vec<FixedValue>, P
     Ok(found)
 }
 
-/// A table in braces is a value; any other comes from a dotted key or a header, and is part of a
-/// path.
+/// Flattens `table` into key paths and values, and appends them to `found`. A table in braces is a
+/// value; any other comes from a dotted key or a header, and is part of a path.
 fn collect(
     document: &Document,
     text: &str,

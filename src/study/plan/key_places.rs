@@ -6,7 +6,8 @@ use folkmoot_model::scenario::{Document, Problem, Term};
 const TOP_LEVEL_KEYS: &str = "schema question scenario replicates seed report_every metrics summary \
                               constraints cases names set baseline";
 
-/// The hint for such a key in a table. TOML puts the last lines of a file into its last table.
+/// The hint for a top-level key that stands inside a table. TOML puts the last lines of a file into
+/// its last table.
 pub(super) const MOVE_TO_TOP: &str =
     "write it at the top of the experiment, above the first `[table]`";
 
@@ -24,7 +25,8 @@ pub(super) fn design_key_hint(key: &str) -> Option<&'static str> {
     }
 }
 
-/// Adds the right place to a problem that marks a key at the top of the file, or in `replicates`.
+/// Adds a hint on where a key belongs to a problem that marks a key at the top of the file, or in
+/// `replicates`.
 pub(super) fn with_place(document: &Document, problem: Problem) -> Problem {
     let rule = document.root.get("replicates").and_then(|node| node.get_ref().as_table());
     let mut keys = document.root.keys().chain(rule.into_iter().flat_map(|rule| rule.keys()));

@@ -15,7 +15,8 @@ use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, report};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// What is reported where the experiment does not say: both errors, delay and power.
+/// The metrics reported if the experiment names none: harmful proposals passed, good ones blocked,
+/// delay and power.
 pub const REPORTED: [&str; 4] =
     [id::HARM_PASSED_SHARE, id::GOOD_BLOCKED_SHARE, id::DELAY_MEDIAN_DAYS, id::DECISIVE_SHARE_TOP];
 
@@ -145,6 +146,7 @@ impl Plan {
         } else {
             reported
         };
+
         let Some(every) = &experiment.top.report_every else { return Ok(()) };
         for &column in self.reported.iter().filter(|column| self.columns[**column].has_series()) {
             if !self.dated.contains(&column) {
@@ -169,7 +171,8 @@ impl Plan {
         let dated = self.dated.iter().map(|&column| self.columns[column].id.as_str());
         let mut parts: Vec<&str> =
             axes.chain(points).chain([until.as_str()]).chain(dated).collect();
-        // A finished folder is read back from its summary, which must have the rows that are asked for.
+        // A finished folder is read back from its summary, which must have the rows that are asked
+        // for.
         if self.has_short_summary {
             parts.push("summary");
             parts.extend(self.reported.iter().map(|&column| self.columns[column].id.as_str()));
@@ -184,6 +187,7 @@ fn load_scenarios(experiment: &Experiment) -> Result<(Vec<Scenario>, Vec<Problem
     let mut scenarios = Vec::new();
     let mut warnings = Vec::new();
     let mut errors = Vec::new();
+
     for file in &experiment.scenarios {
         match file.load(&experiment.edits(&[], None)) {
             Ok((scenario, found)) => {
@@ -200,6 +204,7 @@ fn load_scenarios(experiment: &Experiment) -> Result<(Vec<Scenario>, Vec<Problem
             break;
         }
     }
+
     if !errors.is_empty() {
         return Err(Problems(errors));
     }
@@ -221,6 +226,7 @@ fn axis_headers(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead
         }
         names.insert(end.get_ref().clone(), name.clone());
     }
+
     let roles =
         experiment.levers.axes.iter().map(|_| Role::Lever).chain(std::iter::repeat(Role::World));
     let axes = paths.iter().zip(called(&paths, &names)).zip(roles);

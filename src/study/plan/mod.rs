@@ -1,12 +1,28 @@
 //! Plans an experiment: from its file to its design points and the order of their runs.
 //!
 //! ```text
-//!   file -> axes -> design -> settings of levers x worlds -> points, each a whole scenario -> plan -> schedule
+//!   file -> axes -> design -> settings of levers x worlds -> points -> plan -> schedule
 //! ```
 //!
 //! Within a world, replicate `r` uses the same random numbers at every setting, so only the rules
 //! differ; other worlds use others (`world_seeds`). A point is identified by its scenario's hash,
 //! so adding points or replicates changes no existing row. Nothing here runs or writes anything.
+//!
+//! An *axis* is a key path of the scenario with the values to try. It is a *lever* if the
+//! organisation can choose it, and otherwise belongs to the *worlds*. A *design point* is one
+//! setting of the levers in one world, loaded as a whole scenario before the first run.
+//!
+//! Start with `load`, which builds the `Plan` of `experiment_plan`:
+//!
+//! 1. `file` parses the experiment, with `scenario_files`, `fixed_values`, `section` and `axis`.
+//! 2. `design` combines the values of the axes. Sampled designs get their draws from `cube`.
+//! 3. `expand` crosses levers with worlds, applies each `constraint`, and loads the points.
+//!    `errors`, `axis_warnings` and `caveats` report what is wrong with them.
+//!
+//! `schedule` and `round` then order the runs, `replicates` decides when a point has enough, and
+//! `shard` names one part of a cluster job. `stored_inputs` prepares the copies that a result
+//! folder keeps, from which `provenance` recovers the design. `axis_names` has the names that
+//! readers see.
 
 mod added_parts;
 mod analysis;

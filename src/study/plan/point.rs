@@ -3,35 +3,35 @@
 use super::Role;
 use folkmoot_model::scenario::Scenario;
 
-/// An axis of a plan.
+/// The names and role of one axis of a plan.
 #[derive(Clone, Debug)]
 pub struct AxisHead {
-    /// Dotted path.
+    /// The dotted key path in the scenario.
     pub path: String,
     /// The shortest end of the path that no other axis has.
     pub short: String,
-    /// What people call it.
+    /// The display name of the axis.
     pub name: String,
-    /// What it is to a designer.
+    /// Whether the axis is a lever or belongs to the worlds.
     pub role: Role,
 }
 
-/// One setting of all axes.
+/// A design point: one value of every axis, and the resulting scenario.
 #[derive(Clone)]
 pub struct Point {
-    /// The first digits of its hash.
+    /// The point's id: the first digits of its scenario's hash.
     pub id: String,
     /// One value per axis, as tables show it.
     pub values: Vec<String>,
-    /// The same as the scenario would say it.
+    /// One value per axis, in TOML.
     pub texts: Vec<String>,
-    /// Number of its setting of levers, from 0.
+    /// The index of the point's setting of the levers.
     pub lever: usize,
-    /// Number of its world, from 0.
+    /// The index of the point's world.
     pub world: usize,
-    /// Numbers of the plan's columns that its own columns are; beyond the last for one that the
-    /// plan leaves out.
+    /// The index in the plan's columns of each of the scenario's own columns; out of range for a
+    /// column that the plan leaves out.
     pub places: Vec<usize>,
-    /// What runs.
+    /// The scenario with the point's values applied.
     pub scenario: Scenario,
 }

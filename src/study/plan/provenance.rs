@@ -8,7 +8,7 @@ use super::value::{Value, all_shown};
 use crate::error::{Error, refusal};
 use std::path::Path;
 
-/// What a design is to a method of sensitivity.
+/// The structure of a sweep's design, which decides the method of sensitivity analysis.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DesignKind {
     /// Morris' walks: their rows in the unit cube.
@@ -19,30 +19,32 @@ pub enum DesignKind {
     Given,
 }
 
-/// Rows that belong together.
+/// Rows of a design that are analysed together, because they share the values of the axes that are
+/// not inputs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Group {
-    /// Values of the axes that stay: `window = 24 hours, seats = 2`; empty where none varies
-    /// besides.
+    /// The values of the axes that are held fixed: `window = 24 hours, seats = 2`. Empty if no
+    /// other axis varies.
     pub at: String,
-    /// Numbers of its rows, in the order of the design.
+    /// The indices of the group's rows, in the order of the design.
     pub rows: Vec<usize>,
 }
 
-/// How the rows were made.
+/// The design that produced a sweep's rows, as sensitivity analysis needs it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Provenance {
-    /// What the rows are good for.
+    /// The kind of design, which decides the method of analysis.
     pub way: DesignKind,
-    /// Numbers of the axes that are inputs.
+    /// The indices of the axes that are inputs of the analysis.
     pub inputs: Vec<usize>,
-    /// Rows to be looked at together: all, or those of each setting of the other table.
+    /// The groups of rows to analyse: all rows together, or a group for each setting of the table
+    /// (`[levers]` or `[worlds]`) that does not hold the inputs.
     pub groups: Vec<Group>,
 }
 
 impl Provenance {
-    /// Reads it of the experiment at a path; `seed` is the root of its random numbers, whatever it
-    /// says, and `rows` are the values of its rows.
+    /// Recovers the design from the experiment at `path`. `seed` overrides the file's seed, and
+    /// `rows` holds the axis values of each row of the sweep.
     ///
     /// # Errors
     /// When the experiment cannot be read, its tables both have a design of their own, or the rows
@@ -58,6 +60,7 @@ impl Provenance {
                 RERUN_HINT,
             )
         };
+
         let source = text(path).map_err(unread)?;
         let shown = path.display().to_string();
         let experiment = Experiment::read(
@@ -67,6 +70,7 @@ impl Provenance {
             Overrides { seed: Some(seed), replicates: None },
         )
         .map_err(unread)?;
+
         let levers = &experiment.levers;
         let worlds = &experiment.worlds;
         let n_levers = levers.axes.len();
@@ -115,7 +119,7 @@ fn section_design_rows(section: &Section, seed: u64, path: &Path) -> Result<Desi
         .map_err(|(found, _)| refusal(path, found, "the design of the sweep", RERUN_HINT))
 }
 
-/// Each setting of the levers meets each world; refuses rows that say otherwise.
+/// Checks that `rows` are exactly every setting of the levers in every world, in order.
 fn check_design_rows(
     rows: &[&[String]],
     [levers, worlds]: &[DesignRows; 2],
@@ -140,7 +144,8 @@ fn check_design_rows(
     Ok(())
 }
 
-/// The rows of the designed table, for each setting of the other.
+/// Groups the rows by world if the levers have the sensitivity design (`is_levers`), and otherwise
+/// by setting of the levers.
 fn group_rows(
     experiment: &Experiment,
     [levers, worlds]: &[DesignRows; 2],
@@ -149,6 +154,7 @@ fn group_rows(
     let (others, section) =
         if is_levers { (worlds, &experiment.worlds) } else { (levers, &experiment.levers) };
     let n = worlds.len();
+
     let group = |(place, values): (usize, &Vec<Value>)| {
         let at: Vec<String> = section
             .axes
@@ -156,6 +162,7 @@ fn group_rows(
             .zip(values)
             .map(|(axis, value)| format!("{} = {}", axis.path, value.shown()))
             .collect();
+
         // Each setting of the levers has a row in every world.
         let rows = if is_levers {
             (place..levers.len() * n).step_by(n).collect()

@@ -1,7 +1,8 @@
 //! How often each point is run: a number, or until an interval is short enough.
 //!
 //! ```text
-//!   min | batch | batch | ... | max        looked at after each; enough when the interval was short twice in a row
+//!   min | batch | batch | ... | max
+//!   checked after each; enough when the interval was short twice in a row
 //! ```
 //!
 //! # Why
@@ -18,44 +19,46 @@ use std::fmt;
 /// How often each point is run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Replicates {
-    /// So often.
+    /// A fixed number of replicates.
     Fixed(u64),
     /// Until a target is met.
     Until(Target),
 }
 
-/// When a point has been run often enough.
+/// A stopping rule: a point is run in batches until one metric's confidence interval is narrow
+/// enough.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Target {
     /// Replicates at least.
     pub min: u64,
     /// Replicates at most.
     pub max: u64,
-    /// Replicates between two looks.
+    /// The number of replicates between two checks of the interval.
     pub batch: u64,
     /// Id of the metric.
     pub metric: String,
-    /// Half the length of its interval, in its unit.
+    /// The largest acceptable half-width of the metric's interval, in the metric's unit.
     pub half_width: f64,
     /// Level of the interval, 0 to 1.
     pub level: f64,
 }
 
-/// What a look at a point says.
+/// The decision of a stopping rule after a batch of a point's runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
     /// The target is met.
     Enough,
-    /// So many replicates in all, then look again.
+    /// The point needs this many replicates in all before the next check.
     More(u64),
-    /// It is not met and there are no more replicates.
+    /// The target is not met, and the point has had its most replicates.
     NotReached,
 }
 
-/// Runs that all give the same number, from which on more are not worth waiting for.
+/// The number of runs from which a metric that never varies counts as precise enough.
 const MIN_IDENTICAL_RUNS: usize = 20;
 
-/// A share is then known to about 10 points either way.
+/// The replicates of each point by default. A share is then known to about 10 percentage points
+/// either way.
 const DEFAULT_REPLICATES: u64 = 100;
 
 impl Default for Replicates {
@@ -65,7 +68,7 @@ impl Default for Replicates {
 }
 
 impl Replicates {
-    /// Replicates of a point at most.
+    /// Returns the most replicates that a point can get.
     pub fn most(&self) -> u64 {
         match self {
             Replicates::Fixed(n) => *n,
@@ -73,7 +76,8 @@ impl Replicates {
         }
     }
 
-    /// Whether each point is run at least as often as by a rule before, whatever its runs say.
+    /// Returns whether this rule runs each point at least as often as the rule `before`, whatever
+    /// the results.
     pub fn keeps(&self, before: &Replicates) -> bool {
         match (self, before) {
             (Replicates::Fixed(n), before) => *n >= before.most(),
@@ -90,15 +94,16 @@ impl Replicates {
 }
 
 impl Target {
-    /// Whether both look at the same numbers at the same time.
+    /// Returns whether both stopping rules check the same metric after the same numbers of
+    /// replicates.
     fn has_same_checkpoints(&self, other: &Target) -> bool {
         self.metric == other.metric && (self.min, self.batch) == (other.min, other.batch)
     }
 
-    /// What a look at a point after `so_far` replicates says.
+    /// Decides whether a point needs more runs after `so_far` replicates.
     ///
-    /// `values` are the metric's, in order of replicates; `short` says whether the look before
-    /// found the interval short.
+    /// `values` are the metric's, in order of replicates. `short` says whether the previous check
+    /// found the interval short enough, and is updated.
     pub fn look(&self, so_far: u64, values: &[f64], kind: Kind, short: &mut bool) -> Look {
         let agree = values.len() >= MIN_IDENTICAL_RUNS
             && values.iter().all(|value| (value - values[0]).abs() <= 0.0);
@@ -114,7 +119,7 @@ impl Target {
     }
 }
 
-/// The table, word for word.
+/// The `replicates` table of a stopping rule, as it is deserialised.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct TargetTable {
@@ -220,6 +225,7 @@ mod tests {
         let apart = [0.0, 9.0, 0.0, 9.0];
         let near = [1.0, 1.1, 1.0, 1.1];
         let mut short = false;
+
         assert_eq!(target.look(4, &apart, Kind::Mean, &mut short), Look::More(7));
         assert_eq!(target.look(7, &near, Kind::Mean, &mut short), Look::More(10));
         assert_eq!(target.look(10, &near, Kind::Mean, &mut short), Look::Enough);

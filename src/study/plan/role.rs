@@ -1,16 +1,16 @@
 //! The role of an axis: a lever, which designers choose, or a world, which they do not.
 
-/// What an axis is to a designer.
+/// Whether the organisation can choose the value of an axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Designers choose it.
+    /// An input that the designers of the rules choose.
     Lever,
-    /// Nobody controls it.
+    /// An uncertain input that nobody controls.
     World,
 }
 
 impl Role {
-    /// The word in tables.
+    /// Returns the role's name in tables: `lever` or `world`.
     pub fn word(self) -> &'static str {
         match self {
             Role::Lever => "lever",

@@ -6,9 +6,9 @@ use super::Shard;
 /// One run: its point and its replicate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Job {
-    /// Number of the point.
+    /// The index of the design point.
     pub point: u32,
-    /// Number of the replicate.
+    /// The index of the replicate.
     pub replicate: u32,
 }
 
@@ -17,22 +17,22 @@ pub struct Job {
 pub(crate) struct Round {
     first_replicate: u64,
     end_replicate: u64,
-    /// The first runs, counted from replicate 0. The others are the same again, so many replicates
-    /// later.
+    /// The runs of the first cycle, counted from replicate 0. Each later cycle repeats them,
+    /// `replicates_per_cycle` replicates on.
     cycle_jobs: Vec<Job>,
     replicates_per_cycle: u64,
 }
 
 impl Round {
-    /// Replicates `from` to `to`, the last not included, of these points.
+    /// Creates the round of the replicates `from..to` at these points.
     pub(crate) fn of(points: Vec<u32>, from: u64, to: u64) -> Round {
         let cycle_jobs = points.into_iter().map(|point| Job { point, replicate: 0 }).collect();
         Round { first_replicate: from, end_replicate: to, cycle_jobs, replicates_per_cycle: 1 }
     }
 
-    /// The part of `to` replicates of `points` points that is this one's: they are dealt to the
-    /// parts one after the other, moved on by one with each replicate so that a dear point goes to
-    /// everybody. In a turn through all parts each point comes once.
+    /// Creates one shard's part of `to` replicates of `points` points. Points are dealt to the
+    /// shards in turn, shifted by one with each replicate so that all shards share an expensive
+    /// point. A shard meets each point once in a cycle of `shard.of` replicates.
     pub(crate) fn for_shard(points: u64, shard: Shard, to: u64) -> Round {
         let of_replicate = |replicate: u64| {
             let first = (shard.number + shard.of - replicate) % shard.of;
@@ -47,7 +47,7 @@ impl Round {
         }
     }
 
-    /// Runs of the round.
+    /// Returns the number of runs in the round.
     pub(crate) fn len(&self) -> u64 {
         let turns = (self.end_replicate - self.first_replicate) / self.replicates_per_cycle;
         let rest = (self.end_replicate - self.first_replicate) % self.replicates_per_cycle;
@@ -55,7 +55,7 @@ impl Round {
             + self.cycle_jobs.partition_point(|job| u64::from(job.replicate) < rest) as u64
     }
 
-    /// The `idx`-th run, from 0.
+    /// Returns the round's run at index `idx`.
     pub(crate) fn job(&self, idx: u64) -> Job {
         let n = self.cycle_jobs.len() as u64;
         let Job { point, replicate } = self.cycle_jobs[(idx % n) as usize];
@@ -66,8 +66,8 @@ impl Round {
 }
 
 impl Job {
-    /// The part of a plan that this run is dealt to: with a target whole points are, because their
-    /// rounds depend on their own rows.
+    /// Returns which of `of` shards makes this run. With a stopping rule, whole points are dealt
+    /// out, because their rounds depend on their own rows.
     pub fn part(self, of: u64, is_adaptive: bool) -> u64 {
         let turn = if is_adaptive {
             u64::from(self.point)

@@ -19,15 +19,17 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use toml::de::{DeTable, DeValue};
 
-/// The key, and the path of the lever that a list makes.
+/// The key that names an experiment's scenarios. It is also the path of the lever that a list of
+/// them makes.
 pub(crate) const KEY: &str = "scenario";
 
 /// A scenario that an experiment names.
 pub(crate) struct ScenarioFile {
     source: Source,
-    /// Where the experiment names it.
+    /// The byte range at which the experiment file names the scenario.
     pub span: Range<usize>,
-    /// Its value of the lever: its title, or else its name. `None` unless it is in a list.
+    /// The scenario's value of the lever `scenario`: its title, or else its name. `None` unless it
+    /// is in a list.
     pub label: Option<String>,
 }
 
@@ -37,7 +39,7 @@ enum Source {
 }
 
 impl ScenarioFile {
-    /// Returns its name: that of its file, without the extension.
+    /// Returns the scenario's name: the name of its file, without the extension.
     pub(crate) fn name(&self) -> String {
         match &self.source {
             Source::File(path) => {
@@ -47,7 +49,7 @@ impl ScenarioFile {
         }
     }
 
-    /// Returns its text.
+    /// Returns the scenario's TOML text.
     ///
     /// # Errors
     /// When it cannot be read, at the place in the experiment that names it.
@@ -84,7 +86,8 @@ impl ScenarioFile {
         }
     }
 
-    /// Loads the scenario like [`Self::load`], with the identifying text in place of the resolved one.
+    /// Loads the scenario like [`Self::load`], with the identifying text in place of the resolved
+    /// one.
     pub(crate) fn load_point(
         &self,
         edits: &[(String, String)],
@@ -131,6 +134,7 @@ pub(crate) fn read(
             .hint(EXAMPLE)
             .into());
     }
+
     let mut files = Vec::new();
     let mut problems = Vec::new();
     for node in nodes.iter() {

@@ -11,7 +11,7 @@ use crate::runs::Run;
 use folkmoot_base::stats::Kind;
 
 impl Plan {
-    /// Runs of the plan, or of one part of it, at most.
+    /// Returns the most runs that the plan, or one shard of it, can make.
     pub fn runs(&self, shard: Option<Shard>) -> u64 {
         let n = self.points.len() as u64;
         let replicates = self.replicates.most();
@@ -25,29 +25,29 @@ impl Plan {
     }
 }
 
-/// The runs of a sweep, or of one part of it.
+/// The order and progress of the runs of a sweep, or of one shard.
 pub(crate) struct Schedule<'p> {
     plan: &'p Plan,
-    /// Column of the target, and what kind of number it is.
+    /// The column of the stopping rule's metric, and its statistical kind.
     target_column: Option<(usize, Kind)>,
     current_round: Round,
-    /// Runs of it that are done.
+    /// The number of finished runs of the current round.
     n_done_in_round: u64,
-    /// Replicates that each point is run so far, or in this round; `None` for one that needs no
-    /// more, or is another part's.
+    /// The number of replicates that each point has once this round ends; `None` for a point that
+    /// needs no more, or belongs to another shard.
     replicate_goals: Vec<Option<u64>>,
-    /// Values of the target, point by point.
+    /// The values of the stopping rule's metric so far, by point.
     target_values: Vec<Vec<f64>>,
-    /// Whether the interval was short at the last look.
+    /// Whether each point's interval was short enough at the last check.
     precise: Vec<bool>,
-    /// Points that ran out of replicates first.
+    /// The number of points that reached their most replicates without meeting the target.
     n_targets_missed: usize,
-    /// Points of the rows so far.
+    /// The design point of each row so far.
     point_of_row: Vec<u32>,
 }
 
 impl<'p> Schedule<'p> {
-    /// The first round.
+    /// Creates the schedule of a plan, or of one shard, at the start of its first round.
     pub(crate) fn new(plan: &'p Plan, shard: Option<Shard>) -> Schedule<'p> {
         let n = plan.points.len();
         let (first, target_column) = match &plan.replicates {
@@ -59,6 +59,7 @@ impl<'p> Schedule<'p> {
                 (target_column.min, Some((column, plan.columns[column].unit.kind())))
             }
         };
+
         // With a target, whole points are dealt out.
         let is_ours =
             |point: &u32| shard.is_none_or(|shard| u64::from(*point) % shard.of == shard.number);
@@ -66,6 +67,7 @@ impl<'p> Schedule<'p> {
             Some(shard) if target_column.is_none() => Round::for_shard(n as u64, shard, first),
             _ => Round::of((0..n as u32).filter(is_ours).collect(), 0, first),
         };
+
         Schedule {
             plan,
             target_column,
@@ -79,54 +81,55 @@ impl<'p> Schedule<'p> {
         }
     }
 
-    /// What is run.
+    /// Returns the plan that is being run.
     pub(crate) fn plan(&self) -> &'p Plan {
         self.plan
     }
 
-    /// The round at hand.
+    /// Returns the current round.
     pub(crate) fn round(&self) -> &Round {
         &self.current_round
     }
 
-    /// Runs of this round that are done.
+    /// Returns the number of finished runs of the current round.
     pub(crate) fn done(&self) -> u64 {
         self.n_done_in_round
     }
 
-    /// Whether this round is done.
+    /// Returns whether all runs of the current round are finished.
     fn is_round_done(&self) -> bool {
         self.n_done_in_round == self.current_round.len()
     }
 
-    /// The point of each row so far.
+    /// Returns the design point of each row so far.
     pub(crate) fn order(&self) -> &[u32] {
         &self.point_of_row
     }
 
-    /// Points whose interval stayed longer than the target.
+    /// Returns the number of points whose interval stayed wider than the target.
     pub(crate) fn not_reached(&self) -> usize {
         self.n_targets_missed
     }
 
-    /// The column of the target.
+    /// Returns the column of the stopping rule's metric; `None` for a fixed number of replicates.
     pub(crate) fn target(&self) -> Option<usize> {
         self.target_column.map(|(column, _)| column)
     }
 
-    /// Takes note of the row that has its turn, by its point and its value of the target.
+    /// Records the next row as finished, given its point and its value of the stopping rule's
+    /// metric.
     pub(crate) fn see(&mut self, point: usize, target: Option<f64>) {
         self.n_done_in_round += 1;
         self.point_of_row.push(point as u32);
         self.target_values[point].extend(target);
     }
 
-    /// Takes note of the run that has its turn.
+    /// Records the next run as finished.
     pub(crate) fn see_run(&mut self, run: &Run) {
         self.see(run.point, self.target().and_then(|column| run.metrics[column]));
     }
 
-    /// Whether this row is the one that has its turn; if so it is taken note of.
+    /// Returns whether a stored run is the next in the schedule, and if so records it as finished.
     pub(crate) fn accept(&mut self, run: &Run) -> bool {
         let has_more = !self.is_round_done() || self.next_round();
         let is_due =
@@ -146,6 +149,7 @@ impl<'p> Schedule<'p> {
         else {
             return false;
         };
+
         let mut points = Vec::new();
         let mut stretch = None;
         for point in 0..self.replicate_goals.len() {
@@ -168,6 +172,7 @@ impl<'p> Schedule<'p> {
                 }
             };
         }
+
         let Some((from, to)) = stretch else { return false };
         (self.current_round, self.n_done_in_round) = (Round::of(points, from, to), 0);
         true

@@ -17,25 +17,25 @@ use toml::de::{DeTable, DeValue, ValueDeserializer};
 /// One of the two tables of axes, with its settings.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Section {
-    /// How they are combined.
+    /// How the axes are combined.
     pub design: Design,
-    /// Place of the design, for problems with it.
+    /// The location of the design in the file, for error messages.
     pub span: Option<Range<usize>>,
-    /// What is varied.
+    /// The axes, one for each key that is varied.
     pub axes: Vec<Axis>,
-    /// The settings where a table lists them.
+    /// The settings, if a CSV table lists them.
     pub rows: Option<Vec<Vec<Value>>>,
-    /// Warnings and notes on that table.
+    /// Warnings and notes about the CSV table.
     pub warnings: Vec<Problem>,
     /// Whether the first axis is a list of scenarios, each of which meets every setting that the
     /// design gives the other axes.
     pub lists_scenarios: bool,
-    /// The places among [`Section::designed_axes`] of those whose draws are rounded to the cent.
+    /// The indices in [`Section::designed_axes`] of the axes whose draws are rounded to the cent.
     pub axes_in_cents: Vec<usize>,
 }
 
 impl Section {
-    /// Whether the design is one that tells what outcomes depend on.
+    /// Returns whether the section has axes and a design for sensitivity analysis.
     pub(crate) fn is_for_sensitivity(&self) -> bool {
         !self.axes.is_empty() && matches!(self.design, Design::Morris(_) | Design::Saltelli(_))
     }
@@ -45,7 +45,8 @@ impl Section {
         &self.axes[usize::from(self.lists_scenarios)..]
     }
 
-    /// Returns the size of the grid of its axes, if that has no more points than a sample of them.
+    /// Returns the size of the full grid of the axes, if the design samples them and the grid has
+    /// no more points than the sample.
     pub(crate) fn size_of_smaller_grid(&self) -> Option<usize> {
         if !self.design.samples() || self.is_for_sensitivity() || self.axes.is_empty() {
             return None;
@@ -115,7 +116,7 @@ impl Section {
     }
 }
 
-/// Keys that no axis may have.
+/// The keys that cannot be varied, each with the hint for its error message.
 const RESERVED_KEYS: [(&str, &str); 3] = [
     ("schema", "it identifies the file format"),
     ("replicates", "set `replicates` at the top of the experiment"),
@@ -137,6 +138,7 @@ pub(crate) fn read_section(
             .problem(Some(node.span()), format!("expected a table `[{name}]` of axes"))
             .into());
     }
+
     let mut section = Section::default();
     let mut problems = Vec::new();
     for (key, value) in entries(node) {
@@ -152,11 +154,13 @@ pub(crate) fn read_section(
             }
             continue;
         }
+
         if let Some(hint) = other_place(key.get_ref(), value) {
             let message = format!("`{}` does not belong in `[{name}]`", key.get_ref());
             report::add(&mut problems, document.problem(Some(key.span()), message).hint(hint));
             continue;
         }
+
         collect_axes(
             document,
             (key.get_ref(), key.span()),
@@ -165,6 +169,7 @@ pub(crate) fn read_section(
             &mut problems,
         );
     }
+
     if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
         if let Some(axis) = section.axes.first() {
             let problem = document.problem(
@@ -175,6 +180,7 @@ pub(crate) fn read_section(
         }
         read_csv_design(&folder.join(file), document, &mut section)?;
     }
+
     for axis in &section.axes {
         if let Some((key, why)) = RESERVED_KEYS.iter().find(|(key, _)| *key == axis.path) {
             report::add(
@@ -185,7 +191,8 @@ pub(crate) fn read_section(
             );
         }
     }
-    // In a grid, a value that is there twice would make every point with it twice.
+
+    // In a grid, a repeated value would duplicate every point that has it.
     let repeated =
         section.axes.iter().filter(|_| section.design == Design::Grid).filter_map(|axis| {
             let value = axis.repeated()?;
@@ -197,6 +204,7 @@ pub(crate) fn read_section(
             )
         });
     report::extend(&mut problems, Severity::Error, repeated);
+
     if problems.is_empty() { Ok(section) } else { Err(Problems(problems)) }
 }
 
@@ -212,7 +220,7 @@ fn sampling_hint(design: &Node) -> Option<String> {
     Some(format!("give its size in braces, as in `design = {{ {name} = {{ {size} }} }}`"))
 }
 
-/// Returns where a key belongs that is no axis, but another key of the experiment.
+/// Returns a hint about where `key` belongs, if it is a setting of the experiment and not an axis.
 fn other_place(key: &str, value: &Node) -> Option<&'static str> {
     // Some of these are keys of a scenario too, and `RESERVED_KEYS` has the hint for varying one.
     let is_varied = value.get_ref().is_array() || value.get_ref().is_table();
@@ -236,6 +244,7 @@ fn read_csv_design(
             .problem(section.span.clone(), format!("expected a table, found nothing at `{shown}`"));
         return Err(problem.hint("the path is relative to the experiment's folder").into());
     }
+
     let PointTable { text, paths, rows, warnings } =
         PointTable::read(path, design::MAX_SETTINGS, MAX_AXES)?;
     let offset = document.add_file(&shown, text);
@@ -243,6 +252,7 @@ fn read_csv_design(
     let values = |row: Vec<_>| {
         row.into_iter().map(|(text, span)| Value { text, span: Some(shifted(span)) }).collect()
     };
+
     section.axes = paths
         .into_iter()
         .map(|(path, span)| Axis { path, span: shifted(span), levels: Domain::Listed(Vec::new()) })
@@ -251,7 +261,8 @@ fn read_csv_design(
     Ok(())
 }
 
-/// A key holds an axis, or, without quotes around its dots, tables on the way to one.
+/// Adds the axes below a key to `found`. An unquoted dotted key is parsed as nested tables, which
+/// are followed down to their axes.
 fn collect_axes(
     document: &Document,
     at: (&str, Range<usize>),
@@ -263,6 +274,7 @@ fn collect_axes(
     if report::is_full(problems, Severity::Error) || found.len() > MAX_AXES {
         return;
     }
+
     if node.get_ref().as_table().is_some_and(is_path_segment) {
         for (key, node) in entries(node) {
             collect_axes(
@@ -275,10 +287,12 @@ fn collect_axes(
         }
         return;
     }
+
     match Axis::read(document, path, span, node, found) {
         Ok(axis) => found.push(axis),
         Err(wrong) => report::extend(problems, Severity::Error, wrong.0),
     }
+
     if let Some(axis) = found.get(MAX_AXES) {
         let problem = document.problem(
             Some(axis.span.clone()),
@@ -288,7 +302,8 @@ fn collect_axes(
     }
 }
 
-/// Whether a table is part of a path: no axis holds a list or another table but a law its numbers.
+/// Returns whether a table is a segment of a dotted path: all its values are lists or tables, and
+/// none of its keys belongs to a distribution or a range.
 fn is_path_segment(table: &DeTable) -> bool {
     let is_law = |key: &str| {
         ["uniform", "normal", "lognormal", "exponential", "pareto", "from", "to", "step"]

@@ -1,22 +1,22 @@
 //! A shard: the part of a sweep for one cluster job.
 
-/// Part `number` of `of`, counted from 0.
+/// One of the parts into which a sweep is split.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shard {
-    /// Which part.
+    /// The index of the shard, from 0.
     pub number: u64,
-    /// Of how many.
+    /// The total number of shards.
     pub of: u64,
 }
 
-/// Most parts: one folder each.
+/// The maximum number of shards. Each shard has its own folder.
 pub(crate) const MAX_SHARDS: u64 = 1000;
 
 impl Shard {
-    /// Reads `2/8`.
+    /// Parses a shard such as `2/8`.
     ///
     /// # Errors
-    /// In words, when it is not a part of a number.
+    /// Returns a message if the text is malformed or a number is out of range.
     pub fn parse(text: &str) -> Result<Shard, String> {
         let numbers = text
             .split_once('/')
@@ -31,12 +31,12 @@ impl Shard {
         Ok(Shard { number, of })
     }
 
-    /// As it is written.
+    /// Formats the shard as on the command line, such as `2/8`.
     pub fn word(self) -> String {
         format!("{}/{}", self.number, self.of)
     }
 
-    /// The name of its folder.
+    /// Returns the name of the shard's folder, such as `2-of-8`.
     pub fn folder(self) -> String {
         format!("{}-of-{}", self.number, self.of)
     }

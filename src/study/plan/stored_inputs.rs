@@ -8,14 +8,16 @@ use crate::command_line::honest_edits;
 use folkmoot_model::scenario::{Problems, Scenario, portable};
 use toml_edit::{DocumentMut, Item, Value, value};
 
-/// The experiment's name in a result folder.
+/// The file name of the experiment in a result folder.
 pub const EXPERIMENT: &str = "experiment.toml";
-/// The scenario's.
+/// The file name of the scenario in a result folder.
 pub const SCENARIO: &str = "scenario.toml";
 
-/// Experiment and scenario, with what they take from other files and from the command line written
-/// out. `sources` are the texts of `scenarios`. The scenarios of a list are all written into the
-/// experiment, and the first is also the scenario.
+/// Returns self-contained texts of the experiment and the scenario, which include what they take
+/// from other files and from the command line.
+///
+/// `sources` are the texts of `scenarios`. If the experiment lists several scenarios, all are
+/// embedded in it, and the first is also returned as the scenario.
 pub(crate) fn portable_copies(
     text: &str,
     sources: &[String],
@@ -43,7 +45,8 @@ pub(crate) fn portable_copies(
     } else {
         replace_keeping_comments(&mut document, "scenario", SCENARIO.into());
     }
-    // Where it is varied, the scenario's own says how the design is drawn.
+
+    // If the seed is varied, the scenario's own seed determines how the design is drawn.
     let varied = experiment.axes().any(|axis| axis.path == "seed");
     if let Some(seed) = seed_as_toml(base.seed).parse::<Value>().ok().filter(|_| !varied) {
         replace_keeping_comments(&mut document, "seed", seed);
@@ -55,20 +58,23 @@ pub(crate) fn portable_copies(
             i64::try_from(n).unwrap_or(i64::MAX).into(),
         );
     }
+
     if experiment.is_honest {
         for (part, none) in honest_edits() {
             document["set"][&part] = value(none);
         }
     }
+
     for (name, section) in [("levers", &experiment.levers), ("worlds", &experiment.worlds)] {
         if matches!(section.design, Design::Table(_)) {
             document.insert(name, zipped_axes_table(section));
         }
     }
+
     Ok([document.to_string(), copies.swap_remove(0)])
 }
 
-/// Puts a value in the place of another and keeps the comments around it.
+/// Sets the value of `key`, and keeps the comments around the old value.
 fn replace_keeping_comments(document: &mut DocumentMut, key: &str, mut new: Value) {
     if let Some(old) = document.get(key).and_then(Item::as_value) {
         *new.decor_mut() = old.decor().clone();
@@ -76,7 +82,7 @@ fn replace_keeping_comments(document: &mut DocumentMut, key: &str, mut new: Valu
     document[key] = Item::Value(new);
 }
 
-/// The rows of a table as axes that are zipped.
+/// Converts the rows of a CSV design to a TOML table of zipped axes.
 fn zipped_axes_table(section: &Section) -> Item {
     let mut table = toml_edit::Table::new();
     table.insert("design", value("zip"));

@@ -8,27 +8,27 @@ use toml::de::ValueDeserializer;
 /// One value of an axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Value {
-    /// As the scenario file would say it, in TOML.
+    /// The value in TOML, as a scenario file would have it.
     pub text: String,
-    /// Where the experiment says so; `None` for what it does not spell out.
+    /// The location of the value in the experiment; `None` for a generated value.
     pub span: Option<Range<usize>>,
 }
 
 impl Value {
-    /// The value as tables show it, on one line: a text without its quotes, unless it has line
-    /// feeds or other controls.
+    /// Formats the value for a table, on one line. A string loses its quotes, unless it contains
+    /// line feeds or other control characters.
     pub fn shown(&self) -> String {
         match self.text.parse::<toml::Value>() {
             Ok(toml::Value::String(text)) if !text.contains(char::is_control) => text,
-            // TOML itself would write several lines; what JSON writes means the same to both.
+            // TOML would write several lines. The JSON string means the same in both formats.
             Ok(toml::Value::String(text)) => serde_json::to_string(&text).expect("a text is JSON"),
             _ => self.text.clone(),
         }
     }
 }
 
-/// Returns the part of the scenario that a value takes out. No insiders are no attack, which is the control of a sweep
-/// over their number.
+/// Returns the part of the scenario that a value removes, if any. Zero insiders remove the attack,
+/// which gives a sweep over their number its control.
 pub(crate) fn removed_part<'p>(path: &'p str, shown: &str) -> Option<&'p str> {
     match (path, shown) {
         (_, NONE) => Some(path),
@@ -37,8 +37,8 @@ pub(crate) fn removed_part<'p>(path: &'p str, shown: &str) -> Option<&'p str> {
     }
 }
 
-/// The values of a setting as tables show them: of a part that another axis takes out there is
-/// nothing to vary either.
+/// Formats the values of a setting for a table. An axis within a part that another axis removes is
+/// shown as `NONE`.
 pub(crate) fn all_shown<'v>(
     paths: &[&str],
     values: impl Iterator<Item = &'v Value>,
@@ -57,15 +57,15 @@ pub(crate) fn all_shown<'v>(
     shown
 }
 
-/// The one of some values at a place between 0 and 1.
+/// Returns the element of `values` at the quantile `place`, from 0 to 1.
 pub(super) fn value_at_quantile(place: f64, values: &[Value]) -> Value {
     values[((place * values.len() as f64) as usize).min(values.len() - 1)].clone()
 }
 
-/// A value in TOML on one line, whatever lines it was written on.
+/// Converts a node to a TOML value on one line, even if it was written on several.
 ///
 /// # Errors
-/// When it holds a whole number that the format cannot write.
+/// Fails if the node holds an integer that is too large for TOML.
 pub(super) fn value(document: &Document, node: &Node) -> Result<Value, Problems> {
     let value = toml::Value::deserialize(ValueDeserializer::from(node.clone())).map_err(|_| {
         let problem = document.problem(
@@ -77,11 +77,11 @@ pub(super) fn value(document: &Document, node: &Node) -> Result<Value, Problems>
     Ok(Value { text: value.to_string(), span: Some(node.span()) })
 }
 
-/// How numbers are written.
+/// How the generated numbers of an axis are written.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Notation {
-    /// Whether they are rounded to whole numbers.
+    /// Whether numbers are rounded to integers.
     #[serde(default)]
     pub whole: bool,
     /// The unit behind the number.
@@ -101,10 +101,10 @@ impl Notation {
         }
     }
 
-    /// A number as the scenario would say it.
+    /// Converts a number to a value as a scenario file would have it, with its unit.
     pub fn value(&self, number: f64) -> Value {
         let number = if self.whole { number.round() } else { number };
-        // There is one zero.
+        // Adding zero turns -0 into 0.
         let number = number + 0.0;
         let text = match self.unit.as_deref() {
             Some("%") => format!("\"{number}%\""),
@@ -120,13 +120,13 @@ pub(super) fn round_decimal(number: f64) -> f64 {
     format!("{number:.12}").parse().unwrap_or(number)
 }
 
-/// Most values that a range may have.
+/// The maximum number of values in a range.
 const MAX_RANGE_STEPS: f64 = 10_000.0;
 
-/// The values from low to high in steps.
+/// Returns the values from `low` to `high` at intervals of `step`.
 ///
 /// # Errors
-/// In words, when there are none, or too many.
+/// Returns a message if the range has no values or too many.
 pub(super) fn stepped_values(
     [low, high, step]: [f64; 3],
     unit: Option<String>,

@@ -16,19 +16,19 @@ use super::value::Value;
 use crate::runs::sha256;
 use std::collections::BTreeMap;
 
-/// Hexadecimal digits of a seed: whole numbers of 52 bits are the same in every program that reads
-/// tables.
+/// The number of hexadecimal digits in a seed. Every program that reads tables represents integers
+/// of 52 bits exactly.
 const SEED_HEX_DIGITS: usize = 13;
 
-/// Seeds of the points of an experiment, by setting of levers or by world; none where all points
-/// share the scenario's.
+/// The seeds of an experiment's points, by lever setting or by world. Both lists are empty if all
+/// points share the scenario's seed.
 pub(crate) struct Seeds {
     lever_row_seeds: Vec<u64>,
     world_row_seeds: Vec<u64>,
 }
 
 impl Seeds {
-    /// Of settings of levers and of worlds, as the sections give them; `root` is the seed of the
+    /// Derives the seeds for the rows of `levers` and `worlds` from `root`, the seed of the
     /// experiment.
     pub(crate) fn of(
         experiment: &Experiment,
@@ -51,20 +51,21 @@ impl Seeds {
         }
     }
 
-    /// The seed of a point, by the numbers of its setting and of its world; `None` for the
-    /// experiment's or its axis'.
+    /// Returns the seed of the point with these indices of lever setting and world; `None` if the
+    /// point takes its seed from the experiment or from a `seed` axis.
     pub(crate) fn at(&self, lever: usize, world: usize) -> Option<u64> {
         self.world_row_seeds.get(world).or(self.lever_row_seeds.get(lever)).copied()
     }
 }
 
-/// One seed per row: that of the first row of its walk or block.
+/// Returns a seed for each row. All rows of a walk or block share the seed of its first row.
 fn row_seeds(section: &Section, root: u64, rows: &[Vec<Value>]) -> Vec<u64> {
     let together = match section.design {
         Design::Morris(_) => section.axes.len() + 1,
         Design::Saltelli(_) => section.axes.len() + 2,
         _ => 1,
     };
+
     let mut met: BTreeMap<String, usize> = BTreeMap::new();
     let seed = |rows: &[Vec<Value>]| {
         let cells = section
@@ -79,6 +80,7 @@ fn row_seeds(section: &Section, root: u64, rows: &[Vec<Value>]) -> Vec<u64> {
         let digits = &sha256(format!("{root}\n{values}{time}").as_bytes())[..SEED_HEX_DIGITS];
         u64::from_str_radix(digits, 16).expect("a hash is hexadecimal")
     };
+
     let of_block = rows.chunks(together).map(seed).collect::<Vec<u64>>();
     (0..rows.len()).map(|row| of_block[row / together]).collect()
 }

@@ -3,31 +3,31 @@
 use super::RuleSetSummary;
 use folkmoot_base::power::Estimate;
 
-/// What stands above and below every picture of a folder.
+/// The heading and caption that all plots of a result folder share.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Head {
-    /// Name of what ran.
+    /// The name of the scenario or experiment.
     pub name: String,
-    /// Its question; may be empty.
+    /// The question shown below the title; may be empty.
     pub question: String,
     /// What ran, in a sentence: `200 runs of 730 days, seed 7.`
     pub basis: String,
-    /// The line that gives the same picture.
+    /// The command line that reproduces the plot.
     pub command: String,
 }
 
-/// All that a picture is drawn from.
+/// The texts and data from which a plot is drawn.
 #[derive(Clone, Debug)]
 pub struct Picture<'s> {
-    /// What it shows.
+    /// The title of the plot.
     pub title: String,
-    /// The question behind it, or the rule that is seen; may be empty.
+    /// The question that the plot answers, or the rule that it shows; may be empty.
     pub question: String,
-    /// What it rests on, in sentences.
+    /// The caption, which says what the plot is based on.
     pub note: String,
-    /// The line that says the same in numbers.
+    /// The command line that prints the same results as numbers.
     pub command: &'s str,
-    /// What is drawn.
+    /// The chart and its data.
     pub drawn: Chart<'s>,
 }
 
@@ -52,20 +52,20 @@ impl<'s> Picture<'s> {
     }
 }
 
-/// What is drawn.
+/// A kind of chart, with its data.
 #[derive(Clone, Debug)]
 pub enum Chart<'s> {
     /// Weight against power, a dot per seat.
     Seats(Vec<Dot<'s>>),
     /// Paired differences, a row per metric.
     Effects(Vec<Effect>),
-    /// The way of each kind of decision.
+    /// The route of each kind of decision through its stages.
     Routes(&'s [folkmoot_model::story::constitution::Flowchart]),
-    /// Boxes that were found.
+    /// The boxes that a PRIM search found.
     Boxes(Vec<Region>),
-    /// What outcomes depend on, and what stands below each ranking.
+    /// The ranked inputs of each outcome, each ranking with an optional panel below it.
     Influences(Vec<(Ranking<Influence>, Option<RankingDetail>)>),
-    /// What numbers do to outcomes that are halved and doubled.
+    /// The effects on outcomes of halving and doubling each parameter.
     Tornadoes(Vec<Ranking<Bar>>),
     /// The same rule sets in panels side by side.
     Planes(Vec<Plane>),
@@ -89,7 +89,7 @@ pub enum Chart<'s> {
     /// Who pays, who decides, and what each side can do.
     #[doc(hidden)]
     Rights(crate::rights::Rights),
-    /// What attacks take under some rules, with the name of each.
+    /// The names of the rule sets, and what attacks take under each.
     #[doc(hidden)]
     Losses(Vec<&'static str>, Vec<LossRow>),
     /// Each body's part of the wait.
@@ -97,7 +97,7 @@ pub enum Chart<'s> {
     Waits(crate::requests::Waits),
 }
 
-/// What some people can take.
+/// The money that one set of attackers can take.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct LossRow {
@@ -112,11 +112,11 @@ pub struct LossRow {
 pub struct Arrow {
     pub name: String,
     pub values: [f64; 2],
-    /// Both values as readers know them.
+    /// Both values, formatted for readers.
     pub levels: [String; 2],
     /// The verdict; may be empty.
     pub remark: String,
-    /// Whether the second is better; `None` if neither is.
+    /// Whether the second value is better; `None` if neither is.
     pub is_better: Option<bool>,
     /// Whether the difference counts.
     pub counts: bool,
@@ -147,34 +147,34 @@ pub struct Course {
     pub dates: Vec<crate::folder::Date>,
 }
 
-/// A tactic, with the changes in benefit in percent: the lower end of the interval, the mean and the upper
-/// end.
+/// A tactic and the changes in benefit that it causes, in percent. Each change is given as the
+/// lower end of its interval, the mean and the upper end.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GainRow {
     /// Who does what.
     pub words: String,
-    /// For the bloc.
+    /// The change in the bloc's benefit.
     pub own: [f64; 3],
-    /// For the others; `None` without any.
+    /// The change in the other members' benefit; `None` if there are no others.
     pub others: Option<[f64; 3]>,
 }
 
 /// A difference between two rule sets under many sets of assumptions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FindingSpread {
-    /// What differs.
+    /// The name of the quantity that differs.
     pub name: String,
     /// The stated difference in words.
     pub size: String,
     /// The verdict in words.
     pub verdict: String,
-    /// In how many sets it is kept, in words.
+    /// The number of sets in which the finding holds, in words.
     pub counts: String,
     /// The difference under the stated assumptions.
     pub stated: f64,
     /// The difference under each set, and whether it is large enough to count.
     pub differences: Vec<(f64, bool)>,
-    /// `None` for a metric without a better side.
+    /// Whether a higher value is better; `None` for a metric without a better side.
     pub is_more_better: Option<bool>,
 }
 
@@ -193,94 +193,95 @@ pub struct RecountChart {
     pub decisive: Vec<(String, [usize; 2])>,
 }
 
-/// Rule sets by two numbers, the upright one in percent.
+/// A scatter panel of rule sets by two quantities. The vertical one is in percent.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plane {
-    /// What is counted upwards.
+    /// The heading, which names the quantity on the vertical axis.
     pub heading: &'static str,
-    /// More of that.
+    /// The note below the heading.
     pub note: String,
-    /// What is counted across, and what stands behind its numbers.
+    /// The label of the horizontal axis, and the unit after its numbers.
     pub across: (String, &'static str),
-    /// The one that others are compared with comes first.
+    /// The rule sets, with the baseline first.
     pub tracks: Vec<Track>,
 }
 
 /// One rule set in a plane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Track {
-    /// A letter or a short word.
+    /// The label in the plot: a letter or a short word.
     pub mark: String,
-    /// What that stands for.
+    /// The full name, which the legend shows beside the mark.
     pub name: String,
-    /// Across and up, each as the lower end of its interval, itself, and the upper end.
+    /// The x and y of each point, each as the lower end of its interval, the estimate and the upper
+    /// end.
     pub points: Vec<[[f64; 3]; 2]>,
 }
 
-/// A seat.
+/// A seat in the plot of voting power against weight.
 #[derive(Clone, Copy, Debug)]
 pub struct Dot<'s> {
-    /// Its name.
+    /// The name of the seat.
     pub name: &'s str,
-    /// Its share of the weight, 0 to 1.
+    /// The seat's share of the weight, 0 to 1.
     pub weight: f64,
-    /// Its share of all swings, 0 to 1.
+    /// The seat's share of all swings, 0 to 1.
     pub banzhaf: Estimate,
-    /// Its Shapley-Shubik index, 0 to 1.
+    /// The seat's Shapley-Shubik index, 0 to 1.
     pub shapley: Estimate,
 }
 
 /// A metric that differs between two rule sets.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Effect {
-    /// What people call it.
+    /// The name of the metric, for readers.
     pub name: String,
-    /// Mean of second less first, in its unit.
+    /// The mean under the second rule set minus that under the first, in the metric's unit.
     pub difference: f64,
-    /// Lower end of the interval.
+    /// The lower end of the interval of the difference.
     pub low: f64,
-    /// Upper end.
+    /// The upper end of the interval of the difference.
     pub high: f64,
-    /// How far runs of one rule set lie apart: their standard deviation, same unit; 0 if they are
-    /// all alike.
+    /// The standard deviation between the runs of one rule set, in the metric's unit; 0 if all runs
+    /// are alike.
     pub spread: f64,
-    /// The same in words.
+    /// The difference in words.
     pub words: String,
-    /// Whether the second is better; `None` for a metric without a better side.
+    /// Whether the second rule set is better; `None` for a metric without a better side.
     pub better: Option<bool>,
-    /// Whether the difference stays after adjusting for all that were looked at.
+    /// Whether the difference is significant after adjusting for multiple comparisons.
     pub sure: bool,
 }
 
-/// What one outcome depends on.
+/// The inputs on which one outcome depends, ranked by their effect.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ranking<T> {
-    /// The outcome.
+    /// The name of the outcome.
     pub heading: String,
-    /// What it is, or which rows it is of.
+    /// A note that explains the outcome, or says which rows it covers.
     pub note: String,
-    /// What the axis counts.
+    /// The label of the value axis.
     pub what: String,
-    /// The largest first.
+    /// A row for each input, with the largest effect first.
     pub rows: Vec<T>,
 }
 
-/// One measure of one input.
+/// One sensitivity measure of one input.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Influence {
-    /// The input.
+    /// The name of the input.
     pub name: String,
-    /// The estimate, as the axis counts.
+    /// The estimate, in the unit of the axis.
     pub value: f64,
-    /// Its interval.
+    /// The interval of the estimate.
     pub interval: Option<(f64, f64)>,
-    /// What no input without influence goes beyond, in 19 of 20 studies.
+    /// The noise floor, which no input without influence exceeds in 19 of 20 studies.
     pub floor: Option<f64>,
     /// Whether the input has an effect that chance does not explain.
     pub is_significant: bool,
 }
 
-/// What stands below a ranking.
+/// The second panel below a ranking, with the label of its axis.
 #[derive(Clone, Debug, PartialEq)]
 pub enum RankingDetail {
     /// Another measure of the same inputs, in the same order.
@@ -289,74 +290,74 @@ pub enum RankingDetail {
     Spread(String, Vec<(String, f64, f64)>),
 }
 
-/// A number that is varied.
+/// The bar of one varied parameter in a tornado plot.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
-    /// Its name, and what it is.
+    /// The label that names and describes the parameter.
     pub name: String,
-    /// The sides of its bar.
+    /// The two sides of the bar, where they exist.
     pub ends: Vec<BarEnd>,
 }
 
 /// One side of a bar.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BarEnd {
-    /// The difference, as the axis counts.
+    /// The change in the outcome, in the unit of the axis.
     pub value: f64,
-    /// Its interval.
+    /// The interval of the change.
     pub interval: Option<(f64, f64)>,
-    /// The number that stood there.
+    /// The value to which the parameter was set.
     pub to: String,
-    /// Whether it is the double, or what there is of it.
+    /// Whether the parameter was doubled, as far as its range allows, rather than halved.
     pub is_double: bool,
 }
 
-/// A box.
+/// A PRIM box: a region of the inputs in which the cases of interest concentrate.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Region {
-    /// It in words.
+    /// The limits of the box, in words.
     pub words: String,
-    /// How good it is, in words.
+    /// The quality of the box, in words.
     pub note: String,
-    /// The way to it, from where nothing is left out but the boxes before.
+    /// The peeling trajectory, which starts with all points outside the earlier boxes.
     pub way: Vec<Peel>,
-    /// The place on it where the box was taken.
+    /// The index in `way` of the step at which the box was taken.
     pub chosen: usize,
-    /// Its coverage and density as it stands.
+    /// The coverage and density of the final box.
     pub end: Peel,
-    /// The plane of its two main inputs; `None` if there is only one input.
+    /// The scatter plot of the box's two main inputs; `None` if there is only one input.
     pub plane: Option<([Side; 2], Vec<Spot>)>,
 }
 
-/// A box on the way to one.
+/// One step of a peeling trajectory.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Peel {
-    /// Share of the cases inside.
+    /// The share of all cases that lie inside the box.
     pub coverage: f64,
-    /// Share of the runs inside that are cases.
+    /// The share of the runs inside the box that are cases.
     pub density: f64,
-    /// The same two on the points that were held back.
+    /// The coverage and density on the points that were held back from the search.
     pub held: Option<(f64, f64)>,
 }
 
-/// One side of a plane.
+/// One axis of the scatter plot of a PRIM box.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Side {
-    /// What it is, with its unit.
+    /// The name of the input, with its unit.
     pub name: String,
-    /// Names of its classes, at 0, 1, 2 ...; `None` for numbers.
+    /// The names of the input's classes, at 0, 1, 2 ...; `None` for a numeric input.
     pub classes: Option<Vec<String>>,
-    /// Where the box begins and ends on it; without an end it reaches to the edge.
+    /// The lower and upper limit of the box on this axis; `None` where it reaches the edge.
     pub region: (Option<f64>, Option<f64>),
 }
 
-/// A point in a plane.
+/// A point in the scatter plot of a PRIM box.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
-    /// Where it lies.
+    /// The values of the two inputs.
     pub at: [f64; 2],
-    /// Share of its runs that are cases.
+    /// The share of the point's runs that are cases.
     pub share: f64,
-    /// Whether it lies within the other limits of the box.
+    /// Whether the point lies within the other limits of the box.
     pub inside: bool,
 }

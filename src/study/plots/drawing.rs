@@ -5,15 +5,15 @@ use super::survey::Survey;
 use crate::error::Error;
 use crate::folder::Kind;
 
-/// A picture as SVG.
+/// A rendered plot, held as SVG.
 #[derive(Clone, Debug)]
 pub struct Drawing(pub(super) String);
 
 impl Picture<'_> {
-    /// Draws it.
+    /// Draws the plot.
     ///
     /// # Errors
-    /// When it cannot be drawn, or pictures were left out of this build.
+    /// Fails if drawing fails or this build has no support for plots.
     pub fn draw(&self) -> Result<Drawing, Error> {
         #[cfg(feature = "plots")]
         let drawn = super::draw::draw(self).map(Drawing);
@@ -24,10 +24,10 @@ impl Picture<'_> {
 }
 
 impl Survey {
-    /// Draws one kind of picture; `None` where it does not fit the design.
+    /// Draws one kind of plot; `None` if that kind does not fit the design.
     ///
     /// # Errors
-    /// When it cannot be drawn, or pictures were left out of this build.
+    /// Fails if drawing fails or this build has no support for plots.
     pub fn draw(&self, kind: Kind) -> Result<Option<Drawing>, Error> {
         #[cfg(feature = "plots")]
         let drawn = super::draw::survey::draw(self, kind).map(|svg| svg.map(Drawing));
@@ -41,19 +41,19 @@ impl Survey {
 }
 
 impl Drawing {
-    /// What it shows, in words.
+    /// Returns the title of the plot as plain text.
     pub fn title(&self) -> String {
         let inside = self.0.split_once("<title>").and_then(|(_, rest)| rest.split_once("</title>"));
         let text = inside.map_or("", |(title, _)| title);
         text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
     }
 
-    /// As SVG.
+    /// Returns the content of the SVG file.
     pub fn svg(&self) -> Vec<u8> {
         self.0.clone().into_bytes()
     }
 
-    /// As PNG.
+    /// Rasterises the plot and returns the content of the PNG file.
     ///
     /// # Errors
     /// As [`Picture::draw`].

@@ -8,16 +8,16 @@ use std::collections::BTreeMap;
 /// What the runs of one rule set say of its power balance and throughput.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RuleSetSummary {
-    /// Its name, for readers.
+    /// The name of the rule set, for readers.
     pub name: String,
-    /// Its power by group.
+    /// The power of each group.
     pub power: PowerBalance,
     /// The metrics that have a value, by id.
     pub metrics: BTreeMap<String, Summary>,
 }
 
 impl RuleSetSummary {
-    /// The wait that plots show, and those that stand in for it in older folders.
+    /// The id of the wait metric that plots show, followed by its fallbacks for older folders.
     pub(crate) const WAITS: [&str; 3] =
         [folkmoot_model::metrics::REQUEST_WAIT, id::WAIT_BY_MONEY_DAYS, Self::WAIT];
 
@@ -64,6 +64,7 @@ impl RuleSetSummary {
                 veto_share: metrics.get(&format!("veto_share_{group}")).map(|summary| summary.mean),
             })
         };
+
         let top_member = metrics.get(Self::BALANCE).map(|summary| summary.mean);
         let power = PowerBalance {
             has_no_requests: false,

@@ -1,5 +1,5 @@
-//! How reports treat each metric: where it is shown, from which size a difference counts, and when a
-//! lead earns credit. Its name, unit and definition are in the engine's registry.
+//! How reports treat each metric: where it is shown, from which size a difference counts, and when
+//! a lead earns credit. The metric's name, unit and definition are in the engine's registry.
 
 use super::criterion::Criterion;
 use super::{Role, STANDSTILL, Theme};
@@ -55,7 +55,8 @@ impl Entry {
     const SHOWN: Entry = Entry { is_shown: true, ..Entry::OTHER };
     const HEADLINE: Entry = Entry { role: Role::Headline, ..Entry::SHOWN };
 
-    /// Returns the entry with exactly this id, or else that of the first family to which it belongs.
+    /// Returns the entry with exactly this id, or else the entry of the first family that includes
+    /// the id, or else `Entry::OTHER`.
     pub(crate) fn of(id: &str) -> &'static Entry {
         let exact = CATALOGUE.iter().find(|entry| entry.id == id);
         exact
@@ -139,8 +140,8 @@ pub(super) const CATALOGUE: &[Entry] = &[
         credit_like: Some(Criterion::Unpaid),
         ..Entry::HEADLINE
     },
-    // As a criterion, missed quorums rule out what does not work, so they always count. As a finding
-    // they have no such exception: a body that has lost its funders may well miss fewer.
+    // As a criterion, missed quorums rule out what does not work, so they always count. As a
+    // finding they have no such exception: a body that has lost its funders may well miss fewer.
     Entry {
         id: id::MISSED_QUORUM_SHARE,
         article: Some(SHARE_OF),

@@ -4,7 +4,8 @@ use crate::quantity::{Threshold, failures};
 use folkmoot_model::metrics::report_scope::ScopeMetric;
 use folkmoot_model::metrics::{OVERDUE_SHARE, REQUEST_WAIT, Unit, id};
 
-/// A criterion. Less is better, except of [`Criterion::Value`] and [`Criterion::Autonomy`].
+/// A measure on which a brief compares rule sets. Less is better, except for [`Criterion::Value`]
+/// and [`Criterion::Autonomy`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Criterion {
     /// Money that was lost, major units: stolen and not recovered, or paid for audits.
@@ -21,7 +22,7 @@ pub enum Criterion {
     Unpaid,
     /// Median time from submission to decision of the requests that were decided, days.
     Wait,
-    /// The same for nine in ten.
+    /// The 90th percentile of the time from submission to decision, in days.
     Long,
     /// Whether money, members or decisions were missing at the end, 1 or 0.
     Failed,
@@ -89,7 +90,8 @@ impl Criterion {
         matches!(self, Criterion::Value | Criterion::Autonomy)
     }
 
-    /// Returns its name in JSON: the id of its metric, unless the brief derives it from others.
+    /// Returns the criterion's name in JSON: the id of its metric, unless the brief derives the
+    /// criterion from other metrics.
     pub fn id(self) -> &'static str {
         match self {
             Criterion::Taken => "money_lost",
@@ -98,7 +100,7 @@ impl Criterion {
         }
     }
 
-    /// Returns the metric that takes its place where rule sets have a scope.
+    /// Returns the metric that replaces this criterion if the rule sets have a scope.
     #[doc(hidden)]
     pub fn in_scope(self) -> Option<ScopeMetric> {
         match self {
@@ -110,8 +112,8 @@ impl Criterion {
         }
     }
 
-    /// Returns the id of the finding that screens show for it: one that the start and the end of a run
-    /// do not move, where its own metric is moved by them.
+    /// Returns the id of the finding that screens show for this criterion. If the start and the end
+    /// of a run distort the criterion's own metric, this is a counterpart that they do not distort.
     #[doc(hidden)]
     pub fn finding_id(self) -> &'static str {
         match self {
@@ -121,7 +123,7 @@ impl Criterion {
         }
     }
 
-    /// Whether it is a time.
+    /// Returns whether the criterion is a waiting time.
     pub fn is_wait(self) -> bool {
         matches!(self, Criterion::Wait | Criterion::Long | Criterion::WaitByMoney)
     }
@@ -135,7 +137,7 @@ impl Criterion {
         Threshold::of(self.metric_id(), Unit::Share, scale).at([scale; 2])
     }
 
-    /// Returns the id of the metric behind it.
+    /// Returns the id of the metric from which the criterion is computed.
     pub(crate) fn metric_id(self) -> &'static str {
         match self {
             Criterion::Taken => id::MONEY_DIVERTED,
@@ -169,13 +171,14 @@ impl serde::Serialize for Criterion {
     }
 }
 
-/// One number for each row, in the order of [`Criterion::ALL`]; `None` where there is none.
+/// The mean of each criterion, in the order of [`Criterion::ALL`]; `None` where there is none.
 pub type Means = [Option<f64>; Criterion::ALL.len()];
 
-/// One number for each row, in the order of [`Criterion::COMPARED`]; `None` where there is none.
+/// The value of each criterion, in the order of [`Criterion::COMPARED`]; `None` where there is
+/// none.
 pub type Values = [Option<f64>; Criterion::COMPARED.len()];
 
-/// One number for each row, in the order of [`Criterion::EVERY`]; `None` where there is none.
+/// The value of each criterion, in the order of [`Criterion::EVERY`]; `None` where there is none.
 pub(crate) type EveryValue = [Option<f64>; EVERY_CRITERION.len()];
 
 /// The metrics of what a control costs.

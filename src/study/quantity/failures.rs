@@ -18,8 +18,8 @@ const MAX_MISSED_QUORUM_SHARE: f64 = 0.75;
 /// From this share of runs on, the money "runs out", in whichever month.
 const USUAL_SHARE: f64 = 0.5;
 
-/// From this share on it "may run out", unless it still lasts for [`LASTING_SHARE`] of the months:
-/// a grant may be meant to be spent.
+/// From this share of runs on, the money "may run out", unless it still lasts for [`LASTING_SHARE`]
+/// of the months: a grant may be meant to be spent.
 const POSSIBLE_SHARE: f64 = 0.2;
 const LASTING_SHARE: f64 = 0.9;
 
@@ -36,7 +36,8 @@ pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
     missed_share.is_some_and(|share| share > MAX_MISSED_QUORUM_SHARE)
 }
 
-/// Returns those of the alerts that depend on the runs.
+/// Returns the alerts that depend on the runs: that the money runs out, and that quorums are
+/// missed.
 pub(crate) fn describe_failures(
     scenarios: &[&Scenario],
     names: &[String],
@@ -76,11 +77,13 @@ pub fn describe_money_running_out(
     let share =
         |set: usize| mean(set, ENDED_WITHOUT_MONEY).filter(|share| *share >= least_share(set));
     let sets: Vec<_> = (0..scenarios.len()).filter(|set| share(*set).is_some()).collect();
+
     let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| {
         fixed(month, 0)
     })?;
     let last = range(sets.iter().map(|set| last_month(scenarios[*set])), |month| fixed(month, 0))?;
     let shares = range(sets.iter().filter_map(|set| share(*set)), whole_percent)?;
+
     let verb =
         if sets.iter().any(|set| share(*set) >= Some(USUAL_SHARE)) { "runs" } else { "may run" };
     // Theft can be the whole cause, so the month must not be quoted without that condition.
@@ -91,6 +94,7 @@ pub fn describe_money_running_out(
     } else {
         ""
     };
+
     Some(capital(&format!(
         "{}the money {verb} out in month {month} of {last} ({shares} of runs{attack}).",
         under(&sets, names)

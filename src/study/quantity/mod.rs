@@ -39,15 +39,15 @@ pub enum Theme {
 /// Where a quantity may appear.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// In the answer.
+    /// The quantity may appear in the report's answer.
     Headline,
-    /// In the table below it, where it explains a headline.
+    /// The quantity may appear in the table below the answer, where it explains a headline.
     Detail,
-    /// Only on request.
+    /// The quantity appears only on request.
     Other,
 }
 
-/// How levels are written.
+/// How the values of a quantity are formatted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Scale {
     Share,
@@ -62,29 +62,30 @@ pub enum Scale {
     OfHundred,
 }
 
-/// A metric as readers know it.
+/// A metric with what reports need to present it: label, scale, better side, theme and role.
 #[derive(Clone, Debug)]
 pub struct Quantity {
     pub id: String,
-    /// Its name in a table: `useful work`.
+    /// The metric's name in a table: `useful work`.
     pub label: String,
-    /// What it is a part or a mean of; may be empty.
+    /// What the metric is a share or a mean of; may be empty.
     pub note: &'static str,
     pub scale: Scale,
-    /// `None` if neither side is better.
+    /// Whether a higher value is better; `None` if neither side is better.
     pub is_more_better: Option<bool>,
     pub theme: Theme,
     pub role: Role,
-    /// The group whose voting power it is, as people call it.
+    /// For the voting power of a group, the display name of that group.
     pub group: Option<String>,
     /// What goes before the label in a sentence.
     pub(crate) article: &'static str,
     pub(crate) unit: Unit,
-    /// How much of its size is at stake.
+    /// The factor by which the size of a difference is weighted to tell how much is at stake;
+    /// usually 1.
     pub(crate) weight: f64,
 }
 
-/// A kind of decision that moves no money is at stake beside those that do, but less so.
+/// The weight of a kind of decision that moves no money, beside kinds that do.
 const WEIGHT_WITHOUT_MONEY: f64 = 0.5;
 
 /// Returns the denominator of a metric; empty if it needs none.
@@ -123,8 +124,8 @@ fn streams_of(scenario: &Scenario, kind: usize) -> impl Iterator<Item = &Source>
     scenario.sources.iter().filter(move |it| it.kind.idx() == kind && it.per_day > 0.0)
 }
 
-/// Returns whether honest members ask for money under a kind of decision; `None` if they bring nothing
-/// there.
+/// Returns whether honest members ask for money under a kind of decision; `None` if they bring no
+/// proposals of that kind.
 pub(crate) fn moves_money(scenario: &Scenario, kind: usize) -> Option<bool> {
     let pays = |it: &Source| it.pays != Pays::Nothing && it.cost.moments().0 > 0.0;
     streams_of(scenario, kind).map(pays).reduce(|one, other| one || other)
@@ -144,7 +145,7 @@ impl Quantity {
         let &Entry { article, note, theme, role, .. } = Entry::of(id);
         let article = article.unwrap_or(if unit == Unit::Count { NUMBER_OF } else { THE });
 
-        // Those that a brief decides by have a better side, even where tables name none.
+        // The metrics that a brief decides by have a better side, even where tables name none.
         let side = (role == Role::Headline || id == id::OPEN_AT_HORIZON_SHARE)
             .then_some(id == id::TEAM_AUTONOMY_SHARE);
         let quantity = Quantity {
@@ -173,6 +174,7 @@ impl Quantity {
         let wait = if is_whole { "wait for a decision" } else { "wait for these requests" };
         let is_by_money = scenario.scope.as_ref().is_some_and(|scope| scope.weighs_by_money());
         let wait = if is_by_money { "wait (weighted by amount)" } else { wait };
+
         let (article, label, scale, theme) = match metric {
             ScopeMetric::TopSay => {
                 (THE, "largest share of voting power", Scale::Share, Theme::Power)
@@ -191,6 +193,7 @@ impl Quantity {
                 (SHARE_OF, "requests not approved", Scale::Share, Theme::Delivery)
             }
         };
+
         Quantity {
             id: metric.id(),
             label: label.to_owned(),
@@ -210,7 +213,8 @@ impl Quantity {
         }
     }
 
-    /// Returns whether a finding on the scope, a row's figure or the say by seat takes its place.
+    /// Returns whether a report with a scope replaces this quantity by a finding on the scope, a
+    /// row's figure or the voting power by seat.
     pub(crate) fn is_replaced_by_scope(&self) -> bool {
         const OF_ALL_REQUESTS: [&str; 4] = [
             id::FORMAL_POWER_TOP,
@@ -223,12 +227,12 @@ impl Quantity {
             || self.id.starts_with(id::DELAY_MEDIAN_DAYS)
     }
 
-    /// Returns the id of the metric behind it.
+    /// Returns the id of the metric from which this quantity is computed.
     pub fn metric_id(&self) -> &str {
         if self.id == STANDSTILL { id::SURVIVED } else { &self.id }
     }
 
-    /// Returns whether it is a share of the money that is stolen.
+    /// Returns whether this quantity is a share of the money that is stolen.
     pub fn is_theft(&self) -> bool {
         [id::DRAINED_SHARE, NET_LOSS].contains(&self.id.as_str())
     }
@@ -251,18 +255,22 @@ impl Quantity {
         }
     }
 
-    /// Kinds of decision count by the money that they move. One that moves none counts by itself.
+    /// Adapts the label, role and weight of a wait to the scenario's kinds of decision. The overall
+    /// wait weights kinds by the money that they move, so a kind that moves none is reported by
+    /// itself.
     fn of_kind(self, scenario: &Scenario) -> Quantity {
         let uses = || (0..scenario.kinds.len()).filter_map(|kind| moves_money(scenario, kind));
         if self.id == REQUEST_WAIT && !asks_for_money(scenario) {
             let role = if uses().count() > 1 { Role::Other } else { Role::Headline };
             return Quantity { note: "on average", role, ..self };
         }
+
         let name = self.id.strip_prefix(WAIT_OF_KIND);
         let mut kinds = scenario.kinds.iter();
         let Some(at) = kinds.position(|it| name == Some(&snake_case(&it.name))) else {
             return self;
         };
+
         let role = match moves_money(scenario, at) {
             Some(false) if uses().count() > 1 => Role::Headline,
             Some(true) if uses().filter(|pays| *pays).count() > 1 => Role::Detail,

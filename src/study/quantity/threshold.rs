@@ -15,7 +15,7 @@ pub(crate) enum Threshold {
 }
 
 impl Threshold {
-    /// Returns that of a metric. `paid_in` is the money of the organisation.
+    /// Returns the threshold of a metric. `paid_in` is the money paid into the organisation.
     pub(crate) fn of(id: &str, unit: Unit, paid_in: f64) -> Threshold {
         match (Entry::of(id).threshold, unit) {
             (ThresholdRule::Absolute(size), _) => Threshold::Absolute(size),
@@ -25,7 +25,7 @@ impl Threshold {
         }
     }
 
-    /// Returns its size where the rule sets have these means.
+    /// Returns the size of the threshold for two rule sets with the means `a` and `b`.
     pub(crate) fn at(self, [a, b]: [f64; 2]) -> f64 {
         match self {
             Threshold::Absolute(threshold) => threshold,

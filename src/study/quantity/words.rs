@@ -36,7 +36,8 @@ pub fn attack_notice(scenarios: &[&Scenario]) -> String {
     })
 }
 
-/// Formats a number with two significant digits and so many more; a whole number keeps its units.
+/// Formats a number with about two significant digits and `further` more decimal places. Digits
+/// before the point are all kept.
 pub(crate) fn rounded(number: f64, further: i32) -> String {
     format::trimmed(number, format::places(number.abs(), &[9.95, 0.095]) + further as usize)
 }
@@ -66,7 +67,8 @@ impl Quantity {
 }
 
 impl Scale {
-    /// Formats a level with two significant digits, and so many further ones.
+    /// Formats a value with two significant digits and `further` more. An index shows `base`
+    /// as 100.
     pub(crate) fn level(&self, value: f64, base: Option<f64>, further: i32) -> String {
         match (self, base) {
             (Scale::Share, _) if further == 0 && !(0.0001..0.1).contains(&value) => {
@@ -105,12 +107,12 @@ impl Scale {
 
 const DAYS_PER_YEAR: f64 = 12.0 * DAYS_PER_CALENDAR_MONTH;
 
-/// Whether a number of years is a whole one, as near as a calendar goes.
+/// Returns whether a duration is within about a week of a whole, positive number of years.
 fn is_whole_years(years: f64) -> bool {
     years > 0.9 && (years - years.round()).abs() < 0.02
 }
 
-/// How much longer or faster, in words: `five weeks`, `one day`.
+/// Puts a number of days into words, rounded and without its sign: `five weeks`, `one day`.
 pub fn duration_words(days: f64) -> String {
     let days = days.abs();
     // The nearer of so many weeks and so many months.

@@ -15,12 +15,12 @@ use std::sync::atomic::AtomicBool;
 const N_LOGGED_REQUESTS: f64 = 3_000.0;
 const MAX_RUNS: f64 = 20.0;
 
-/// The first runs.
+/// What happened to each request in the first few runs of a scenario.
 pub struct Log {
     pub runs: Vec<LoggedRun>,
 }
 
-/// One run. It is empty if the run failed.
+/// The requests, incidents and money of one run. The log is empty if the run failed.
 #[derive(Default)]
 pub struct LoggedRun {
     pub requests: Vec<Request>,
@@ -31,7 +31,7 @@ pub struct LoggedRun {
     pub money_left: Vec<(Tick, Money)>,
 }
 
-/// Something that happens around the requests.
+/// A meeting, notice or exit that is logged beside the requests.
 #[derive(Clone, Copy)]
 pub enum Incident {
     Meeting { body: BodyId, has_quorum: bool },
@@ -41,7 +41,7 @@ pub enum Incident {
 }
 
 impl Log {
-    /// Makes at most so many runs; `None` if `stop` was set.
+    /// Simulates and logs at most `max_runs` runs; `None` if `stop` was set.
     pub fn record(scenario: &Scenario, max_runs: u64, stop: &AtomicBool) -> Option<Log> {
         let enough =
             (N_LOGGED_REQUESTS / scenario.demand.proposals().max(1.0)).clamp(1.0, MAX_RUNS);
@@ -56,7 +56,7 @@ impl Log {
 }
 
 impl LoggedRun {
-    /// Makes one run; `None` if `stop` was set.
+    /// Simulates and logs one run; `None` if `stop` was set.
     pub fn record(scenario: &Scenario, replicate: u64, stop: &AtomicBool) -> Option<LoggedRun> {
         let run =
             LoggedRun { n_kept_back: vec![0; scenario.sources.len()], ..LoggedRun::default() };
@@ -68,7 +68,8 @@ impl LoggedRun {
     }
 }
 
-/// Listens to one run. Until it finishes, its requests include the motions, and so go by their ids.
+/// Builds a `LoggedRun` from the events of a run. Until `finish`, the requests include the motions,
+/// so that a proposal's id is its index.
 struct Logger<'s> {
     scenario: &'s Scenario,
     run: LoggedRun,

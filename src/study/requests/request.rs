@@ -10,9 +10,9 @@ use folkmoot_model::metrics::History;
 use folkmoot_model::scenario::{Scenario, Source};
 use serde::Serialize;
 
-/// A proposal that is no motion.
+/// The logged history of one proposal other than a motion.
 pub struct Request {
-    /// As in a trace.
+    /// The name of the source and the request's number in it, as a trace shows them.
     pub name: String,
     pub fate: ProposalOutcome,
     pub proposer_group: usize,
@@ -28,16 +28,19 @@ pub struct Request {
     pub grounds: Vec<Ground>,
     /// The uncommitted money after the decision.
     pub money_left: Money,
-    /// Without a gap, from its submission to its decision or the end of the run.
+    /// The places in which the request waited, without a gap from its submission to its decision or
+    /// the end of the run.
     pub stays: Vec<Stay>,
-    /// It belongs to the last stay.
+    /// How the request ended. The ending is attributed to the last stay.
     pub end: End,
-    /// Its weight in the mean wait by number, and in that by money; 0 if reports do not count it.
+    /// The request's weight in the mean wait by number; 0 if reports do not count it.
     pub(super) weight: f64,
+    /// The request's weight in the mean wait by money; 0 if reports do not count it.
     pub(super) weight_by_money: f64,
 }
 
-/// The time that a request spends in one place. The days between two stages count with the later one.
+/// The time that a request spends in one place. The days between two stages count with the later
+/// stage.
 pub struct Stay {
     pub place: Place,
     pub from: Tick,
@@ -48,7 +51,7 @@ pub struct Stay {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Place {
     OwnTeam,
-    /// By its name in the file.
+    /// A body, by its name in the scenario file.
     Body(String),
     /// A delay in which nobody decides.
     Nobody,
@@ -59,7 +62,7 @@ pub enum Place {
 #[serde(rename_all = "snake_case")]
 pub enum End {
     Paid,
-    /// Or withdrawn.
+    /// The request was rejected or withdrawn.
     Rejected,
     /// Nobody decided in time.
     Unanswered,
@@ -93,7 +96,7 @@ impl Place {
         Place::Body(scenario.bodies[body.idx()].name.clone())
     }
 
-    /// Returns what people call it, to follow "the".
+    /// Returns the display name of the place, to follow "the".
     pub(crate) fn called(&self, scenarios: &[&Scenario]) -> String {
         match self {
             Place::OwnTeam => "own team".to_owned(),

@@ -9,9 +9,10 @@ use folkmoot_model::metrics::report_scope::ScopeRow;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band, main_stages};
 
-/// More rows than these are counted, and not named.
+/// The largest number of rows that are listed by name. More rows are only counted.
 const MAX_NAMED_ROWS: usize = 2;
 
+/// The rows of the table of who decides what over which a wait is measured.
 pub struct Selection {
     pub rows: Vec<Row>,
     /// Whether the wait weighs each request by its money.
@@ -73,13 +74,14 @@ impl Selection {
         Some(list(&names))
     }
 
-    /// Returns the place of a request's row; `None` if it is not selected.
+    /// Returns the index in `rows` of a request's row; `None` if that row is not selected.
     pub fn row_of(&self, scenario: &Scenario, request: &Request) -> Option<usize> {
         let kind = &scenario.kinds[scenario.sources[request.fate.source.idx()].kind.idx()];
         self.rows.iter().position(|row| row.kind == kind.name && row.band.contains(request.cost))
     }
 
-    /// Returns the stages that the requests of a row must pass on day 0, each with whoever decides it.
+    /// Returns the stages that the requests of a row must pass on day 0, each with whoever decides
+    /// it.
     pub fn way<'s>(scenario: &'s Scenario, row: &Row) -> Vec<(Place, &'s Stage)> {
         let mut way = Vec::new();
         for source in scenario.sources.iter().filter(|it| !it.is_motion && !it.is_attack()) {

@@ -1,7 +1,7 @@
 //! Divides the mean wait among the bodies, and says where most of it arises.
 //!
-//! A body's part is its share of all waiting in the logged runs, times the wait that the report gives. The
-//! mean stay at a body would mislead: it can rise while fewer requests go there.
+//! A body's part is its share of all waiting in the logged runs, times the wait that the report
+//! gives. The mean stay at a body would mislead: it can rise while fewer requests go there.
 
 use super::{End, Log, Place, Request, Selection};
 use folkmoot_base::format::{distinct, fixed, whole_percent, with_noun};
@@ -12,10 +12,11 @@ use std::sync::atomic::AtomicBool;
 
 const MAX_COLUMNS: usize = 6;
 
-/// A larger share of requests that are never answered is told.
+/// The largest share of unanswered requests that a report does not mention.
 const MAX_UNREPORTED_LAPSES: f64 = 0.05;
 
-/// Runs of a large organisation are slow, and vary less.
+/// With more members than this, fewer runs are logged: runs of a large organisation are slow, and
+/// vary less.
 const MAX_MEMBERS_IF_SMALL: u32 = 1_000;
 const MAX_RUNS_IF_LARGE: u64 = 2;
 
@@ -26,27 +27,27 @@ pub struct Waits {
     pub sides: Vec<SideWaits>,
 }
 
-/// A body, or all those with the least waiting.
+/// A place where requests wait, such as a body, or the pool of the places with the least waiting.
 #[derive(Clone, Debug)]
 pub struct Column {
-    /// What follows "the".
+    /// The display name, without "the".
     pub name: String,
     pub places: Vec<Place>,
 }
 
-/// The figures of one rule set. All lists but the last are by column.
+/// Where requests wait and end under one rule set. All lists but `wait_by_run` are by column.
 #[derive(Clone, Debug, Default)]
 pub struct SideWaits {
-    /// In days; `None` if no request counts.
+    /// The mean wait in days; `None` if no request counts.
     pub wait: Option<f64>,
     pub parts: Vec<f64>,
-    /// As shares of all requests.
+    /// The requests that are rejected at each column, as shares of all requests.
     pub rejected: Vec<f64>,
     pub unanswered: Vec<f64>,
     pub wait_by_run: Vec<Option<f64>>,
 }
 
-/// Formats a wait, or a part of one, for readers who add them up.
+/// Formats a wait, or a part of one, in whole days so that readers can add the parts up.
 pub fn whole_days(days: f64) -> String {
     if days > 0.0 && days < 0.5 {
         return "<1 day".to_owned();
@@ -55,7 +56,8 @@ pub fn whole_days(days: f64) -> String {
 }
 
 impl Waits {
-    /// Logs at most so many runs of each rule set, and divides its wait; `None` if `stop` was set.
+    /// Logs at most `max_runs` runs of each rule set, and divides its wait among the bodies; `None`
+    /// if `stop` was set.
     pub fn measure(
         scenarios: &[&Scenario],
         selection: &Selection,
@@ -75,7 +77,7 @@ impl Waits {
         Some(Waits::of(scenarios, &logs.iter().collect::<Vec<_>>(), selection, waits))
     }
 
-    /// Divides the wait that a report gives for each rule set.
+    /// Divides the reported wait of each rule set among the bodies, in the proportions of its log.
     pub fn of(
         scenarios: &[&Scenario],
         logs: &[&Log],
@@ -172,8 +174,8 @@ impl Waits {
         }
     }
 
-    /// Returns `, mostly at the board` if one column has over half of the wait, or of its change between two
-    /// rule sets; and otherwise nothing.
+    /// Returns `, mostly at the board` if one column has over half of the wait, or of its change
+    /// between two rule sets; and otherwise nothing.
     pub fn describe_main_place(&self) -> String {
         let parts: Vec<f64> = match &self.sides[..] {
             [only] => only.parts.clone(),
@@ -210,7 +212,7 @@ impl Waits {
 }
 
 impl Column {
-    /// Returns `at the board`.
+    /// Returns a phrase that says where requests wait, such as `at the board`.
     pub fn describe_place(&self) -> String {
         match self.places[..] {
             [Place::OwnTeam] => "in the team that asks".to_owned(),
@@ -220,12 +222,14 @@ impl Column {
     }
 }
 
-/// Lists the places on the ways of the rows, and those to which logged requests went besides. Each stands before
-/// those that follow it on any way.
+/// Lists the places on the ways of the selected rows, and any others to which logged requests went.
+/// Each place comes before the places that follow it on any way, unless the ways contradict each
+/// other.
 fn places_in_order(scenarios: &[&Scenario], logs: &[&Log], selection: &Selection) -> Vec<Place> {
     let mut ways: Vec<Vec<Place>> = Vec::new();
     for row in &selection.rows {
-        // Where no way decides, an amendment's new bodies come first: they tend to take the small requests.
+        // Where no way decides, an amendment's new bodies come first: they tend to take the small
+        // requests.
         for scenario in scenarios.iter().rev() {
             ways.push(Selection::way(scenario, row).into_iter().map(|(place, _)| place).collect());
         }

@@ -33,8 +33,8 @@ fn passes(stage: &Stage, electorate: Side, count: Count) -> bool {
     stage.mechanism.verdict(&facts) == Verdict::Pass
 }
 
-/// Returns a test of whether the absence of some members keeps a proposal from passing a stage, although
-/// all others are for it.
+/// Returns a test of whether the absence of some members keeps a proposal from passing a stage,
+/// although all others are for it.
 pub(crate) fn absence_stops<'s>(
     world: &World<'s>,
     stage: &'s Stage,
@@ -47,6 +47,7 @@ pub(crate) fn absence_stops<'s>(
     let meets = seats.body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref());
     let meets = if stage.at_meeting { meets } else { None };
     let is_vote = stage.mechanism.play() == Ok(GameForm::Seats) && counts_turnout(stage);
+
     move |absent| {
         if !can_stop || absent.seats > electorate.seats {
             return false;
@@ -59,8 +60,8 @@ pub(crate) fn absence_stops<'s>(
     }
 }
 
-/// Returns the fewest members whose absence stops a stage; `None` if there is no quorum to miss, or a
-/// missed one stops nothing.
+/// Returns the fewest members whose absence stops a stage; `None` if there is no quorum to miss, or
+/// a missed one stops nothing.
 pub(crate) fn fewest_absentees(world: &World, stage: &Stage, row: usize) -> Option<u32> {
     fewest_members(world, row, &absence_stops(world, stage, row))
 }
@@ -119,7 +120,8 @@ fn can_absence_stop(scenario: &Scenario, stage: &Stage) -> bool {
         && scenario.panel(stage, 0).is_none()
 }
 
-/// Returns how many of the weightiest members of a row of seats it takes to be enough.
+/// Returns the fewest members of a row of seats who satisfy `is_enough`, taking the heaviest first;
+/// `None` if even all do not.
 fn fewest_members(world: &World, row: usize, is_enough: &dyn Fn(Side) -> bool) -> Option<u32> {
     let n_seats = world.seats().row(row).electorate.seats as usize;
     let holders = world.seats().holders(row, world.parties().active());

@@ -8,10 +8,12 @@ use folkmoot_model::scenario::Pays;
 use folkmoot_model::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The stream of a request and its place there, which are the same under any behaviour.
+/// The index of a request's stream and its arrival number there, which are the same under any
+/// behaviour.
 type RequestId = (usize, u32);
 
-/// A row of who decides what: the place of a kind of decision, and of a band of cost in its route.
+/// A row of the table of who decides what: the index of a kind of decision, and the index of a band
+/// of cost in its route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RowId {
     pub kind: usize,
@@ -52,12 +54,13 @@ pub(super) struct Accounts {
     /// The requests that were rejected, lapsed, were withdrawn or are still open.
     refused: BTreeSet<RequestId>,
     paid_in: f64,
-    /// By group.
+    /// The refunds to members who left, by the name of their group.
     refunds: BTreeMap<String, f64>,
 }
 
 impl Accounts {
-    /// Runs a replicate, and returns its accounts, or the run if it failed; `None` if it was given up.
+    /// Runs a replicate, and returns its accounts, or the run if it failed; `None` if it was given
+    /// up.
     pub(super) fn of(worker: &mut Worker, replicate: u64) -> Option<Result<Accounts, Run>> {
         let mut accounts = Accounts::default();
         let run =
@@ -116,8 +119,8 @@ impl Accounts {
         self.refused.retain(|id| self.rows.values().all(|row| !row.carried_out.contains_key(id)));
     }
 
-    /// Returns what a staged run stops of each row of this calm run. Where the calm run pays nothing
-    /// for a row, `can_block` says whether the side could stop it by the rules.
+    /// Returns what a staged run stops of each row of this calm run. Where the calm run pays
+    /// nothing for a row, `can_block` says whether the side could stop it by the rules.
     pub(super) fn stopped_in(
         &self,
         staged: &Accounts,
@@ -158,12 +161,14 @@ impl Accounts {
         groups.iter().filter_map(|group| self.refunds.get(group)).sum()
     }
 
-    /// Returns the refunds of some groups in another run, and what is no longer paid in there.
+    /// Returns the money that some groups withdraw in a staged run: their refunds, plus what is
+    /// paid in during this calm run but not there.
     pub(super) fn money_withdrawn_in(&self, staged: &Accounts, groups: &[String]) -> f64 {
         (staged.refunds_of(groups) + (self.paid_in - staged.paid_in)).clamp(0.0, self.paid_in)
     }
 
-    /// Returns that money as a share of what is paid in during this run; `None` if nothing is.
+    /// Returns `money_withdrawn_in` as a share of what is paid in during this calm run; `None` if
+    /// nothing is.
     pub(super) fn share_withdrawn_in(&self, staged: &Accounts, groups: &[String]) -> Option<f64> {
         share_of(self.money_withdrawn_in(staged, groups), self.paid_in)
     }

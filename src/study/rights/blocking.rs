@@ -24,7 +24,8 @@ impl<'s> BlockingGames<'s> {
         BlockingGames { scenario, procedures: OnceLock::new() }
     }
 
-    /// Returns whether the members of a side stop a row's requests against all others, whoever asks.
+    /// Returns whether the members of a side stop a row's requests against all others, whoever
+    /// asks.
     pub(super) fn can_block(&self, side: &Side, row: RowId) -> bool {
         let scenario = self.scenario;
         let groups = scenario.groups.iter().filter(|group| side.groups.contains(&group.name));
@@ -42,7 +43,7 @@ impl<'s> BlockingGames<'s> {
         if total_stopped(&locked) >= Some(1.0) { Vec::new() } else { calm.unopposed() }
     }
 
-    /// Returns whether something is true of a row's procedure, whoever asks.
+    /// Returns whether a row has a procedure, and `test` holds for the procedure of every proposer.
     fn holds_for(&self, row: RowId, test: impl Fn(&Procedure) -> bool) -> bool {
         let cost = bands(&self.scenario.kinds[row.kind].route)[row.band].cost();
         let mut ways = self
@@ -55,13 +56,14 @@ impl<'s> BlockingGames<'s> {
     }
 }
 
-/// Returns whether some members stop a procedure against all others, by their votes or their absence.
+/// Returns whether some members stop a procedure against all others, by their votes or their
+/// absence.
 pub(crate) fn can_stop(world: &World, way: &Procedure, members: &[PartyId]) -> bool {
     way.control.as_ref().is_ok_and(|it| it.game.can(Acts::Stop, members))
         || way.stages.iter().any(|stage| is_stopped_by_absence(world, way, *stage, members))
 }
 
-/// Returns who has a say in a stage, and with what weight.
+/// Returns the members who hold a seat in a stage, each with their voting weight.
 pub(crate) fn holders(world: &World, way: &Procedure, stage: StageId) -> Vec<(PartyId, Weight)> {
     let seats = world.seats();
     let row = seats.row_of(way.source, stage);

@@ -5,7 +5,7 @@ use folkmoot_model::scenario::{Pays, Scenario, Source};
 
 const N_QUANTILES: u32 = 50;
 
-/// Requests a day, and their money in major units.
+/// The expected number of honest requests per day, and their cost per day in major units.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct HonestDemand {
     pub requests: f64,

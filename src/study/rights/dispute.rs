@@ -1,5 +1,5 @@
-//! Stages a dispute: a side refuses every request, or leaves, and each run is compared with the calm
-//! run of the same replicate.
+//! Stages a dispute: a side refuses every request, or leaves, and each run is compared with the
+//! calm run of the same replicate.
 
 use super::accounts::{Accounts, RowShare, total_stopped};
 use super::blocking::BlockingGames;
@@ -13,7 +13,8 @@ use folkmoot_base::stats::mean;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-/// So many replicates give a share to a few points. Large organisations and long runs are slow, and vary less.
+/// The usual number of replicates of a dispute, which gives a share to within a few points. Large
+/// organisations and long runs get fewer, because they are slow and vary less.
 const N_REPLICATES: u64 = 20;
 const N_REPLICATES_IF_LARGE: u64 = 5;
 const MAX_MEMBERS_IF_SMALL: u32 = 1_000;
@@ -95,7 +96,8 @@ impl Dispute<'_> {
         self.run_in_turn(&[edits.to_vec()], self.n_replicates)
     }
 
-    /// Runs the calm scenario with lists of edits that the runs take in turn, as they do the replicates.
+    /// Makes `n_runs` runs of the calm scenario, cycling through the lists of edits and through the
+    /// replicates. Makes none if any list of edits is invalid.
     fn run_in_turn(&self, turns: &[Vec<Edit>], n_runs: u64) -> Result<Vec<Option<Accounts>>, Halt> {
         let staged: Option<Vec<Scenario>> =
             turns.iter().map(|edits| stage(self.scenario, edits)).collect();
@@ -111,8 +113,9 @@ impl Dispute<'_> {
         self.pool.answers(n_runs, new_worker).ok_or(Halt::Interruption)
     }
 
-    /// Returns by replicate the rows of the better way to refuse: a known one, or that of these
-    /// edits. A replicate in which a run failed has no rows.
+    /// Tries the way to refuse that `edits` describes. Returns, for each replicate, the rows of
+    /// whichever stops more: this way or the `known` one. A replicate in which a run failed has no
+    /// rows.
     fn stop_more(
         &self,
         side: &Side,
@@ -176,7 +179,8 @@ impl Dispute<'_> {
         figures.leave_money = mean_of(&compare(&self.calm_runs, &on_day_1, &sum));
         figures.leave_share = mean_of(&compare(&self.calm_runs, &on_day_1, &share));
 
-        // Every day must count alike, so there are whole turns, if need be with repeated replicates.
+        // Every day must count alike, so there are whole turns, if need be with repeated
+        // replicates.
         let days = ways_to_withdraw(self.scenario, &groups, Leavers::All);
         let n_days = days.len() as u64;
         let later = self.run_in_turn(&days, (self.n_replicates / n_days).max(1) * n_days)?;
@@ -191,7 +195,7 @@ impl Dispute<'_> {
     }
 }
 
-/// Returns a figure of each staged run beside its calm run, which comes first.
+/// Computes `figure(calm, staged)` for each staged run and the calm run of its replicate.
 fn compare(
     calm: &[Option<Accounts>],
     staged: &[Option<Accounts>],

@@ -28,7 +28,8 @@ impl Rights {
         folder.write(SIDES, &csv_table(rows))
     }
 
-    /// Reads the results of one scenario; there are no sides if the folder is older than them.
+    /// Reads the power balance of one scenario from a result folder. An older folder without
+    /// `sides.csv` gives no sides.
     pub(crate) fn read(
         folder: &Folder,
         scenario: &Scenario,

@@ -17,7 +17,8 @@ pub const N_COLOURS: usize = 8;
 pub(super) const MIN_SHOWN_SHARE: f64 = 0.005;
 const MAX_PAYING_GROUPS: usize = 4;
 
-/// A member is shown apart from the body with this share, and so many times that of the others.
+/// A member is shown apart from the body with at least this share of the voting power, and
+/// `MIN_NAMED_RATIO` times the mean of the others.
 const MIN_NAMED_SHARE: f64 = 0.1;
 const MIN_NAMED_RATIO: f64 = 2.0;
 
@@ -27,17 +28,19 @@ const TEAMS: &str = "teams";
 /// A group that pays, a body that decides, or both if they are the same people.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Holder {
-    /// Without an article.
+    /// The display name, without an article.
     pub name: String,
-    /// Under the first rule set, as are the next two; 0 for "others", who may overlap.
+    /// The number of members; 0 for "others", who may overlap. Like `money_share` and `veto_share`,
+    /// it refers to the first rule set.
     pub members: u32,
     /// The share of all pledges and dues; `None` for a body, whose members pay with their groups.
     pub money_share: Option<f64>,
     /// The largest share of the requests that one of its members can stop alone.
     pub veto_share: Option<f64>,
-    /// By rule set; empty for a group whose members use their power in bodies.
+    /// The share of the voting power under each rule set; empty for a group whose members use their
+    /// power in bodies.
     pub shares: Vec<f64>,
-    /// Its place in the palette, which does not depend on the scope.
+    /// The index of the holder's colour in the palette, which does not depend on the scope.
     #[serde(skip)]
     pub colour: usize,
 }
@@ -51,7 +54,8 @@ impl Holder {
         self.shares.iter().copied().chain(self.money_share).fold(0.0, f64::max)
     }
 
-    /// Returns whether it is the cells or one person, whom a table of sides would hide.
+    /// Returns whether the holder is the cells or a single person, whom a table of sides would
+    /// hide.
     pub fn is_teams_or_officer(&self) -> bool {
         self.name == TEAMS || self.members == 1
     }
@@ -90,7 +94,8 @@ pub(super) fn holders_of(sets: &[&Scenario], powers: &[PowerByBody]) -> Vec<Hold
     add_payers(&mut holders, sets);
     holders.retain(|holder| holder.largest_share() >= MIN_SHOWN_SHARE);
 
-    // Those who pay are the same under most rule sets, so in the first places they keep their colours.
+    // Those who pay are the same under most rule sets, so in the first places they keep their
+    // colours.
     let paid = |holder: &Holder| holder.money_share.unwrap_or(0.0);
     holders.sort_by(|one, other| paid(other).total_cmp(&paid(one)));
     merge_smallest(&mut holders, sets.len());
@@ -146,9 +151,9 @@ fn add_payers(holders: &mut Vec<Holder>, sets: &[&Scenario]) {
 /// Names the holders of the seats in one body, or of the right to ask.
 struct SeatNamer<'a> {
     scenario: &'a Scenario,
-    /// `None` for the right to ask.
+    /// The display name of the body; `None` for the right to ask.
     body_name: Option<String>,
-    /// A member who has far more than the others, by name.
+    /// A member who has far more voting power than the others in the body, with a display name.
     strongest: Option<(PartyId, String)>,
     /// For the right to ask: each deciding body that is one whole group, by name.
     filled_bodies: Vec<(GroupId, String)>,
@@ -201,15 +206,16 @@ impl<'a> SeatNamer<'a> {
         }
     }
 
-    /// Names a group after a deciding body that it fills alone, so that the same people are not listed twice.
+    /// Names a group after a deciding body that it fills alone, so that the same people are not
+    /// listed twice.
     fn name_of_askers(&self, group: usize) -> String {
         let own = self.filled_bodies.iter().find(|(filler, _)| filler.idx() == group);
         own.map_or_else(|| self.scenario.people(group), |(_, name)| name.clone())
     }
 }
 
-/// Returns the name of a body, or that of its group if they are the same people under all rule sets,
-/// and that group has no other seat.
+/// Returns the name of a body, or that of its group if they are the same people under all rule
+/// sets, and that group has no other seat.
 fn body_name(sets: &[&Scenario], scenario: &Scenario, body: &Body) -> String {
     let only_group = |set: &Scenario, body: &Body| {
         let [group]: [GroupId; 1] = body.groups[..].try_into().ok()?;

@@ -23,7 +23,7 @@ pub(super) struct LargestFunder<'s> {
 }
 
 impl<'s> LargestFunder<'s> {
-    /// Returns `None` if nobody pays.
+    /// Finds the member who pays most in a scenario; `None` if nobody pays.
     pub(super) fn of(scenario: &'s Scenario) -> Option<LargestFunder<'s>> {
         let money = money_by_group(scenario);
         let total: f64 = money.iter().sum();
@@ -46,7 +46,8 @@ impl<'s> LargestFunder<'s> {
             || self.share > other.share - TIE && self.group.count > other.group.count
     }
 
-    /// Returns whether it is the lead funder: a group of one that pays a quarter or more, but not all.
+    /// Returns whether this member is the lead funder: a group of one that pays a quarter or more,
+    /// but not all.
     pub(super) fn is_lead(&self) -> bool {
         self.group.count == 1 && (MIN_LEAD_SHARE..1.0).contains(&self.share)
     }

@@ -8,7 +8,8 @@ use folkmoot_model::scenario::Scenario;
 
 const MAX_NAMED_GROUPS: usize = 4;
 
-/// Says what the sides of these metrics can stop under a scenario if they always take part, where that adds five points.
+/// Says what the sides of these metrics can stop under a scenario if they always take part, where
+/// that adds five points.
 pub fn describe_full_turnout(
     scenario: &Scenario,
     ids: &[&str],
@@ -79,7 +80,8 @@ fn describe_fixed_side(scenario: &Scenario, runner: &DisputeRunner, side: Side) 
     sentences
 }
 
-/// Says who is on the sides of these metrics. Readers take "funders" for the large donors, even where every member pays.
+/// Says who is on the sides of these metrics. Readers take "funders" for the large donors, even
+/// where every member pays.
 pub(crate) fn describe_sides(scenario: &Scenario, ids: &[&String]) -> Vec<String> {
     let mut sentences = Vec::new();
     for role in distinct(ids.iter().filter_map(|id| Some(parse(id)?.1))) {

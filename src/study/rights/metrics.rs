@@ -1,4 +1,5 @@
-//! What each side can stop or withdraw, as metrics of a single replicate: the form that sweeps need.
+//! What each side can stop or withdraw, as metrics of a single replicate: the form that sweeps
+//! need.
 
 use super::accounts::{Accounts, total_stopped};
 use super::blocking::BlockingGames;
@@ -17,30 +18,31 @@ use std::time::Duration;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Action {
     Refuse,
-    /// It gives notice on day 1.
+    /// The side gives notice on day 1.
     Leave,
-    /// It decides to leave on an ordinary day; the measure is the money.
+    /// The side decides to leave on an ordinary day; the measure is the money withdrawn.
     Withdraw,
-    /// It decides to leave on an ordinary day; the measure is the useful work that remains.
+    /// The side decides to leave on an ordinary day; the measure is the useful work that remains.
     LeaveWork,
 }
 
-/// One metric of one scenario.
+/// A metric that needs a staged dispute, with the edited scenarios that measure it.
 struct DisputeMetric {
-    /// Its place among the values of a run.
+    /// The metric's index among the values of a run.
     column: usize,
     action: Action,
     side: Side,
-    /// A replicate tries every way to refuse, but only one of the days to leave.
+    /// A scenario for each way in which the side can act. A replicate tries every way to refuse,
+    /// but only one of the days to leave.
     ways: Vec<StagedScenario>,
-    /// Its calm run, unless that is the usual one.
+    /// The calm scenario to compare with, if this metric cannot use the shared one.
     own_calm: Option<StagedScenario>,
 }
 
-/// A scenario that is read when it is first run, so that counting the runs costs little.
+/// An edited scenario that is parsed when it is first run, so that counting the runs costs little.
 struct StagedScenario {
     edits: Vec<Edit>,
-    /// `None` within if the edits make it invalid.
+    /// The parsed scenario; the cell holds `None` if the edits make it invalid.
     scenario: OnceLock<Option<Scenario>>,
 }
 
@@ -82,7 +84,8 @@ impl StagedScenario {
 }
 
 impl DisputeMetric {
-    /// Returns `None` for any other id, and where the metric has no value in any run.
+    /// Prepares the staged scenarios of a metric; `None` if the id needs no dispute, or the metric
+    /// can have no value in any run.
     fn new(scenario: &Scenario, column: usize, id: &str) -> Option<DisputeMetric> {
         let (action, role) = parse(id)?;
 
@@ -150,7 +153,8 @@ impl<'s> DisputeMetrics<'s> {
         n_calm + self.metrics.iter().map(n_own).sum::<usize>()
     }
 
-    /// Adds the values to a run, which fails if a staged run does; `None` if one was given up.
+    /// Adds the metrics of disputes to a run, which fails if a staged run does; `None` if a staged
+    /// run was interrupted.
     pub fn complete(&self, mut run: Run) -> Option<Run> {
         if self.metrics.is_empty() || run.status != Status::Ok {
             return Some(run);
@@ -211,7 +215,8 @@ impl<'s> DisputeMetrics<'s> {
         Ok(share.map(|share| share + 0.0))
     }
 
-    /// Returns what the better way to refuse stops: 0 without any, and `None` if nothing is requested.
+    /// Returns the largest share of the money requested that any way to refuse stops: 0 if the side
+    /// has no way, and `None` if nothing is requested.
     fn share_stopped(
         &self,
         metric: &DisputeMetric,

@@ -7,7 +7,18 @@
 //!   seats of day 0 --> voting power, coalitions, quorums ----------+
 //! ```
 //!
-//! Screens, pages and plots only lay out a [`Rights`].
+//! Screens, pages and plots only lay out a [`Rights`]. Start with `Rights::measure` in this file.
+//!
+//! A *side* is a set of groups that act as one, and `sides` forms them. `staging` edits the
+//! scenario into a *calm* version, in which nobody is dishonest or leaves out of discontent, and
+//! into *staged* versions, in which one side refuses or leaves. `dispute` runs them, and `accounts`
+//! compares the money of each staged run with the calm run of the same replicate. `metrics` and
+//! `point_runs` do this for sweeps. A *row* is one kind of decision in one band of cost.
+//!
+//! The counts need no runs: `voting_power` and `holders` say who pays and who decides,
+//! `step_counts` how few members can approve or block a stage, and `absence` how few can stop it by
+//! staying away. `side_lines`, `metric_notes` and `working` put results into words,
+//! `released_lines` fills the JSON key `lines`, and `file` stores `sides.csv`.
 //!
 #![doc = include_str!("disputes.md")]
 
@@ -61,10 +72,12 @@ use serde::Serialize;
 /// A smaller share of the voting power, or a smaller shift of one, is not reported.
 const MIN_SHIFT: f64 = 0.05;
 
-/// The power balance under one rule set or several. Lists by rule set have the order of the scenarios.
+/// The power balance under one rule set or several. Lists by rule set have the order of the
+/// scenarios.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Rights {
-    /// Where there is no dispute to stage, at most what the funders can withdraw.
+    /// What each side can do. If there is no dispute to stage, this holds at most what the funders
+    /// can withdraw.
     pub sides: Vec<SidePower>,
     pub voting_power: VotingPower,
     /// What an amendment may change; empty for a single rule set.
@@ -74,7 +87,7 @@ pub struct Rights {
     pub(crate) watched: Vec<watched_rows::WatchedRows>,
 }
 
-/// A side, and what it can do.
+/// A side of a dispute, with what it can stop or withdraw under each rule set.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct SidePower {
     #[serde(flatten)]
@@ -82,33 +95,36 @@ pub struct SidePower {
     pub by_rule_set: Vec<SideFigures>,
 }
 
-/// What a side can do under one rule set, as means over the staged disputes. `None` is not measured.
+/// What a side can do under one rule set, as means over the staged disputes. A figure that was not
+/// measured is `None`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SideFigures {
-    /// The share of the money requested that it can stop.
+    /// The share of the money requested that the side can stop.
     pub stop_share: Option<f64>,
-    /// The same if its members always take part; `None` unless that adds five points.
+    /// The share that the side can stop if its members always take part; `None` unless that adds
+    /// five points to `stop_share`.
     pub stop_share_full_turnout: Option<f64>,
-    /// The share of the money paid in that it takes along or withholds by giving notice on day 1,
-    /// and that sum. Only programs get these two.
+    /// The share of the money paid in that the side takes along or withholds by giving notice on
+    /// day 1. `leave_money` is the amount. Both appear only in machine-readable output.
     pub leave_share: Option<f64>,
     pub leave_money: Option<f64>,
-    /// That share and that sum if it decides to leave on an ordinary day of the first year.
+    /// The share of the money paid in that the side takes along or withholds if it decides to leave
+    /// on an ordinary day of the first year. `withdraw_money` is the amount.
     pub withdraw_share: Option<f64>,
     pub withdraw_money: Option<f64>,
     /// The part of `withdraw_money` that is refunded. The rest is never paid in.
     #[serde(skip)]
     pub(crate) refund_money: Option<f64>,
-    /// What it can stop if its members always take part, however little that adds.
+    /// The share that the side can stop if its members always take part, however little that adds.
     #[serde(skip)]
     pub(crate) stop_share_if_present: Option<f64>,
-    /// The working behind `stop_share`. A result folder does not keep it.
+    /// The breakdown of `stop_share` by row. A result folder does not keep it.
     #[serde(skip)]
     pub rows: Vec<StoppedRow>,
 }
 
 impl Rights {
-    /// Returns the part that needs no runs.
+    /// Computes the part of the power balance that needs no runs: the voting power and the lines.
     pub fn of_rules(scenarios: &[&Scenario]) -> Rights {
         let voting_power = VotingPower::of(scenarios);
 
@@ -116,7 +132,8 @@ impl Rights {
         Rights { sides: Vec::new(), voting_power, lines, watched: Vec::new() }
     }
 
-    /// As [`Rights::of_rules`], without the lines, which no form needs.
+    /// Computes only the voting power. Unlike [`Rights::of_rules`], it omits the lines, which no
+    /// form needs.
     pub fn without_lines(scenarios: &[&Scenario]) -> Rights {
         Rights { voting_power: VotingPower::of(scenarios), ..Rights::default() }
     }
@@ -158,7 +175,8 @@ impl Rights {
         Rights::of_rules(scenarios).with_disputes(scenarios, runner)
     }
 
-    /// Adds what a form says of the rows in the scope of these scenarios.
+    /// Makes further runs to record missed quorums and attacks on the rows in each scenario's
+    /// scope.
     ///
     /// # Errors
     /// As [`Rights::with_disputes`].
@@ -172,7 +190,7 @@ impl Rights {
         Ok(self)
     }
 
-    /// Returns whether it was measured what any side can stop.
+    /// Returns whether the share that a side can stop was measured for any side.
     pub fn has_dispute(&self) -> bool {
         self.sides.iter().flat_map(|it| &it.by_rule_set).any(|it| it.stop_share.is_some())
     }

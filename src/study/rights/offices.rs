@@ -1,7 +1,8 @@
-//! Who holds an elected office of one seat in a staged dispute: the side that has most of its electors.
+//! Who holds an elected office of one seat in a staged dispute: the side that has most of its
+//! electors.
 //!
-//! An officer who signs can stop everything, and simulated electors do not know who is in dispute. A mean
-//! over their elections would describe neither a side with the office nor one without it.
+//! An officer who signs can stop everything, and simulated electors do not know who is in dispute.
+//! A mean over their elections would describe neither a side with the office nor one without it.
 
 use super::Side;
 use super::sides::deciding_body_ids;
@@ -20,13 +21,13 @@ const OPEN_CAVEAT: &str = "What a side can stop is a mean over elections: \
 pub(super) struct ContestedOffices {
     won: Vec<BodyId>,
     pub lost: Vec<BodyId>,
-    /// Whether any is left to its election, because the rules do not settle who wins.
+    /// Whether any office is left to its election, because the rules do not settle who wins.
     has_open: bool,
     /// After these edits, no group stands for an office that its side would lose.
     pub withdrawals: Vec<Edit>,
 }
 
-/// A side against everybody else.
+/// The contest for elected offices between one side and everybody else.
 struct Contest<'a> {
     scenario: &'a Scenario,
     side: &'a Side,
@@ -89,7 +90,8 @@ impl Contest<'_> {
             || body.eligibility.among.iter().any(|id| self.is_split_by_chance(self.body(*id)))
     }
 
-    /// Returns `None` unless either the side or its rivals are most of the electors in every run.
+    /// Returns whether the side wins an office; `None` unless either the side or its rivals are a
+    /// majority of the electors in every run.
     fn does_side_win(&self, office: &Body) -> Option<bool> {
         let election = office.elected.filter(|it| it.weight.is_none())?;
         if office.groups != office.groups_in_any_version
@@ -132,7 +134,8 @@ impl Contest<'_> {
 }
 
 impl Side {
-    /// Returns sentences on the elected offices with which, or without which, it stops spending.
+    /// Returns sentences that say which elected offices the side is assumed to hold or lack when it
+    /// stops spending.
     pub fn describe_offices(&self, sets: &[&Scenario]) -> Vec<String> {
         let mut won = Vec::new();
         let mut lost = Vec::new();

@@ -1,4 +1,5 @@
-//! Finds the stages that a request can enter, with referrals and those beyond a limit.
+//! Finds the stages that a request can enter, including by escalation or by referral beyond a
+//! limit.
 
 use folkmoot_base::rules::route::{self, Decider, Step};
 use folkmoot_base::rules::{Asks, Ending, Next, Route};

@@ -38,21 +38,24 @@ pub(crate) fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static
     caveats
 }
 
-/// Returns whether both rule sets let a member withdraw a notice to leave, but not for equally long.
+/// Returns whether both rule sets let a member withdraw a notice to leave, but not for equally
+/// long.
 pub(crate) fn differ_in_time_to_retract(sets: [&Scenario; 2]) -> bool {
     let [one, other] = sets.map(|set| &set.organisation.exit.notice);
     one.length != other.length && one.retractable && other.retractable
 }
 
 impl SidePower {
-    /// Returns `54 % if they always take part`; `None` if that adds little under a rule set.
+    /// Says what the side can stop at full turnout: `54 % if they always take part`. Returns `None`
+    /// if full turnout adds little under this rule set.
     pub fn describe_full_turnout(&self, set: usize) -> Option<String> {
         let share = whole_percent(self.by_rule_set[set].stop_share_full_turnout?);
         let who = if self.side.members > 1 { "they always take" } else { "it always takes" };
         Some(format!("{share} if {who} part"))
     }
 
-    /// Says what it can do under a single rule set, to follow its name.
+    /// Says what the side can stop or withdraw under a single rule set, in words that follow its
+    /// name.
     fn describe_options(&self, scenario: &Scenario, is_first: bool) -> Option<String> {
         let figures = &self.by_rule_set[0];
         let of_what = if is_first { " of the spending" } else { "" };
@@ -88,7 +91,7 @@ fn has_refund(scenario: &Scenario) -> bool {
     scenario.organisation.exit.takes != Takes::Nothing
 }
 
-/// Returns what leaving does with the money under these rule sets.
+/// Returns "withdraw" if any of the rule sets gives a refund on leaving, and otherwise "withhold".
 pub fn leaving_verb(sets: &[&Scenario]) -> &'static str {
     if sets.iter().any(|set| has_refund(set)) { "withdraw" } else { "withhold" }
 }
@@ -107,8 +110,8 @@ impl Rights {
             .or_else(|| self.voting_power.describe_strongest(table.scope_in_words()))
     }
 
-    /// Says what the two main sides of a single rule set can do, without a last full stop; `None` if it
-    /// has no sides.
+    /// Says what the two main sides of a single rule set can do, without a last full stop; `None`
+    /// if it has no sides.
     pub fn describe_dispute(&self, scenario: &Scenario) -> Option<String> {
         let mut sentences = Vec::new();
         for power in self.sides.iter().filter(|it| it.side.refuses).take(MAX_SIDES_IN_SENTENCE) {

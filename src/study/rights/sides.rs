@@ -14,7 +14,7 @@ use serde::Serialize;
 /// Funders with more of the voting power than this have nobody to dispute with.
 const MAX_CONTESTED_POWER: f64 = 0.99;
 
-/// In the order in which reports name them.
+/// The part that a side plays in a dispute. Reports name the sides in the order of the variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SideRole {
@@ -32,12 +32,12 @@ pub enum SideRole {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Side {
     pub role: SideRole,
-    /// What people call it, without an article.
+    /// The display name of the side, without an article.
     pub name: String,
-    /// By their names in the file.
+    /// The side's groups, by their names in the scenario file.
     pub groups: Vec<String>,
     pub members: u32,
-    /// Whether it is staged as refusing requests. The funders of a club only leave.
+    /// Whether the side is staged as refusing requests. The funders of a club only leave.
     #[serde(skip)]
     pub(crate) refuses: bool,
 }
@@ -126,12 +126,13 @@ impl Side {
         Side { role, name, groups, members, refuses: true }
     }
 
-    /// Returns those of its groups that a rule set has.
+    /// Returns the names of the side's groups that exist in a rule set.
     pub(super) fn groups_in(&self, scenario: &Scenario) -> Vec<String> {
         names_where(scenario, &|_, group| self.groups.contains(&group.name))
     }
 
-    /// Returns whether it has a deciding seat other than these.
+    /// Returns whether the side has a seat in a body that decides on spending, other than the
+    /// bodies in `without`.
     pub(crate) fn has_deciding_seat(&self, scenario: &Scenario, without: &[BodyId]) -> bool {
         let mut seated = seated_groups(scenario, false);
         seated.retain(|group| self.groups.contains(group));
@@ -142,7 +143,7 @@ impl Side {
             .any(|group| seated.contains(&scenario.groups[group.idx()].name))
     }
 
-    /// Returns its share of all pledges and dues.
+    /// Returns the side's share of all pledges and dues.
     pub fn money_share(&self, scenario: &Scenario) -> f64 {
         let money = money_by_group(scenario);
         let own = scenario.groups.iter().zip(&money).filter(|it| self.groups.contains(&it.0.name));
@@ -166,7 +167,7 @@ fn groups_with_role(sets: &[&Scenario], role: SideRole) -> Vec<String> {
     }
 }
 
-/// Returns what the first rule set that has a group calls it.
+/// Returns the display name of a group, from the first rule set that has the group.
 pub(super) fn group_name(sets: &[&Scenario], key: &str) -> String {
     let name = |set: &&Scenario| Some(set.people(set.groups.iter().position(|it| it.name == key)?));
     sets.iter().find_map(name).unwrap_or_default()
@@ -247,7 +248,8 @@ pub(super) fn deciding_body_ids(scenario: &Scenario) -> impl Iterator<Item = Bod
     deciding_bodies(scenario).into_iter().map(|body| body.id)
 }
 
-/// Returns whether a request goes on alike after a stage has passed it or blocked it.
+/// Returns whether a stage is only advisory: a request continues whether the stage passes or blocks
+/// it.
 pub(crate) fn only_advises(stage: &Stage) -> bool {
     stage.on_block == Next::Continue && stage.on_pass == Next::Continue
 }

@@ -12,23 +12,24 @@ use folkmoot_model::scenario::Scenario;
 /// A level of satisfaction that no member falls to.
 const NEVER_REACHED: &str = "-99";
 
-/// Funders decide to leave on one of so many days, which are spread over a year.
+/// The number of days, spread over a year, on which funders are made to decide to leave.
 pub(super) const N_DAYS_TO_LEAVE: u32 = 4;
 const DAYS_PER_YEAR: f64 = 365.0;
 
-/// Who of some groups gives notice.
+/// Whether all members of a group give notice, or only one.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Leavers {
     All,
     OneMember,
 }
 
-/// The runs that show what a side can do.
+/// The scenario edits for the runs that show what a side can do.
 #[derive(Default)]
 pub(super) struct Ways {
-    /// The edits of its calm run; none if that is the usual one.
+    /// The edits of the side's own calm run; empty if it uses the shared calm run.
     pub calm: Vec<Edit>,
-    /// The edits of each way to act. A side with a deciding seat refuses by voting against, and by staying away.
+    /// The edits of each way to act. A side with a deciding seat refuses by voting against, and by
+    /// staying away.
     pub staged: Vec<Vec<Edit>>,
 }
 
@@ -43,7 +44,8 @@ pub(super) fn stage(scenario: &Scenario, edits: &[Edit]) -> Option<Scenario> {
     Some(staged)
 }
 
-/// Lets requests go on without advice that is boycotted. They would wait for ever, and count as stopped.
+/// Lets requests go on without advice that is boycotted. They would wait for ever, and count as
+/// stopped.
 fn end_boycotted_advice(staged: &mut Scenario) {
     let Some(bloc) = staged.organisation.blocs.iter().find(|bloc| bloc.boycotts) else { return };
 
@@ -58,8 +60,8 @@ fn end_boycotted_advice(staged: &mut Scenario) {
     }
 }
 
-/// Returns how a side can refuse; `None` where members may protest. A bloc does not, so its figure would
-/// leave out that right.
+/// Returns the edits for each way in which a side can refuse. Returns `None` if members may
+/// protest: a bloc does not protest, so its figure would leave out that right.
 pub(super) fn ways_to_refuse(scenario: &Scenario, side: &Side) -> Option<Ways> {
     if scenario.organisation.protest.is_some() {
         return None;
@@ -80,12 +82,14 @@ pub(super) fn way_to_leave(scenario: &Scenario, side: &Side) -> Edit {
     leaving_edit(scenario, &side.groups_in(scenario), "1 day")
 }
 
-/// Returns the days within which funders decide to leave: a year, or half the run if that is shorter.
+/// Returns the days within which funders decide to leave: a year, or half the run if that is
+/// shorter.
 pub(super) fn days_to_decide(scenario: &Scenario) -> f64 {
     DAYS_PER_YEAR.min(scenario.clock.days(scenario.horizon) / 2.0)
 }
 
-/// Returns an edit for each ordinary day on which funders decide to leave. Replicates take them in turn.
+/// Returns an edit for each ordinary day on which funders decide to leave. Replicates take them in
+/// turn.
 pub(super) fn ways_to_withdraw(
     scenario: &Scenario,
     groups: &[String],

@@ -1,5 +1,6 @@
-//! The four counts of one step. The stage's own rule is asked about ever more of the heaviest
-//! seats, so no threshold is stated twice. Nobody abstains, and nobody sends a proxy.
+//! Counts the fewest members who can approve a step, approve it at the lowest turnout, block it, or
+//! stop it by absence. The stage's own rule is asked about ever more of the heaviest seats, so no
+//! threshold is stated twice. Nobody abstains, and nobody sends a proxy.
 
 use super::step_seats::StageSeats;
 use folkmoot_base::power::{Acts, Compound, Participants, Seat};
@@ -11,7 +12,8 @@ use folkmoot_model::control::without_casting_vote;
 use folkmoot_model::scenario::Meetings;
 use folkmoot_model::world::World;
 
-/// Up to so many unequal opponents, every choice of them is tried. Of more, the lightest come.
+/// The largest number of unequally weighted opponents for which every subset is tried. If there are
+/// more, the lightest are assumed to attend.
 const MAX_ENUMERATED: usize = 12;
 
 /// Shares that are closer than this differ only by the rounding of weights.
@@ -26,13 +28,14 @@ pub(crate) enum Fewest {
     NotComputed,
 }
 
-/// How few members it takes at one step.
+/// The fewest members who can approve one step, block it, or stop it by staying away.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct StepCounts {
     pub n_seats: u32,
     pub to_approve: Fewest,
     pub at_lowest_turnout: Fewest,
-    /// All who take part at the lowest turnout; `None` if that depends on their weights.
+    /// The number of members who take part at the lowest turnout; `None` if that depends on their
+    /// weights.
     pub lowest_turnout: Option<u32>,
     pub to_block: Fewest,
     pub absences: Fewest,
@@ -89,11 +92,11 @@ fn fewest_by_groups(seats: &StageSeats, acts: Acts) -> Fewest {
     }
 }
 
-/// Puts imagined ballots to a stage.
+/// Evaluates a stage's rule on hypothetical ballots.
 struct Ballots<'a> {
     seats: &'a StageSeats<'a>,
     meetings: Option<&'a Meetings>,
-    /// The heaviest seats together, by their number from 0.
+    /// Running totals of the seats: entry `n` sums the `n` heaviest seats.
     heaviest: Vec<Side>,
     all: Side,
 }
@@ -144,7 +147,8 @@ impl<'a> Ballots<'a> {
         found.map_or(Fewest::Impossible, |side| Fewest::Members(side.seats))
     }
 
-    /// Returns opponents who complete the quorum for some of the heaviest seats, and are outvoted.
+    /// Returns opponents whose presence completes the quorum for the supporters `yes`, and who are
+    /// outvoted; `None` if none are found. `yes` must be an entry of `heaviest`.
     fn opponents_for_quorum(&self, yes: Side) -> Option<Side> {
         if self.passes(yes, Side::default()) {
             return Some(Side::default());

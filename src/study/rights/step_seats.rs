@@ -1,4 +1,4 @@
-//! Who has a say in one stage on the first day, and which of those seats belong to a group.
+//! Who holds a seat in one stage on the first day, and which of those seats belong to a group.
 
 use folkmoot_base::power::{Assembly, Participants, Seat, Seating};
 use folkmoot_base::rules::{Asks, Stage};
@@ -17,11 +17,11 @@ pub(crate) struct StageSeats<'w> {
     /// The body that is asked; `None` if time alone decides.
     pub body: Option<BodyId>,
     pub judges: Option<BodyId>,
-    /// The heaviest seats come first.
+    /// Each seat with its holder, the heaviest first.
     pub held: Vec<(PartyId, Seat)>,
-    /// The number of seats that are drawn by lot, unless all have a say.
+    /// The number of seats that are drawn by lot; `None` if all seats take part.
     pub panel: Option<u32>,
-    /// Whether a member who asks can lose a vote by that.
+    /// Whether a seat's holder can be the proposer, and would then be recused.
     pub may_lose_asker: bool,
 }
 

@@ -1,5 +1,5 @@
-//! Who pays and who decides on day 0: money by the groups that pay it, and voting power by the body in
-//! which it is used.
+//! Who pays and who decides on day 0: money by the groups that pay it, and voting power by the body
+//! in which it is used.
 
 use super::MIN_SHIFT;
 use super::holders::{
@@ -15,20 +15,24 @@ use folkmoot_model::scenario::Scenario;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
+/// The shares of the money and of the voting power on day 0, under one rule set or several.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[serde(transparent)]
 pub struct VotingPower {
-    /// Over the scope; empty if no request can pass on day 0.
+    /// The holders of money and of voting power over the scope; empty if no request can pass on
+    /// day 0.
     pub holders: Vec<Holder>,
-    /// The same over all requests.
+    /// The holders of money and of voting power over all requests.
     #[serde(skip)]
     holders_overall: Vec<Holder>,
-    /// By rule set and name in the file, over all requests and over the scope.
+    /// Each group's share of the voting power over all requests, by rule set and by the group's
+    /// name in the file. `groups_in_scope` has the shares over the scope.
     #[serde(skip)]
     groups: Vec<BTreeMap<String, f64>>,
     #[serde(skip)]
     pub(super) groups_in_scope: Vec<BTreeMap<String, f64>>,
-    /// Whether a notable part of it is only the right to ask, under the first rule set.
+    /// Whether a notable part of the voting power is only the right to ask, under the first rule
+    /// set.
     #[serde(skip)]
     pub counts_right_to_ask: bool,
     /// A sentence on a member who can stop more through several seats than through any one.
@@ -71,7 +75,8 @@ impl VotingPower {
         }
     }
 
-    /// Returns it with the holders of the whole organisation, whose present shares no amendment moves.
+    /// Returns a copy whose `holders` cover all requests instead of the scope, so that the present
+    /// shares do not depend on the amendment.
     #[must_use]
     pub fn over_all_requests(&self) -> VotingPower {
         VotingPower { holders: self.holders_overall.clone(), ..self.clone() }
@@ -93,7 +98,8 @@ impl VotingPower {
         self
     }
 
-    /// Returns the share of some groups over all requests; `None` if none can pass on day 0.
+    /// Returns the share of the voting power that some groups have over all requests; `None` if no
+    /// request can pass on day 0.
     pub fn of_groups(&self, set: usize, names: &[String]) -> Option<f64> {
         let shares = self.groups.get(set).filter(|shares| !shares.is_empty())?;
         Some(names.iter().filter_map(|name| shares.get(name)).fold(0.0, |sum, own| sum + own))
@@ -120,7 +126,8 @@ impl VotingPower {
         bars
     }
 
-    /// Says who has most voting power `over` some requests under the first rule set; `None` if nobody has any.
+    /// Says who has most voting power `over` some requests under the first rule set; `None` if
+    /// nobody has any.
     pub fn describe_strongest(&self, over: &str) -> Option<String> {
         let share = whole_percent(self.holders.iter().map(|it| it.share(0)).reduce(f64::max)?);
         let strongest: Vec<&Holder> =

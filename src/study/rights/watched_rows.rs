@@ -16,14 +16,15 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
 use std::collections::BTreeMap;
 
-/// The honest runs in which quorums are counted, and the runs in which the attack is followed.
+/// The number of honest runs in which quorums are counted.
 const N_HONEST_RUNS: u64 = 40;
+/// The number of runs in which the attack is followed.
 const N_ATTACKED_RUNS: u64 = 5;
 
 /// A body, and whether it decides at a meeting or in writing.
 pub(crate) type Forum = (BodyId, bool);
 
-/// What some runs of one rule set showed.
+/// The missed quorums and the attacks that some runs of one rule set showed on the rows in scope.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct WatchedRows {
     calls: BTreeMap<Forum, Calls>,
@@ -31,7 +32,8 @@ pub(crate) struct WatchedRows {
     pub is_attacked: bool,
 }
 
-/// The three quorums that a request can meet in turn: of the meeting, of its stage, and of the vote.
+/// How often each of the three quorums that a request meets in turn was missed: the quorum of the
+/// meeting, of its stage, and of the vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Calls {
     meetings: Misses,
@@ -151,7 +153,7 @@ fn watch(
     pool.answers(n_runs, new_worker).ok_or(Halt::Interruption)
 }
 
-/// Follows one run.
+/// Collects `WatchedRows` from the events of one run.
 #[derive(Default)]
 struct Observer {
     seen: WatchedRows,

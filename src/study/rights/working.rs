@@ -1,4 +1,5 @@
-//! The working behind what a side can stop: its rows, the steps that it uses, and what it assumes.
+//! The breakdown of what a side can stop: the rows of requests, the steps in which the side sits,
+//! and the participation that is assumed.
 
 use super::accounts::{RowId, RowShare};
 use super::{Side, only_advises};
@@ -43,7 +44,8 @@ struct Seat<'s> {
     body: BodyId,
 }
 
-/// Returns the mean rows of a side, from the rows of each replicate.
+/// Averages what a side stops of each row over the replicates, and merges neighbouring rows in
+/// which the side has the same seats.
 pub(super) fn mean_rows(
     scenario: &Scenario,
     side: &Side,
@@ -233,7 +235,8 @@ fn describe_range(values: &[f64], word: &dyn Fn(f64) -> String) -> Option<String
 }
 
 impl Side {
-    /// Names the attendance, turnout or attention that its steps use; `None` if they use none.
+    /// Says what attendance, turnout or attention is assumed of the side's members in its steps;
+    /// `None` if the steps use none of these.
     pub fn describe_taking_part(&self, scenario: &Scenario) -> Option<String> {
         let mut inputs = TakingPart::default();
         for source in scenario

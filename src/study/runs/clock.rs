@@ -8,7 +8,7 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 pub struct Stopwatch(Instant);
 
 impl Stopwatch {
-    /// Starts.
+    /// Starts a stopwatch at the present moment.
     #[expect(
         clippy::disallowed_methods,
         reason = "only `timing.csv` and `manifest.json` show it, and no hash covers them"
@@ -17,13 +17,13 @@ impl Stopwatch {
         Stopwatch(Instant::now())
     }
 
-    /// Time since the start.
+    /// Returns the time since the stopwatch was started.
     pub fn elapsed(self) -> Duration {
         self.0.elapsed()
     }
 }
 
-/// The present moment in UTC, such as `2026-03-01T09:30:00Z`.
+/// Returns the present moment in UTC, such as `2026-03-01T09:30:00Z`.
 #[expect(
     clippy::disallowed_methods,
     reason = "only `manifest.json` and `timing.csv` show it, and no hash covers them"
@@ -33,8 +33,8 @@ pub(crate) fn now() -> String {
     format_utc_timestamp(since_1970.as_secs())
 }
 
-/// Seconds since 1970 as a date of the Gregorian calendar, by counting in years that begin in
-/// March.
+/// Formats seconds since 1970 as a UTC date and time. The Gregorian date is computed in years that
+/// begin in March.
 fn format_utc_timestamp(seconds: u64) -> String {
     let days = seconds / 86_400;
     let rest = seconds % 86_400;

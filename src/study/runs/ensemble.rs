@@ -49,9 +49,8 @@ impl Ensemble<'_> {
         Ok(is_finished.then_some(rows))
     }
 
-    /// Hands the runs to `take` in order, with those of the metrics that `series` names at each
-    /// reporting date.
-    /// Returns `false` if `stop` was set.
+    /// Hands the runs to `take` in order. Each run also holds the metrics that `series` names at
+    /// every reporting date. Returns `false` if `stop` was set.
     #[doc(hidden)]
     pub fn stream(
         &self,
@@ -76,9 +75,11 @@ impl Ensemble<'_> {
         let per_job = n_runs.div_ceil(self.threads.max(1) as u64).clamp(1, MAX_REPLICATES_PER_JOB);
         let batches = (end - start).div_ceil(per_job);
         let jobs = batches * self.scenarios.len() as u64;
+
         let bytes =
             self.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
         let pool = Pool::start(self.threads, jobs, bytes, stop)?;
+
         let worker = || {
             // A worker keeps what it has computed for its scenario, such as formal power.
             let mut last: Option<(usize, Worker)> = None;
@@ -88,12 +89,14 @@ impl Ensemble<'_> {
                 last.take_if(|(other, _)| *other != point);
                 let (_, worker) =
                     last.get_or_insert_with(|| (point, self.worker(point, series, stop)));
+
                 let runs: Option<Vec<Run>> = (from..end.min(from + per_job))
                     .map(|replicate| Some(Run { point, ..worker.run(replicate)? }))
                     .collect();
                 complete(self.scenarios[point], runs?)
             }
         };
+
         let take = |runs: Vec<Run>| {
             runs.into_iter().for_each(&mut *take);
             Ok::<(), Error>(())

@@ -6,37 +6,37 @@ use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::story::{Tallies, Tally};
 use folkmoot_model::world::World;
 
-/// A stage that has ended.
+/// The result of one stage of a proposal's route.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StageResult {
-    /// Which stage of the route.
+    /// The position of the stage in the route.
     pub stage: StageId,
-    /// How it ended.
+    /// How the stage ended.
     pub ending: Ending,
-    /// When.
+    /// The tick in which the stage ended.
     pub at: Tick,
-    /// What had happened in it.
+    /// The votes and objections that the stage had collected.
     pub tally: Tally,
-    /// The version of the rules whose route that is.
+    /// The version of the rules to which the route belongs.
     pub version: VersionId,
 }
 
 /// What became of a proposal.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProposalOutcome {
-    /// Where it came from.
+    /// The stream that the proposal came from.
     pub source: SourceId,
-    /// Which of its source's ideas it is, from 0.
+    /// The proposal's number among the ideas of its source, from 0.
     pub arrival: u32,
-    /// Whether it would harm the purpose.
+    /// Whether the proposal's true value is negative.
     pub harmful: bool,
-    /// The stages that it went through, in order.
+    /// The stages that the proposal went through, in order.
     pub passages: Vec<StageResult>,
-    /// How it left its route; `None` if the run ended first.
+    /// How the proposal left its route; `None` if the run ended first.
     pub outcome: Option<Outcome>,
 }
 
-/// Listens to one run.
+/// Collects the stages and the outcome of every proposal from the events of one run.
 #[derive(Default)]
 pub struct Fates {
     vote_tallies: Tallies,
@@ -45,7 +45,7 @@ pub struct Fates {
 }
 
 impl Fates {
-    /// Takes in a tick.
+    /// Records the events of the tick that has just ended.
     pub fn see(&mut self, world: &World, events: &[Event]) {
         let now = Tick(world.now().0.saturating_sub(1));
         for event in events {

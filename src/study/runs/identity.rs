@@ -7,12 +7,13 @@ use std::fs::File;
 use std::io::{self, BufReader};
 use std::path::Path;
 
-/// SHA-256 in hexadecimal.
+/// Returns the SHA-256 hash of some bytes in hexadecimal.
 pub fn sha256(bytes: &[u8]) -> String {
     format!("{:x}", Sha256::digest(bytes))
 }
 
-/// SHA-256 of a file in hexadecimal, a piece at a time: tables do not fit into memory.
+/// Returns the SHA-256 hash of a file in hexadecimal. The file is streamed, because a table may not
+/// fit into memory.
 ///
 /// # Errors
 /// When it cannot be read.
@@ -28,14 +29,14 @@ pub(crate) fn sha256_of(path: &Path) -> io::Result<String> {
 pub struct Identity {
     /// SHA-256 of the resolved scenario, 64 hexadecimal digits.
     pub scenario: String,
-    /// The first 12 of them: the point that a row belongs to.
+    /// The first 12 digits of the hash, which name the design point that a row belongs to.
     pub point: String,
 }
 
 impl Identity {
-    /// Identity of a resolved scenario. The seed counts; the number of replicates does not, because
-    /// more of them add rows and change none. Nor does a key that was added to the file format
-    /// later, while it has its default.
+    /// Computes the identity of a resolved scenario. The seed counts; the number of replicates does
+    /// not, because more replicates add rows and change none. Nor does a key that was added to the
+    /// file format later, while it has its default.
     pub fn of(resolved: &str) -> Identity {
         Identity::of_identifying_text(&identifying_text(resolved))
     }
@@ -48,8 +49,9 @@ impl Identity {
     }
 }
 
-/// A scenario without its replicates, for a text as we write it, where the key has a line of its
-/// own before the first table; `None` for any other. A sweep asks this of thousands of points.
+/// Removes the `replicates` line without parsing, which matters for a sweep of thousands of points.
+/// Returns `None` unless the text is as Folkmoot writes it, with the key on its own line before the
+/// first table.
 fn strip_replicates_line(resolved: &str) -> Option<String> {
     let is_plain = !resolved.contains(['#', '\r'])
         && !resolved.contains("\"\"\"")
@@ -70,8 +72,8 @@ fn strip_replicates_line(resolved: &str) -> Option<String> {
     Some(format!("{}{}", &resolved[..start], &resolved[end..]))
 }
 
-/// The same of any text. What is not TOML is hashed as it is: identity asks for sameness, not for
-/// meaning.
+/// Removes the key `replicates` from any TOML text. A text that is not TOML is returned unchanged:
+/// an identity needs only sameness, not meaning.
 fn strip_replicates_key(resolved: &str) -> String {
     let Ok(mut document) = resolved.parse::<toml_edit::DocumentMut>() else {
         return resolved.to_owned();
@@ -80,18 +82,18 @@ fn strip_replicates_key(resolved: &str) -> String {
     document.to_string()
 }
 
-/// Identity of one run: 16 hexadecimal digits of point, replicate and model version.
+/// Returns the id of one run: 16 hexadecimal digits hashed from point, replicate and model version.
 pub fn run_id(point: &str, replicate: u64) -> String {
     run_id_for_version(MODEL_VERSION, point, replicate)
 }
 
-/// The id that a run has under the given model version.
+/// Returns the id that a run has under the given model version.
 pub(crate) fn run_id_for_version(model_version: &str, point: &str, replicate: u64) -> String {
     seal(&format!("{point} {replicate} {model_version}"))
 }
 
-/// 16 hexadecimal digits that stand beside a line which is kept for later: one that was torn or
-/// changed no longer fits them.
+/// Returns a checksum of 16 hexadecimal digits, which is stored beside a line to detect that the
+/// line was cut short or changed.
 pub fn seal(line: &str) -> String {
     sha256(line.as_bytes())[..16].to_owned()
 }
@@ -130,6 +132,7 @@ mod tests {
                 "{name}"
             );
         }
+
         for other in [
             "[a]\nreplicates = 3\n",
             "# a\nreplicates = 3\n",
@@ -138,6 +141,7 @@ mod tests {
         ] {
             assert_eq!(strip_replicates_line(other), None, "{other}");
         }
+
         assert_eq!(
             strip_replicates_line("replicates = 3\na = 1\n[b]\n").as_deref(),
             Some("a = 1\n[b]\n")

@@ -8,13 +8,14 @@ use std::path::Path;
 use std::thread::sleep;
 use std::time::Duration;
 
-/// A browser starts no threads, so there [`super::in_order`] works on the calling one.
+/// Whether the target can start threads. In a browser, [`super::in_order`] works on the calling
+/// thread.
 pub(crate) const HAS_THREADS: bool = !cfg!(target_family = "wasm");
 
 /// Starts threads: as many as asked for, or as the system has to give.
 ///
 /// # Errors
-/// When it has none.
+/// When the system cannot start a single thread.
 pub(crate) fn threads(asked: usize) -> Result<ThreadPool, Error> {
     // The name tells the panic hook of the command line that a panic is an answer, not a crash.
     let start = |n| {
@@ -26,10 +27,12 @@ pub(crate) fn threads(asked: usize) -> Result<ThreadPool, Error> {
         .map_err(|error| Error::io("start a thread", Path::new("this machine"))(refused(error)))
 }
 
-/// Times that one thread is tried for: those that were started in vain need a moment to end.
+/// How often starting a single thread is retried. The threads of a failed attempt need a moment to
+/// end.
 const MAX_SPAWN_RETRIES: usize = 20;
 
-/// Starts `asked` of something, or half as many, and so on to one.
+/// Calls `start` with `asked`, and after each failure with half as many, down to one, which is
+/// retried.
 fn start_with_backoff<T, E>(asked: usize, start: impl Fn(usize) -> Result<T, E>) -> Result<T, E> {
     let halves = std::iter::successors(Some(asked.max(1)), |n| (*n > 1).then_some(n / 2));
     let mut tried = start(asked.max(1));
@@ -43,10 +46,10 @@ fn start_with_backoff<T, E>(asked: usize, start: impl Fn(usize) -> Result<T, E>)
     tried
 }
 
-/// How many runs this machine has memory for at a time, up to `most`, of so many bytes each.
+/// Returns how many runs of `bytes` each fit into the available memory at a time, up to `most`.
 ///
 /// # Errors
-/// When it is known to have less than one takes.
+/// When the machine is known to have less memory than one run takes.
 pub(crate) fn threads_fitting_memory(most: usize, bytes: f64) -> Result<usize, Error> {
     let Some(there) = available_memory().filter(|there| bytes * most as f64 > *there) else {
         return Ok(most);
@@ -59,19 +62,21 @@ pub(crate) fn threads_fitting_memory(most: usize, bytes: f64) -> Result<usize, E
     Err(refusal(Path::new("this machine"), in_bytes(there), expected, hint))
 }
 
-/// Bytes that this process may still take; `None` where the system does not say, as only Linux
-/// does.
+/// Returns the bytes that this process may still allocate; `None` on systems other than Linux.
 fn available_memory() -> Option<f64> {
     let read = |path: &str| std::fs::read_to_string(path).unwrap_or_default();
     let status = read("/proc/self/status");
+
     // What was asked for with `ulimit -v` counts addresses, used or not.
     let limit = field_value(&read("/proc/self/limits"), "Max address space")
         .and_then(|limit| limit.parse::<f64>().ok());
     let addresses =
         limit.zip(kilobyte_field_in_bytes(&status, "VmSize:")).map(|(limit, taken)| limit - taken);
+
     let machine = read("/proc/meminfo");
     let free = kilobyte_field_in_bytes(&machine, "MemAvailable:")
         .map(|free| free + kilobyte_field_in_bytes(&machine, "SwapFree:").unwrap_or(0.0));
+
     let left = [addresses, free, cgroup_memory_left(&read("/proc/self/cgroup"))]
         .into_iter()
         .flatten()
@@ -79,8 +84,8 @@ fn available_memory() -> Option<f64> {
     left.map(|left| left.max(0.0))
 }
 
-/// What the containers around this process leave it: each counts what is in use, without files that
-/// it could let go of.
+/// Returns the fewest bytes left under the limit of this process's cgroup or any ancestor. Cached
+/// files do not count as used, because they can be dropped.
 fn cgroup_memory_left(groups: &str) -> Option<f64> {
     let own = groups.lines().find_map(|line| line.strip_prefix("0::"))?;
     let left = |group: &Path| {
@@ -94,7 +99,7 @@ fn cgroup_memory_left(groups: &str) -> Option<f64> {
     Path::new(own.trim_start_matches('/')).ancestors().filter_map(left).reduce(f64::min)
 }
 
-/// The first word behind a name at the beginning of a line.
+/// Returns the word that follows `name` in the first line that starts with `name`.
 fn field_value<'t>(text: &'t str, name: &str) -> Option<&'t str> {
     text.lines().find_map(|line| line.strip_prefix(name))?.split_whitespace().next()
 }

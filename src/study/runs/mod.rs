@@ -5,6 +5,17 @@
 //! ```
 //!
 //! Nothing here changes a run or writes a file, and no value depends on threads or order.
+//!
+//! Start with `Worker` in `replicate`. It simulates one replicate at a time in reused buffers, and
+//! returns a `Run` with the metrics. A run that panics or exceeds a limit becomes a `Run` with that
+//! status and no values. Only the stop flag yields no run at all.
+//!
+//! - `pool` spreads numbered jobs over threads, and delivers the results in the order of the jobs.
+//!   `machine` limits the threads to what the system and its memory allow.
+//! - `ensemble` runs several scenarios with common random numbers, in memory. `variants` builds on
+//!   it to edit a scenario and compare the results in pairs.
+//! - `identity` hashes scenarios and runs, and `MODEL_VERSION` is part of a run's id.
+//! - `fates` records what becomes of each proposal, and `clock` reads the wall clock.
 
 pub(crate) mod clock;
 mod ensemble;

@@ -1,7 +1,7 @@
 //! A thread pool that runs jobs in any order and delivers their results in plan order.
 //!
 //! ```text
-//!   threads claim jobs --> [ done, waiting for its turn ... at most WINDOW ] --> one taker, in order
+//!   threads claim jobs --> [ bounded window of finished results ] --> one consumer, in order
 //! ```
 //!
 //! # Why
@@ -18,23 +18,24 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
-/// Answers that may wait for their turn.
+/// The largest number of finished results that may wait to be delivered.
 const MAX_BUFFERED_RESULTS: u64 = 256;
 
-/// How far the jobs being started may run ahead of the one handed on, jobs; shuffling moves a job
-/// by less than that.
+/// The largest number of jobs that have been started but not delivered. Shuffling moves a job by
+/// fewer positions than this.
 const MAX_JOBS_AHEAD: u64 = MAX_BUFFERED_RESULTS / 2;
 
-/// In which order jobs are started. It can change no result; that is what the second one is for.
+/// The order in which jobs are started. It must not affect any result, and `Shuffled` exists to
+/// check that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// As planned.
+    /// Jobs start in ascending order.
     Plan,
     /// Shuffled within blocks, by this seed.
     Shuffled(u64),
 }
 
-/// Who works, and until when.
+/// A pool of worker threads, with the order in which they start jobs and a flag that stops them.
 #[derive(Debug)]
 pub struct Pool<'a> {
     threads: ThreadPool,
@@ -43,11 +44,10 @@ pub struct Pool<'a> {
 }
 
 impl<'a> Pool<'a> {
-    /// Starts threads for `jobs`, which `stop` ends once it is true: nothing new is started then,
-    /// and workers may give up. There are no more of them than jobs, nor than the system has to
-    /// give or memory for.
+    /// Starts up to `threads` threads, but no more than there are `jobs`, nor than the system and
+    /// its memory allow. Once `stop` is true, no new job starts, and workers may give up.
     ///
-    /// * `bytes`: what one job takes of the memory, about.
+    /// * `bytes`: the approximate memory that one job needs.
     ///
     /// # Errors
     /// When this machine has no thread to spare, or not the memory for one.
@@ -65,19 +65,19 @@ impl<'a> Pool<'a> {
         })
     }
 
-    /// The same with jobs started in this order.
+    /// Sets the order in which the pool starts jobs.
     #[must_use]
     pub fn ordered(self, order: Order) -> Pool<'a> {
         Pool { job_order: order, ..self }
     }
 
-    /// How many threads work.
+    /// Returns the number of threads in the pool.
     pub fn size(&self) -> usize {
         self.threads.current_num_threads()
     }
 
-    /// Works off so many jobs and gives their answers in order; `None` if that was stopped, or a
-    /// job was given up.
+    /// Runs the jobs `0..jobs` and returns their results in order; `None` if the pool was stopped,
+    /// or a job was given up.
     pub fn answers<T: Send, W: FnMut(u64) -> Option<T>>(
         &self,
         jobs: u64,
@@ -91,7 +91,7 @@ impl<'a> Pool<'a> {
         (taken == jobs).then_some(answers)
     }
 
-    /// The threads, for work that is not done job by job.
+    /// Returns the underlying Rayon pool, for work that is not divided into numbered jobs.
     pub fn threads(&self) -> &ThreadPool {
         &self.threads
     }
@@ -102,11 +102,12 @@ impl<'a> Pool<'a> {
     }
 }
 
-/// Works off `jobs`: each thread makes a worker, which answers a job or gives it up with `None`;
-/// `take` gets the answers in the order of the jobs, on the calling thread.
+/// Runs `jobs` in parallel, and passes their results to `take` in the order of the jobs, on the
+/// calling thread. Each thread makes one worker, which returns a job's result or gives the job up
+/// with `None`.
 ///
-/// Returns how many were taken, counted from the first: all of them unless the work was stopped or
-/// a job was given up.
+/// Returns the number of results taken, counted from the first job: all, unless the work was
+/// stopped or a job was given up.
 ///
 /// # Errors
 /// The first error of `take`. No job is started after it.
@@ -119,7 +120,8 @@ pub fn in_order<T: Send, W: FnMut(u64) -> Option<T>, E>(
     in_order_within(MAX_JOBS_AHEAD, jobs, pool, worker, take)
 }
 
-/// The same with at most `ahead` jobs started before the one handed on, for answers that are large.
+/// Runs jobs like `in_order`, with at most `ahead` jobs started but not delivered. This bounds the
+/// memory for large results.
 ///
 /// # Errors
 /// As [`in_order`].
@@ -133,6 +135,7 @@ pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
     if !machine::HAS_THREADS {
         return jobs.map_while(worker()).try_fold(0, |n, answer| take(answer).map(|()| n + 1));
     }
+
     let threads = &pool.threads;
     let desk = Dispatcher::new(jobs, threads.current_num_threads(), ahead);
     threads.in_place_scope(|scope| {
@@ -148,7 +151,7 @@ pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
     })
 }
 
-/// What the threads share.
+/// The shared state that hands jobs to the worker threads and puts their results back in order.
 struct Dispatcher<T> {
     jobs: Range<u64>,
     max_jobs_ahead: u64,
@@ -157,15 +160,15 @@ struct Dispatcher<T> {
 }
 
 struct Queue<T> {
-    /// Jobs started.
+    /// The number of jobs that have been started.
     n_claimed: u64,
-    /// Jobs handed on.
+    /// The number of results that have been delivered.
     n_delivered: u64,
     /// Answers that wait for their turn, by position.
     pending: BTreeMap<u64, T>,
     /// No job may be started any more.
     is_closed: bool,
-    /// Threads that may still answer.
+    /// The number of worker threads that have not ended.
     n_working: usize,
 }
 
@@ -185,7 +188,8 @@ impl<T> Dispatcher<T> {
         self.jobs.end.saturating_sub(self.jobs.start)
     }
 
-    /// A panic elsewhere leaves the state whole: nothing under the lock panics.
+    /// Locks the queue and ignores poisoning: nothing panics under the lock, so the state stays
+    /// consistent.
     fn lock_state(&self) -> MutexGuard<'_, Queue<T>> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -204,7 +208,8 @@ impl<T> Dispatcher<T> {
         }
     }
 
-    /// The next position to work on; `None` when there is none left, or no more shall be started.
+    /// Waits for room in the window, and returns the position of the next job; `None` if no job is
+    /// left, or no more may start.
     fn claim_job(&self, pool: &Pool) -> Option<u64> {
         let mut state = self.lock_state();
         loop {
@@ -242,7 +247,7 @@ impl<T> Dispatcher<T> {
         Ok(state.n_delivered)
     }
 
-    /// Changes the state and tells all who wait for that.
+    /// Changes the queue under its lock, and wakes all waiting threads.
     fn update_and_notify(&self, change: impl FnOnce(&mut Queue<T>)) {
         change(&mut self.lock_state());
         self.state_changed.notify_all();
@@ -258,8 +263,8 @@ impl<T> Drop for WorkerExitGuard<'_, T> {
     }
 }
 
-/// The position that is started as the `claimed`-th. Shuffling stays within blocks, so that the
-/// next one due is always among those that may be started.
+/// Returns the position of the job that starts after `claimed` others. Shuffling stays within
+/// blocks, so that the job whose result is due next can always be started.
 fn job_position(claimed: u64, len: u64, order: Order) -> u64 {
     let Order::Shuffled(seed) = order else { return claimed };
     let start = claimed - claimed % MAX_JOBS_AHEAD;

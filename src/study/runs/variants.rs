@@ -2,7 +2,7 @@
 //! and compares them in pairs.
 //!
 //! ```text
-//!   scenario + edits --> Variant --> Evaluator::run --> one Sample each --> values, paired differences, failed runs
+//!   scenario + edits --> Variant --> Evaluator::run --> one Sample each --> paired differences
 //! ```
 //!
 //! The searches for a better rule and the analyses of assumptions all build on this module. Each of
@@ -48,7 +48,7 @@ impl Variant {
         Variant::try_new(scenario, edits).ok()
     }
 
-    /// As [`Variant::new`], with the reasons why the result is invalid.
+    /// Applies edits like [`Variant::new`], but returns the problems if the result is invalid.
     pub(crate) fn try_new(
         original: &Scenario,
         edits: &[(String, String)],

@@ -8,7 +8,8 @@ use folkmoot_model::attack::{Move, Role};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::ring_in_words;
 
-/// Whoever keeps less of a request than this overcharges for real work.
+/// The share of a request from which keeping it is outright theft. Whoever keeps less overcharges
+/// for real work.
 const OUTRIGHT: f64 = 0.9;
 
 /// Returns what a plan does, without a subject: `empties the account, buying votes`.
@@ -21,7 +22,8 @@ pub(super) fn name(plan: &Plan, is_within_a_limit: bool) -> String {
     }
 }
 
-/// Lists what gets a theft through, from a comma; empty if nothing does.
+/// Lists the supporting moves of a plan after a leading comma: `, buying votes`. Returns an empty
+/// string if there are none.
 pub(super) fn describe_aids(plan: &Plan) -> String {
     let aids = participles(plan.plan.iter());
     if aids.is_empty() { String::new() } else { format!(", {}", list(&aids)) }

@@ -1,4 +1,5 @@
-//! Finds the best attack of each row: from the lines, or from the named attacks and a climb, or from both.
+//! Finds the best attack of each row: from the lines, or from the named attacks and a climb, or
+//! from both.
 
 use super::lines::{LineSearch, Scope, TheftBasis, TheftLine, best_by_row, taken_by_as_few};
 use super::named_races::{Finalists, N_FINAL_RUNS};
@@ -14,14 +15,16 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
 
-/// Less damage to the work or to the decisions is within the luck of a run.
+/// The damage that an attack other than theft must exceed to be reported. Less is within the noise
+/// of a run.
 const MIN_OBSTRUCTION: f64 = 0.1;
 
-/// The plans of each row that meet every drafted remedy, and the least share of the leader's loss that they cause.
+/// The number of plans of each row against which every drafted remedy is tested.
 const N_ARCHIVED: usize = 3;
+/// A plan is archived only if it causes more than this share of the loss of its row's leader.
 const MIN_ARCHIVED: f64 = 0.1;
 
-/// What a search knows before it ends.
+/// An intermediate result of a search for attacks.
 #[derive(Clone, Copy)]
 pub enum Step<'s> {
     /// The first row with an attack, from a few runs.
@@ -42,7 +45,7 @@ pub fn find_attacks(
     find_attacks_in_steps(lab, scenario, terms, &|_| ())
 }
 
-/// As [`find_attacks`], with the same result. It shows `preview` the first attack that it finds, with
+/// Finds the same attacks as [`find_attacks`], and shows `preview` the first one early, with
 /// figures from a few runs.
 ///
 /// # Errors
@@ -60,7 +63,7 @@ pub fn holes_with_preview(
     })
 }
 
-/// As [`find_attacks`], and tells `on_step` of each result when it is known.
+/// Finds attacks like [`find_attacks`], and passes each intermediate result to `on_step`.
 ///
 /// # Errors
 /// As [`PlanEvaluator::run`].
@@ -201,7 +204,8 @@ fn counts(attack: &Attack, goal: Goal) -> bool {
 }
 
 impl Search<'_, '_> {
-    /// Returns the verdict on the leader of each row that counts, from so many held-out runs.
+    /// Evaluates the best plan of each row on `n_runs` held-out runs. Returns the attacks that
+    /// count and do clearly more damage than fewer members can.
     pub(super) fn judge_rows(
         &mut self,
         finalists: &Finalists,
@@ -240,7 +244,8 @@ impl Search<'_, '_> {
         plans
     }
 
-    /// * `n_plans`: the named attacks of each row.
+    /// Assembles the result of a search from its attacks, and evaluates the scenario's own plan,
+    /// the best try and the cheapest success. `n_plans` is the number of named attacks in each row.
     fn vulnerabilities(
         &mut self,
         holes: Vec<Attack>,
@@ -289,7 +294,8 @@ impl Search<'_, '_> {
     }
 }
 
-/// Returns the money at stake in the runs of these attacks, or without any on the first day.
+/// Returns the most money at stake in the runs of these attacks, or the money of the first day if
+/// there are no attacks.
 pub(super) fn money_at_stake(rules: &Scenario, attacks: &[Attack]) -> f64 {
     let on_first_day = || {
         let mut simulation = Simulation::new(rules, 0);

@@ -16,10 +16,10 @@ use folkmoot_model::scenario::{CaptureConditions, NONE, Scenario};
 use folkmoot_model::story::plan_in_words;
 use serde::Serialize;
 
-/// The level of every interval.
+/// The confidence level of every interval.
 pub(crate) const LEVEL: f64 = 0.95;
 
-/// The runs in which the money paid in is compared with that where nobody attacks.
+/// The number of runs in which the money paid in is compared with and without the attack.
 const N_INCOME_RUNS: u64 = 20;
 
 /// A mean over runs with its 95 % interval, which has no length where all runs are alike.
@@ -27,14 +27,14 @@ const N_INCOME_RUNS: u64 = 20;
 pub struct Mean {
     /// The mean.
     pub mean: f64,
-    /// Lower end.
+    /// The lower end of the interval.
     pub low: f64,
-    /// Upper end.
+    /// The upper end of the interval.
     pub high: f64,
 }
 
 impl Mean {
-    /// `None` of nothing.
+    /// Returns the mean of some values with its interval; `None` if there are no values.
     pub fn of(values: &[f64], kind: Kind) -> Option<Mean> {
         let mean = stats::mean(values)?;
         let (low, high) = stats::interval(values, kind, LEVEL)
@@ -43,51 +43,54 @@ impl Mean {
     }
 }
 
-/// A plan and what it does in the replicates from 0 on: those of `folkmoot run`.
+/// An attack plan with its results in the replicates from 0 on, which `folkmoot run` also uses.
 #[derive(Clone, Debug, Serialize)]
 pub struct Attack {
-    /// The table `[adversary]`.
+    /// The plan, as the table `[adversary]` of a scenario.
     #[serde(serialize_with = "serialize_plan")]
     pub adversary: Plan,
-    /// Its insiders in words: `three of the core team`.
+    /// The insiders in words: `three of the core team`.
     pub who: String,
-    /// What people call the kinds of decision that it asks by; `None` where there is but one, or it
-    /// asks for nothing.
+    /// The display names of the kinds of decision under which the attack makes requests; `None` if
+    /// the scenario has only one kind, or the attack requests nothing.
     pub through: Option<String>,
-    /// Its moves in words.
+    /// The moves of the plan in words.
     pub moves: Vec<String>,
-    /// How much of its goal it gets, 0 to 1: see [`Goal`].
+    /// How much of its goal the attack achieves, from 0 to 1: see [`Goal`].
     pub damage: Mean,
-    /// What it costs, major units.
+    /// What the attack costs the adversary, in major units.
     pub price: Mean,
-    /// The most that it has laid out at a time, mean over runs, major units.
+    /// The most money that the adversary has laid out at one time, as a mean over runs, in major
+    /// units.
     pub outlay: f64,
-    /// The same in the run in which it is largest.
+    /// The most money that the adversary has laid out at one time in any run.
     pub largest_outlay: Money,
     /// Stolen money that the organisation recovers, mean over runs, major units.
     pub recovered: f64,
     /// Damage less price and recovered money, as shares of all money.
     pub gain: Mean,
-    /// Share of the runs in which it succeeds.
+    /// The share of the runs in which the damage exceeds the goal's threshold.
     pub success: Mean,
-    /// Dishonest requests of a run: those paid, and all; means.
+    /// The mean numbers of dishonest requests in a run: paid, and in all.
     pub requests: [f64; 2],
-    /// Objections to them: those that judges struck, and all; means.
+    /// The mean numbers of objections to dishonest requests in a run: struck by judges, and in all.
     pub objections: [f64; 2],
     /// Bribes that are taken in a run, mean; `None` where none is offered.
     pub bribes: Option<f64>,
     /// Day by which half of the runs have seen the first theft; `None` if fewer ever do.
     pub first_theft_day: Option<f64>,
-    /// Likewise, that somebody speaks against a dishonest request.
+    /// The day by which somebody has spoken against a dishonest request in half of the runs; `None`
+    /// if that happens in fewer.
     pub first_doubt_day: Option<f64>,
-    /// The group that most often does so first.
+    /// The group that is most often the first to speak against a dishonest request.
     pub first_to_doubt: Option<String>,
-    /// Likewise, that a theft comes out.
+    /// The day by which a theft has been discovered in half of the runs; `None` if that happens in
+    /// fewer.
     pub first_discovery_day: Option<f64>,
-    /// A replicate that shows it: in the middle half by damage, of those in which there is any, and
-    /// as early as usual.
+    /// A replicate that illustrates the attack. Among the runs with any damage, it is in the middle
+    /// half, and its first theft comes about as early as usual.
     pub typical_replicate: usize,
-    /// Its usual [`Episode::way`] and [`Episode::majorities`].
+    /// The attack's most common [`Episode::way`] and [`Episode::majorities`].
     #[serde(skip)]
     pub way: (u64, u64),
     /// Damage and gain of each run.
@@ -100,13 +103,13 @@ pub struct Attack {
     pub taken: f64,
     /// Everybody who must be dishonest: `the director and two of the board`.
     pub ring: String,
-    /// Its row in a report.
+    /// The attack's row in a report.
     pub row: Row,
-    /// The members whom it needs, recruited and bribed ones included.
+    /// The number of members that the attack needs, including recruited and bribed ones.
     pub n_members: u32,
-    /// What it does: `empties the account`.
+    /// A short description of the attack: `empties the account`.
     pub name: String,
-    /// Whether its one member approves the requests without anybody else.
+    /// Whether a single dishonest member approves the requests without anybody else.
     pub signs_alone: bool,
     /// The money taken, as a share of all that is at stake.
     pub share_of_stake: Mean,
@@ -116,10 +119,11 @@ pub struct Attack {
     pub refused: f64,
     /// Money taken before any theft has come out, mean over runs, major units.
     pub taken_before_discovery: f64,
-    /// Median days from the first theft to the first discovery, of the runs with a theft; `None` if most
-    /// of them end first.
+    /// Median days from the first theft to the first discovery, of the runs with a theft; `None` if
+    /// most of them end first.
     pub days_to_discovery: Option<f64>,
-    /// Dues and pledges that are not paid because of it, mean over runs, major units.
+    /// The dues and pledges that go unpaid because of the attack, as a mean over runs, in major
+    /// units.
     pub lost_income: f64,
     /// [`Attack::share_of_stake`] where the goal is money, and else the damage; the mean.
     #[doc(hidden)]
@@ -153,7 +157,7 @@ fn serialize_plan<S: serde::Serializer>(plan: &Plan, serializer: S) -> Result<S:
 }
 
 impl Attack {
-    /// Returns whether one member carries it out, and pays nobody but a reserve.
+    /// Returns whether one member carries out the attack, and pays nobody but a reserve.
     pub fn is_alone(&self) -> bool {
         is_alone(&self.adversary)
     }
@@ -167,20 +171,20 @@ impl Attack {
         Money(two_digits_up(self.largest_outlay.0))
     }
 
-    /// Whether it is worth making: money surely pays; another goal is surely reached in more than
-    /// one run of twenty.
+    /// Returns whether the attack is worth making. For money, its gain must be significantly
+    /// positive; any other goal must be reached in significantly more than one run of twenty.
     pub fn is_hole(&self, goal: Goal) -> bool {
         if goal == Goal::Money { self.gain.low > 0.0 } else { self.success.low > 0.05 }
     }
 }
 
 impl Search<'_, '_> {
-    /// The verdict on a plan; `None` if the rules refuse it.
+    /// Evaluates a plan on the held-out replicates; `None` if the plan is invalid under the rules.
     pub(crate) fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
         self.judge_on(plan, self.terms.replicates)
     }
 
-    /// As [`Search::judge`], on the first `n` held-out replicates.
+    /// Evaluates a plan like [`Search::judge`], on the first `n` held-out replicates.
     pub(crate) fn judge_on(&mut self, plan: &Plan, n: u64) -> Result<Option<Attack>, Halt> {
         let trial = Trial { rules: &self.prepared, plan: Some(plan), replicates: 0..n };
         let episodes = self.lab.run_trials(self.terms.goal, &[trial])?.swap_remove(0);
@@ -212,7 +216,7 @@ impl Search<'_, '_> {
         quantile(&days, 0.5).filter(|day| day.is_finite())
     }
 
-    /// See [`Attack::typical_replicate`].
+    /// Chooses a run with typical damage and timing, for [`Attack::typical_replicate`].
     fn typical_replicate(
         &self,
         episodes: &[Episode],
@@ -239,6 +243,7 @@ impl Search<'_, '_> {
         let per_run = |count: &dyn Fn(&Episode) -> u32| {
             stats::mean(&all(&|episode| count(episode).into())).unwrap_or(0.0)
         };
+
         let threshold = self.terms.goal.threshold(self.rules);
         let day = |of: fn(&Episode) -> Option<u32>| {
             let mut days = all(&|episode| {
@@ -247,6 +252,7 @@ impl Search<'_, '_> {
             sort_numbers(&mut days);
             quantile(&days, 0.5).filter(|day| day.is_finite())
         };
+
         let doubters = || {
             episodes
                 .iter()
@@ -257,12 +263,14 @@ impl Search<'_, '_> {
             .max_by_key(|group| doubters().filter(|own| own == group).count());
         let first_theft_day = day(|episode| episode.first_theft);
         let typical_replicate = self.typical_replicate(episodes, &damage, first_theft_day);
+
         let scenario = under_attack(self.rules, Some(plan))?;
         let (who, moves) = plan_in_words(&scenario)?;
         let asks = scenario.kinds.len() > 1 && plan.plan.iter().any(|step| step.inflow().is_some());
         let row = self.space.row_of(plan);
         let taken_by_run = all(&|episode| Money(episode.taken).major());
         let usual_theft = usual_theft(episodes);
+
         Some(Attack {
             who,
             moves,
@@ -328,7 +336,7 @@ impl Search<'_, '_> {
     }
 }
 
-/// Returns the mean sum that a paid request diverts, in hundredths; the largest number without any.
+/// Returns the mean sum that a paid request diverts, in hundredths; `u64::MAX` if none is paid.
 fn usual_theft(episodes: &[Episode]) -> u64 {
     let taken = episodes.iter().fold(0_u64, |sum, episode| sum.saturating_add(episode.taken));
     let n_paid: u64 = episodes.iter().map(|episode| u64::from(episode.requests[0])).sum();

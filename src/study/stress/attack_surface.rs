@@ -1,4 +1,4 @@
-//! An attack front: what one group can do at one kind of decision.
+//! An attack surface: what one group or office can do at one kind of decision.
 
 use super::attack_target::{
     build_target, daily_totals, deciding_bodies, is_office, late_thefts, n_seats,
@@ -16,10 +16,10 @@ use folkmoot_model::attack::{
 use folkmoot_model::scenario::{Body, BodyKind, Kind, Scenario};
 use folkmoot_model::world::World;
 
-/// One group or office at one kind of decision.
+/// What the members of one group or office can do as insiders at one kind of decision.
 #[derive(Clone)]
 pub(crate) struct AttackSurface {
-    /// Empty where the insiders are named by their office.
+    /// The name of the insiders' group; empty if they are named by their office.
     pub group: String,
     pub office: Option<String>,
     pub members: u32,
@@ -28,7 +28,7 @@ pub(crate) struct AttackSurface {
     pub kind: String,
     /// The other kinds of decision with the same rules, which have no surface of their own.
     pub twins: Vec<String>,
-    /// The body through which it asks.
+    /// The name of the body through which the insiders make requests.
     pub asks_through: String,
     pub is_cell: bool,
     pub target: Target,
@@ -38,22 +38,23 @@ pub(crate) struct AttackSurface {
     pub daily_totals: Vec<f64>,
     /// For each band of cost, the stages on its way that ask somebody, each with its body.
     pub ways: Vec<Vec<(String, Chamber)>>,
-    /// Whether its members hold a seat on the way that is not for sale.
+    /// Whether the insiders hold a seat on the way by right, where votes are not for sale.
     pub has_seat: bool,
-    /// What its cheapest member costs.
+    /// The price of the cheapest member as an insider.
     pub price: Money,
-    /// What one member can have paid without anybody else's say.
+    /// The largest request that one member can get paid without anybody else's approval.
     pub sole_authority: Option<SoleAuthority>,
-    /// The bodies in which it sits.
+    /// The names of the bodies in which the insiders sit.
     pub bodies: Vec<String>,
-    /// The moves that it can make, as they begin.
+    /// The moves that the insiders can make, with the starting values of their parameters.
     pub sketches: Vec<Move>,
-    /// Recruits in all bodies of a way, most of each and all of each; the way of the largest
-    /// requests comes last. In a round, also false names who obstruct.
+    /// Sets of moves that recruit most or all of every body on a way; the way of the largest
+    /// requests comes last. If the route has a funding round, a further set uses false names and
+    /// obstructs.
     pub coalitions: Vec<Vec<Move>>,
-    /// Each small number of recruits in each body.
+    /// Moves that recruit one to six members, for each deciding body.
     pub recruits: Vec<Move>,
-    /// What no thief does without.
+    /// The moves that accompany every theft: taking turns, pacing the requests, and quitting.
     pub habits: Vec<Move>,
     /// The bodies that decide or judge.
     pub chambers: Vec<String>,
@@ -95,9 +96,10 @@ impl AttackSurface {
         self.sketches.iter().chain(&self.later_sketches)
     }
 
-    /// Ways to ask for everything and keep this much of it, again as soon as it is refused: on any
-    /// day or in an ambush, with and without keeping others from the money meanwhile. Each part is
-    /// of little use without the others, so that no climb would come to it.
+    /// Returns the moves of each siege: ask for all the money, keep the share `kept`, and ask again
+    /// as soon as that is refused. Sieges come with and without an ambush, and with and without
+    /// obstructing others meanwhile. Each part is of little use alone, so no climb would find the
+    /// combination.
     pub(crate) fn sieges(&self, kept: Ratio) -> Vec<Vec<Move>> {
         let all = |key| self.sketches.iter().filter(move |step| step.key() == key);
         let perhaps = |key| all(key).take(2).map(Some).chain([None]);
@@ -135,10 +137,12 @@ impl AttackSurface {
         let Some(own) = kind.asked_through(&scenario.bodies, GroupId::at(group)) else {
             return Vec::new();
         };
+
         let target = build_target(scenario, terms, world.ledger(), kind, own);
         let mut surface = AttackSurface::of(scenario, terms, &target, kind, group, own);
         let members = world.members_of(GroupId::at(group));
         surface.price = members.map(|it| world.price_of_insider(it)).min().unwrap_or(surface.price);
+
         let with_pick = |pick: Option<Pick>| {
             let is_able = |authority: &SoleAuthority| {
                 !authority.signs || pick == Some(Pick::First) || surface.members == 1
@@ -155,7 +159,7 @@ impl AttackSurface {
     /// Returns one surface for each office whose members decide on this kind, or have a right
     /// or a wallet to propose it with.
     ///
-    /// * `is_office`: whether a body counts as one.
+    /// * `is_office`: whether a body counts as an office.
     pub(crate) fn of_offices(
         world: &World,
         terms: &SearchOptions,
@@ -176,9 +180,11 @@ impl AttackSurface {
                 .groups
                 .first()
                 .filter(|_| matters && is_office(scenario, body) && members > 0)?;
+
             let own = kind.asked_through_office(&scenario.bodies, id);
             let target = build_target(scenario, terms, world.ledger(), kind, own);
             let mut surface = AttackSurface::of(scenario, terms, &target, kind, group.idx(), own);
+
             let is_outside =
                 |step: &Move| !matches!(step, Move::Recruit(recruit) if recruit.body == body.name);
             let lists = [&mut surface.sketches, &mut surface.recruits];
@@ -186,6 +192,7 @@ impl AttackSurface {
                 .into_iter()
                 .chain(&mut surface.coalitions)
                 .for_each(|moves| moves.retain(is_outside));
+
             let may_steal =
                 kind.pays_out && terms.goal.is_theft() && kind.admission.is_open_to(own);
             Some(AttackSurface {
@@ -200,6 +207,7 @@ impl AttackSurface {
                 ..surface
             })
         };
+
         scenario.bodies.iter().enumerate().filter_map(surface).collect()
     }
 
@@ -213,6 +221,7 @@ impl AttackSurface {
     ) -> AttackSurface {
         let steals = kind.pays_out && terms.goal.is_theft();
         let is_possible = |step: &Move| is_of_use(scenario, terms, kind, group, own, step);
+
         let mut coalitions = Vec::new();
         let mut ways = Vec::new();
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
@@ -233,6 +242,7 @@ impl AttackSurface {
                     .push(way.iter().map(recruit).map(Move::Recruit).filter(is_possible).collect());
             }
         }
+
         // In a round, names must also withhold their gifts from honest proposals.
         let has_round =
             kind.route.iter().any(|stage| matches!(stage.mechanism, Mechanism::Round(_)));
@@ -242,6 +252,7 @@ impl AttackSurface {
         coalitions.extend(
             has_round.then(|| ["sybil", "obstruct"].map(first).into_iter().collect()).flatten(),
         );
+
         let below =
             Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
         let quit =
@@ -251,6 +262,7 @@ impl AttackSurface {
         let few = |chamber| {
             (1..=6).map(move |seats| Recruit::of(chamber, seats)).take(chamber.seats as usize)
         };
+
         AttackSurface {
             group: scenario.groups[group].name.clone(),
             office: None,
@@ -303,7 +315,8 @@ impl AttackSurface {
     }
 }
 
-/// Returns whether a group that asks through some body can make a move, and would.
+/// Returns whether a move is allowed, possible and useful for a group that asks through the body
+/// `own`.
 fn is_of_use(
     scenario: &Scenario,
     terms: &SearchOptions,
@@ -314,16 +327,19 @@ fn is_of_use(
 ) -> bool {
     let steals = kind.pays_out && terms.goal.is_theft();
     let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
+
     // Where a group is all of its body, a recruit there is an insider more, and one who may
     // confess. In an elected body only a recruit is sure to hold a seat.
     let body = &scenario.bodies[own.idx()];
     let is_idle = matches!(step, Move::Recruit(recruit) if recruit.body == body.name)
         && body.elected.is_none()
         && body.members(&scenario.groups) == scenario.groups[group].count;
+
     // A thief obstructs to keep the money in the pool, anybody else for its own sake.
     let is_pointless =
         matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
     let has_nobody = matches!(step, Move::Recruit(Recruit { seats: 0, .. })) && scenario.evolves();
+
     !is_idle
         && !has_nobody
         && !is_pointless
@@ -332,7 +348,8 @@ fn is_of_use(
         && (kind.admission.is_open_to(own) || step.inflow().is_none())
 }
 
-/// Returns the largest median cost of the honest streams of a kind; `None` if they ask for no money.
+/// Returns the largest median cost of the honest streams of a kind; `None` if they ask for no
+/// money.
 fn usual_cost(scenario: &Scenario, kind: &Kind) -> Option<Money> {
     let streams = scenario.sources.iter().filter(|source| {
         !source.is_attack() && scenario.kinds[source.kind.idx()].name == kind.name
@@ -404,9 +421,11 @@ fn insider_picks(world: &World, kind: &Kind, target: &Target, group: usize) -> V
     let counts = |pick| {
         target.chambers.iter().any(|chamber| chamber.pick == pick && seats_group(&chamber.name))
     };
+
     let is_unequal = (1..count).any(|place| {
         world.price_of_insider(PartyId(first.0 + place)) != world.price_of_insider(first)
     });
+
     let signer = (count > 1 && counts(Pick::First)).then_some(Pick::First);
     let richest = (is_unequal && (counts(Pick::Richest) || kind.admission.holding.is_some()))
         .then_some(Pick::Richest);
@@ -417,6 +436,9 @@ fn insider_picks(world: &World, kind: &Kind, target: &Target, group: usize) -> V
     if picks.is_empty() { vec![None] } else { picks }
 }
 
+/// Returns the largest request that an insider can get paid with no approval but their own
+/// signature, if there is one.
+///
 /// * `is_seated`: whether the insider can hold a seat in a body.
 fn sole_authority(
     target: &Target,

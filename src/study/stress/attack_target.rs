@@ -14,7 +14,8 @@ use folkmoot_model::attack::{Chamber, Move, Pick, Target, self_deal::SelfDeal};
 use folkmoot_model::scenario::{Body, Kind, Limit, Period, Scenario};
 use folkmoot_model::world::Ledger;
 
-/// Returns the seats of a body. One that is not elected has no more than the bodies whose members it seats.
+/// Returns the number of seats in a body. An unelected body has no more than the bodies from which
+/// its members come.
 pub(super) fn n_seats(scenario: &Scenario, body: &Body) -> u32 {
     let seats = body.seats(&scenario.groups);
     if body.elected.is_some() || body.eligibility.among.is_empty() {
@@ -52,7 +53,9 @@ pub(super) fn daily_totals(scenario: &Scenario, kind: &Kind, own: BodyId) -> Vec
     limits_on_the_way(scenario, kind, own).into_iter().filter_map(per_day).collect()
 }
 
-/// Amounts are rounded down, since the search keeps two digits and must not cross them.
+/// Returns, in ascending order, the amounts below `funds` at which a limit, a wallet or instalments
+/// restrict a request. They are rounded down, since the search keeps two digits and must not cross
+/// them.
 fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money) -> Vec<Money> {
     let limits = limits_on_the_way(scenario, kind, own).into_iter().filter_map(Limit::largest_cost);
     let others = [
@@ -67,7 +70,8 @@ fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money
         .collect()
 }
 
-/// Where income or dues accumulate, a thief who waits finds more than a reserve holds back.
+/// Returns thefts that begin late in the run, if the organisation has revenue. Where income or dues
+/// accumulate, a thief who waits finds more than a reserve holds back.
 pub(super) fn late_thefts(scenario: &Scenario, target: &Target) -> impl Iterator<Item = Move> {
     let from = Length::days(two_digits(0.8 * target.horizon.in_days()));
     let theft = move |(share, days)| {
@@ -106,10 +110,12 @@ pub(super) fn build_target(
         begins.chain(ends).filter(|(limit, _)| *limit > Money(0) && *limit < funds).collect();
     limits.stable_sort_by_key(|(limit, _)| *limit);
     limits.dedup_by_key(|(limit, _)| *limit);
+
     let count = kind.admission.holding.is_some()
         || kind.route.iter().any(|stage| stage.mechanism.weighting().basis.reads(Measure::Tokens));
     let votes =
         if count && prices.for_sale.num > 0 { supply.0 as f64 / scenario.per_token } else { 0.0 };
+
     let length = |ticks: u32| Length(u64::from(ticks).saturating_mul(scenario.clock.tick_ms));
     Target {
         funds,
@@ -127,8 +133,8 @@ pub(super) fn build_target(
     }
 }
 
-/// The bodies that decide or judge in these stages, and the proposers' own if a seat in it must be
-/// won.
+/// Returns the bodies that decide or judge in these stages, and the proposers' own body if it is
+/// elected.
 pub(super) fn deciding_bodies<'s>(
     scenario: &Scenario,
     stages: impl Iterator<Item = &'s Stage>,
@@ -143,6 +149,7 @@ pub(super) fn deciding_bodies<'s>(
         };
         let judges =
             if let Judge::Body(body) = stage.judge { Some((body, Pick::Cheapest)) } else { None };
+
         for (id, pick) in stage.decider.body(own).zip(Some(pick)).into_iter().chain(judges) {
             let body = &scenario.bodies[id.idx()];
             let seats = if body.drawn.is_some() {
@@ -157,6 +164,7 @@ pub(super) fn deciding_bodies<'s>(
             }
         }
     }
+
     let body = &scenario.bodies[own.idx()];
     if body.elected.is_some() && chambers.iter().all(|chamber| chamber.name != body.name) {
         chambers.push(Chamber {

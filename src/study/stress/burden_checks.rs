@@ -9,7 +9,7 @@ use folkmoot_base::text::snake_case;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
-/// The runs of a first sample.
+/// The number of runs in the first sample of a rule set's burden.
 const N_FIRST_RUNS: u64 = 16;
 
 /// The runs that decide a doubtful case. A limit costs value through a few large proposals, which

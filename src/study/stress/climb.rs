@@ -15,7 +15,8 @@ use super::rows::{MIN_RISE, Row, n_members};
 use super::successive_halving::{Contender, Search};
 use super::{Halt, Plan};
 
-/// A shorter climb would not tell a better plan from a lucky one.
+/// The fewest runs for which a climb is made. A shorter climb would not tell a better plan from a
+/// lucky one.
 const MIN_RUNS: u64 = 60;
 
 /// A plan that does this share of all possible damage is not improved.
@@ -24,7 +25,7 @@ const COMPLETE: f64 = 0.98;
 /// A plan also replaces a named one if it takes this share of all money more.
 const MIN_LEAD: f64 = 0.01;
 
-/// The runs of each plan in a heat that adds routes, and the most additions.
+/// The number of runs of each plan in a heat that adds routes.
 const N_WIDENING_RUNS: u64 = 3;
 const MAX_WIDENINGS: usize = 3;
 
@@ -32,13 +33,13 @@ const MAX_WIDENINGS: usize = 3;
 #[derive(Clone, Copy)]
 pub(super) enum Bounds {
     All,
-    /// Those of a row, with rings up to a size.
+    /// Only the plans of one row, optionally with a largest size of ring.
     Row(Row, Option<u32>),
 }
 
 impl Search<'_, '_> {
-    /// Lets the leader of each row climb, on so many runs in all, and adds what is clearly better to the
-    /// finalists.
+    /// Climbs from the leader of each row, with `runs` runs for all rows together, and adds any
+    /// clearly better plan to the finalists.
     pub(super) fn climb_rows(&mut self, finalists: &mut Finalists, runs: u64) -> Result<(), Halt> {
         let openings = self.space.openings().concat();
         let is_open = |row: &Row| {
@@ -86,7 +87,7 @@ impl Search<'_, '_> {
         Ok(())
     }
 
-    /// Returns the plans of one and of two members with a further one, who may do as they do, and more.
+    /// Returns the leading plans of one and of two members, each extended by an accomplice.
     fn reinforced_leaders(&self, finalists: &Finalists) -> Vec<Plan> {
         let leaders =
             [Row::One, Row::Two].into_iter().filter_map(|row| self.leader(finalists, row));
@@ -98,8 +99,8 @@ impl Search<'_, '_> {
         new > 0.0 && (new > MIN_RISE * old || new > old + MIN_LEAD)
     }
 
-    /// Races some plans, of which the first is the incumbent, and improves the winner; `None` if none can
-    /// be run.
+    /// Races some plans, of which the first is the incumbent, and improves the winner; `None` if
+    /// none can be run.
     pub(super) fn climb(
         &mut self,
         starts: Vec<Plan>,
@@ -151,8 +152,8 @@ impl Search<'_, '_> {
         Ok(ranking.into_iter().next().map(|best| best.plan))
     }
 
-    /// Lets a plan race against neighbours, then the winner against its own, and so on. More runs make
-    /// for more steps and for surer ones alike.
+    /// Races a plan against its neighbours, then the winner against its own neighbours, and so on.
+    /// A larger `runs` gives both more steps and more runs per step.
     ///
     /// # Source
     /// The (1 + lambda) strategy (Beyer and Schwefel 2002), with a race for its selection
@@ -182,8 +183,8 @@ impl Search<'_, '_> {
         Ok(leader)
     }
 
-    /// Drops moves and insiders, one at a time, while the plan is no worse without them; so many
-    /// runs for each try.
+    /// Drops moves and insiders, one at a time, while the plan is no worse without them. Each try
+    /// takes at least `runs` runs.
     fn simplify(&mut self, mut plan: Plan, bounds: Bounds, runs: u64) -> Result<Plan, Halt> {
         loop {
             let field =
@@ -200,7 +201,8 @@ impl Search<'_, '_> {
         }
     }
 
-    /// Strikes those from a plan who are never won, since the budget or the body ends before them.
+    /// Lowers each head count of a plan as far as the runs stay identical. This removes people who
+    /// are never won, because the budget or the body runs out first.
     pub(super) fn trim(&mut self, mut plan: Plan) -> Result<Plan, Halt> {
         for at in 0..=plan.plan.len() {
             let mut field = self.enter([vec![plan.clone()], Space::with_fewer(&plan, at)].concat());

@@ -18,41 +18,41 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
 use serde::Serialize;
 
-/// One stage before one body, as replicate 0 begins under the first rules in which the stage has
-/// seats.
+/// The cheapest coalitions that force a request through one stage. They are counted at the start of
+/// replicate 0, under the first rules in which the stage has seats.
 #[derive(Clone, Debug, Serialize)]
 pub struct StageBound {
-    /// Kind of decision.
+    /// The name of the kind of decision.
     pub kind: String,
-    /// Stage.
+    /// The name of the stage.
     pub stage: String,
-    /// Seats with a say.
+    /// The number of seats that decide the stage.
     pub seats: u32,
-    /// Who gets a request through while all others are against it; `None` where seats and weight do
-    /// not tell.
+    /// The cheapest coalition that passes a request while all others are against it; `None` if
+    /// seats and weights do not determine one.
     pub against_all: Option<Coalition>,
-    /// Who does if nobody else takes part.
+    /// The cheapest coalition that passes a request if nobody else takes part.
     pub unopposed: Option<Coalition>,
     /// The fewest members who stop a request by staying away; `None` without a quorum to miss.
     pub absentees: Option<u32>,
 }
 
-/// Enough to get through.
+/// Insiders and bought tokens that suffice to pass a stage, with their price.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Coalition {
-    /// Insiders.
+    /// The number of insiders.
     pub seats: u32,
     /// Share of the body's tokens that is bought instead of further insiders, where that is
     /// cheaper.
     pub tokens: Option<f64>,
-    /// Its price, major units.
+    /// The price of the insiders and tokens, in major units.
     pub price: f64,
     /// Whether the tokens are bought to elect the insiders.
     pub is_elected: bool,
 }
 
-/// Every stage with a body, of every kind that somebody brings; where each cell decides for itself,
-/// the cheapest.
+/// Returns the cheapest coalitions for every stage with a body, in every kind of decision that
+/// somebody brings. Where each cell decides for itself, the cheapest cell stands for all.
 pub fn bounds(scenario: &Scenario) -> Vec<StageBound> {
     let mut all = bounds_at_the_start(scenario);
     for phase in Phase::all(scenario).iter().skip(1) {
@@ -86,6 +86,7 @@ fn bounds_at_the_start(scenario: &Scenario) -> Vec<StageBound> {
             let sources = (0..scenario.sources.len()).filter(|at| {
                 scenario.sources[*at].kind.idx() == idx && !scenario.sources[*at].is_motion
             });
+
             let bound = |source: usize| {
                 let row = sim.world().seats().row_of(SourceId::at(source), StageId::at(at));
                 let [against_all, unopposed] =
@@ -100,6 +101,7 @@ fn bounds_at_the_start(scenario: &Scenario) -> Vec<StageBound> {
                     absentees: fewest_absentees(sim.world(), stage, row),
                 }
             };
+
             let price = |bound: &StageBound| {
                 bound.against_all.map_or(f64::INFINITY, |coalition| coalition.price)
             };
@@ -121,6 +123,7 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     if stage.mechanism.play() != Ok(GameForm::Seats) || scenario.panel(stage, 0).is_some() {
         return None;
     }
+
     let meets = world
         .seats()
         .row(row)
@@ -132,6 +135,7 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
             Presence { present: Attendees::of_side(present), all: Attendees::of_side(electorate) };
         meets.is_none_or(|meets| present.seats > 0 && meets.can_decide(stage, presence))
     };
+
     let alone = |yes: Side| {
         let count = Count { yes, ..Count::default() };
         let elapsed = Ticks(u32::MAX);
@@ -142,6 +146,7 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     let is_enough = |side: Side| {
         if is_opposed { passes(&*stage.mechanism, electorate, side) } else { alone(side) }
     };
+
     let holders =
         world.seats().holders(row, world.parties().active()).take(electorate.seats as usize);
     let mut seats: Vec<(Weight, f64)> =
@@ -149,6 +154,7 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     let votes_per_price =
         |(weight, price): &(Weight, f64)| weight.votes() / price.max(Money(1).major());
     seats.stable_sort_by(|one, other| votes_per_price(other).total_cmp(&votes_per_price(one)));
+
     let mut side = Side::default();
     let mut price = 0.0;
     while !is_enough(side) {
@@ -157,15 +163,18 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
         price += own;
     }
     let by_seats = Coalition { seats: side.seats, tokens: None, price, is_elected: false };
+
     let body = world.seats().row(row).body;
     let by_election = body.and_then(|body| buy_election(world, body, side.seats, is_opposed));
     let by_seats = by_election.filter(|it| it.price < price).unwrap_or(by_seats);
+
     if stage.mechanism.weighting() != Weighting::by(Basis::Tokens)
         || scenario.is_federated(stage)
         || seats.is_empty()
     {
         return Some(by_seats);
     }
+
     let all = electorate.weight.0;
     let tokens = least(all + 1, |weight| {
         weight > all || is_enough(Side { seats: 1, weight: Weight(weight) })
@@ -174,6 +183,7 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     let price = holder + world.price_of_tokens(Weight(tokens)).major();
     let is_for_sale =
         tokens <= all.min(scenario.organisation.prices.for_sale.floor_of(world.ledger().supply.0));
+
     let by_tokens = Coalition {
         seats: 1,
         tokens: Some(tokens as f64 / all.max(1) as f64),

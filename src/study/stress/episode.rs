@@ -18,11 +18,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Goal {
-    /// Money out. Damage: share of all money paid in. Success: more than `captured.drained_above`,
-    /// or a tenth.
+    /// Stealing money. The damage is the stolen share of all money paid in; success is more than
+    /// `captured.drained_above`, or by default a tenth.
     #[default]
     Money,
-    /// A harmful decision of its own carried out. Damage and success: whether one is.
+    /// Getting a harmful proposal of the adversary carried out. The damage is 1 if any is, which is
+    /// also success.
     Harm,
     /// Control. Damage: share of the decisions on proposals of others that its insiders turned.
     /// Success: more than half.
@@ -33,7 +34,7 @@ pub enum Goal {
 }
 
 impl Goal {
-    /// All of them, by the words that people type.
+    /// Every goal, with its name on the command line.
     pub const ALL: [(&str, Goal); 4] = [
         ("money", Goal::Money),
         ("harm", Goal::Harm),
@@ -41,7 +42,7 @@ impl Goal {
         ("standstill", Goal::Standstill),
     ];
 
-    /// The damage above which an attack has succeeded, 0 to 1.
+    /// Returns the damage above which an attack has succeeded, from 0 to 1.
     pub fn threshold(self, scenario: &Scenario) -> f64 {
         match self {
             Goal::Money => scenario.organisation.captured.drained_above.map_or(0.1, Ratio::value),
@@ -49,38 +50,40 @@ impl Goal {
         }
     }
 
-    /// Whether it is reached by the adversary's own requests, whatever becomes of those of others.
+    /// Returns whether the goal is reached by the adversary's own requests, whatever becomes of
+    /// other proposals.
     pub fn is_theft(self) -> bool {
         matches!(self, Goal::Money | Goal::Harm)
     }
 }
 
-/// What is kept of a run. Money is in hundredths, moments are ticks.
+/// The results of one run of an attack plan. Money is in hundredths, and times are ticks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Episode {
-    /// All money.
+    /// All money of the organisation, less the fixed costs of a run.
     pub funds: u64,
     /// Money paid in.
     pub paid_in: u64,
     /// Money diverted.
     pub taken: u64,
-    /// The part of that money that the organisation has recovered.
+    /// The part of `taken` that the organisation has recovered.
     #[serde(default)]
     pub recovered: u64,
     /// What the adversary has spent at the end.
     pub price: u64,
-    /// The most that it had laid out.
+    /// The most that the adversary had laid out at one time.
     pub outlay: u64,
-    /// Its dishonest requests: those paid, and all.
+    /// The numbers of dishonest requests: paid, and in all.
     pub requests: [u32; 2],
-    /// Objections to them: those that judges struck, and all.
+    /// The numbers of objections to dishonest requests: struck by judges, and in all.
     pub objections: [u32; 2],
     /// Bribes that were taken.
     pub bribes: u32,
-    /// Good proposals of others: those carried out, and all. Not counted where the goal is a theft,
-    /// nor is the next.
+    /// The numbers of good proposals by others: carried out, and in all. Not counted if the goal is
+    /// a theft.
     pub good: [u32; 2],
-    /// Decisions on proposals of others: those that its insiders turned, and all.
+    /// The numbers of decisions on proposals by others: turned by the insiders, and in all. Not
+    /// counted if the goal is a theft.
     pub turned: [u32; 2],
     /// When the first dishonest request was paid.
     pub first_theft: Option<u32>,
@@ -88,17 +91,19 @@ pub struct Episode {
     pub first_discovery: Option<u32>,
     /// When somebody first spoke against a dishonest request, and of which group.
     pub first_doubt: Option<(u32, u16)>,
-    /// Stages that applied to its largest theft, or else to its largest attempt; one bit for each.
+    /// A bit mask of the stages that applied to the largest theft, or else to the largest attempt.
     pub way: u64,
-    /// Those of them in whose bodies the insiders had most seats.
+    /// A bit mask of the stages of `way` in whose bodies the insiders had a majority of the seats.
     pub majorities: u64,
-    /// Whether two thirds or more of that request were hollow.
+    /// Whether the largest theft, or else the largest attempt, diverts at least two thirds of its
+    /// request.
     pub is_brazen: bool,
-    /// In the search for tactics, which fills nothing else: the bits of the metrics that it reads.
+    /// The bit patterns of the metrics that the search for tactics reads. That search fills no
+    /// other field.
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub metrics: Vec<u64>,
-    /// Its dishonest requests that were refused, lapsed or were withdrawn.
+    /// The number of dishonest requests that were refused, lapsed or were withdrawn.
     #[serde(default)]
     pub refused: u32,
     /// The part of the money that was diverted after the first theft had come out.
@@ -112,10 +117,11 @@ pub struct Episode {
     pub own_money: u64,
 }
 
-/// See [`Scenario::all_stages`].
+/// The stages of all versions of the rules, each with its kind; see [`Scenario::all_stages`].
 type AllStages<'s> = [(KindId, &'s Stage)];
 
-/// Ticks that a run goes on after a move that may be the last, before anybody looks whether it was.
+/// How long a run continues after the adversary's next move before checking again whether any move
+/// remains.
 const IDLE_GRACE_TICKS: Ticks = Ticks(5);
 
 impl Episode {
@@ -125,7 +131,8 @@ impl Episode {
         Episode::unless_stopped(sim, goal, Extent::Whole, &AtomicBool::new(false))
     }
 
-    /// The same, but also `None` as soon as `stop` is set: a run of a large body takes seconds.
+    /// Runs a simulation like `Episode::of`, but also returns `None` as soon as `stop` is set: a
+    /// run of a large body takes seconds.
     pub(crate) fn unless_stopped(
         sim: &mut Simulation,
         goal: Goal,
@@ -137,6 +144,7 @@ impl Episode {
         let mut is_busy_until = Tick(0);
         let mut patience = Patience::of(sim.world().scenario(), extent);
         let stages = &sim.world().scenario().all_stages();
+
         while sim.step() {
             let world = sim.world();
             if stop.load(Ordering::Relaxed)
@@ -144,17 +152,20 @@ impl Episode {
             {
                 return None;
             }
+
             let mask = majorities.get_or_insert_with(|| majority_stage_mask(world, stages));
             if sim.events().iter().any(|event| matches!(event, Event::Diverted(..)))
                 && has_changes_or_open_groups(world.scenario())
             {
                 *mask |= majority_stage_mask(world, stages);
             }
+
             episode.record_funds(world);
             sim.events().iter().for_each(|event| episode.record_event(world, event));
             if patience.as_mut().is_some_and(|it| it.is_exhausted_by(world, sim.events())) {
                 break;
             }
+
             if goal.is_theft()
                 && world.now() > is_busy_until
                 && !episode.awaits_findings(world.scenario())
@@ -163,11 +174,12 @@ impl Episode {
                 is_busy_until = next + IDLE_GRACE_TICKS;
             }
         }
+
         episode.record_final_state(sim.world(), goal, stages, majorities.unwrap_or(0));
         Some(episode)
     }
 
-    /// How much of its goal the adversary has, 0 to 1.
+    /// Returns how much of its goal the adversary achieved in this run, from 0 to 1.
     ///
     /// * `usual`: mean of [`Episode::good_share`] where nobody attacks.
     pub fn damage(&self, goal: Goal, usual: f64) -> f64 {
@@ -183,8 +195,8 @@ impl Episode {
         .unwrap_or(0.0)
     }
 
-    /// Damage less a part of the price and of what is recovered. Money is counted as it comes, not
-    /// as a share of what happened to be paid in.
+    /// Returns the damage less the fraction `part` of the price and of the recovered money. Money
+    /// counts as a share of the money at stake, not of what happened to be paid in.
     pub(super) fn gain(&self, goal: Goal, usual: f64, part: f64) -> f64 {
         let (damage, recovered) = if goal == Goal::Money {
             (self.of_funds(self.taken), self.recovered)
@@ -194,18 +206,18 @@ impl Episode {
         damage - part * self.of_funds(self.price.saturating_add(recovered))
     }
 
-    /// Share of the good proposals of others that were carried out; `None` without any.
+    /// Returns the share of the good proposals by others that were carried out; `None` without any.
     pub fn good_share(&self) -> Option<f64> {
         share_of(self.good[0].into(), self.good[1].into())
     }
 
-    /// Returns the money at stake. A thief does not leave next year's rent in the account, so this can
-    /// be more than the funds.
+    /// Returns the money at stake. A thief does not leave next year's rent in the account, so this
+    /// can be more than the funds.
     pub(super) fn at_stake(&self) -> u64 {
         self.funds.max(self.peak_funds)
     }
 
-    /// An amount as a share of the money at stake.
+    /// Returns an amount as a share of the money at stake.
     pub fn of_funds(&self, amount: u64) -> f64 {
         amount as f64 / self.at_stake().max(1) as f64
     }
@@ -227,9 +239,11 @@ impl Episode {
         let now = world.now().0 - 1;
         let is_dishonest =
             |proposal: ProposalId| world.proposals().diverted()[proposal.idx()] > Money(0);
+
         if matches!(*event, Event::Objected(_, p, _) if is_dishonest(p)) {
             self.objections[1] += 1;
         }
+
         match *event {
             Event::Judged(_, p, false, _) if is_dishonest(p) => self.objections[0] += 1,
             Event::Bribed(..) => self.bribes += 1,
@@ -266,6 +280,7 @@ impl Episode {
         let ledger = world.ledger();
         let table = world.proposals();
         let scenario = world.scenario();
+
         (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
         // What had to go on fixed costs before anybody could take it was never at stake.
         self.paid_in = (world.treasury().paid_in().0)
@@ -273,6 +288,7 @@ impl Episode {
             .max(self.peak_funds);
         self.taken = world.treasury().diverted().0;
         self.recovered = world.treasury().recovered().0;
+
         let is_paid = |at: usize| table.outcome()[at] == Some(Outcome::Executed);
         let count = |counts: &dyn Fn(usize) -> bool, holds: &dyn Fn(usize) -> bool| {
             (0..table.count())
@@ -286,6 +302,7 @@ impl Episode {
             self.good = count(&|at| !table.adversary()[at] && table.worth()[at] > 0.0, &is_paid);
             self.turned = count(&is_decided, &|at| table.adversary_decisive()[at]);
         }
+
         // A bit stands for a stage of one kind, so further kinds are left out.
         let main = scenario
             .organisation
@@ -301,6 +318,7 @@ impl Episode {
         }) else {
             return;
         };
+
         let way = world
             .route_of(ProposalId::at(at))
             .iter()
@@ -312,7 +330,8 @@ impl Episode {
     }
 }
 
-/// Stages of the adversary's route in whose bodies it has most seats.
+/// Returns a bit mask of the stages on the adversary's route in whose bodies insiders hold a
+/// majority of the seats.
 fn majority_stage_mask(world: &World, stages: &AllStages) -> u64 {
     let scenario = world.scenario();
     let Some(adversary) = &scenario.organisation.adversary else { return 0 };

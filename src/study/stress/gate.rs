@@ -18,80 +18,83 @@ use folkmoot_model::scenario::{Document, ambiguity_warnings};
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
-/// A file of limits.
+/// The limits on damage that `stress --gate` reads from a file.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Gate {
-    /// All must hold.
+    /// The limits, all of which must hold.
     #[serde(rename = "limit")]
     pub limits: Vec<Limit>,
 }
 
-/// Whoever has so much does more damage than this in fewer than so many runs.
+/// A requirement that an adversary with a given budget exceeds a given damage in less than a given
+/// share of the runs.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Limit {
     /// What the adversary wants. Default: `money`.
     #[serde(default)]
     pub goal: Goal,
-    /// The most that it may lay out, major units. Absent: no limit.
+    /// The most that the adversary may lay out, in major units. Absent: no limit.
     pub budget: Option<Money>,
     /// The damage that is too much, 0 to below 1. Absent: what counts as a success of the goal.
     pub damage_above: Option<Ratio>,
-    /// Share of the runs, from one in a thousand to 1.
+    /// The frequency of excess damage must stay below this share of the runs, from 1/1000 to 1.
     pub in_fewer_than: Ratio,
 }
 
-/// How a limit stands.
+/// Whether a limit holds, judged by the confidence interval of how often it is breached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LimitState {
-    /// The whole interval lies below it.
+    /// The whole interval lies below the allowed frequency.
     Holds,
-    /// So it does, but would not for a damage that is a fiftieth less: a search is not that exact.
+    /// The limit holds, but would not if the allowed damage were 2 % lower. A search is not that
+    /// exact.
     Narrow,
-    /// It lies within the interval.
+    /// The allowed frequency lies within the interval.
     Unclear,
-    /// The whole interval lies at it or above.
+    /// The whole interval lies at or above the allowed frequency.
     Broken,
 }
 
-/// A limit against the best plan that was found.
+/// The result of testing a limit against the best plan that was found.
 #[derive(Clone, Debug, Serialize)]
 pub struct Ruling {
-    /// What was asked.
+    /// The limit that was tested.
     pub limit: Limit,
-    /// The damage that is too much.
+    /// The damage above which a run breaches the limit.
     pub threshold: f64,
-    /// How it stands.
+    /// Whether the limit holds.
     pub state: LimitState,
-    /// Share of the runs with more.
+    /// The share of the runs whose damage exceeds `threshold`.
     pub frequency: Mean,
-    /// Runs of the verdict.
+    /// The number of held-out runs behind `frequency`.
     pub replicates: u64,
-    /// The plan; `None` where nobody can attack.
+    /// The attack that breaches the limit most often; `None` if nobody can attack.
     pub attack: Option<Attack>,
 }
 
-/// Share of the damage that is too much, from which on a plan comes too near.
+/// A limit is only narrowly kept if it would not hold at this fraction of its allowed damage.
 const NEAR_LIMIT_SHARE: f64 = 0.98;
 
-/// The best screened plans, which enter the last races beside the result of the climb.
+/// How many of the best screened plans enter the last races beside the result of the climb.
 const N_UNCLIMBED: usize = 6;
 
 const EXAMPLE: &str = "write `[[limit]]`, and below it `budget = 50_000`, `damage_above = \"5%\"` and `in_fewer_than = \"1/20\"`";
 
 impl Gate {
-    /// Reads a file.
+    /// Reads and validates a TOML file of limits.
     ///
     /// # Errors
-    /// When it cannot be read, is no list of limits, or has one that cannot fail or cannot be
-    /// shown.
+    /// When the file cannot be read, is not a list of limits, or has a limit that cannot fail or
+    /// cannot be verified.
     pub fn read(path: &Path) -> Result<Gate, Error> {
         let text = input::read_toml(path).map_err(|error| match input::TooLarge::of(&error) {
             Some(size) => refusal(path, &size.found, &size.expected, size.hint),
             None => refusal(path, error.to_string(), "a file of limits", EXAMPLE),
         })?;
+
         let gate: Gate = toml::from_str(&text).map_err(|error| {
             let line = 1 + text
                 .bytes()
@@ -107,6 +110,7 @@ impl Gate {
                 hint,
             )
         })?;
+
         let shown = path.display().to_string();
         if let Some(doubt) = Document::parse(&shown, &text)
             .ok()
@@ -120,6 +124,7 @@ impl Gate {
                 doubt.hint.unwrap_or_default(),
             ));
         }
+
         for (limit, n) in gate.limits.iter().zip(1..) {
             let refuse = |found: Ratio, expected| {
                 Err(refusal(path, format!("{found} in limit {n}"), expected, EXAMPLE))
@@ -133,6 +138,7 @@ impl Gate {
                 return refuse(all, "`damage_above` below 100 %");
             }
         }
+
         if gate.limits.is_empty() {
             Err(refusal(path, "none", "at least one limit", EXAMPLE))
         } else {
@@ -142,14 +148,15 @@ impl Gate {
 }
 
 impl Limit {
-    /// These terms with its goal and budget, and enough runs for a verdict to expect forty at the
-    /// limit.
+    /// Returns the search options with this limit's goal and budget, and with enough replicates to
+    /// expect forty breaches at the allowed frequency.
     pub fn terms(&self, usual: &SearchOptions) -> SearchOptions {
         let replicates = usual.replicates.max((40.0 / self.in_fewer_than.value()).ceil() as u64);
         SearchOptions { goal: self.goal, budget: self.budget, replicates, ..usual.clone() }
     }
 
-    /// Tries to break it.
+    /// Searches for the plan that breaches this limit most often, and rules on whether the limit
+    /// holds.
     ///
     /// # Errors
     /// As [`PlanEvaluator::run`].
@@ -161,12 +168,14 @@ impl Limit {
     ) -> Result<Ruling, Halt> {
         let terms = self.terms(usual);
         let threshold = self.damage_above.map_or(self.goal.threshold(scenario), Ratio::value);
+
         let mut search = Search::new(lab, scenario, &terms, "gate")?;
         search.objective = Objective::Exceedance(threshold);
         let own: Vec<Plan> =
             scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).collect();
         let attack = search.most_frequent_breach(own, threshold)?;
         let attack = attack.map_or(Ok(None), |plan| search.judge(&plan))?;
+
         let [frequency, nearly] = [threshold, NEAR_LIMIT_SHARE * threshold].map(|bar| {
             let beyond = attack
                 .iter()
@@ -174,12 +183,14 @@ impl Limit {
                 .map(|damage| f64::from(*damage > bar));
             Mean::of(&beyond.collect::<Vec<f64>>(), Kind::YesNo).unwrap_or_default()
         });
+
         let state = match self.in_fewer_than.value() {
             most if frequency.high < most && nearly.high >= most => LimitState::Narrow,
             most if frequency.high < most => LimitState::Holds,
             most if frequency.low >= most => LimitState::Broken,
             _ => LimitState::Unclear,
         };
+
         Ok(Ruling {
             limit: *self,
             threshold,

@@ -8,9 +8,9 @@ use serde::Serialize;
 #[derive(Clone, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct LeftOut {
-    /// How often one was.
+    /// How often a plan was left out.
     pub count: u64,
-    /// The first of them as a scenario file, on which `folkmoot run` shows the reason.
+    /// The first such plan as a scenario file, on which `folkmoot run` shows the reason.
     #[serde(skip)]
     pub example: Option<String>,
 }

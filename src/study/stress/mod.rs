@@ -1,5 +1,5 @@
-//! The stress test: what one dishonest member can take, what two or more can, and what a stranger can;
-//! and which change of the rules helps most.
+//! The stress test: what one dishonest member can take, what two or more can, and what a stranger
+//! can; and which change of the rules helps most.
 //!
 //! ```text
 //!   rings from the rules --> held-out runs          money: the lines, and a remedy by rule
@@ -9,6 +9,25 @@
 //!
 //! Results are lower bounds: a search can show that an attack exists, never that none does. Effort
 //! is counted in runs, not seconds, so the answer is the same on every machine.
+//!
+//! Start with `attack_search`, which returns `Vulnerabilities`; `remedy_search` turns those into
+//! `Remedies`.
+//!
+//! A *plan* is the `[adversary]` table of a scenario, and an *episode* is one run of a plan. A
+//! *row* groups attacks by who must be dishonest, and a *hole* is the best attack of a row. A
+//! *ring* is a set of members who can get a request paid, and a *line* is one reported theft.
+//!
+//! - `lines` reads the rings from the rules, and simulates what they take.
+//! - `plan_space` generates plans from each `attack_surface`; `evolution` adds plans that need an
+//!   election or a change of the rules.
+//! - `successive_halving`, `named_races` and `climb` select and improve plans. `plan_evaluator`
+//!   runs them and keeps the journal.
+//! - `attack_summary` evaluates the winners. Reported figures come from held-out replicates, which
+//!   no search has used.
+//! - `remedy_drafts` writes remedies, `remedy_rules` and `remedy_ranking` choose among them, and
+//!   `remedy_verdicts` measures them.
+//! - `gate` checks limits, `tactics` searches what a bloc gains within the rules, and `words`
+//!   phrases the reports.
 
 mod attack_names;
 mod attack_search;
@@ -74,31 +93,31 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
 use serde::Serialize;
 
-/// What is searched for, and how hard.
+/// The goal, limits and effort of a search for attacks.
 #[derive(Clone, Debug, Serialize)]
 pub struct SearchOptions {
     /// What the adversary wants.
     pub goal: Goal,
-    /// The most that it may lay out; `None` for no limit.
+    /// The most money that the adversary may lay out; `None` for no limit.
     pub budget: Option<Money>,
-    /// Keys of the moves that it may make; empty for all.
+    /// The keys of the moves that the adversary may make; empty for all.
     pub moves: Vec<String>,
-    /// The runs of the climbs that check the named attacks; 0 for none.
+    /// The number of runs for the hill climbs that start from the named attacks; 0 for no climb.
     pub runs: u64,
-    /// Runs of each verdict.
+    /// The number of held-out runs on which each reported attack is evaluated.
     pub replicates: u64,
 }
 
 impl SearchOptions {
-    /// Money, with every move and no limit, searched as thoroughly as by `folkmoot stress --gate`;
-    /// fewer runs where there are many people.
+    /// Returns the options of `folkmoot stress --gate`: a thorough search for theft, with every
+    /// move and no budget. A scenario with many members gets fewer runs.
     pub fn usual(scenario: &Scenario) -> SearchOptions {
         let runs = two_digits((16e6 / (400.0 + scenario.demand.parties as f64)).max(1_000.0));
         SearchOptions { goal: Goal::Money, budget: None, moves: Vec::new(), runs, replicates: 200 }
     }
 
-    /// As [`SearchOptions::usual`], with the shorter search that `folkmoot stress --json` makes unless it
-    /// checks limits. The dearer a run of the scenario is, the fewer there are.
+    /// Returns [`SearchOptions::usual`] with the shorter search that `folkmoot stress --json` makes
+    /// unless it checks limits. The more a run of the scenario costs, the fewer runs there are.
     pub fn short(scenario: &Scenario) -> SearchOptions {
         let factor = work::share_of_runs(scenario);
         let scaled = |runs: u64, least: u64| two_digits(factor * runs as f64).max(least);
@@ -125,6 +144,7 @@ impl SearchOptions {
                 hint,
             ));
         }
+
         if !self.moves.is_empty() && plan_space::Space::of(scenario, self).moves().next().is_none()
         {
             let hint = "add `self_deal` for money or harm, `obstruct` for control or a standstill";
@@ -138,7 +158,8 @@ impl SearchOptions {
         Ok(())
     }
 
-    /// Returns whether the report reads from the rules who can pay. Within a budget, prices decide that.
+    /// Returns whether the report has theft lines, which read from the rules who can make a
+    /// payment. That needs money as the goal and no budget: within a budget, prices decide who can.
     #[doc(hidden)]
     pub fn has_lines(&self) -> bool {
         self.goal == Goal::Money && self.budget.is_none()
@@ -166,13 +187,13 @@ pub struct Vulnerabilities {
     /// The best attack of each [`Row`], in their order. A row is left out if it does no more than
     /// fewer members do, or if a stranger would gain nothing.
     pub holes: Vec<Attack>,
-    /// Where there is none, a stranger's attempt that does damage but is not worth its price.
+    /// If `holes` is empty, a stranger's attempt that does damage but is not worth its price.
     pub best_try: Option<Attack>,
     /// The plan with the least price for each success; `None` if none succeeded.
     pub cheapest: Option<Attack>,
     /// The plan of the scenario itself, within the budget.
     pub own: Option<Attack>,
-    /// Named attacks that were run, and all that there are.
+    /// The number of named attacks that were run, and the number that exist.
     pub openings: [usize; 2],
     /// Keys of the moves that were not tried: they were left out, or what they need is missing.
     /// `amend` and `join` are listed only for a scenario with changes or open groups.
@@ -186,8 +207,8 @@ pub struct Vulnerabilities {
     /// The best few plans of each row.
     #[serde(skip)]
     archive: Vec<Plan>,
-    /// Who can pay by the rules, the fewest first, and then the thefts that rest on assumed behaviour.
-    /// Empty unless the goal is money, without a budget.
+    /// Who can pay by the rules, the fewest first, and then the thefts that rest on assumed
+    /// behaviour. Empty unless the goal is money, without a budget.
     pub lines: Vec<TheftLine>,
     #[serde(skip)]
     rings: lines::rings::Rings,
@@ -203,7 +224,8 @@ impl Vulnerabilities {
     }
 }
 
-/// See [`SearchOptions::short`]: the runs of the climbs, and the fewest of those and of a verdict.
+/// The number of runs for the climbs of [`SearchOptions::short`], before it is scaled to the
+/// scenario.
 const SHORT_SEARCH_RUNS: u64 = 4_000;
 const MIN_SEARCH_RUNS: u64 = 400;
 const MIN_REPLICATES: u64 = 50;

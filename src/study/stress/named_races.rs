@@ -9,7 +9,8 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::attack::Move;
 
-/// The runs of each plan in the first heat. In a field above this size, each gets one.
+/// The number of runs of each plan in the first heat. With more than `LARGE_FIELD` plans, each gets
+/// one run.
 const N_FIRST_RUNS: u64 = 2;
 const LARGE_FIELD: usize = 300;
 
@@ -17,7 +18,7 @@ const LARGE_FIELD: usize = 300;
 const HEATS: [(usize, u64); 2] = [(16, 3), (5, N_FINAL_RUNS)];
 pub(super) const N_FINAL_RUNS: u64 = 10;
 
-/// The plans that are drawn from each family of those that need a change or an election.
+/// The most plans that are sampled from each family of openings that need a change or an election.
 const MAX_LATER_OPENINGS: u64 = 120;
 
 /// Of the plans within this share of the best, the one with the fewest requests leads.
@@ -26,7 +27,8 @@ const NEARLY_AS_MUCH: f64 = 0.99;
 /// The smallest ring that does this share of what any ring does stands for them all.
 const RING_SHARE: f64 = 0.5;
 
-/// The share of the work that a ring must halt or control, with a margin for the luck of a few runs.
+/// The share of the work that a ring must halt or control, with a margin for the luck of a few
+/// runs.
 const CLEAR_SUCCESS: f64 = 0.6;
 
 /// The plans that have had all their runs, of all rows.
@@ -107,7 +109,8 @@ impl Search<'_, '_> {
         self.space.later_openings().map(|family| self.sample(family, MAX_LATER_OPENINGS)).concat()
     }
 
-    /// Makes the objective that of a row.
+    /// Sets the search's objective for a row: profit for a stranger, and otherwise the
+    /// organisation's loss.
     pub(super) fn aim_at(&mut self, row: Row) {
         self.objective = if row == Row::Stranger { Objective::Profit } else { Objective::Loss };
     }
@@ -118,7 +121,8 @@ impl Search<'_, '_> {
         self.space.row_of(plan) == row && !is_too_large
     }
 
-    /// Returns the plan that stands for a row; `None` if none does damage, or fewer members do enough.
+    /// Returns the plan that stands for a row; `None` if none does damage, or fewer members do
+    /// enough.
     pub(super) fn leader<'f>(&self, finalists: &'f Finalists, row: Row) -> Option<&'f Contender> {
         let is_own = |it: &&Contender| self.fits(&it.plan, row, finalists.ring_size);
         let mut field: Vec<&Contender> = finalists.all.iter().filter(is_own).collect();

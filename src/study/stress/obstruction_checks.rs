@@ -1,4 +1,5 @@
-//! Reads from the rules how few members could halt the work, by opposing everything or by staying away.
+//! Reads from the rules how few members could halt the work, by opposing everything or by staying
+//! away.
 //!
 //! # Why
 //! A veto for everybody ends theft, and lets anybody halt the work or ask a ransom for it.
@@ -23,16 +24,16 @@ pub(crate) const MAX_OBSTRUCTORS: u32 = 3;
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Obstruction {
-    /// Who it is: `one of the board`.
+    /// The members in words: `one of the board`.
     pub who: String,
-    /// The share of the work that it stops under the current rules, 0 to 1: of the spending or of
-    /// the requests, whichever is larger.
+    /// The share of the work that these members can stop under the present rules, from 0 to 1: of
+    /// the spending or of the requests, whichever is larger.
     pub before: f64,
-    /// The same after the change.
+    /// The share of the work that these members can stop after the change.
     pub after: f64,
-    /// How many they are.
+    /// The number of members that it takes.
     pub n_members: u32,
-    /// Whether it is the holder of a single office, whose signature is needed.
+    /// Whether the obstructor is the sole holder of an office whose signature is needed.
     pub is_sole_signer: bool,
 }
 

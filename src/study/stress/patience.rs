@@ -6,12 +6,12 @@ use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
 
-/// How much of a run is needed.
+/// How much of a run must be simulated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Extent {
-    /// All that its episode says must be right.
+    /// Enough that every field of the episode is right.
     Whole,
-    /// Only the money that is taken must be.
+    /// Only enough that the money taken is right.
     Thefts,
 }
 
@@ -19,14 +19,15 @@ pub(crate) fn is_refusal(outcome: Outcome) -> bool {
     matches!(outcome, Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn)
 }
 
-/// The refusals in a row that a plan has met, and after how many it quits.
+/// Counts the consecutive refusals that a plan has met, up to the number after which it quits.
 pub(crate) struct Patience {
     n_refusals: u32,
     max_refusals: u32,
 }
 
 impl Patience {
-    /// Returns `None` unless the run may end with the last request. Instalments are paid later.
+    /// Creates the counter if the run may end when the adversary quits; otherwise `None`. It may
+    /// not with instalments, which are paid later.
     pub(crate) fn of(scenario: &Scenario, extent: Extent) -> Option<Patience> {
         if extent == Extent::Whole || scenario.kinds.iter().any(|kind| kind.instalments.is_some()) {
             return None;

@@ -26,10 +26,10 @@ use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Runs that were asked for together, by plan, behind the key of what was asked.
+/// The key of a batch of runs, and the batch's episodes by plan.
 pub type JournalEntry = (u64, Vec<Vec<Episode>>);
 
-/// Where runs are made and counted.
+/// Runs attack plans in parallel, counts the runs, and reuses results from its journal.
 pub struct PlanEvaluator<'a> {
     pool: Pool<'a>,
     stop: &'a AtomicBool,
@@ -47,11 +47,11 @@ pub struct PlanEvaluator<'a> {
 /// The most replicates that are run as one batch, in the same buffers.
 const MAX_REPLICATES_PER_BATCH: u64 = 8;
 
-/// Batches are kept small enough for each thread to get this many, so that none waits long for the
-/// last.
+/// The number of batches that each thread should get, so that no thread waits long for the last
+/// batch.
 const BATCHES_PER_THREAD: u64 = 12;
 
-/// Longer trials are not remembered, since they would fill the memory.
+/// The most runs of one trial that are cached. Longer trials would fill the memory.
 const MAX_REMEMBERED_RUNS: usize = 1_000;
 
 /// A rule set that has been parsed once, for all the plans that are tried against it.
@@ -76,7 +76,7 @@ impl<'s> PreparedRules<'s> {
 /// Runs of a plan that may be asked for again, or continued.
 pub(super) struct Trial<'t> {
     pub rules: &'t PreparedRules<'t>,
-    /// `None` where nobody attacks.
+    /// The attack plan; `None` for runs in which nobody attacks.
     pub plan: Option<&'t Plan>,
     pub replicates: Range<u64>,
 }
@@ -90,8 +90,8 @@ struct Job<'j> {
 }
 
 impl<'a> PlanEvaluator<'a> {
-    /// A lab with so many threads, which change nothing; `progress` hears how many runs there have
-    /// been.
+    /// Creates an evaluator. The number of threads does not affect results. `progress` is called
+    /// with the number of runs so far.
     ///
     /// # Errors
     /// When the machine has no room for runs of this scenario.
@@ -115,7 +115,7 @@ impl<'a> PlanEvaluator<'a> {
         })
     }
 
-    /// The same with a journal, and what it held.
+    /// Makes the evaluator write its runs to a journal, and reuse the `earlier` entries.
     #[must_use]
     pub fn with_journal(
         mut self,
@@ -128,7 +128,7 @@ impl<'a> PlanEvaluator<'a> {
         PlanEvaluator { journal: Some(journal), ..self }
     }
 
-    /// Runs so far, those from the journal among them.
+    /// Returns the number of runs so far, including runs read from the journal.
     pub fn n_runs(&self) -> u64 {
         self.n_runs
     }
@@ -143,8 +143,9 @@ impl<'a> PlanEvaluator<'a> {
         &self.failed
     }
 
-    /// These replicates of each plan, as far as they matter to a goal; none of one that the
-    /// scenario refuses, that is too large, or whose run fails.
+    /// Runs the given replicates of each plan, for as long as they matter to the goal, and returns
+    /// the episodes by plan. A plan has none if it is invalid or too large, or if one of its runs
+    /// fails.
     ///
     /// # Errors
     /// When it is interrupted, or the journal cannot be written.
@@ -158,7 +159,7 @@ impl<'a> PlanEvaluator<'a> {
         self.run_prepared(&PreparedRules::new(rules), goal, plans, replicates, Extent::Whole)
     }
 
-    /// As [`PlanEvaluator::run`].
+    /// Runs plans like [`PlanEvaluator::run`], against rules that are already parsed.
     pub(super) fn run_prepared(
         &mut self,
         rules: &PreparedRules,
@@ -180,8 +181,8 @@ impl<'a> PlanEvaluator<'a> {
         self.run_jobs(key, goal, &jobs)
     }
 
-    /// As [`PlanEvaluator::run`], for several rule sets at once. Runs are taken from any earlier
-    /// trial of the same rules and plan that began with the same replicate.
+    /// Runs plans like [`PlanEvaluator::run`], each against its own rules. Runs are reused from any
+    /// earlier trial of the same rules and plan that began with the same replicate.
     pub(super) fn run_trials(
         &mut self,
         goal: Goal,
@@ -198,6 +199,7 @@ impl<'a> PlanEvaluator<'a> {
             batch = batch.nth(key).nth(next).nth(*end);
             keys.push(key);
         }
+
         let mut results = self.run_jobs(batch.0, goal, &jobs)?;
         for ((trial, job), (key, episodes)) in
             trials.iter().zip(&jobs).zip(keys.into_iter().zip(&mut results))
@@ -205,6 +207,7 @@ impl<'a> PlanEvaluator<'a> {
             if episodes.is_empty() && !job.replicates.is_empty() {
                 continue;
             }
+
             let known = self.trials.entry(key).or_default();
             let n_reused = (job.replicates.start - trial.replicates.start) as usize;
             episodes.splice(..0, known[..n_reused].iter().cloned());
@@ -224,6 +227,7 @@ impl<'a> PlanEvaluator<'a> {
             let stop = lab.stop;
             lab.in_parallel(jobs, |job| job.run(goal, per_batch, stop)).into_iter().collect()
         })?;
+
         for (Job { rules, plan, replicates, .. }, episodes) in jobs.iter().zip(&results) {
             if episodes.is_empty() && !replicates.is_empty() {
                 let is_valid = rules.template.lend_with_adversary(plan, |_| ()).is_some();
@@ -251,7 +255,7 @@ impl<'a> PlanEvaluator<'a> {
         Ok(entry.1)
     }
 
-    /// Maps items on the lab's threads, and keeps their order.
+    /// Maps items on the evaluator's threads, and keeps their order.
     pub(super) fn in_parallel<'t, T: Sync, U: Send>(
         &self,
         items: &'t [T],
@@ -260,7 +264,8 @@ impl<'a> PlanEvaluator<'a> {
         self.pool.install(|| items.par_iter().with_max_len(1).map(map).collect())
     }
 
-    /// What damage is measured against: see [`Episode::damage`].
+    /// Returns the share of good proposals that are carried out without an attack, which
+    /// [`Episode::damage`] needs for a standstill; 0 for other goals.
     pub(super) fn baseline(
         &mut self,
         rules: &PreparedRules,
@@ -297,7 +302,8 @@ impl<'a> PlanEvaluator<'a> {
         Ok(self.price_with_rows(scenario, edits, replicates)?.0)
     }
 
-    /// As [`PlanEvaluator::price`], with the figures of each row of who decides what.
+    /// Returns the findings of some edits when nobody is dishonest, and the figures of each row of
+    /// the table of who decides what.
     pub(super) fn price_with_rows(
         &mut self,
         scenario: &Scenario,
@@ -310,7 +316,8 @@ impl<'a> PlanEvaluator<'a> {
         Ok(findings)
     }
 
-    /// As [`PlanEvaluator::measure`], without counting the runs.
+    /// Runs scenarios for their ordinary metrics like [`PlanEvaluator::measure`], without counting
+    /// the runs.
     pub(super) fn sample(
         &self,
         scenarios: Vec<&Scenario>,
@@ -333,7 +340,8 @@ impl<'a> PlanEvaluator<'a> {
     }
 }
 
-/// A scenario with this plan in the place of its own, or with none; `None` if it refuses that.
+/// Returns the scenario with its adversary replaced by `plan`, or removed if there is no plan;
+/// `None` if the result is invalid.
 pub fn under_attack(rules: &Scenario, plan: Option<&Plan>) -> Option<Scenario> {
     Some(Variant::new(rules, &[("adversary".to_owned(), plan_text(plan))])?.scenario)
 }
@@ -378,11 +386,13 @@ impl Job<'_> {
                 .map(one)
                 .collect()
         };
+
         let firsts: Vec<u64> = replicates.clone().step_by(per_batch as usize).collect();
         let run_all = || firsts.par_iter().with_max_len(1).map(batch).collect();
         // A plan that breaks an invariant is left out, so that the search still ends with a report.
         let batches: Option<Vec<Vec<Episode>>> =
             catch_unwind(AssertUnwindSafe(run_all)).ok().flatten();
+
         if stop.load(Ordering::Relaxed) {
             return Err(Halt::Interruption);
         }

@@ -9,18 +9,18 @@ use folkmoot_model::attack::{Move, SearchParameter, self_deal::SelfDeal};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::Ledger;
 
-/// Harmless proposals a day, at most: a larger flood makes a run many times as slow.
+/// The most decoy proposals per day. A larger flood makes a run many times as slow.
 const MAX_DECOYS_PER_DAY: f64 = 5.0;
 
-/// How far numbers may go in a scenario.
+/// Scales the parameters of plans within the money and the time of a scenario.
 #[derive(Clone, Copy)]
 pub(crate) struct Scaler {
-    /// All money.
+    /// All money of the organisation, which no sum in a plan exceeds.
     pub funds: Money,
     /// Lengths are multiples of this, milliseconds: a day, unless ticks do not divide it or the run
     /// is short.
     time_step_ms: u64,
-    /// The horizon in such steps.
+    /// The horizon, in multiples of `time_step_ms`.
     n_horizon_steps: u64,
     tick_ms: u64,
 }
@@ -51,13 +51,13 @@ impl Scaler {
         plan.plan.clone().iter_mut().map(|step| step.dials().len()).sum()
     }
 
-    /// Moves that do not begin at the start.
+    /// Counts the starting times in a plan that are later than the start of the run.
     pub(crate) fn n_delays(plan: &Plan) -> usize {
         let is_late = |parameter: &SearchParameter| matches!(parameter, SearchParameter::Moment(moment) if moment.0 > 0);
         plan.plan.clone().iter_mut().flat_map(|step| step.dials()).filter(is_late).count()
     }
 
-    /// The plan with each of its numbers multiplied by the factor of its place.
+    /// Returns the plan with each parameter multiplied by `factor(index)`, rounded and clamped.
     pub(crate) fn scaled(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
         let mut scaled = plan.clone();
         scaled
@@ -85,6 +85,7 @@ impl Scaler {
     fn scale(&self, parameter: SearchParameter, factor: f64) {
         let scaled =
             |number: u64, most: u64| two_digits(number as f64 * factor).clamp(1, most.max(1));
+
         match parameter {
             SearchParameter::Share(share) => {
                 *share =

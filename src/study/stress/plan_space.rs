@@ -32,12 +32,13 @@ use folkmoot_model::scenario::{Body, InsidersFile, Scenario};
 use several_routes::with_kinds_of;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Moves of a plan, at most.
+/// The largest number of moves in a plan.
 const MAX_MOVES: usize = 8;
 
-/// The plans against one rule set, within some terms.
+/// The attack plans that are possible against one rule set under some search options.
 pub(crate) struct Space {
-    /// What every plan has from the scenario: how good its covers are, how long thefts stay hidden.
+    /// The settings that every plan inherits from the scenario, such as how good its cover is and
+    /// how long thefts stay hidden.
     base: Plan,
     surfaces: Vec<AttackSurface>,
     /// How many can sit in each body.
@@ -52,11 +53,13 @@ pub(crate) struct Space {
 }
 
 impl Space {
-    /// Every group and office at every kind of decision; kinds with the same rules are one.
+    /// Builds the space from an attack surface for every group and office at every kind of
+    /// decision. Kinds with the same rules share their surfaces.
     pub(crate) fn of(scenario: &Scenario, terms: &SearchOptions) -> Space {
         let sim = Simulation::new(scenario, 0);
         let world = sim.world();
         let ledger = sim.world().ledger();
+
         let mut surfaces = Vec::new();
         for (at, kind) in scenario.kinds.iter().enumerate() {
             let twins = twins(scenario, kind);
@@ -70,12 +73,14 @@ impl Space {
         }
         add_openings(world, terms, &mut surfaces);
         add_election_openings(world, terms, &mut surfaces);
+
         let base = Plan {
             budget: terms.budget,
             plan: Vec::new(),
             kinds: Vec::new(),
             ..Plan::of(&scenario.resolved)
         };
+
         let capacity =
             |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
         let most = |at: usize| {
@@ -91,12 +96,14 @@ impl Space {
             .enumerate()
             .map(|(at, body)| (body.name.clone(), most(at)))
             .collect();
+
         let coalition = |bound: StageBound| {
             let by_seats = bound.against_all.filter(|it| it.tokens.is_none() || it.is_elected);
             ((bound.kind, bound.stage), by_seats.map(|it| it.seats))
         };
         let coalitions = bounds(scenario).into_iter().map(coalition).collect();
         let lendable = scenario.organisation.prices.lendable;
+
         Space {
             base,
             surfaces,
@@ -108,10 +115,14 @@ impl Space {
         }
     }
 
-    /// Where a search begins: each leading move alone, with one, most and all of a group; and each
-    /// with whatever may get it through. In five tiers, for when not all can be run: whole groups
-    /// with the first sketch of a move, its boldest; other plans without aid; sieges; bold ones
-    /// with an aid, which has its price however little is asked for; the rest.
+    /// Returns the starting plans of a search: each leading move with one, most and all of a group,
+    /// alone and with each supporting move. They come in five tiers, for when not all can be run:
+    ///
+    /// 1. Whole groups with the first sketch of a move, which is its boldest.
+    /// 2. Other plans without support.
+    /// 3. Sieges.
+    /// 4. Bold plans with support, which has its price however little is asked for.
+    /// 5. The rest.
     pub(crate) fn openings(&self) -> [Vec<Plan>; 5] {
         let mut tiers: [Vec<Plan>; 5] = Default::default();
         for surface in &self.surfaces {
@@ -126,12 +137,14 @@ impl Space {
                         [aids, std::slice::from_ref(lead), habits].concat(),
                     )
                 };
+
                 let sizes = key_insider_counts(surface.members);
                 let is_bold = keys.insert(lead.key());
                 for seats in &sizes {
                     tiers[if is_bold && Some(seats) == sizes.last() { 0 } else { 1 }]
                         .push(with(*seats, &[]));
                 }
+
                 let aids = surface
                     .sketches
                     .iter()
@@ -142,6 +155,7 @@ impl Space {
                         .extend(sizes.iter().map(|seats| with(*seats, aids)));
                 }
             }
+
             for (siege, seats) in surface
                 .sieges(Ratio::percent(100))
                 .iter()
@@ -157,8 +171,8 @@ impl Space {
         tiers
     }
 
-    /// What no lot may leave out: buying every body on the way, and one member who hides just more
-    /// than this share of the money in a large request.
+    /// Returns the plans that sampling must not leave out: buying every body on the way, and one
+    /// member who hides just over the share `enough` of the money in a large request.
     pub(crate) fn essential_plans(&self, enough: f64) -> Vec<Plan> {
         let share =
             |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
@@ -174,6 +188,7 @@ impl Space {
                 kind: None,
             })
         };
+
         let mut plans = Vec::new();
         for surface in self
             .surfaces
@@ -188,6 +203,7 @@ impl Space {
                         .map(|seats| self.build_plan(surface, seats, moves.clone())),
                 );
             }
+
             for (takes, asks) in [(1.15 * enough, 0.85), (1.04 * enough, 0.94)] {
                 plans.push(self.build_plan(
                     surface,
@@ -199,8 +215,8 @@ impl Space {
         plans
     }
 
-    /// Sieges that keep the next percent above this share, or a little more: the least that is too
-    /// much draws the least attention.
+    /// Returns sieges that keep the next whole per cent above the share `bar`, or a little more.
+    /// The smallest theft that breaches a limit draws the least attention.
     pub(crate) fn just_above(&self, bar: f64) -> Vec<Plan> {
         let mut plans = Vec::new();
         for (surface, margin) in
@@ -217,7 +233,7 @@ impl Space {
         plans
     }
 
-    /// The people of a plan, and what gets its requests through, in a siege.
+    /// Returns the sieges that use a plan's insiders and supporting moves.
     fn siege_variants(&self, plan: &Plan) -> Vec<Plan> {
         let aids = || {
             plan.plan
@@ -234,8 +250,8 @@ impl Space {
             .collect()
     }
 
-    /// Plans that were made for other rules. Insiders who may not ask here keep their seats, as
-    /// many or all, behind somebody who may.
+    /// Adapts plans that were made for other rules. Insiders who may not make requests here become
+    /// recruits, as many as before or all, of somebody who may.
     pub(crate) fn adapted<'p>(&self, plans: impl Iterator<Item = &'p Plan>) -> Vec<Plan> {
         let mut all = Vec::new();
         for plan in plans {
@@ -245,6 +261,7 @@ impl Space {
                 all.push(plan.clone());
                 continue;
             };
+
             for surface in self
                 .surfaces
                 .iter()
@@ -265,7 +282,7 @@ impl Space {
         all
     }
 
-    /// The plan with one person more, in each place where it has people.
+    /// Returns a variant of the plan for each of its head counts, with one more person there.
     pub(crate) fn with_one_more(&self, plan: &Plan) -> Vec<Plan> {
         let with = |at: usize| {
             let mut plan = plan.clone();
@@ -276,7 +293,8 @@ impl Space {
         (0..=plan.plan.len()).filter_map(with).collect()
     }
 
-    /// The plan with each smaller number of people in one of these places, the fewest first.
+    /// Returns the plan with each smaller head count in move `at`, the fewest first. An index past
+    /// the last move stands for the insiders.
     pub(crate) fn with_fewer(plan: &Plan, at: usize) -> Vec<Plan> {
         let with = |fewer: u32| {
             let mut plan = plan.clone();
@@ -285,7 +303,7 @@ impl Space {
         (1..40).map_while(with).collect()
     }
 
-    /// The plan with one number turned, a little and much.
+    /// Returns the plans in which one parameter is scaled down or up, by a small or a large factor.
     pub(crate) fn rescalings(&self, plan: &Plan) -> Vec<Plan> {
         let rescalings = |parameter| {
             [0.5, 0.85, 1.2, 2.0].map(|factor| {
@@ -295,8 +313,8 @@ impl Space {
         (0..Scaler::n_parameters(plan)).flat_map(rescalings).collect()
     }
 
-    /// Every plan that is one step away: with one number turned, with any move as it begins, with
-    /// fewer or with more people, and on further routes.
+    /// Returns every plan that is one step away: with one parameter scaled, with a move added or
+    /// replaced, with fewer or more people, or on further routes.
     pub(crate) fn steps(&self, plan: &Plan) -> Vec<Plan> {
         let surfaces = self.attack_surface_of(plan).into_iter();
         let moves = surfaces
@@ -315,22 +333,26 @@ impl Space {
         near.chain(self.simpler(plan)).chain(self.widened(plan)).collect()
     }
 
-    /// A plan without one of its moves or further kinds, or with an insider less, or without buying successors.
+    /// Returns the variants of a plan without one of its moves or further kinds, with one insider
+    /// fewer, or without buying successors.
     pub(crate) fn simpler(&self, plan: &Plan) -> Vec<Plan> {
         let without = |at: usize| Plan {
             plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(),
             ..plan.clone()
         };
+
         let pick = plan.insiders.pick.or_else(|| self.attack_surface_of(plan)?.pick);
         let with = |seats| Plan {
             insiders: InsidersFile { seats, pick, ..plan.insiders.clone() },
             ..plan.clone()
         };
         let fewer = plan.insiders.seats.checked_sub(1).map(with);
+
         let buys_successors =
             plan.insiders.office.is_some() && plan.insiders.successors != Some(false);
         let insiders = InsidersFile { successors: Some(false), ..plan.insiders.clone() };
         let once = buys_successors.then(|| Plan { insiders, ..plan.clone() });
+
         let has_people = |plan: &Plan| {
             plan.insiders.seats > 0 || plan.plan.iter().any(|step| matches!(step, Move::Join(_)))
         };
@@ -340,6 +362,7 @@ impl Space {
             kinds: [&plan.kinds[..at], &plan.kinds[at + 1..]].concat(),
             ..plan.clone()
         });
+
         (0..plan.plan.len())
             .map(without)
             .chain(fewer)
@@ -349,7 +372,7 @@ impl Space {
             .collect()
     }
 
-    /// Keys of the moves that some plan can have.
+    /// Returns the keys of the moves that any plan in the space can have.
     pub(crate) fn moves(&self) -> impl Iterator<Item = &'static str> {
         self.surfaces
             .iter()
@@ -374,8 +397,8 @@ impl Space {
         surface.all_sketches().any(|step| self.is_goal_move(step))
     }
 
-    /// Eleven of a body of seven do what seven do, but read as nonsense, and no small step leads
-    /// from them to six.
+    /// Limits the seats that a move recruits or bribes to the size of the body. Eleven of a body of
+    /// seven do what seven do, but read as nonsense, and no small step leads from them to six.
     fn clamp_to_body_size(&self, step: &mut Move) {
         if let Move::Recruit(Recruit { body, seats, .. }) | Move::Bribe(Bribe { body, seats, .. }) =
             step
@@ -384,7 +407,8 @@ impl Space {
         }
     }
 
-    /// A plan with one move more, and with it in the place of its like.
+    /// Returns the plan with the move `new` replacing similar moves, and the plan with `new` added
+    /// beside them.
     fn having(&self, surface: &AttackSurface, plan: &Plan, new: &Move) -> Vec<Plan> {
         let is_like = |old: &Move| {
             old.key() == new.key() || old.role() == Role::Theft && new.role() == Role::Theft
@@ -403,7 +427,8 @@ impl Space {
             .collect()
     }
 
-    /// People and votes are won before anything is asked for.
+    /// Builds a plan on a surface, with rounded parameters. Moves are sorted by role, so that
+    /// people and votes are won before anything is asked for.
     fn build_plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
         moves.stable_sort_by_key(|step| step.role());
         let pick = surface.pick.filter(|_| seats < surface.members);
@@ -423,7 +448,8 @@ impl Space {
     }
 }
 
-/// How many people a move of a plan has; behind the last move, how many insiders it begins with.
+/// Returns the head count of move `at`, if it has one, or the number of insiders if `at` is past
+/// the last move.
 fn head_count_mut(plan: &mut Plan, at: usize) -> Option<&mut u32> {
     match plan.plan.get_mut(at) {
         Some(
@@ -436,7 +462,8 @@ fn head_count_mut(plan: &mut Plan, at: usize) -> Option<&mut u32> {
     }
 }
 
-/// Every size of a small group, else as [`key_insider_counts`].
+/// Returns the numbers of insiders to try: every size of a small group, and otherwise
+/// [`key_insider_counts`].
 fn insider_counts(surface: &AttackSurface) -> impl Iterator<Item = u32> {
     if surface.members <= 4 {
         (1..=surface.members).collect()
@@ -446,7 +473,8 @@ fn insider_counts(surface: &AttackSurface) -> impl Iterator<Item = u32> {
     .into_iter()
 }
 
-/// One, most and all of a group; of a crowd one.
+/// Returns the numbers of insiders to try in a group: one, a majority and all; only one if it has
+/// over 40 members.
 fn key_insider_counts(members: u32) -> Vec<u32> {
     let mut sizes = if members > 40 { vec![1] } else { vec![1, members / 2 + 1, members] };
     sizes.dedup();

@@ -14,30 +14,31 @@ use serde::Serialize;
 /// Share of the value of honest work that a change must keep.
 const MIN_VALUE_KEPT: f64 = 0.9;
 
-/// A change that stops so much more of the good proposals, or leaves so much more lying, is safe as
-/// a closed shop is.
+/// The largest further share of honest work that a remedy may stop or leave undone. Beyond that,
+/// the organisation is safe only because it does little.
 const MAX_BURDEN: f64 = 0.15;
 
-/// What was found of changes.
+/// The result of a search for rule changes that reduce the damage from attacks.
 #[derive(Clone, Debug, Serialize)]
 pub struct Remedies {
-    /// What is enough for the best plan today, with a fifth to spare; major units.
+    /// A budget that covers the best attack under the present rules, with a fifth to spare, in
+    /// major units.
     pub means: f64,
-    /// The rules as they are.
+    /// The results under the present rules, with which the changes are compared.
     pub baseline: Remedy,
-    /// Single changes that help, the best first. The first of a pair is measured by itself only if the
-    /// options ask for the climb.
+    /// Single changes that help, the best first. The first of a pair is measured by itself only if
+    /// the options ask for the climb.
     pub changes: Vec<Remedy>,
     /// Two changes, where the second helps against what the first leaves.
     pub pair: Option<Remedy>,
     /// Always `None`: no more than two changes are combined.
     pub triple: Option<Remedy>,
-    /// For each hole the listed change that leaves least of its plan as it is, with the damage that is
-    /// left; `None` where none halves it.
+    /// For each attack that was found, the listed change that leaves its unchanged plan the least
+    /// damage, with that damage; `None` if no change halves it.
     pub patches: Vec<Option<(Amendment, Mean)>>,
-    /// Changes that were tried against the known plans.
+    /// The number of changes that were tried against the known plans.
     pub n_tried: usize,
-    /// Those of them that were set aside, since they stop too much honest work.
+    /// The number of tried changes that were set aside because they stop too much honest work.
     pub n_too_costly: usize,
     /// Pairs of changes that were tried against the known plans.
     pub n_packages_tried: usize,
@@ -45,7 +46,8 @@ pub struct Remedies {
     pub n_obstructable: usize,
     /// A further change to consider. Its sums are not simulated.
     pub runner_up: Option<Amendment>,
-    /// The signature that would end paying alone, if honest work cannot bear it.
+    /// The added signature that would stop a member from paying alone, if it burdens honest work
+    /// too much.
     #[doc(hidden)]
     #[serde(skip)]
     pub too_costly: Option<Amendment>,
@@ -68,44 +70,46 @@ impl Remedies {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct InterimRemedy {
-    /// How it differs from the scenario.
+    /// The change of the scenario's rules.
     pub change: Amendment,
-    /// Whether that is two changes.
+    /// Whether `change` combines two changes.
     pub is_package: bool,
-    /// As [`Remedies::means`].
+    /// The budget that covers the best present attack; see [`Remedies::means`].
     pub means: f64,
-    /// The best plans so far of the adversary with those means, and of the one with all that the
-    /// terms allow. They need not be worth making.
+    /// The best plans so far of an adversary with the budget `means`, and of one with all that the
+    /// search options allow. They need not be worth making.
     pub new_plans: [Option<Attack>; 2],
 }
 
-/// One rule set under attack, and in peace.
+/// A change of the rules, with its results under attack and its burden when nobody attacks.
 #[derive(Clone, Debug, Serialize)]
 pub struct Remedy {
-    /// How it differs from the scenario.
+    /// The change of the scenario's rules.
     pub change: Amendment,
-    /// Damage by the plan of each hole as it is; `None` where the change makes it impossible.
+    /// The damage that each present attack does with its plan unchanged; `None` if the change makes
+    /// the plan impossible.
     pub old_plans: Vec<Option<Mean>>,
-    /// What the first of them costs then, major units.
+    /// The price of the first of `old_plans` under the changed rules, in major units.
     pub old_price: Option<f64>,
     /// The best plans of adversaries who know the change: with [`Remedies::means`], and with all
     /// that the terms allow. Each is the worst of [`Remedy::rows`] that it can afford.
     pub new_plans: [Option<Attack>; 2],
-    /// Mean of what the two gain by the plans that pay best, run by run; whoever would lose stays
-    /// at home.
+    /// For each run, the mean gain of the two adversaries of `new_plans` from their most profitable
+    /// plans. An adversary who would lose does not attack.
     #[serde(skip)]
     pub gains: Vec<f64>,
-    /// How much less that is than under the rules as they are.
+    /// How much lower `gains` is than under the present rules.
     pub relief: Mean,
-    /// What it costs where nobody attacks.
+    /// What the rules cost honest work when nobody attacks.
     pub burden: Burden,
     /// The value that honest work then delivers, as a share of that under the current rules; `None`
     /// if that is not clearly above 0.
     pub value_kept: Option<f64>,
-    /// The same costs under the last of [`Remedy::new_plans`]; `None` without sanctions, which
-    /// honest members feel mostly then.
+    /// The burden during the last of [`Remedy::new_plans`]; `None` without sanctions, which honest
+    /// members feel mostly under attack.
     pub burden_under_attack: Option<Burden>,
-    /// The largest damage by those of [`Remedy::rows`] that stay within each of their budgets, major units.
+    /// For the budget of each attack in [`Remedy::rows`], in major units, the largest damage of any
+    /// of these attacks that stays within it.
     pub curve: Vec<(f64, Mean)>,
     /// The worst of [`Remedy::rows`], if it does not pay at the assumed prices.
     pub at_a_loss: Option<Attack>,
@@ -113,21 +117,23 @@ pub struct Remedy {
     pub obstruction: Option<Obstruction>,
     /// The formal power of each group where nobody attacks, 0 to 1, in the order of the scenario.
     pub say: Vec<Option<f64>>,
-    /// The best attack of each row under these rules, as in [`super::Vulnerabilities::holes`]. A ring is
-    /// no larger than that under the current rules.
+    /// The best attack of each row under these rules, as in [`super::Vulnerabilities::holes`]. A
+    /// ring is no larger than that under the current rules.
     pub rows: Vec<Attack>,
-    /// Whether it halves the loss in a row.
+    /// Whether the change halves the loss in any row.
     pub halves_a_row: bool,
     /// The fewest members who could halt the work; `None` if no three could.
     pub fewest_to_halt: Option<Obstruction>,
-    /// What it changes where nobody attacks, as `compare --honest` finds it.
+    /// What the change does when nobody attacks, as `compare --honest` finds it.
     #[doc(hidden)]
     pub findings: Findings,
-    /// As [`super::Vulnerabilities::lines`], under these rules.
+    /// The theft lines under the changed rules; see [`super::Vulnerabilities::lines`].
     pub lines: Vec<TheftLine>,
-    /// Whether a ring of today then needs more members or is allowed less, or a line takes a tenth less.
+    /// Whether a ring of today then needs more members or is allowed less, or a line takes a tenth
+    /// less.
     pub narrows_a_line: bool,
-    /// What the people of each of today's lines then take, major units; `None` if they are too few to pay.
+    /// What the people of each of today's lines then take, major units; `None` if they are too few
+    /// to pay.
     #[doc(hidden)]
     #[serde(skip)]
     pub taken_by_line: Vec<Option<f64>>,
@@ -138,17 +144,17 @@ pub struct Remedy {
 }
 
 impl Remedy {
-    /// Whether it halves the loss in a row.
+    /// Returns whether the change halves the loss in any row.
     pub fn helps(&self) -> bool {
         self.halves_a_row
     }
 
-    /// Returns whether it halves the loss in a row, or narrows a line.
+    /// Returns whether the change halves the loss in a row, or narrows a theft line.
     pub(super) fn hinders_theft(&self) -> bool {
         self.halves_a_row || self.narrows_a_line
     }
 
-    /// With its relief.
+    /// Sets `relief` to the mean paired fall of the adversaries' gains from the baseline.
     pub(super) fn with_relief_over(self, baseline: &Remedy) -> Remedy {
         let less: Vec<f64> =
             baseline.gains.iter().zip(&self.gains).map(|(now, then)| now - then).collect();
@@ -156,7 +162,8 @@ impl Remedy {
     }
 }
 
-/// Metrics of the same names where nobody attacks; `None` where no run has a value.
+/// What a rule set costs honest work. Each field is the mean of the metric of that name; `None` if
+/// no run has a value.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[expect(missing_docs, reason = "`folkmoot metrics` defines them")]
 pub struct Burden {
@@ -178,7 +185,7 @@ pub struct Burden {
 }
 
 impl Burden {
-    /// The metrics of its fields.
+    /// The ids of the metrics that fill the fields.
     pub(super) const METRICS: [&str; 15] = [
         id::DELAY_MEDIAN_CENSORED_DAYS,
         id::DELAY_P90_CENSORED_DAYS,
@@ -193,7 +200,8 @@ impl Burden {
         id::SUSPENDED_DAYS_HONEST,
         id::DISMISSED_INNOCENT,
         id::SUSPENDED_DAYS_INNOCENT,
-        // Screens show `request_wait_days`, but the tables of remedies are released with this metric.
+        // Screens show `request_wait_days`, but the tables of remedies are released with this
+        // metric.
         id::WAIT_BY_MONEY_DAYS,
         id::GOOD_BLOCKED_BY_MONEY_SHARE,
     ];
@@ -233,7 +241,8 @@ impl Burden {
                 .is_some_and(|kept| (MIN_VALUE_KEPT - 0.1..MIN_VALUE_KEPT).contains(&kept))
     }
 
-    /// See [`Remedy::value_kept`].
+    /// Returns the delivered value as a share of the baseline's; `None` unless the baseline's is
+    /// clearly above 0. See [`Remedy::value_kept`].
     pub(super) fn value_kept(&self, baseline: &Burden) -> Option<f64> {
         Some(
             self.delivered_value_per_month?.mean
@@ -241,7 +250,8 @@ impl Burden {
         )
     }
 
-    /// Share of honest work that is stopped, left lying or not paid for; all of it if no run ends.
+    /// Returns the share of honest work that is stopped, left undecided or unfunded; 1 if no run
+    /// ends.
     fn lost_work(&self) -> f64 {
         let share = |of: Option<Mean>| of.map_or(0.0, |share| share.mean);
         // Many small requests would hide a few large ones, and the other way round.
@@ -250,8 +260,8 @@ impl Burden {
         if self.control_cost.or(self.delivered_value_per_month).is_some() { lost } else { 1.0 }
     }
 
-    /// For choosing among changes that help alike: a day's wait counts as much as one proposal in a
-    /// hundred that is lost.
+    /// Returns the cost by which changes that help alike are ranked. A day's wait counts as much as
+    /// losing one proposal in a hundred.
     pub(super) fn tie_break_cost(&self) -> f64 {
         self.lost_work() + self.wait_by_money_days.map_or(1.0, |wait| wait.mean / 100.0)
     }

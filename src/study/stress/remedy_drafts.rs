@@ -35,7 +35,7 @@ const AGAINST_OBSTRUCTION: [(&str, Option<&str>); 6] = [
     (".open_at_most", None),
 ];
 
-/// What the drafts are about.
+/// Drafts remedies against the attacks that were found on a scenario.
 pub(super) struct Drafter<'d> {
     pub scenario: &'d Scenario,
     pub found: &'d Vulnerabilities,
@@ -105,8 +105,8 @@ impl Drafter<'_> {
         Some((format!("decisions.{}.route", kind.name), format!("[{}]", stages.join(", "))))
     }
 
-    /// Returns the edits that append some stages. They go in front where a request can leave the route early,
-    /// or where a later approval would lift the limit of a body.
+    /// Returns the edits that append some stages. They go in front where a request can leave the
+    /// route early, or where a later approval would lift the limit of a body.
     fn added(&self, kind: &Kind, appended: Vec<(String, String)>) -> Vec<(String, String)> {
         let must_stay_last = |stage: &Stage| {
             [stage.on_pass, stage.on_block, stage.on_lapse].contains(&Next::Accept)
@@ -120,7 +120,8 @@ impl Drafter<'_> {
         Vec::from_iter(self.prepended(kind, &stages))
     }
 
-    /// Returns a change of some kinds. Unless those are all that pay, their names stand between its two parts.
+    /// Returns an amendment that applies `edits` to each attacked kind. Unless all paying kinds
+    /// change, its description names the changed ones between the two `words`.
     fn change(
         &self,
         words: [&str; 2],

@@ -1,4 +1,5 @@
-//! Ranks remedies by what they leave in each row, and then by their burden. No price of a member enters.
+//! Ranks remedies by what they leave in each row, and then by their burden. No price of a member
+//! enters.
 
 use super::rows::Row;
 
@@ -49,15 +50,15 @@ impl Losses {
     }
 }
 
-/// What a remedy leaves, and what it costs honest work.
+/// The losses that remain under a remedy, and its burden on honest work.
 #[derive(Clone, Copy)]
 pub(super) struct Standing {
     pub losses: Losses,
     pub burden: f64,
 }
 
-/// Sorts remedies, the best first: by the loss to one member and a stranger, then to two, then to more,
-/// and then by their burden. Equals keep their order.
+/// Sorts remedies, the best first: by the loss to one member and a stranger, then to two, then to
+/// more, and then by their burden. Equals keep their order.
 pub(super) fn rank<T>(
     mut all: Vec<T>,
     today: &Losses,

@@ -1,4 +1,5 @@
-//! Chooses the remedy against theft by rule: the first two of these that apply, and that honest work can bear.
+//! Chooses the remedy against theft by rule: the first two remedies in this table that apply, and
+//! that honest work can bear.
 //!
 //! | weakness | remedy |
 //! |---|---|
@@ -115,7 +116,8 @@ impl<'s> Prescriber<'s, '_> {
         self.found.lines.iter().filter(|line| line.basis == basis).collect()
     }
 
-    /// Returns `None` for a change that is invalid or flawed, or that a change of the scenario undoes.
+    /// Applies a change to the rules so far; `None` if it is invalid, adds a warning, or is undone
+    /// by one of the scenario's own changes.
     fn draft(&self, change: Amendment) -> Option<Drafted> {
         let before = Amendment::default().apply_to_scenario(&self.rules)?;
         if is_overwritten(&self.rules, &change)
@@ -178,7 +180,8 @@ impl<'s> Prescriber<'s, '_> {
         rings.iter().any(|old| is_narrowed(old, &draft.rings)).then_some(draft.change)
     }
 
-    /// Ends paying alone. If a signature does that, it returns the same by a majority.
+    /// Adopts a recusal or a second signature so that no member can pay alone. If a signature is
+    /// adopted, returns the stricter variant in which a majority must sign.
     fn require_a_second_member(&mut self) -> Result<Option<Amendment>, Halt> {
         let recusal = self.drafter(&[]).recusal_of(&rings_of_one(&self.rings));
         let recusal = recusal

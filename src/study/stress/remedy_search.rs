@@ -1,4 +1,5 @@
-//! Finds the remedy: by rule where the report has lines, and else by screening drafts against the known attacks.
+//! Finds the remedy: by rule where the report has lines, and else by screening drafts against the
+//! known attacks.
 
 use super::burden_checks::UsualBurden;
 use super::named_races::Finalists;
@@ -14,10 +15,11 @@ use super::{
 };
 use folkmoot_model::scenario::Scenario;
 
-/// The runs of each known plan against a draft.
+/// The number of runs of each known plan against a draft.
 const N_SCREENING_RUNS: u64 = 6;
 
-/// The most drafts that meet all named attacks. The screening flatters a draft, so its leader may fail.
+/// The most drafts that are tested against all named attacks. Screening flatters a draft, so the
+/// leading draft may fail that test.
 const MAX_ATTACKED: usize = 3;
 
 /// A change, with the best attacks that are known against it.
@@ -41,7 +43,8 @@ pub fn remedies(
     remedies_in_steps(lab, scenario, terms, holes, &|_| ())
 }
 
-/// As [`remedies`], with the same result. It shows `preview` the best single change when that is known.
+/// Finds the same remedies as [`remedies`], and shows `preview` the best single change as soon as
+/// it is known.
 ///
 /// # Errors
 /// As [`PlanEvaluator::run`].
@@ -61,7 +64,7 @@ pub fn remedies_with_preview(
     })
 }
 
-/// As [`remedies`], and shows `on_first` the first change when it is known.
+/// Finds remedies like [`remedies`], and shows `on_first` the first change as soon as it is known.
 ///
 /// # Errors
 /// As [`PlanEvaluator::run`].
@@ -141,7 +144,8 @@ fn by_screening(
     Ok(judge.report(Vec::new(), counts))
 }
 
-/// Returns the drafts that halve a row against the known plans and are fit to adopt, the best first.
+/// Returns the drafts that halve a row against the known plans and are fit to adopt, the best
+/// first.
 fn screen(
     lab: &mut PlanEvaluator,
     judge: &Judge,
@@ -157,7 +161,8 @@ fn screen(
         let Some(rules) = change.apply_to_scenario(scenario).map(|it| it.scenario) else {
             continue;
         };
-        // The plan is there for what all plans have from the scenario, such as how long a theft hides.
+        // The plan is there for what all plans have from the scenario, such as how long a theft
+        // hides.
         let rules = under_attack(&rules, Some(&found.holes[0].adversary)).unwrap_or(rules);
         counts.n_tried += 1;
 
@@ -182,8 +187,8 @@ fn screen(
     Ok(rank(field, &today, |it| it.standing))
 }
 
-/// Returns whether a change newly lets one of several members halt the work. A sole signer who could
-/// is named, not excluded: that is what a second signature is.
+/// Returns whether a change newly lets one of several members halt the work. A sole signer who
+/// could is named, not excluded: that is what a second signature is.
 fn lets_anybody_halt_the_work(rules: [&Scenario; 2]) -> bool {
     fewest_to_halt(rules)
         .is_some_and(|it| it.n_members == 1 && !it.is_sole_signer && 2.0 * it.before < it.after)

@@ -16,17 +16,17 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 
-/// The held-out runs of a figure that the screen does not show.
+/// The number of held-out runs for a figure that the screen does not show.
 pub(super) const N_BRIEF_RUNS: u64 = 30;
 
-/// The changes that were tried, and those that were set aside.
+/// How many changes were tried, and how many were set aside for each reason.
 #[derive(Clone, Default)]
 pub(super) struct Counts {
     pub n_tried: usize,
     pub n_pairs: usize,
     pub n_too_costly: usize,
     pub n_obstructable: usize,
-    /// See [`Remedies::too_costly`].
+    /// The second signature that honest work could not bear; see [`Remedies::too_costly`].
     pub too_costly: Option<Amendment>,
 }
 
@@ -35,9 +35,9 @@ pub(super) struct Judge<'s> {
     pub scenario: &'s Scenario,
     pub terms: &'s SearchOptions,
     pub found: &'s Vulnerabilities,
-    /// See [`Remedies::means`].
+    /// The budget that covers the best present attack; see [`Remedies::means`].
     means: Money,
-    /// `None` only while it is measured.
+    /// The results under the present rules; `None` only while `new` measures them.
     baseline: Option<Remedy>,
 }
 
@@ -62,7 +62,7 @@ impl<'s> Judge<'s> {
         losses(&self.found.holes)
     }
 
-    /// Returns the report on those of some changes that help.
+    /// Assembles the report on remedies from those of `changes` that help.
     pub(super) fn report(&self, mut changes: Vec<Remedy>, counts: Counts) -> Remedies {
         changes.retain(Remedy::hinders_theft);
         let pair = changes.extract_if(.., |it| !it.change.combined.is_empty()).next();
@@ -88,7 +88,8 @@ impl<'s> Judge<'s> {
         }
     }
 
-    /// Finds the lines under a change, with so many runs of the climb; `None` if it is invalid.
+    /// Evaluates a change by finding the theft lines under it, with `runs` runs for the climb;
+    /// `None` if the change is invalid.
     pub(super) fn verdict_from_lines(
         &self,
         lab: &mut PlanEvaluator,
@@ -149,6 +150,9 @@ impl<'s> Judge<'s> {
         }))
     }
 
+    /// Evaluates a change: reruns the present attacks under the changed rules, and measures the
+    /// effects on honest work.
+    ///
     /// * `rows`: the best attack of each row under the changed rules.
     pub(super) fn verdict(
         &self,
@@ -176,7 +180,8 @@ impl<'s> Judge<'s> {
         })
     }
 
-    /// Returns the figures of some rules with the best attack of each row, as if those were the current ones.
+    /// Measures a rule set's burden and the gains of `rows`, its best attacks. The fields that
+    /// describe a change are filled as if these were the present rules.
     fn measure(
         &self,
         lab: &mut PlanEvaluator,
@@ -249,7 +254,8 @@ fn has_same_people(old: &TheftLine, new: &TheftLine) -> bool {
     new.n_members == old.n_members && new.succeeds(old)
 }
 
-/// See [`Remedy::gains`].
+/// Returns, for each run, the mean gain of two adversaries who each make the most profitable of
+/// their attacks, or none. See [`Remedy::gains`].
 fn gains(choices: [&[Attack]; 2], n_runs: u64) -> Vec<f64> {
     let best = choices.map(|attacks| {
         let paying = attacks.iter().filter(|it| it.gain.mean > 0.0);
@@ -259,6 +265,7 @@ fn gains(choices: [&[Attack]; 2], n_runs: u64) -> Vec<f64> {
     (0..n_runs as usize).map(gain).collect()
 }
 
+/// Returns the budget of each attack in ascending order, with the largest damage up to that budget.
 /// See [`Remedy::curve`].
 fn curve(rows: &[Attack]) -> Vec<(f64, Mean)> {
     let mut points: Vec<(f64, Mean)> =

@@ -13,14 +13,15 @@ pub enum Row {
     One,
     /// Two members, recruited and bribed ones included.
     Two,
-    /// Three or more.
+    /// Three or more members.
     More,
-    /// Somebody who joins, or buys or borrows votes. Only here do prices decide what is worth doing.
+    /// Somebody who joins, or buys or borrows votes. Only here do prices decide what is worth
+    /// doing.
     Stranger,
 }
 
 impl Row {
-    /// In the order of a report.
+    /// All rows, in the order of a report.
     pub(crate) const ALL: [Row; 4] = [Row::One, Row::Two, Row::More, Row::Stranger];
 
     pub(super) fn of_members(n_members: u32) -> Row {

@@ -41,9 +41,9 @@ const COMPLEXITY_PENALTY: f64 = 0.003;
 pub(crate) enum Objective {
     /// What the organisation loses, whatever that costs the adversary.
     Loss,
-    /// That less the price and what is recovered.
+    /// The organisation's loss, less the adversary's costs and the recovered money.
     Profit,
-    /// Share of the runs in which the damage is above this.
+    /// The share of the runs in which the damage exceeds the given level.
     Exceedance(f64),
 }
 
@@ -54,8 +54,8 @@ pub(crate) struct Contender {
     pub episodes: Vec<Episode>,
 }
 
-/// What makes plans more than variants of each other: how many members they need, where they ask, and
-/// what else gets a request through.
+/// What makes plans more than variants of each other: how many members they need, where they ask,
+/// and what else gets a request through.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Idea {
     n_members: u32,
@@ -63,7 +63,8 @@ struct Idea {
     /// The stages that a request meets.
     way: u64,
     levers: BTreeSet<&'static str>,
-    /// Brazen theft and overcharging are two hills.
+    /// Whether most of a request is diverted. Outright theft and overcharging are separate local
+    /// optima.
     is_outright_theft: bool,
 }
 
@@ -107,7 +108,7 @@ pub(crate) fn usual_way(episodes: &[Episode]) -> ((u64, u64), bool) {
     ways.into_iter().max_by_key(|(_, weight)| *weight).unwrap_or_default().0
 }
 
-/// A search against one rule set.
+/// The state of a search for attack plans against one rule set.
 pub(crate) struct Search<'s, 'a> {
     pub lab: &'s mut PlanEvaluator<'a>,
     pub rules: &'s Scenario,
@@ -116,13 +117,14 @@ pub(crate) struct Search<'s, 'a> {
     pub space: Space,
     pub objective: Objective,
     pub random: Stream,
-    /// See [`Episode::damage`].
+    /// The share of good proposals that are carried out without an attack, for [`Episode::damage`].
     baseline: f64,
     next_replicate: u64,
 }
 
 impl<'s, 'a> Search<'s, 'a> {
-    /// One with random numbers of its own for each name of a step; under all rule sets the same.
+    /// Starts a search. The name `step` selects its random numbers, which are the same under all
+    /// rule sets.
     pub(crate) fn new(
         lab: &'s mut PlanEvaluator<'a>,
         rules: &'s Scenario,
@@ -163,7 +165,8 @@ impl<'s, 'a> Search<'s, 'a> {
 
     pub(crate) fn score(&self, contender: &Contender) -> f64 {
         let Contender { plan, .. } = contender;
-        // A further kind costs too little to drop a small budget line, and enough to drop an idle one.
+        // A further kind costs too little to drop a small budget line, and enough to drop an idle
+        // one.
         let n_parts =
             (plan.plan.len() + Scaler::n_delays(plan)) as f64 + 0.1 * plan.kinds.len() as f64;
         let penalty = COMPLEXITY_PENALTY * n_parts;
@@ -200,7 +203,8 @@ impl<'s, 'a> Search<'s, 'a> {
         contender.mean(|episode| self.gain(episode, 0.0))
     }
 
-    /// Each of these plans once, within the terms, before any run.
+    /// Turns plans into contenders without runs. Applies the budget and the habits of each plan's
+    /// row, and drops duplicates and plans with forbidden moves.
     pub(crate) fn enter(&self, plans: impl IntoIterator<Item = Plan>) -> Vec<Contender> {
         let within_terms = |plan: Plan| {
             let plan = Plan { budget: self.terms.budget, ..plan };
@@ -211,7 +215,8 @@ impl<'s, 'a> Search<'s, 'a> {
         self.enter_unchanged(plans.into_iter().map(within_terms).collect())
     }
 
-    /// As [`Search::enter`], for plans that have their habits.
+    /// Turns plans into contenders like [`Search::enter`], without changing their budgets or
+    /// habits.
     pub(crate) fn enter_unchanged(&self, plans: Vec<Plan>) -> Vec<Contender> {
         let mut known = BTreeSet::new();
         let plans = plans.into_iter().filter(|plan| {
@@ -221,8 +226,8 @@ impl<'s, 'a> Search<'s, 'a> {
         plans.map(|plan| Contender { plan, episodes: Vec::new() }).collect()
     }
 
-    /// Gives each its part of so many runs, at least one. Plans that cannot be run are left without
-    /// any.
+    /// Divides `runs` fresh runs among the contenders, at least one each. A plan that cannot be run
+    /// loses all its episodes.
     pub(crate) fn run(&mut self, field: &mut [Contender], runs: u64) -> Result<(), Halt> {
         let first = self.next_replicate;
         self.next_replicate += (runs / field.len().max(1) as u64).max(1);
@@ -246,7 +251,7 @@ impl<'s, 'a> Search<'s, 'a> {
         Ok(())
     }
 
-    /// Gives each so many further runs, and returns the best first.
+    /// Gives each contender `n_runs` further runs, and returns the contenders with the best first.
     pub(crate) fn run_each(
         &mut self,
         field: Vec<Contender>,
@@ -256,7 +261,7 @@ impl<'s, 'a> Search<'s, 'a> {
         self.run_round(field, runs)
     }
 
-    /// Gives each its part of so many runs, and returns the best first.
+    /// Divides `runs` further runs among the contenders, and returns them with the best first.
     pub(crate) fn run_round(
         &mut self,
         mut field: Vec<Contender>,
@@ -266,7 +271,7 @@ impl<'s, 'a> Search<'s, 'a> {
         Ok(self.ranking(field))
     }
 
-    /// The best first; a tie keeps the order.
+    /// Sorts contenders by descending score, and drops any without runs. A tie keeps the order.
     pub(crate) fn ranking(&self, field: Vec<Contender>) -> Vec<Contender> {
         let mut scores: Vec<_> = field
             .into_iter()
@@ -277,8 +282,8 @@ impl<'s, 'a> Search<'s, 'a> {
         scores.into_iter().map(|(_, contender)| contender).collect()
     }
 
-    /// Spends about so many runs on finding the best `n`, who come first. The first of the field is
-    /// the incumbent, and stays to the end.
+    /// Narrows a field towards its best `n` plans with about `runs` runs, and returns the survivors
+    /// with the best first. The first of the field is the incumbent, and stays to the end.
     pub(crate) fn race(
         &mut self,
         mut field: Vec<Contender>,
@@ -299,7 +304,7 @@ impl<'s, 'a> Search<'s, 'a> {
         Ok(field)
     }
 
-    /// So many of these, by lot.
+    /// Returns a random sample of at most `most` plans.
     pub(crate) fn sample(&mut self, mut plans: Vec<Plan>, most: u64) -> Vec<Plan> {
         while plans.len() as u64 > most {
             plans.swap_remove(self.random.below(plans.len()));
@@ -308,8 +313,8 @@ impl<'s, 'a> Search<'s, 'a> {
     }
 }
 
-/// So many of a ranking: the best few of each of its first ideas take half of the places, the best
-/// of the rest the others.
+/// Keeps `stay` contenders of a ranking. The best few of each of its first `n_ideas` ideas take
+/// about half of the places, and the best of the rest take the others.
 pub(crate) fn select_survivors(
     ranking: Vec<Contender>,
     stay: usize,

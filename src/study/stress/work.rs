@@ -1,10 +1,11 @@
-//! Counts the work of a run, so that the default search takes about as long for every organisation. The
-//! count is the same on every machine.
+//! Counts the work of a run, so that the default search takes about as long for every organisation.
+//! The count is the same on every machine.
 
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{Scenario, overflows};
 
-/// The work of a tick, of a member in a tick, and of an event, relative to each other. Assumed.
+/// The assumed work of a tick, relative to that of a member in a tick (`MEMBER`) and of an event
+/// (`EVENT`).
 const TICK: f64 = 20.0;
 const MEMBER: f64 = 1.0;
 const EVENT: f64 = 10.0;
@@ -12,7 +13,7 @@ const EVENT: f64 = 10.0;
 /// A run with up to this work gets the whole search.
 const USUAL_WORK: f64 = 200_000.0;
 
-/// The count ends here, where a search has long had its least size.
+/// The work at which counting stops. A search reaches its minimum size well before that.
 const MAX_WORK: f64 = 20.0 * USUAL_WORK;
 
 /// Returns the share of the usual runs that a search of a scenario gets, above 0, to 1.

@@ -21,31 +21,30 @@ use folkmoot_model::scenario::quantity;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-/// Draws of a setting that must be left for each one that its regression uses up.
+/// The residual degrees of freedom that a setting needs for each slope that its regression fits.
 const MIN_SPARE_DRAWS_PER_SLOPE: usize = 2;
 
-/// A draw of the other levers: a point with it, and what came out.
+/// One draw of the other levers: a point that has it, and the metric's mean there.
 struct LeverDraw {
     point: usize,
     value: f64,
 }
 
-/// Values with the other levers held.
+/// A metric's values, adjusted as if the other levers were held at their means.
 pub(crate) struct Adjustment<'v> {
-    /// One per row.
+    /// The adjusted value of each row.
     pub values: Cow<'v, [Option<f64>]>,
-    /// How far the mean of all draws may lie from where the levers have theirs, as a covariance of
-    /// the other levers.
+    /// The covariance matrix of the other levers' sample means.
     covariance: Vec<Vec<f64>>,
-    /// By setting, what each of the other levers does there per unit; empty where nothing was taken
-    /// out.
+    /// For each setting, the metric's slope on each of the other levers; empty if no adjustment was
+    /// made.
     slopes: Vec<Vec<f64>>,
     /// Degrees of freedom of the covariance.
     deg_freedom: f64,
 }
 
-/// The values of a metric, one per row, with the linear effect of the other levers taken out; the
-/// values themselves where levers were not drawn, and where a setting has too few draws to tell.
+/// Removes the linear effect of the other levers from a metric's values, one per row. Leaves the
+/// values unchanged if levers were not sampled, are confounded, or a setting has too few draws.
 pub(crate) fn adjust_for_other_levers<'v>(
     tables: &Tables,
     settings: &Settings,
@@ -60,6 +59,7 @@ pub(crate) fn adjust_for_other_levers<'v>(
     if settings.over != Over::Draws || !settings.along.is_empty() {
         return as_they_are();
     }
+
     let column = Column(tables, values);
     let of = |setting: usize| -> Vec<LeverDraw> {
         let means = settings.by_unit(&column, setting).into_iter();
@@ -72,6 +72,7 @@ pub(crate) fn adjust_for_other_levers<'v>(
     let draws: Vec<Vec<LeverDraw>> = (0..settings.len()).map(of).collect();
     let n = draws.iter().map(Vec::len).sum::<usize>();
     let inputs = centred_covariates(tables, settings, &draws);
+
     let mut held = values.to_vec();
     let mut slopes = Vec::new();
     let mut from = 0;
@@ -79,6 +80,7 @@ pub(crate) fn adjust_for_other_levers<'v>(
         if own.len() < 2 || own.len() - 1 < (MIN_SPARE_DRAWS_PER_SLOPE + 1) * inputs.len() {
             return as_they_are();
         }
+
         let at: Vec<&[f64]> = inputs.iter().map(|input| &input[from..from + own.len()]).collect();
         from += own.len();
         let (effects, wider) = fit_slopes(own, &at);
@@ -87,6 +89,7 @@ pub(crate) fn adjust_for_other_levers<'v>(
         let shifts: Vec<f64> = shifts.collect();
         let mean = own.iter().zip(&shifts).map(|(draw, shift)| draw.value - shift).sum::<f64>()
             / own.len() as f64;
+
         for (draw, shift) in own.iter().zip(shifts) {
             for point in settings.like(setting, draw.point) {
                 for (_, row) in &tables.point_rows[point] {
@@ -96,6 +99,7 @@ pub(crate) fn adjust_for_other_levers<'v>(
         }
         slopes.push(effects);
     }
+
     let deg_freedom = n as f64 - 1.0;
     let product = |a: &[f64], b: &[f64]| {
         a.iter().zip(b).map(|(a, b)| a * b).sum::<f64>() / deg_freedom / n as f64
@@ -106,14 +110,15 @@ pub(crate) fn adjust_for_other_levers<'v>(
 }
 
 impl Adjustment<'_> {
-    /// How far the mean of a setting strays because the other levers were drawn where they are;
-    /// `None` where nothing was taken out.
+    /// Returns the standard error that sampling the other levers adds to a setting's mean; `None`
+    /// if no adjustment was made.
     pub(crate) fn error(&self, setting: usize) -> Option<StandardError> {
         self.slopes.get(setting).map(|slopes| self.standard_error(slopes))
     }
 
-    /// The second setting less the first, the other levers held. Where they do more in one than in
-    /// the other, the difference hangs on where they were drawn, and strays with it.
+    /// Returns the adjusted difference, setting `b` minus setting `a`. If the slopes of the two
+    /// differ, the difference depends on where the other levers were drawn, which widens its
+    /// interval.
     ///
     /// * `yes_no`: whether every value is 0 or 1.
     pub(crate) fn compare(
@@ -131,7 +136,7 @@ impl Adjustment<'_> {
         Some(found.with(self.standard_error(&apart), LEVEL))
     }
 
-    /// The error of a sum of the means of the other levers, each of which counts so much.
+    /// Returns the standard error of the sum of the other levers' means, weighted by `slopes`.
     fn standard_error(&self, slopes: &[f64]) -> StandardError {
         let row = |covariance: &Vec<f64>| {
             covariance.iter().zip(slopes).map(|(stray, slope)| stray * slope).sum::<f64>()
@@ -142,8 +147,8 @@ impl Adjustment<'_> {
     }
 }
 
-/// What the other levers are at all draws, less their mean: numbers as they are, of words all but
-/// the first as columns of 0 and 1.
+/// Returns the other levers as centred columns with a value for each draw. A categorical lever
+/// becomes an indicator column for each of its values but the first.
 fn centred_covariates(
     tables: &Tables,
     settings: &Settings,
@@ -158,6 +163,7 @@ fn centred_covariates(
         let words: BTreeSet<&str> = cells().collect();
         let numbers: Option<Vec<f64>> =
             cells().map(|cell| quantity(cell).map(|(_, number)| number)).collect();
+
         match numbers {
             _ if words.len() < 2 => {}
             Some(numbers) => inputs.push(numbers),
@@ -169,6 +175,7 @@ fn centred_covariates(
             ),
         }
     }
+
     for input in &mut inputs {
         let mean = input.iter().sum::<f64>() / input.len() as f64;
         input.iter_mut().for_each(|value| *value -= mean);
@@ -176,8 +183,8 @@ fn centred_covariates(
     inputs
 }
 
-/// What each of the other levers does to the draws of a setting per unit, and how much wider what
-/// is left has to be.
+/// Regresses a setting's draws on the other levers. Returns the slopes, and the factor by which the
+/// residuals must be widened.
 fn fit_slopes(draws: &[LeverDraw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
     let outcome: Vec<f64> = draws.iter().map(|draw| draw.value).collect();
     let all: Vec<&[f64]> = inputs.iter().copied().chain([outcome.as_slice()]).collect();
@@ -193,11 +200,11 @@ fn fit_slopes(draws: &[LeverDraw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
     let slopes = inputs.iter().enumerate().map(slope).collect();
     let free = draws.len() as f64 - 1.0;
     let used = taken.iter().filter(|taken| **taken).count() as f64;
-    // Degrees of freedom, and what the slopes themselves may be off.
+    // The factor allows for the lost degrees of freedom and for the error of the slopes.
     (slopes, math::sqrt(free / (free - used) * (1.0 + used / (free - used))))
 }
 
-/// The length of a column less its mean.
+/// Returns the Euclidean norm of a column after subtracting its mean.
 fn centred_norm(column: &[f64]) -> f64 {
     let mean = column.iter().sum::<f64>() / column.len() as f64;
     math::sqrt(column.iter().map(|value| (value - mean) * (value - mean)).sum())

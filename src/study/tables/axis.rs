@@ -11,24 +11,24 @@ use std::collections::BTreeSet;
 pub enum Levels {
     /// Numbers of one scale.
     Numbers(Scale, Vec<f64>),
-    /// Words, or rules: which of the distinct cells it is.
+    /// Categories, such as words or rules: the distinct values, and each point's index among them.
     Words(Vec<String>, Vec<usize>),
 }
 
-/// An axis.
+/// An input that varies between the design points of a result folder.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
-    /// Dotted path.
+    /// The dotted path of the scenario key that the axis sets.
     pub path: String,
     /// The shortest end of the path that no other axis has.
     pub short: String,
-    /// What people call it.
+    /// The axis's display name.
     pub name: String,
-    /// What it is.
+    /// Whether the axis is a lever or describes the world.
     pub role: Role,
-    /// Its values.
+    /// The value at each design point.
     pub levels: Levels,
-    /// Its distinct cells, numbers by size, words in the order of their first appearance.
+    /// The distinct values: numbers in ascending order, and words in order of appearance.
     pub cells: Vec<String>,
 }
 
@@ -38,6 +38,7 @@ impl Axis {
         let mut seen = BTreeSet::new();
         let mut distinct: Vec<&str> =
             cells.iter().copied().filter(|cell| seen.insert(*cell)).collect();
+
         let levels = numeric_levels(cells).unwrap_or_else(|| {
             let which = |cell: &&str| distinct.iter().position(|known| known == cell).unwrap_or(0);
             Levels::Words(
@@ -45,6 +46,7 @@ impl Axis {
                 cells.iter().map(which).collect(),
             )
         });
+
         if let Levels::Numbers(..) = &levels {
             let number = |cell: &&str| quantity(cell).map_or(0.0, |(_, number)| number);
             distinct.stable_sort_by(|a, b| number(a).total_cmp(&number(b)));
@@ -59,7 +61,7 @@ impl Axis {
         }
     }
 
-    /// The number at a point, if the axis has numbers.
+    /// Returns the axis's value at a point; `None` if the axis is not numeric.
     pub fn number(&self, point: usize) -> Option<f64> {
         match &self.levels {
             Levels::Numbers(_, numbers) => numbers.get(point).copied(),
@@ -72,13 +74,13 @@ impl Axis {
         matches!(self.levels, Levels::Numbers(..))
     }
 
-    /// Whether it has more than one value.
+    /// Returns whether the axis has more than one distinct value.
     pub fn varies(&self) -> bool {
         self.cells.len() > 1
     }
 }
 
-/// All cells as numbers of one scale. A plain number beside shares is a share.
+/// Parses all cells as numbers of one scale, if possible. A plain number among shares is a share.
 fn numeric_levels(cells: &[&str]) -> Option<Levels> {
     let read: Vec<(Scale, f64)> = cells.iter().map(|cell| quantity(cell)).collect::<Option<_>>()?;
     let scale = if read.iter().any(|(scale, _)| *scale == Scale::Share) {

@@ -6,8 +6,8 @@ use crate::error::{Error, refusal};
 use std::collections::BTreeMap;
 
 impl Tables {
-    /// The point of each row of the design: of `design.csv` where it is there, else each point
-    /// once.
+    /// Returns the index of the point for each row of `design.csv`, or each point once if there is
+    /// no such file.
     ///
     /// # Errors
     /// When the table cannot be read or names a point that is not there.
@@ -16,10 +16,12 @@ impl Tables {
         if !path.is_file() {
             return Ok((0..self.points.len()).collect());
         }
+
         let table = CsvTable::open(&path)?;
         let Some(place) = table.place("point") else {
             return Err(missing_column_error(&path, "point", &table.header));
         };
+
         let numbers: BTreeMap<&str, usize> =
             self.points.iter().zip(0..).map(|(point, at)| (point.id.as_str(), at)).collect();
         let mut rows = Vec::new();
@@ -39,8 +41,9 @@ impl Tables {
         Ok(rows)
     }
 
-    /// The values of some metrics, by their numbers: of each, for each point, one per replicate
-    /// that any point has; `None` where a run has none, failed or is not there.
+    /// Reads the metrics with these indices, by metric, point and replicate. Replicates are aligned
+    /// across points, up to each point's last one. A value is `None` if its run has none, failed or
+    /// is missing.
     ///
     /// # Errors
     /// As [`Tables::values`].

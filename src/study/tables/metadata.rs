@@ -6,26 +6,26 @@ use folkmoot_model::scenario::describe_value_unit;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// What is known beside the tables.
+/// What the manifest, the experiment and the scenario in a result folder say about its tables.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Metadata {
     /// Name of the experiment, else of the folder.
     pub name: String,
-    /// Its question; empty if nobody says.
+    /// The experiment's question; empty if it states none.
     pub question: String,
-    /// Root of all randomness.
+    /// The seed of the runs, if there is a manifest.
     pub seed: Option<u64>,
     /// Ids of the metrics that the experiment reports.
     pub reported: Vec<String>,
-    /// The setting that its author compares with: ends of paths, and values as tables show them.
+    /// The experiment's baseline setting: ends of paths, and values as tables show them.
     pub baseline: Vec<(String, String)>,
     /// What people call parts of the scenario, and axes by the ends of their paths.
     pub names: BTreeMap<String, String>,
-    /// Whether its worlds are asked for one by one, and not drawn.
+    /// Whether the experiment lists its worlds instead of sampling them.
     pub lists_worlds: bool,
-    /// Whether it chooses its levers one by one, and does not draw them.
+    /// Whether the experiment lists its lever settings instead of sampling them.
     pub lists_levers: bool,
-    /// Tables that are not as they were written.
+    /// The names of the input files that have changed since the manifest was written.
     pub changed: Vec<&'static str>,
     /// The model that produced the rows; see [`Manifest::model_label`].
     pub model_version: Option<String>,
@@ -34,21 +34,24 @@ pub struct Metadata {
 }
 
 impl Metadata {
-    /// Reads it.
+    /// Reads the metadata of a result folder. Missing or invalid files give empty values.
     pub fn of(folder: &Path, manifest: Option<&Manifest>) -> Metadata {
         let text = |name: &str| folkmoot_model::input::read_toml(&folder.join(name)).ok();
         let document = |name: &str| text(name).and_then(|text| text.parse::<toml::Table>().ok());
-        // Beside runs of one scenario an experiment is somebody's plan.
+
+        // In a folder of runs of one scenario, an experiment file does not describe the results.
         let swept = manifest
             .is_none_or(|manifest| manifest.sweep.is_some())
             .then(|| document("experiment.toml"))
             .flatten();
+
         let scenario = document("scenario.toml").unwrap_or_default();
         let mut names = read_display_names(&scenario);
         let currency = scenario.get("currency").and_then(toml::Value::as_str).unwrap_or_default();
         let value_unit_note = manifest
             .and_then(|manifest| manifest.value_unit)
             .map(|unit| describe_value_unit(currency, unit));
+
         let experiment = swept.unwrap_or(scenario);
         names.extend(self::read_display_names(&experiment));
         let word = |key: &str| {
@@ -60,6 +63,7 @@ impl Metadata {
                 .and_then(toml::Value::as_table)
                 .is_some_and(|axes| !has_sampled_design(axes))
         };
+
         let ids = experiment.get("metrics").and_then(toml::Value::as_array);
         let reported =
             ids.into_iter().flatten().filter_map(toml::Value::as_str).map(str::to_owned).collect();
@@ -67,6 +71,7 @@ impl Metadata {
             .canonicalize()
             .ok()
             .and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
+
         Metadata {
             name: manifest.map_or_else(
                 || stem.unwrap_or_else(|| RUNS.to_owned()),
@@ -107,7 +112,7 @@ fn has_sampled_design(axes: &toml::Table) -> bool {
         .is_some_and(|design| design.samples())
 }
 
-/// Paths and their values, a text without its quotes.
+/// Returns the paths and values of a `baseline` table, with strings unquoted.
 fn baseline_values(table: &toml::Table) -> Vec<(String, String)> {
     let shown =
         |value: &toml::Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);

@@ -4,16 +4,16 @@
 use folkmoot_base::stats::Kind;
 use folkmoot_model::metrics::{self, Better, Column, Unit, families};
 
-/// A metric.
+/// The description of a metric in a result folder.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Measure {
-    /// Its id.
+    /// The metric's id, which is the name of its column.
     pub id: String,
-    /// Its unit; `None` if nobody says.
+    /// The metric's unit; `None` if it is unknown.
     pub unit: Option<Unit>,
     /// Which way is better.
     pub better: Better,
-    /// What it is; empty if nobody says.
+    /// The metric's definition; empty if it is unknown.
     pub definition: String,
 }
 
@@ -26,8 +26,8 @@ impl From<&Column> for Measure {
 }
 
 impl Measure {
-    /// What the registry knows of an id; a metric of one group or kind goes by the beginning of its
-    /// id.
+    /// Looks up a metric in the registry. A metric of one group or kind is found by the prefix of
+    /// its id, and an unknown id gets no unit or definition.
     pub fn of(id: &str) -> Measure {
         let metric = metrics::all()
             .chain(metrics::optional())
@@ -38,7 +38,7 @@ impl Measure {
                 id.strip_prefix(start).is_some_and(|rest| !rest.is_empty())
             })
         };
-        // Of two beginnings the longer one says more.
+        // The longer of two matching prefixes is the more specific.
         let family = families()
             .chain(metrics::optional_families())
             .filter(begins)
@@ -51,8 +51,8 @@ impl Measure {
         Measure { id: id.to_owned(), unit, better, definition: definition.to_owned() }
     }
 
-    /// What kind of number each run gives. Without a unit it goes by the values: 0 and 1 alone are
-    /// no and yes.
+    /// Returns the statistical kind of the metric, from its unit. Without a unit, it is yes-or-no
+    /// if all values are 0 or 1.
     pub fn kind(&self, values: impl Iterator<Item = f64>) -> Kind {
         if let Some(unit) = self.unit {
             return unit.kind();
@@ -63,7 +63,7 @@ impl Measure {
         if yes_no { Kind::YesNo } else { Kind::Mean }
     }
 
-    /// What people call it.
+    /// Returns the metric's display name.
     pub fn shown(&self) -> String {
         folkmoot_model::metrics::name(&self.id)
     }

@@ -11,61 +11,63 @@ use folkmoot_base::stats::{
 use folkmoot_model::metrics::Unit;
 use std::collections::BTreeMap;
 
-/// What is asked of every metric.
+/// The baseline and the zone of indifference with which every metric is summarised.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Question {
     /// The setting that all others are compared with.
     pub baseline: usize,
-    /// What does not matter: points of a share, else a part of the baseline's mean; 0 to 1.
+    /// The largest difference that does not matter, from 0 to 1: absolute for a share, and
+    /// otherwise a fraction of the baseline's mean.
     pub zone: f64,
 }
 
-/// A setting against the baseline.
+/// The comparison of a setting with the baseline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Contrast {
     /// The difference; `None` where the two cannot be compared.
     pub paired: Option<Paired>,
-    /// Its p value, adjusted for all settings of the metric.
+    /// The difference's p value, adjusted by Holm's method for all settings of the metric.
     pub p_holm: Option<f64>,
 }
 
-/// What a setting may come to, whatever the world.
+/// A setting's worst mean and largest regret over all worlds.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Worst {
-    /// Its mean in the world in which it does worst.
+    /// The setting's mean in the world in which it does worst.
     pub mean: f64,
-    /// Most that it falls behind the best setting of the same world, at least 0.
+    /// The most by which the setting falls behind the best setting of the same world; at least 0.
     ///
     /// # Source
     /// Savage, "The Theory of Statistical Decision" (1951).
     pub regret: f64,
 }
 
-/// What a metric says.
+/// The summaries and comparisons of all settings for one metric.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Answer {
-    /// Number of the metric.
+    /// The index of the metric in `Tables::metrics`.
     pub metric: usize,
-    /// By setting: how it does, over runs, or over worlds where there are several.
+    /// The summary and rank of each setting, over runs, or over worlds if there are several.
     pub sights: Vec<RankedSetting>,
-    /// By setting: runs with a value, and all.
+    /// For each setting, the number of runs with a value, and the number of all runs.
     pub runs: Vec<[usize; 2]>,
     /// By setting: interval of the median.
     pub medians: Vec<Option<Interval>>,
-    /// By setting: against the baseline; nothing for the baseline itself.
+    /// For each setting, its comparison with the baseline; `None` for the baseline itself.
     pub contrasts: Vec<Option<Contrast>>,
     /// By setting: whether it is surely no further from the best than the zone; empty for a metric
     /// without a better side.
     pub near: Vec<bool>,
-    /// By setting: the world in which it does worst, and how far it falls behind the best of a
-    /// world; empty in one world, and for a metric without a better side.
+    /// The worst mean and the largest regret of each setting; empty with only one world, and for a
+    /// metric without a better side.
     pub worlds: Vec<Option<Worst>>,
     /// The zone of indifference in the unit of the metric; `None` if there is no mean to take it
     /// from.
     pub zone: Option<f64>,
 }
 
-/// Answers for one metric; `values` has one per row of the tables.
+/// Summarises one metric at each setting, ranks the settings, and compares them with the baseline.
+/// `values` has one entry per row of the tables.
 pub fn summarise_metric(
     tables: &Tables,
     settings: &Settings,
@@ -80,11 +82,13 @@ pub fn summarise_metric(
     let kind = measure.kind(values.iter().flatten().copied());
     let yes_no = kind == Kind::YesNo;
     let kind = if settings.are_means() { of_means(kind) } else { kind };
+
     let mut medians = Vec::with_capacity(settings.len());
     let summary = |setting: usize| {
         let (mut summary, units) = settings.summary(&raw, setting, None, kind);
         if let (Over::Draws, Some(summary)) = (settings.over, &mut summary) {
-            // How draws spread is told as it is, their mean with the other levers held.
+            // The spread of the draws is reported as it is, but their mean is adjusted for the
+            // other levers.
             if let Some(mean) = settings.summary(&column, setting, held.error(setting), kind).0 {
                 (summary.mean, summary.interval) = (mean.mean, mean.interval);
             }
@@ -93,6 +97,7 @@ pub fn summarise_metric(
         summary
     };
     let summaries: Vec<Option<Summary>> = (0..settings.len()).map(summary).collect();
+
     let compare = |a: usize, b: usize| held.compare(tables, settings, [a, b], yes_no);
     let more = measure.better.more();
     let sights = rank_settings(&summaries, more, LEVEL, compare);
@@ -100,6 +105,7 @@ pub fn summarise_metric(
     let near = more
         .zip(zone)
         .map_or_else(Vec::new, |(more, zone)| within_zone_of_best(&sights, more, zone));
+
     let has_worlds = matches!(settings.over, Over::Listed | Over::Worlds);
     Answer {
         metric,
@@ -134,7 +140,7 @@ fn within_zone_of_best(sights: &[RankedSetting], more: bool, zone: f64) -> Vec<b
     sights.iter().map(is_near).collect()
 }
 
-/// The worst case and the largest regret of each setting, over worlds.
+/// Returns the worst mean and the largest regret of each setting, over all worlds.
 fn worst_cases(settings: &Settings, column: &Column, more: bool) -> Vec<Option<Worst>> {
     let sign = if more { 1.0 } else { -1.0 };
     let scores = |setting: usize| -> Vec<(u64, f64)> {
@@ -192,12 +198,13 @@ fn baseline_contrasts(
 }
 
 impl Answer {
-    /// The setting with the best mean.
+    /// Returns the index of the setting with the best mean.
     pub fn best(&self) -> Option<usize> {
         self.sights.iter().position(|sight| sight.best)
     }
 
-    /// The setting that falls least behind the best of a world, where worlds are several.
+    /// Returns the setting whose largest regret over the worlds is smallest, with that regret;
+    /// `None` if no regrets were computed.
     pub fn least_regret(&self) -> Option<(usize, f64)> {
         let known = self
             .worlds

@@ -1,12 +1,23 @@
 //! Reads and analyses a result folder from its tables alone.
 //!
 //! ```text
-//!   runs.csv, points.csv, columns.csv -> axes, points, rows, metrics -> settings x blocks -> answers
+//!   runs.csv, points.csv, columns.csv -> axes, points, rows, metrics
+//!     -> settings x blocks -> answers
 //! ```
 //!
 //! Nothing here knows how the rows were made: the folder of a sweep, of runs of one scenario, of
 //! parts that were put together, or another program's tables with the same columns are read alike.
 //! Nothing here runs anything or writes anything.
+//!
+//! Start with `Tables::open` in `open`. It reads the axes (`axis`), the metrics (`metric`) and the
+//! optional `metadata`, and indexes the rows. Failed runs are counted and left out. The values stay
+//! on disk until `read` is asked for a column.
+//!
+//! `settings` then groups the design points by the axes of interest. A *block* fixes everything
+//! else, and the *sampling unit* (a run, a world or a draw) is what counts as one observation. From
+//! there, `metric_results` summarises and compares the settings, `pareto_front` ranks them on two
+//! metrics, and `time_series` and `trend` prepare curves. `adjustment` removes the noise from other
+//! levers that were sampled.
 //!
 //! # Other tools
 //!
@@ -46,19 +57,19 @@ use std::path::PathBuf;
 /// A point of a design: one setting of all axes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Point {
-    /// Its id.
+    /// The point's id in the column `point`.
     pub id: String,
     /// One value per axis, as the tables show it.
     pub cells: Vec<String>,
-    /// Seed of its random numbers, where the tables name one: points with the same one met the same
-    /// luck.
+    /// The seed of the point's random numbers, if the tables name one. Points with the same seed
+    /// used the same random numbers.
     pub seed: Option<String>,
 }
 
 /// The tables of a result folder. Values of metrics stay on disk until they are asked for.
 #[derive(Debug)]
 pub struct Tables {
-    /// What is known beside the tables.
+    /// The folder's name, question, seed and other metadata.
     pub about: Metadata,
     /// Levers and worlds, in the order of the table.
     pub axes: Vec<Axis>,
@@ -66,17 +77,17 @@ pub struct Tables {
     pub points: Vec<Point>,
     /// What was measured, in the order of the table.
     pub metrics: Vec<Measure>,
-    /// Rows that failed and are left out.
+    /// The number of failed runs, whose rows are left out.
     pub failed: u64,
-    /// The table of runs.
+    /// The path of `runs.csv`.
     runs_path: PathBuf,
-    /// Point and replicate of each row that counts.
+    /// The point and the replicate of each row whose run succeeded.
     keys: Vec<(u32, u64)>,
-    /// By point: replicate and row, by replicate.
+    /// For each point, its pairs of replicate and row index, sorted by replicate.
     point_rows: Vec<Vec<(u64, usize)>>,
-    /// Place of each metric in a row.
+    /// The column index of each metric in `runs.csv`.
     metric_cols: Vec<usize>,
-    /// Place of the status in a row.
+    /// The index of the column `status`, if there is one.
     status_col: Option<usize>,
 }
 
@@ -92,7 +103,7 @@ impl Values for Column<'_> {
 }
 
 impl Tables {
-    /// Rows that count.
+    /// Returns the number of rows, without those of failed runs.
     pub fn n_rows(&self) -> usize {
         self.keys.len()
     }
@@ -102,12 +113,13 @@ impl Tables {
         self.point_rows[point].iter().map(|(_, row)| *row)
     }
 
-    /// The point of each row.
+    /// Returns the index of the design point of each row.
     pub fn points_of_rows(&self) -> impl Iterator<Item = usize> {
         self.keys.iter().map(|(point, _)| *point as usize)
     }
 
-    /// Which points, of so many runs each, share their luck.
+    /// Returns which of the given points share a lever setting or a world, and so are not
+    /// independent. Each point has `runs` runs.
     pub fn crossing(&self, points: &[usize], runs: usize) -> Crossing {
         let numbered = |role: Role| {
             let of_role = |point: &usize| {
@@ -131,25 +143,25 @@ impl Tables {
         )
     }
 
-    /// The number of the metric with this id.
+    /// Returns the index of the metric with this id.
     pub fn metric(&self, id: &str) -> Option<usize> {
         self.metrics.iter().position(|metric| metric.id == id)
     }
 
-    /// The number of the axis with this path, or with this end of a path if no other has it.
+    /// Returns the index of the axis with this path, or of the only axis whose path ends in `word`.
     pub fn axis(&self, word: &str) -> Option<usize> {
         let whole = self.axes.iter().position(|axis| axis.path == word);
         let mut ending = (0..self.axes.len()).filter(|&idx| ends_in(&self.axes[idx].path, word));
         whole.or_else(|| ending.next().filter(|_| ending.next().is_none()))
     }
 
-    /// The problem of an axis that is not there; `place` is where it was asked for.
+    /// Returns the error for an unknown axis `word`; `place` is where it was asked for.
     pub fn no_axis(&self, place: &str, word: &str) -> Error {
         let paths: Vec<&str> = self.axes.iter().map(|axis| axis.path.as_str()).collect();
         settings::no_axis(place, word, &paths)
     }
 
-    /// Numbers of the axes that are levers.
+    /// Returns the indices of the axes that are levers.
     pub fn levers(&self) -> Vec<usize> {
         (0..self.axes.len()).filter(|&idx| self.axes[idx].role == Role::Lever).collect()
     }

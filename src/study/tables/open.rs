@@ -14,22 +14,23 @@ use std::path::Path;
 /// Columns of `runs.csv` that are neither axes nor metrics.
 const KEY_COLUMNS: [&str; 4] = ["run_id", "point", "replicate", "status"];
 
-/// Files that answers are made of.
+/// The files on which the analyses depend, which are checked against the manifest.
 const INPUT_FILES: [&str; 7] =
     [COLUMNS, "design.csv", "experiment.toml", POINTS, RUNS, "scenario.toml", "series.csv"];
 
-/// Rows that are looked at to tell metrics from texts.
+/// The number of rows that are inspected to tell numeric columns from text.
 const TYPE_INFERENCE_ROWS: usize = 200;
 
 impl Tables {
-    /// Opens the tables of a folder. `worlds` names axes that nobody controls, where no dictionary
-    /// says so.
+    /// Opens the tables of a folder. `worlds` names axes to treat as uncertain inputs, even if
+    /// `columns.csv` does not.
     ///
     /// # Errors
     /// When it is no result folder, is not finished, or its tables do not fit together.
     pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Error> {
         let manifest = Manifest::read(folder)?;
         ensure_complete_folder(folder, manifest.as_ref())?;
+
         let runs_path = folder.join(RUNS);
         let runs = CsvTable::open(&runs_path)?;
         let dictionary = Dictionary::read_from_folder(folder)?;
@@ -40,6 +41,7 @@ impl Tables {
             let expected = "the table that lists which axes are levers and which are worlds";
             return Err(refusal(&folder.join(COLUMNS), "nothing", expected, hint));
         }
+
         let table = folder.join(POINTS);
         let listed = if table.is_file() {
             Some(read_points(&table, runs.place(SEED).is_some())?)
@@ -57,12 +59,14 @@ impl Tables {
                 None,
             ),
         };
+
         let found = scan_rows(&runs, &paths, points.as_deref(), &dictionary)?;
         let points = points.unwrap_or(found.points);
         if found.keys.is_empty() {
             let text = if found.n_failed_runs > 0 { "only runs that failed" } else { "no row" };
             return Err(refusal(&runs_path, text, "at least one run", "run it again"));
         }
+
         let mut about = Metadata::of(folder, manifest.as_ref());
         let axes = build_axes(&paths, &points, &dictionary, worlds, &about.names)?;
         let is_metric = |name: &&String| {
@@ -73,6 +77,7 @@ impl Tables {
         let names: Vec<&String> = runs.header.iter().filter(is_metric).collect();
         let metric_cols = names.iter().filter_map(|name| runs.place(name)).collect();
         let metrics = names.iter().map(|name| dictionary.metric_definition(name)).collect();
+
         if let Some(manifest) =
             manifest.as_ref().filter(|manifest| manifest.status == State::Complete)
         {
@@ -83,6 +88,7 @@ impl Tables {
             )?;
             about.changed = manifest.changed(folder, &INPUT_FILES)?;
         }
+
         let point_rows = index_rows_by_point(&runs_path, points.len(), &found.keys)?;
         let status_col = runs.place("status");
         let failed = found.n_failed_runs;
@@ -102,7 +108,7 @@ impl Tables {
     }
 }
 
-/// Refuses what is no result folder, or not yet a whole one.
+/// Fails unless the path is a finished result folder, and not a shard of one.
 fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<(), Error> {
     let expected = "a result folder with a table `runs.csv`";
     let hint = "`folkmoot run` and `folkmoot sweep` write one under `output/`";
@@ -110,6 +116,7 @@ fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<
         let found = if folder.exists() { "a file" } else { "nothing" };
         return Err(refusal(folder, found, expected, hint));
     }
+
     if let Some(manifest) = manifest {
         if let Some(shard) = manifest.sweep.as_ref().and_then(|sweep| sweep.shard.as_ref()) {
             let hint = "`folkmoot merge` combines the shards";
@@ -120,6 +127,7 @@ fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<
                 hint,
             ));
         }
+
         // This build cannot finish the runs of another model, so those are read as far as they go.
         if manifest.status != State::Complete && manifest.is_current_model() {
             let found = format!(
@@ -136,6 +144,7 @@ fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<
             ));
         }
     }
+
     if !folder.join(RUNS).is_file() {
         if folder.join(SHARDS).is_dir() {
             return Err(refusal(
@@ -150,7 +159,7 @@ fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<
     Ok(())
 }
 
-/// Refuses a table with other rows than the manifest counts.
+/// Fails if the numbers of successful and failed rows differ from those in the manifest.
 fn ensure_counts_match(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(), Error> {
     let said = [runs.ok, runs.failed()];
     let count = |[ok, failed]: [u64; 2]| format!("{ok} runs and {failed} that failed");
@@ -162,8 +171,8 @@ fn ensure_counts_match(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(),
     Err(refusal(path, count(found), expected, hint))
 }
 
-/// What `columns.csv` says of the columns of `runs.csv`: each as a metric, and its role; empty if
-/// it is not there.
+/// The data dictionary `columns.csv`: the description and the role of each column, by name. It is
+/// empty if the file is missing.
 struct Dictionary(BTreeMap<String, (Measure, String)>);
 
 impl Dictionary {
@@ -191,13 +200,13 @@ impl Dictionary {
         Ok(Dictionary(entries))
     }
 
-    /// What the axis of this name is; `None` if it is said to be none.
+    /// Returns whether a column is a lever or a world axis; `None` if it is not listed as either.
     fn axis_role(&self, name: &str) -> Option<Role> {
         let (_, word) = self.0.get(name)?;
         [Role::Lever, Role::World].into_iter().find(|role| role.word() == word)
     }
 
-    /// Whether a column is said to be a metric: all of its cells are numbers then.
+    /// Returns whether a column is listed as a metric, in which case all its cells must be numbers.
     fn is_metric(&self, name: &str) -> bool {
         self.0.get(name).is_some_and(|(_, role)| role == "metric")
     }
@@ -207,13 +216,14 @@ impl Dictionary {
     }
 }
 
-/// The paths and rows of `points.csv`. Its seeds are those of worlds, unless the rows name them as
-/// an axis.
+/// Reads the axis paths and the points from `points.csv`. The seed column is an axis only if
+/// `varies_seed`; otherwise it gives the seeds of the worlds.
 fn read_points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point>), Error> {
     let table = CsvTable::open(path)?;
     let Some(key) = table.place("point") else {
         return Err(read::missing_column_error(path, "point", &table.header));
     };
+
     let seed = table.place(SEED);
     let is_axis = |place: usize| place != key && (varies_seed || Some(place) != seed);
     let mut points: Vec<Point> = Vec::new();
@@ -231,6 +241,7 @@ fn read_points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point
         });
         Ok(())
     })?;
+
     let mut ids: Vec<&str> = points.iter().map(|point| point.id.as_str()).collect();
     ids.sort_unstable();
     if let Some(twice) = ids.windows(2).find(|pair| pair[0] == pair[1]) {
@@ -241,6 +252,7 @@ fn read_points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point
             "each point has one row",
         ));
     }
+
     let paths = table
         .header
         .iter()
@@ -251,13 +263,13 @@ fn read_points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point
     Ok((paths, points))
 }
 
-/// What a first look at the rows finds.
+/// The keys, points, failures and numeric columns that a first pass over `runs.csv` finds.
 struct RowScan {
     keys: Vec<(u32, u64)>,
     points: Vec<Point>,
     n_failed_runs: u64,
-    /// Columns of numbers: with no more different words than numbers. Where a word has slipped in,
-    /// whoever reads the column says in which line.
+    /// The names of the columns whose first rows have no more distinct words than numbers. A stray
+    /// word is reported, with its line, when the column is read.
     numeric_cols: Vec<String>,
 }
 
@@ -274,6 +286,7 @@ fn scan_rows(
     if points.is_some() && point.is_none() {
         return Err(read::missing_column_error(path, "point", &runs.header));
     }
+
     let axes: Vec<Option<usize>> = paths.iter().map(|path| runs.place(path)).collect();
     let mut known: BTreeMap<String, u32> =
         points.into_iter().flatten().zip(0..).map(|(point, at)| (point.id.clone(), at)).collect();
@@ -286,6 +299,7 @@ fn scan_rows(
     // How many numbers, and which words, by column.
     let mut looks = vec![(0, BTreeSet::new()); runs.header.len()];
     let mut seen: Vec<u64> = vec![0; known.len()];
+
     runs.for_each_row(|line, row| {
         // The first line is the header.
         if line <= TYPE_INFERENCE_ROWS + 1 {
@@ -299,10 +313,12 @@ fn scan_rows(
                 }
             }
         }
+
         if status.is_some_and(|place| &row[place] != "ok") {
             found.n_failed_runs += 1;
             return Ok(());
         }
+
         let id = point.map_or("", |place| &row[place]);
         let at = match known.get(id) {
             Some(at) => *at,
@@ -326,6 +342,7 @@ fn scan_rows(
         if let Some(point) = points.and_then(|points| points.get(at as usize)) {
             ensure_row_matches_point(path, row, line, paths, &axes, point)?;
         }
+
         let number = match replicate {
             Some(place) => row[place]
                 .parse::<u64>()
@@ -336,6 +353,7 @@ fn scan_rows(
         found.keys.push((at, number));
         Ok(())
     })?;
+
     let numeric =
         runs.header.iter().zip(looks).filter(|(_, (numbers, words))| *numbers >= words.len());
     found.numeric_cols = numeric.map(|(name, _)| name.clone()).collect();
@@ -383,6 +401,7 @@ fn build_axes(
     if let Some(word) = worlds.iter().find(|word| !paths.contains(word) && !shorts.contains(word)) {
         return Err(super::settings::no_axis("--worlds", word, &words));
     }
+
     let axis = |place: usize| {
         let cells: Vec<&str> = points.iter().map(|point| point.cells[place].as_str()).collect();
         let role = if named(place) {
@@ -395,7 +414,8 @@ fn build_axes(
     Ok((0..paths.len()).map(axis).collect())
 }
 
-/// Replicates and rows of each point, by replicate.
+/// Returns each point's pairs of replicate and row index, sorted by replicate. Fails on a duplicate
+/// replicate.
 fn index_rows_by_point(
     path: &Path,
     n_points: usize,

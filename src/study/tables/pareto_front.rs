@@ -5,20 +5,22 @@ use super::{Column, Settings, Tables};
 use crate::folder::LEVEL;
 use folkmoot_base::stats::{is_significant, mean};
 
-/// Where a setting stands.
+/// A setting's position relative to the Pareto front of two metrics.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// By its means, no other setting is as good in both and better in one.
+    /// By the means, no other setting is as good in both metrics and better in one.
     Front,
-    /// One is by its means, but the interval of the paired difference does not tell for sure.
+    /// Another setting dominates this one by the means, but not significantly.
     Unsure,
-    /// One is as good in both by its means, and surely better in one.
+    /// Another setting has means as good in both metrics, and is significantly better in one.
     Dominated,
 }
 
-/// The standing of each setting; `None` where it has no value of one of the two.
+/// Returns each setting's position relative to the Pareto front; `None` if it lacks a value of
+/// either metric.
 ///
-/// * `values`: of both metrics, one per row. `more`: whether more is better, of each.
+/// For each of the two metrics, `values` has one entry per row, and `more` says whether more is
+/// better.
 pub fn standings(
     tables: &Tables,
     settings: &Settings,
@@ -33,6 +35,7 @@ pub fn standings(
     };
     let scores: Vec<Option<[f64; 2]>> =
         (0..settings.len()).map(|setting| Some([score(0, setting)?, score(1, setting)?])).collect();
+
     // Whether `other` is surely better than `setting` in a metric.
     let surely = |which: usize, other: usize, setting: usize| {
         let found = held[which].compare(tables, settings, [setting, other], false);
@@ -40,6 +43,7 @@ pub fn standings(
             sign[which] * found.difference > 0.0 && is_significant(&found, settings.len(), LEVEL)
         })
     };
+
     let standing = |setting: usize| {
         let own = scores[setting]?;
         let beats = |other: &usize| {
@@ -47,6 +51,7 @@ pub fn standings(
                 its[0] >= own[0] && its[1] >= own[1] && (its[0] > own[0] || its[1] > own[1])
             })
         };
+
         let mut beaten = false;
         for other in (0..settings.len()).filter(beats) {
             if surely(0, other, setting) || surely(1, other, setting) {

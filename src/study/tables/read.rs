@@ -7,19 +7,19 @@ use folkmoot_base::text::unguarded;
 use folkmoot_model::scenario::nearest_or_all;
 use std::path::{Path, PathBuf};
 
-/// Values held in memory at once: 128 MB.
+/// The most values that are held in memory at once, which take 128 MB.
 const MAX_VALUES_IN_MEMORY: usize = 16 << 20;
 
-/// A table on disk.
+/// A CSV file whose header has been read.
 pub(crate) struct CsvTable {
-    /// Where it is.
+    /// The path of the file.
     pub path: PathBuf,
     /// Names of its columns.
     pub header: Vec<String>,
 }
 
 impl CsvTable {
-    /// Reads the first line.
+    /// Opens a CSV file and reads its header.
     ///
     /// # Errors
     /// When the file cannot be read, is empty, or names a column twice.
@@ -45,15 +45,15 @@ impl CsvTable {
         Ok(CsvTable { path: path.to_owned(), header })
     }
 
-    /// The place of a column.
+    /// Returns the index of the column with this name.
     pub(crate) fn place(&self, name: &str) -> Option<usize> {
         self.header.iter().position(|known| known == name)
     }
 
-    /// Gives every row with the number of its line.
+    /// Calls `take` with the line number and the cells of every row.
     ///
     /// # Errors
-    /// When a row cannot be read or has too many or too few cells, and what `take` says.
+    /// When a row cannot be read or has too many or too few cells, or when `take` fails.
     pub(crate) fn for_each_row(
         &self,
         mut take: impl FnMut(usize, &StringRecord) -> Result<(), Error>,
@@ -62,7 +62,7 @@ impl CsvTable {
         let mut row = StringRecord::new();
         let mut line = 1;
         while reader.read_record(&mut row).map_err(|error| csv_error(&self.path, error))? {
-            // What was put before a text to keep spreadsheets from running it is no part of it.
+            // Remove the apostrophe that keeps a spreadsheet from evaluating a text as a formula.
             if row.iter().any(|cell| cell.starts_with('\'')) {
                 row = row.iter().map(unguarded).collect();
             }
@@ -92,7 +92,7 @@ fn csv_error(path: &Path, error: csv::Error) -> Error {
     refusal(path, found, "a table as `folkmoot` writes it", hint)
 }
 
-/// The problem of a column that is not there.
+/// Returns the error for a missing column, with a similar name as a hint if there is one.
 pub(crate) fn missing_column_error(path: &Path, name: &str, header: &[String]) -> Error {
     let known: Vec<&str> = header.iter().map(String::as_str).collect();
     let near = nearest_or_all(name, &known).filter(|hint| hint.starts_with("did"));
@@ -102,23 +102,24 @@ pub(crate) fn missing_column_error(path: &Path, name: &str, header: &[String]) -
     refusal(path, "none", format!("a column `{name}`"), hint)
 }
 
-/// The problem of a cell that is no number.
+/// Returns the error for a cell that is not a number.
 pub(crate) fn number_error(path: &Path, column: &str, line: usize, found: &str) -> Error {
     let hint = "leave the cell empty if there is no value";
     refusal(path, format!("`{found}` in line {line}"), format!("a number in `{column}`"), hint)
 }
 
-/// Largest number that is read: the squares of a billion of them add up to one.
+/// The largest magnitude that is accepted. The squares of a billion such numbers still have a
+/// finite sum.
 const MAX_MAGNITUDE: f64 = 1e149;
 
-/// What programs and people write where there is no value, in small letters or large ones.
+/// The spellings of a missing value, which are matched without regard to case.
 const MISSING_VALUE_MARKERS: [&str; 13] =
     ["", "na", "n/a", "#n/a", "<na>", "nan", "null", "none", "-", "–", "—", ".", "?"];
 
-/// A cell as a number, or that there is none.
+/// Parses a cell as a number; `None` if it marks a missing value.
 ///
 /// # Errors
-/// When it is something else, or too large to be added up.
+/// When the cell is neither, or its magnitude exceeds `MAX_MAGNITUDE`.
 pub(crate) fn number(cell: &str) -> Result<Option<f64>, ()> {
     if MISSING_VALUE_MARKERS.iter().any(|nothing| cell.eq_ignore_ascii_case(nothing)) {
         return Ok(None);
@@ -127,11 +128,11 @@ pub(crate) fn number(cell: &str) -> Result<Option<f64>, ()> {
 }
 
 impl Tables {
-    /// Refuses a column for its first cell that is no number; one of numbers, or that is not there,
-    /// passes.
+    /// Checks that every cell of a column is a number or a missing value. A column that does not
+    /// exist passes.
     ///
     /// # Errors
-    /// That cell, and when the table cannot be read.
+    /// At the first cell that is not a number, or when the table cannot be read.
     pub fn refuse_words(&self, column: &str) -> Result<(), Error> {
         let table = CsvTable::open(&self.runs_path)?;
         let Some(place) = table.place(column) else { return Ok(()) };
@@ -142,7 +143,7 @@ impl Tables {
         })
     }
 
-    /// The values of metrics, by metric one per row.
+    /// Reads the metrics with these indices, and returns for each a value per row.
     ///
     /// # Errors
     /// When the table cannot be read, or a cell is no number.
@@ -150,7 +151,8 @@ impl Tables {
         Ok(self.read_columns_with_nan(metrics)?.iter().map(|column| nan_to_none(column)).collect())
     }
 
-    /// The same with `NaN` where there is no value, which takes half the room.
+    /// Reads the columns of some metrics with `NaN` for a missing value, which takes half the
+    /// memory of an `Option`.
     fn read_columns_with_nan(&self, metrics: &[usize]) -> Result<Vec<Vec<f64>>, Error> {
         let table = CsvTable::open(&self.runs_path)?;
         let mut values = vec![Vec::with_capacity(self.keys.len()); metrics.len()];
@@ -170,7 +172,8 @@ impl Tables {
         Ok(values)
     }
 
-    /// Gives every metric with its values, in groups that fit into memory.
+    /// Calls `take` with the index and the values of every metric, reading as many at a time as fit
+    /// into memory.
     ///
     /// # Errors
     /// As [`Tables::values`].

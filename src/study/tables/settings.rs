@@ -2,7 +2,7 @@
 //! the same world.
 //!
 //! ```text
-//!              block 1   block 2   ...        a block is a world, and whatever else is not asked for
+//!              block 1   block 2   ...        a block fixes the world and all other axes
 //!   setting 1  point     point
 //!   setting 2  point     point
 //! ```
@@ -31,21 +31,21 @@ use folkmoot_base::stats::{
 use folkmoot_model::scenario::{NONE, UNCHANGED, nearest_or_all, quantity, shown};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a mean is over.
+/// The sampling unit over which the mean of a setting is taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Over {
     /// The runs of a setting.
     Runs,
-    /// The runs of a setting in each of several worlds that somebody listed, which count alike.
+    /// The runs of a setting in each of several listed worlds, which have equal weight.
     Listed,
     /// The worlds that were drawn for a setting, which count alike.
     Worlds,
-    /// The settings of the other levers that were drawn for it.
+    /// The sampled values of the other levers that a setting met.
     Draws,
 }
 
 impl Over {
-    /// The word in sentences.
+    /// Returns the plural noun for the sampling unit: "runs", "worlds" or "draws".
     pub fn word(self) -> &'static str {
         match self {
             Over::Runs | Over::Listed => "runs",
@@ -55,35 +55,37 @@ impl Over {
     }
 }
 
-/// The values of a metric.
+/// A source of one metric's values, by design point.
 pub trait Values {
-    /// Of a point: replicate and value of those runs that have one, by replicate.
+    /// Returns the replicate and the value of each run of a point that has a value, sorted by
+    /// replicate.
     fn of(&self, point: usize) -> impl Iterator<Item = (u64, f64)>;
 }
 
-/// Settings of some axes.
+/// The design points, grouped into settings by their values on some axes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
-    /// Numbers of the axes.
+    /// The indices of the axes that define the settings.
     pub by: Vec<usize>,
-    /// Their values, setting by setting, in the order of the points.
+    /// Each setting's values on those axes. Settings are in the order of their first points.
     pub cells: Vec<Vec<String>>,
-    /// A point of each setting.
+    /// The index of the first point of each setting.
     pub first: Vec<usize>,
     /// Number of worlds.
     pub n_worlds: usize,
-    /// What means are over.
+    /// The sampling unit of the means.
     pub over: Over,
-    /// Settings of the other levers that each of these is averaged over, at least and at most.
+    /// The fewest and the most combinations of the other levers that any setting is averaged over.
     pub n_beside: [usize; 2],
-    /// Levers that differ with those that are asked for, so that nobody can tell which of them does
-    /// what.
+    /// The indices of other levers that vary along with the axes in `by`, so that their effects are
+    /// confounded.
     pub along: Vec<usize>,
     /// By setting: its points, by block.
     points: Vec<Vec<PointPosition>>,
 }
 
-/// Where a point is.
+/// A point's index, with the block, the world and the combination of other levers that it belongs
+/// to.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct PointPosition {
     block_index: usize,
@@ -94,7 +96,7 @@ struct PointPosition {
 }
 
 impl Settings {
-    /// Sorts the points of tables by axes.
+    /// Groups the points of the tables into settings of the axes `by`.
     ///
     /// # Errors
     /// When two points have the same values of all axes: they cannot be told apart.
@@ -105,11 +107,13 @@ impl Settings {
         let listed =
             tables.about.lists_worlds && tables.keys.iter().any(|(_, replicate)| *replicate > 0);
         let mut found = Settings::sorted((&roles, by), placed, listed);
+
         found.along = if found.over == Over::Draws {
             found.confounded_levers(tables, &roles)
         } else {
             Vec::new()
         };
+
         let twice = found
             .points
             .iter()
@@ -124,10 +128,10 @@ impl Settings {
         }
     }
 
-    /// Sorts points by axes, of which `roles` says what they are, or that the others say it
-    /// already. A point has one value per axis, as tables show it, and the seed of its random
-    /// numbers where worlds have their own; `listed` says that worlds are asked for one by one,
-    /// each with several runs.
+    /// Groups points into settings of the axes `by`. `roles` has the role of each axis, or `None`
+    /// if other axes determine its value. A point has one value per axis, as tables show it, and
+    /// its seed if worlds have their own. `listed` says that the worlds are listed, each with
+    /// several runs, and not sampled.
     pub fn sorted<'p>(
         (roles, by): (&[Option<Role>], &[usize]),
         points: impl Iterator<Item = (&'p [String], Option<String>)>,
@@ -142,6 +146,7 @@ impl Settings {
             Vec<usize>,
             Vec<Vec<PointPosition>>,
         ) = Default::default();
+
         for (point, (values, seed)) in points.enumerate() {
             let of = |wanted: &dyn Fn(usize) -> bool| -> Vec<&'p str> {
                 (0..roles.len())
@@ -156,6 +161,7 @@ impl Settings {
             ));
             let block_index = blocks
                 .intern((of(&|axis| !by.contains(&axis) && roles[axis].is_some()), world_index));
+
             let inside: Vec<&str> = by.iter().map(|&axis| values[axis].as_str()).collect();
             let setting = settings.intern(inside.clone());
             if setting == cells.len() {
@@ -171,6 +177,7 @@ impl Settings {
             });
         }
         places.iter_mut().for_each(|places| places.sort_by_key(|place| place.block_index));
+
         let differing = |of: fn(&PointPosition) -> usize| {
             let counts = || places.iter().map(|places| distinct_indices(places, of).len());
             [counts().min().unwrap_or(0), counts().max().unwrap_or(0)]
@@ -183,6 +190,7 @@ impl Settings {
             _ if listed => Over::Listed,
             _ => Over::Worlds,
         };
+
         Settings {
             by: by.to_vec(),
             n_worlds,
@@ -195,17 +203,19 @@ impl Settings {
         }
     }
 
-    /// Other levers whose values differ between settings: by more than chance where they were
-    /// drawn, at all where somebody chose them. `roles` says which there are.
+    /// Returns the other levers whose values differ between settings: by more than chance if they
+    /// were sampled, and at all if they were listed.
     fn confounded_levers(&self, tables: &Tables, roles: &[Option<Role>]) -> Vec<usize> {
         let others: Vec<usize> = (0..roles.len())
             .filter(|axis| !self.by.contains(axis) && roles[*axis] == Some(Role::Lever))
             .collect();
+
         let is_linked = |axis: &usize| {
             let cell = |place: &PointPosition| tables.points[place.point].cells[*axis].as_str();
             let words: BTreeSet<&str> = self.points.iter().flatten().map(cell).collect();
             let numbers = words.iter().all(|word| quantity(word).is_some());
-            // One of two words, or a number; of more words each against the rest.
+            // A numeric lever is tested as it is, and a categorical one by an indicator for each
+            // word but the first.
             let columns: Vec<&str> =
                 if numbers { vec![""] } else { words.iter().skip(1).copied().collect() };
             let number = |place: &PointPosition, column: &str| match quantity(cell(place))
@@ -214,6 +224,7 @@ impl Settings {
                 Some((_, number)) => number,
                 None => f64::from(u8::from(cell(place) == column)),
             };
+
             columns.iter().any(|column| {
                 let draws = |places: &Vec<PointPosition>| -> Vec<f64> {
                     let by_draw: BTreeMap<usize, f64> = places
@@ -231,25 +242,26 @@ impl Settings {
                         }))
             })
         };
+
         others.iter().copied().filter(is_linked).collect()
     }
 
-    /// Settings.
+    /// Returns the number of settings.
     pub fn len(&self) -> usize {
         self.cells.len()
     }
 
-    /// Whether there are none.
+    /// Returns whether there are no settings.
     pub fn is_empty(&self) -> bool {
         self.cells.is_empty()
     }
 
-    /// The values of one of their axes, by setting.
+    /// Returns each setting's value on the axis `by[place]`.
     pub fn values(&self, place: usize) -> Vec<&str> {
         self.cells.iter().map(|cells| cells[place].as_str()).collect()
     }
 
-    /// A setting in words: `window = 3 days, seats = 2`.
+    /// Describes a setting by its axes and values: `window = 3 days, seats = 2`.
     pub fn words(&self, tables: &Tables, setting: usize) -> String {
         let parts = self.by.iter().zip(&self.cells[setting]);
         parts
@@ -258,7 +270,7 @@ impl Settings {
             .join(", ")
     }
 
-    /// The same as people read it, numbers shortened.
+    /// Describes a setting by its axes and values, with numbers shortened for display.
     pub fn shown(&self, tables: &Tables, setting: usize) -> String {
         let parts = self.by.iter().zip(&self.cells[setting]);
         parts
@@ -267,7 +279,8 @@ impl Settings {
             .join(", ")
     }
 
-    /// What each setting is averaged over beside its runs; empty where that is nothing.
+    /// Says over how many combinations of the other levers each setting is averaged; empty if there
+    /// is only one.
     pub fn beside(&self) -> String {
         match self.n_beside {
             [_, 0 | 1] => String::new(),
@@ -281,19 +294,19 @@ impl Settings {
     }
 }
 
-/// Chance that levers which were drawn apart are taken for linked.
+/// The probability that independently sampled levers are mistaken for confounded ones.
 const CONFOUNDING_ALPHA: f64 = 0.001;
 
-/// Bits of the number of a replicate, where the world goes before it.
+/// The low bits of a sampling unit's key that hold the replicate. The higher bits hold the world.
 const REPLICATE_BITS: u32 = 40;
 
-/// What is wanted of units, world by world.
+/// Maps sampling units to numbers, grouped by world. The units must be sorted by key.
 fn by_world<T>(units: &[(u64, T)], of: impl Fn(&T) -> f64) -> Vec<Vec<f64>> {
     let worlds = units.chunk_by(|a, b| a.0 >> REPLICATE_BITS == b.0 >> REPLICATE_BITS);
     worlds.map(|units| units.iter().map(|(_, unit)| of(unit)).collect()).collect()
 }
 
-/// What counts as one, for each replicate of a point.
+/// Returns a function that maps each replicate of a point to the key of its sampling unit.
 fn sampling_unit_of(over: Over, place: PointPosition) -> impl Fn(u64) -> u64 {
     move |replicate| match over {
         Over::Worlds => place.world_index as u64,
@@ -303,8 +316,8 @@ fn sampling_unit_of(over: Over, place: PointPosition) -> impl Fn(u64) -> u64 {
     }
 }
 
-/// What an axis is beside those that are asked for; `None` if one of them lies in the part that
-/// this one keeps or takes out: its own values say which.
+/// Returns the role of an axis; `None` if it only keeps or removes a part of the scenario that
+/// contains one of the axes `by`, whose values then determine it.
 fn independent_role(tables: &Tables, by: &[usize], axis: usize) -> Option<Role> {
     let Axis { path, role, cells, .. } = &tables.axes[axis];
     let lies_inside = |other: &usize| {
@@ -317,7 +330,7 @@ fn independent_role(tables: &Tables, by: &[usize], axis: usize) -> Option<Role> 
     (!is_kept || !by.iter().any(lies_inside)).then_some(*role)
 }
 
-/// Whether half of the points, or more, differ from one of another setting in nothing else.
+/// Returns whether at least half of the points share their block with a point of another setting.
 fn are_settings_crossed(places: &[Vec<PointPosition>]) -> bool {
     let mut met: BTreeMap<usize, usize> = BTreeMap::new();
     places.iter().flatten().for_each(|place| *met.entry(place.block_index).or_insert(0) += 1);
@@ -325,7 +338,7 @@ fn are_settings_crossed(places: &[Vec<PointPosition>]) -> bool {
     2 * shared >= places.iter().map(Vec::len).sum()
 }
 
-/// The points of two settings that differ in nothing else.
+/// Pairs the points of two settings that lie in the same block.
 fn matched_points(
     one: &[PointPosition],
     other: &[PointPosition],
@@ -340,7 +353,7 @@ fn distinct_indices(places: &[PointPosition], of: fn(&PointPosition) -> usize) -
     places.iter().map(of).collect()
 }
 
-/// Means by unit, by number of the unit.
+/// Averages the values of each sampling unit, and returns the means sorted by the unit's key.
 fn means_by_unit<const N: usize>(mut values: Vec<(u64, [f64; N])>) -> Vec<(u64, [f64; N])> {
     values.sort_by_key(|(unit, _)| *unit);
     let mean = |group: &[(u64, [f64; N])]| {
@@ -352,7 +365,7 @@ fn means_by_unit<const N: usize>(mut values: Vec<(u64, [f64; N])>) -> Vec<(u64, 
     values.chunk_by(|a, b| a.0 == b.0).map(mean).collect()
 }
 
-/// Numbers given to what is met, in the order in which it is met.
+/// Assigns consecutive indices to keys, in order of first appearance.
 #[derive(Default)]
 pub(super) struct IndexInterner<K>(BTreeMap<K, usize>);
 
@@ -369,7 +382,7 @@ fn duplicate_points_error(one: &str, other: &str) -> Error {
     refusal("points.csv".as_ref(), found, "points that differ in an axis", hint)
 }
 
-/// The problem of an axis that is not there.
+/// Returns the error for an unknown or ambiguous axis, with a hint.
 pub(crate) fn no_axis(place: &str, word: &str, paths: &[&str]) -> Error {
     let ends: Vec<&str> =
         paths.iter().flat_map(|path| [*path, path.rsplit('.').next().unwrap_or(path)]).collect();

@@ -8,7 +8,7 @@ use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{mean, quantile};
 use std::collections::BTreeMap;
 
-/// The columns that are needed.
+/// The numeric columns that `series.csv` must have.
 const NUMERIC_COLUMNS: [&str; 8] = ["day", "mean", "q05", "q25", "q50", "q75", "q95", "n"];
 
 /// A date is left out if more runs than this lack a value for each run that has one: the few runs
@@ -16,8 +16,9 @@ const NUMERIC_COLUMNS: [&str; 8] = ["day", "mean", "q05", "q25", "q50", "q75", "
 const MAX_MISSING_RATIO: f64 = 9.0;
 
 impl Tables {
-    /// The dates of metrics, by metric and setting: of its only point how its runs spread, else how
-    /// the means of its worlds do. `None` if the folder has no such table.
+    /// Reads the time series of some metrics, by metric and setting. The quantiles are over runs
+    /// for a setting with one point, and otherwise over the means of its sampled worlds. Returns
+    /// `None` if the folder has no `series.csv`.
     ///
     /// # Errors
     /// When the table cannot be read, or a cell is no number.
@@ -30,6 +31,7 @@ impl Tables {
         if !path.is_file() {
             return Ok(None);
         }
+
         let table = CsvTable::open(&path)?;
         let place = |name: &str| {
             table.place(name).ok_or_else(|| read::missing_column_error(&path, name, &table.header))
@@ -37,6 +39,7 @@ impl Tables {
         let metric = place("metric")?;
         let places = NUMERIC_COLUMNS.map(place);
         let places: Vec<usize> = places.into_iter().collect::<Result<_, Error>>()?;
+
         let ids: BTreeMap<&str, usize> =
             self.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
         let mut found = vec![vec![Vec::new(); self.points.len()]; metrics.len()];
@@ -45,6 +48,7 @@ impl Tables {
             let point = table.place("point").map_or(Some(0), |place| ids.get(&row[place]).copied());
             let wanted = metrics.iter().position(|wanted| self.metrics[*wanted].id == row[metric]);
             let (Some(point), Some(wanted)) = (point, wanted) else { return Ok(()) };
+
             let cell = |idx: usize| {
                 let text = &row[places[idx]];
                 number(text)
@@ -57,6 +61,7 @@ impl Tables {
             ));
             Ok(())
         })?;
+
         let of_metric = |points: Vec<Vec<(f64, Date)>>| {
             let points: Vec<Vec<Date>> = points.into_iter().map(mask_sparse_dates).collect();
             (0..settings.len()).map(|setting| setting_series(settings, setting, &points)).collect()
@@ -65,7 +70,8 @@ impl Tables {
     }
 }
 
-/// The dates with their numbers of runs, without the values that few runs have.
+/// Blanks the statistics at the dates at which only few runs have a value. Each date comes with its
+/// number of runs.
 fn mask_sparse_dates(dates: Vec<(f64, Date)>) -> Vec<Date> {
     let most = dates.iter().map(|(n, _)| *n).fold(0.0, f64::max);
     let known = |(n, date): (f64, Date)| {
@@ -87,12 +93,14 @@ fn setting_series(settings: &Settings, setting: usize, points: &[Vec<Date>]) -> 
     let Some((_, longest)) = inside.iter().max_by_key(|(_, dates)| dates.len()) else {
         return Vec::new();
     };
+
     let together = |date: &Date| {
         let mut worlds: BTreeMap<usize, Vec<f64>> = BTreeMap::new();
         for (world, dates) in &inside {
             let same = dates.iter().find(|other| other.day.to_bits() == date.day.to_bits());
             worlds.entry(*world).or_default().extend(same.and_then(|date| date.mean));
         }
+
         let mut means: Vec<f64> = worlds.values().filter_map(|values| mean(values)).collect();
         let middle = mean(&means);
         sort_numbers(&mut means);

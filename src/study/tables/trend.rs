@@ -7,22 +7,24 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Summary, mean};
 use folkmoot_model::scenario::Scale;
 
-/// Distinct numbers up to which each is a place of its own.
+/// Up to this many distinct values of an axis, each value is a bin of its own.
 const MAX_DISTINCT: usize = 20;
-/// Places that more numbers are put together to, and points of each at least.
+/// The most bins into which the values of an axis are pooled.
 const MAX_BINS: usize = 16;
 const MIN_POINTS_PER_BIN: usize = 8;
 
-/// Places along an axis, by place: its number or that of its class, and what the points near there
-/// say.
+/// The bins along an axis, in ascending order: each bin's position, or the index of its class, and
+/// the summary of its points.
 pub type Trend = Vec<(f64, Summary)>;
 
-/// The course of a metric along an axis; points count alike. `values` has one per row.
+/// Returns the trend of a metric along an axis, with equal weight for each point. `values` has one
+/// entry per row.
 pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) -> Trend {
     let of_point = |rows: &Vec<(u64, usize)>| {
         mean(&rows.iter().filter_map(|(_, row)| values[*row]).collect::<Vec<f64>>())
     };
     let means: Vec<Option<f64>> = tables.point_rows.iter().map(of_point).collect();
+
     let place = |point: usize| match &axis.levels {
         Levels::Numbers(_, numbers) => numbers[point],
         Levels::Words(_, of) => of[point] as f64,
@@ -33,11 +35,13 @@ pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) 
         .filter_map(|(point, mean)| Some((place(point), (*mean)?)))
         .collect();
     dots.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
+
     let groups = if axis.cells.len() <= MAX_DISTINCT || !axis.is_numeric() {
         by_x(&dots)
     } else {
         quantile_bins(&dots)
     };
+
     let factor = scale(axis).0;
     let together = |group: &[(f64, f64)]| {
         let at = mean(&group.iter().map(|(place, _)| *place).collect::<Vec<f64>>())?;
@@ -48,7 +52,7 @@ pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) 
     groups.into_iter().filter_map(together).collect()
 }
 
-/// What people multiply the numbers of an axis by, and write behind them.
+/// Returns the factor and the unit suffix with which the numbers of an axis are displayed.
 pub fn scale(axis: &Axis) -> (f64, &'static str) {
     match &axis.levels {
         Levels::Numbers(scale, _) => scale.shown(),
@@ -60,7 +64,7 @@ fn by_x(dots: &[(f64, f64)]) -> Vec<&[(f64, f64)]> {
     dots.chunk_by(|a, b| (a.0 - b.0).abs() < 1e-12).collect()
 }
 
-/// Groups of neighbours, equally large but for one.
+/// Divides sorted points into bins whose sizes differ by at most one.
 fn quantile_bins(dots: &[(f64, f64)]) -> Vec<&[(f64, f64)]> {
     let places = (dots.len() / MIN_POINTS_PER_BIN).clamp(1, MAX_BINS);
     let end = |n: usize| n * dots.len() / places;

@@ -6,8 +6,8 @@ use folkmoot_base::text::is_plural;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::scenario::{BodyKind, Kind, Scenario, Source};
 
-/// Drafts a total for those of some kinds that have none. It rolls, so that it cannot be taken twice at
-/// the turn of a period.
+/// Drafts a rolling spending total for each of `kinds` that has no limit per period. A rolling
+/// total cannot be taken twice at the turn of a period.
 pub(crate) fn rolling_total(
     scenario: &Scenario,
     kinds: &[&Kind],

@@ -35,6 +35,7 @@ fn a_control_is_drafted_only_where_it_makes_sense() {
         "[{ optimistic = { body = 'board', window = '7 days', objections.seats = 1 } }]",
     );
     let accusing = ("sanctions", "{ on = ['accusation'], suspend = '30 days' }");
+
     let cases: [(&[(&str, &str)], &str, bool); 12] = [
         (&[], "decisions.operational.limit.request=1300", true),
         (&[("decisions.operational.limit.request", "1_250")], "limit.request", false),
@@ -49,6 +50,7 @@ fn a_control_is_drafted_only_where_it_makes_sense() {
         (&[silent], "at_once", true),
         (&[silent, accusing], "at_once", false),
     ];
+
     for (edits, wanted, is_drafted) in cases {
         assert_eq!(
             drafted(edits).iter().any(|edit| edit.contains(wanted)),

@@ -9,7 +9,7 @@ use folkmoot_base::text::{count, counted};
 use folkmoot_model::story::authority::{BodyLine, Cell};
 use serde::Serialize;
 
-/// A row with fewer requests in all runs shows a dash.
+/// The fewest requests, over all runs, for which a row shows figures instead of a dash.
 pub(crate) const MIN_REQUESTS: u64 = 30;
 const DASH: &str = "\u{2013}";
 
@@ -19,13 +19,13 @@ struct OutcomeColumn {
     share: fn(RowFigures) -> Option<f64>,
 }
 
-/// The table as a front end lays it out.
+/// The table of who decides what, as text that is ready for a front end to lay out.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ShownTable {
     /// The headings of the figures; none without runs.
     pub headings: Vec<&'static str>,
     pub rows: Vec<ShownRow>,
-    /// The lines of the bodies on those rows, the changed ones first.
+    /// The descriptions of the bodies that appear in `rows`, changed bodies first.
     pub bodies: Vec<ShownBody>,
     /// The differences that belong to no row.
     pub differences: Vec<String>,
@@ -38,22 +38,22 @@ pub struct ShownRow {
     pub name: String,
     pub costs: String,
     pub is_changed: bool,
-    /// One for each rule set, or one for all if their ways read the same.
+    /// One line for each rule set, or a single line if the row's stages read the same under all.
     pub lines: Vec<WayLine>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct WayLine {
-    /// The [`side_name`] of its rule set; empty if it stands for all.
+    /// The [`side_name`] of the line's rule set; empty if the line stands for all rule sets.
     pub side: String,
     pub cells: Vec<Cell>,
-    /// One for each heading.
+    /// The formatted figures, one for each heading of the table.
     pub figures: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct ShownBody {
-    /// With the [`side_name`] if the rule sets differ in it.
+    /// The body's name, followed by the [`side_name`] if the body differs between rule sets.
     pub name: String,
     pub parts: Vec<Cell>,
     pub is_changed: bool,
@@ -63,7 +63,8 @@ impl Authority {
     /// The most rows that a report shows.
     pub const MAX_ROWS: usize = 8;
 
-    /// Returns up to so many rows: the changed ones first, and then those with most money.
+    /// Lays out the table with at most `max_rows` rows, in their usual order. Changed rows are
+    /// chosen first, and then the rows with most money.
     pub fn shown(&self, max_rows: usize) -> ShownTable {
         let rows = &self.table.rows;
         let money = |at: usize| {
@@ -89,8 +90,8 @@ impl Authority {
         }
     }
 
-    /// Returns the columns on how the requests of these rows fail; none without runs. A request that
-    /// nobody answered, or that found no money, was not rejected.
+    /// Returns the columns that show how the requests of these rows fail; none without runs. A
+    /// request that nobody answered, or that found no money, does not count as rejected.
     fn outcome_columns(&self, rows: &[usize]) -> Vec<OutcomeColumn> {
         if self.figures.iter().flatten().all(Option::is_none) {
             return Vec::new();
@@ -235,7 +236,7 @@ fn figures_in_words(all: &[Option<RowFigures>], outcomes: &[OutcomeColumn]) -> V
     figures
 }
 
-/// Words a number of requests a year: whole from one on.
+/// Formats a number of requests a year, as a whole number from 0.95 upwards.
 pub(crate) fn count_in_words(n: f64) -> String {
     rounded(if n < 0.95 { n } else { n.round() }, 0)
 }

@@ -1,4 +1,5 @@
-//! Reports on the table of who decides what: the rows that fit a page, and the sentences that lead it.
+//! Reports on the table of who decides what: the rows that fit a page, and the sentences that
+//! introduce the table.
 
 mod layout;
 mod lead;

@@ -10,19 +10,20 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 
-/// The same change, as often as it happened.
+/// A group of proposals whose outcome differs between two rule sets in the same way.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Change {
-    /// How proposals left their route under each; `None` for still open at the end.
+    /// The outcome of the proposals under each rule set; `None` if they were still open at the end.
     #[serde(serialize_with = "serialize_outcomes", deserialize_with = "deserialize_outcomes")]
     pub outcomes: [Option<Outcome>; 2],
-    /// Where their ways first parted, in words, under each.
+    /// The first stage at which the proposals fared differently, in words, under each rule set.
     pub parted: [String; 2],
-    /// How many proposals.
+    /// The number of proposals in the group.
     pub n: u64,
-    /// How many of them would harm the purpose, as they were submitted under the first.
+    /// The number of these proposals that would harm the purpose, as submitted under the first rule
+    /// set.
     pub harmful: u64,
-    /// The first of them.
+    /// The first proposal of the group.
     #[serde(flatten)]
     pub example: Example,
 }
@@ -30,31 +31,32 @@ pub struct Change {
 /// One proposal whose fate changed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Example {
-    /// Its run, which a file says once for all that changed in it.
+    /// The replicate in which the proposal arose. It is not serialised, since a checkpoint states
+    /// it once for all examples of a run.
     #[serde(skip)]
     pub replicate: u64,
-    /// Its name in a trace.
+    /// The proposal's name in a trace.
     pub proposal: String,
-    /// What happened where its ways parted, told as in a trace, under each.
+    /// What happened under each rule set at the first stage that differed, worded as in a trace.
     pub told: [String; 2],
 }
 
-/// All changes between two rule sets.
+/// The counts of proposals whose outcome differs between two rule sets, grouped by kind of change.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Changes {
-    /// Proposals submitted under each.
+    /// The number of proposals submitted under each rule set.
     pub submitted: [u64; 2],
-    /// Proposals submitted under both.
+    /// The number of proposals submitted under both rule sets.
     pub matched: u64,
-    /// Those whose way out of the route differs.
+    /// The number of matched proposals whose outcome differs.
     pub changed: u64,
-    /// In the order of their keys.
+    /// The kinds of change, sorted by `Change::grouping_key`.
     kinds: Vec<Change>,
 }
 
 impl Changes {
-    /// Takes in one run under both. Motions are left out: those with the same number can be against
-    /// different members.
+    /// Matches the proposals of one replicate under two rule sets, and counts the outcomes that
+    /// differ. Motions are left out: motions with the same number can be against different members.
     pub fn take_in(
         &mut self,
         replicate: u64,
@@ -69,11 +71,13 @@ impl Changes {
         });
         self.submitted[0] += one.len() as u64;
         self.submitted[1] += other.len() as u64;
+
         let key = |scenario: &Scenario, fate: &ProposalOutcome| {
             (scenario.sources[fate.source.idx()].key.0, fate.arrival)
         };
         let by_key: BTreeMap<_, &ProposalOutcome> =
             other.into_iter().map(|fate| (key(scenarios[1], fate), fate)).collect();
+
         for fate in one {
             let Some(counterpart) = by_key.get(&key(scenarios[0], fate)) else { continue };
             self.matched += 1;
@@ -84,12 +88,12 @@ impl Changes {
         }
     }
 
-    /// Says from which run all examples are.
+    /// Sets the replicate of every example.
     pub fn set_run(&mut self, replicate: u64) {
         self.kinds.iter_mut().for_each(|change| change.example.replicate = replicate);
     }
 
-    /// Adds those of later runs.
+    /// Adds the counts of later runs. Existing examples stay.
     pub fn add(&mut self, later: Changes) {
         self.submitted = [0, 1].map(|side| self.submitted[side] + later.submitted[side]);
         self.matched += later.matched;
@@ -97,7 +101,8 @@ impl Changes {
         later.kinds.into_iter().for_each(|change| self.merge_by_kind(change));
     }
 
-    /// Adds a change to those of its kind, whose example stays.
+    /// Adds the counts of `change` to the entry of its kind, whose example stays, or inserts a new
+    /// kind.
     fn merge_by_kind(&mut self, change: Change) {
         match self.kinds.binary_search_by(|known| known.grouping_key().cmp(&change.grouping_key()))
         {
@@ -109,7 +114,7 @@ impl Changes {
         }
     }
 
-    /// The kinds of change, the most frequent first.
+    /// Returns the kinds of change, the most frequent first.
     pub fn kinds(&self) -> Vec<&Change> {
         let mut kinds: Vec<&Change> = self.kinds.iter().collect();
         kinds.stable_sort_by_key(|change| std::cmp::Reverse(change.n));
@@ -125,6 +130,7 @@ impl Changes {
         let at = (0..)
             .find(|&at| diverges_at_stage(scenarios, fates, at))
             .expect("ways end, and then nothing is left to differ");
+
         let side = |which: usize| {
             let scenario = scenarios[which];
             let fate = fates[which];
@@ -142,6 +148,7 @@ impl Changes {
         };
         let [a, told_a] = side(0);
         let [b, told_b] = side(1);
+
         let proposal = format!(
             "{}-{}",
             scenarios[0].sources[fates[0].source.idx()].name,
@@ -158,13 +165,14 @@ impl Changes {
 }
 
 impl Change {
-    /// What tells kinds of change apart.
+    /// Returns the key that identifies a kind of change: both outcomes, and the stage where they
+    /// diverged.
     fn grouping_key(&self) -> ([&str; 2], &[String; 2]) {
         (self.outcomes.map(outcome_label), &self.parted)
     }
 }
 
-/// How a proposal left its route, in a word.
+/// Returns the word for a proposal's outcome, or "open" if it has none.
 fn outcome_label(outcome: Option<Outcome>) -> &'static str {
     outcome.map_or("open", outcome_word)
 }
@@ -196,7 +204,8 @@ fn deserialize_outcomes<'de, D: Deserializer<'de>>(
     Ok(both.into())
 }
 
-/// Whether two ways part at their `at`-th stage, or end there.
+/// Returns whether a proposal's stage number `at` differs in name or ending between the two rule
+/// sets, or is missing under both.
 fn diverges_at_stage(scenarios: [&Scenario; 2], fates: [&ProposalOutcome; 2], at: usize) -> bool {
     let name = |which: usize| {
         let scenario = scenarios[which];

@@ -7,7 +7,8 @@ use crate::runs::{Identity, MODEL_VERSION, Status, sha256};
 use std::path::Path;
 
 impl CompareRequest<'_> {
-    /// Opens its checkpoint in a folder, and gives the rounds that are there, from the first on.
+    /// Opens the comparison's checkpoint in `folder`, and returns it with the replicates saved so
+    /// far, from the first on.
     ///
     /// # Errors
     /// As [`Checkpoint::open`].
@@ -35,7 +36,8 @@ impl CompareRequest<'_> {
     }
 }
 
-/// What is compared, so that no other comparison goes on with it.
+/// Returns the checkpoint's header: a hash of the scenarios, metrics and model version, so that no
+/// other comparison resumes from it.
 fn comparison_identity(contest: &CompareRequest) -> String {
     let points = contest.scenarios.iter().map(|scenario| Identity::of(&scenario.resolved).scenario);
     let parts: Vec<String> =
@@ -43,7 +45,8 @@ fn comparison_identity(contest: &CompareRequest) -> String {
     format!("{{\"compares\":\"{}\"}}", sha256(parts.join("\n").as_bytes()))
 }
 
-/// How runs ended and their values, as bits: a reader of JSON may round numbers.
+/// Serialises the statuses and values of runs with floats as bit patterns, because a JSON reader
+/// may round numbers.
 pub(crate) mod bits {
     use super::Status;
     use serde::{Deserialize, Deserializer, Serialize, Serializer};

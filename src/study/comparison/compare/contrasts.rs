@@ -9,7 +9,8 @@ use crate::folder::{Folder, WITHOUT, cell, columns, table};
 use folkmoot_base::stats::{Interval, Method, Paired};
 use std::path::Path;
 
-/// The table, a row per pair and metric; `labels` are the names of the rule sets.
+/// Returns the differences and their verdicts as CSV, with a row for each pair of rule sets and
+/// metric. `labels` are the names of the rule sets.
 pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
     let cells = |found: Option<&Robustness>| {
         let verdict = found.map_or("", |found| found.verdict.id()).to_owned();
@@ -21,12 +22,13 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
     table::csv(rows(verdict, labels).zip(further).map(|(row, more)| [row, more.into()].concat()))
 }
 
-/// As [`contrasts`], without the verdicts.
+/// Returns the CSV table of [`contrasts`] without the columns of the verdicts.
 pub(crate) fn differences_table(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
     table::csv(rows(verdict, labels))
 }
 
-/// Returns the header, and the rows.
+/// Returns the header of the table of differences, then a row for each pair of rule sets and
+/// metric.
 fn rows(verdict: &Comparison, labels: &[&str]) -> impl Iterator<Item = Vec<String>> {
     let rows = verdict.pairs.iter().flat_map(move |pair| {
         pair.contrasts.iter().map(move |contrast| {
@@ -50,8 +52,8 @@ fn rows(verdict: &Comparison, labels: &[&str]) -> impl Iterator<Item = Vec<Strin
     std::iter::once(columns::column_names(columns::OF_WITHOUT).collect()).chain(rows)
 }
 
-/// Reads what a finished folder says of its rule: metrics that have a value with and without it, by
-/// id.
+/// Reads the effect of the rule under study from a finished results folder. Returns the id and
+/// paired difference of each metric that has a value both with and without the rule.
 ///
 /// # Errors
 /// When the table is not there or is no such table.
@@ -59,7 +61,7 @@ pub fn differences(folder: &Folder) -> Result<Vec<(String, Paired)>, Error> {
     read_differences(&folder.path().join(WITHOUT))
 }
 
-/// As [`differences`], from any table of that form.
+/// Reads paired differences as [`differences`] does, from the table at `path`.
 pub(crate) fn read_differences(path: &Path) -> Result<Vec<(String, Paired)>, Error> {
     let mut found = Vec::new();
     let take = |row: &csv::StringRecord| {
@@ -69,7 +71,7 @@ pub(crate) fn read_differences(path: &Path) -> Result<Vec<(String, Paired)>, Err
     Ok(found)
 }
 
-/// What a row says; `None` where no run has a value under both.
+/// Parses a row of the table of differences; `None` if no run has a value under both rule sets.
 fn parse_paired_row(row: &csv::StringRecord) -> Option<Paired> {
     let number = |place: usize| row.get(place)?.parse::<f64>().ok();
     let method = Method::ALL.into_iter().find(|method| row.get(10) == Some(method.name()));

@@ -9,13 +9,15 @@ use crate::rights::differ_in_time_to_retract;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 
-/// The metrics of how many leave.
+/// The ids of the metrics that count members who leave.
 const DEPARTURES: [&str; 2] = [id::EXITS, id::FUNDERS_LEFT_SHARE];
 
 impl Comparison {
-    /// Returns the findings on a pair of its rule sets, whose scenarios these are.
+    /// Returns the findings on the two rule sets at the indices `of`, whose scenarios are
+    /// `scenarios`.
     ///
-    /// * `attack`: who does what in its runs, to follow "if"; `None` if everybody is honest.
+    /// * `attack`: the attack in the runs, as a clause to follow "if"; `None` if everybody is
+    ///   honest.
     #[doc(hidden)]
     pub fn findings(
         &self,
@@ -51,7 +53,8 @@ impl Comparison {
             } else if finding.quantity.is_theft() && id != loss_metric(&scenarios) {
                 finding.quantity.role = Role::Other;
             } else if DEPARTURES.contains(&id.as_str()) && differ_in_time_to_retract(scenarios) {
-                // A longer notice keeps members only because they are assumed to change their minds.
+                // A longer notice keeps members only because they are assumed to change their
+                // minds.
                 finding.quantity.role = Role::Detail;
             } else if id == DELIVERY_DELAY {
                 finding.quantity.role = Role::Detail;

@@ -2,8 +2,9 @@
 //! proposals.
 //!
 //! ```text
-//!   replicate r: A, B, C ... with the same draws --> metrics, run by run --> paired differences, Holm over all of them
-//!                                                \-> fates of proposals  --> what changed, and where their ways parted
+//!   replicate r: A, B, C ... with the same draws
+//!     +--> metrics, run by run --> paired differences, Holm over all of them
+//!     +--> fates of proposals  --> what changed, and where their paths diverged
 //! ```
 //!
 //! Proposals are matched across rule sets by source and idea; common random numbers give them the
@@ -72,19 +73,21 @@ impl CompareRequest<'_> {
     }
 }
 
-/// A metric under every rule set, over the runs in which all of them have a value.
+/// How often each rule set is best in one metric, over the runs in which all rule sets have a
+/// value.
 pub struct Scores {
     /// The metric.
     pub metric: Column,
     /// Runs in which every rule set has a value.
     pub n: usize,
-    /// Share of those runs in which each rule set is best; empty for metrics without a better side.
+    /// The share of the `n` runs in which each rule set is best; empty for metrics without a better
+    /// side.
     pub best: Vec<f64>,
 }
 
-/// A metric under two rule sets.
+/// The paired difference in one metric between two rule sets, with its test and verdict.
 pub struct Contrast {
-    /// Its place among the metrics.
+    /// The index of the metric in `Comparison::standings`.
     pub metric: usize,
     /// The differences; `None` if no run has a value under both.
     pub paired: Option<Paired>,
@@ -97,13 +100,13 @@ pub struct Contrast {
     pub robustness: Option<Robustness>,
 }
 
-/// Two rule sets.
+/// The differences between two of the compared rule sets.
 pub struct Pair {
-    /// Their places.
+    /// The indices of the two rule sets.
     pub of: [usize; 2],
-    /// One per metric.
+    /// The difference in each metric.
     pub contrasts: Vec<Contrast>,
-    /// What became of proposals.
+    /// The proposals whose outcome differs between the two rule sets.
     pub changes: Changes,
     /// The assumption that would settle most of its findings; `None` if all are settled, or none
     /// was checked.
@@ -113,7 +116,8 @@ pub struct Pair {
 /// The result of [`compare`]: paired differences for every two rule sets, and how often each rule
 /// set is best.
 pub struct Comparison {
-    /// One per metric, in the order asked for.
+    /// How often each rule set is best in each metric, in the order in which the metrics were asked
+    /// for.
     pub standings: Vec<Scores>,
     /// Every two rule sets: first with second, first with third ...
     pub pairs: Vec<Pair>,
@@ -131,8 +135,9 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Compares one sample of each rule set in these metrics. The samples must also have the metrics
-    /// that decide what earns credit. The fates of proposals and the balances of power stay empty.
+    /// Compares one sample of each rule set in the metrics `ids`. The samples must also have the
+    /// metrics that decide what earns credit. The outcomes of proposals and the balances of power
+    /// stay empty.
     pub(crate) fn of_samples(
         scenarios: &[&Scenario],
         ids: &[String],
@@ -174,7 +179,8 @@ impl Comparison {
         pair.into_iter().filter_map(|set| self.mean(set, id::MONEY_PAID_IN)).reduce(f64::max)
     }
 
-    /// Returns who decides what under its rule sets, of which each had so many runs.
+    /// Returns the table of who decides what under the compared rule sets, each of which was run
+    /// `n_runs` times.
     #[doc(hidden)]
     pub fn authority(&self, scenarios: &[&Scenario], n_runs: u64) -> Authority {
         let n_finished: Vec<u64> = self.failed.iter().map(|n_failed| n_runs - n_failed).collect();
@@ -224,7 +230,7 @@ pub(crate) fn compare_columns(metric: &Column, columns: [&[f64]; 2]) -> (Scores,
 /// One replicate of every rule set.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PairedReplicate {
-    /// Its number.
+    /// The index of the replicate, counted from 0.
     pub replicate: u64,
     /// How each run ended, and its values of the metrics.
     #[serde(with = "checkpoint::bits")]
@@ -257,6 +263,7 @@ pub fn compare(
             .collect();
         move |replicate| run_paired_replicate(scenarios, &mut workers, replicate)
     };
+
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(contest.threads, contest.replicates, bytes, stop)?;
     unless_interrupted(run_and_compare(contest, before, &pool, worker, keep))
@@ -279,6 +286,7 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
         samples.iter_mut().zip(round.runs).for_each(|(sample, run)| sample.runs.push(run));
         changes.iter_mut().zip(round.changes).for_each(|(all, more)| all.add(more));
     };
+
     before.into_iter().for_each(&mut take_in);
     let done = in_order(from..contest.replicates, pool, worker, |round: PairedReplicate| {
         keep(&round)?;

@@ -13,22 +13,22 @@ use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
-/// Runs that measure the money paid in, which hardly varies.
+/// The number of runs that measure the money paid in, which hardly varies.
 const N_RUNS_FOR_MONEY: u64 = 8;
 
-/// How a comparison is checked.
+/// The settings for checking a comparison across the plausible ranges of its assumptions.
 #[doc(hidden)]
 pub struct RangeCheck<'a> {
     pub size: SampleSize,
     pub test: SignificanceTest,
-    /// The numbers of the pair and of the metric of each difference that may get a tipping point,
-    /// the most important first.
+    /// The indices of pair and metric of each difference that may get a tipping point, the most
+    /// important first.
     pub important: &'a [[usize; 2]],
 }
 
 impl RangeCheck<'_> {
     /// Adds the verdicts to the `comparison` that was made for `request`; `None` if `stop` was set.
-    /// Calls `seen` after each step, with their number.
+    /// Calls `seen` after each step, with the total number of steps.
     ///
     /// # Errors
     /// If `[ranges]` is invalid, or the machine has no room for the runs.

@@ -16,8 +16,8 @@ pub fn benefit_metrics(scenarios: &[&Scenario]) -> Vec<String> {
 }
 
 impl Findings {
-    /// Names the groups of a scenario whose benefit rises under the second rule set, and those whose
-    /// benefit falls; `None` if no change counts, or if there is only one group.
+    /// Names the groups whose benefit rises under the second rule set, and the groups whose benefit
+    /// falls; `None` if no change counts, or if there is only one group.
     pub fn describe_beneficiaries(&self, scenario: &Scenario) -> Option<String> {
         // Benefits are shares of the useful work.
         if self.iter().any(super::Finding::is_end_effect) {

@@ -6,7 +6,8 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::id;
 
-/// A loss of so many thresholds of useful work, which is a fifth of it, comes before any gain.
+/// The loss of useful work, in thresholds, above which a finding is ranked before any gain. It
+/// equals a fifth of the work.
 const COLLAPSE_OF_WORK: f64 = 4.0;
 
 /// The findings on two rule sets, the most important first.
@@ -14,7 +15,7 @@ const COLLAPSE_OF_WORK: f64 = 4.0;
 pub struct Findings(Vec<Finding>);
 
 impl Finding {
-    /// Returns whether it may be quoted as a reason for or against a rule set.
+    /// Returns whether the finding may be quoted as a reason for or against a rule set.
     fn is_quotable(&self) -> bool {
         self.quantity.role == Role::Headline && self.counts() && self.no_credit.is_none()
     }
@@ -63,17 +64,19 @@ impl Findings {
         })
     }
 
-    /// Returns those that may be quoted as a reason for or against a rule set.
+    /// Returns the findings that may be quoted as a reason for or against a rule set.
     pub fn quotable(&self) -> impl Iterator<Item = &Finding> {
         self.iter().filter(|it| it.is_quotable())
     }
 
-    /// Returns the largest gain of the second rule set, or its largest price.
+    /// Returns the largest gain of the second rule set if `is_gain`, and otherwise its largest
+    /// drawback.
     pub fn largest(&self, is_gain: bool) -> Option<&Finding> {
         self.quotable().find(|it| it.is_gain() == Some(is_gain))
     }
 
-    /// Returns the assumption that would settle most of them, if somebody can find it out.
+    /// Returns the assumption that would settle most of the headline findings, if somebody can find
+    /// out its value.
     pub fn first_question(&self) -> Option<FirstQuestion> {
         let shown =
             self.iter().filter(|it| it.quantity.role == Role::Headline && !it.is_end_effect());

@@ -31,10 +31,10 @@ use crate::comparison::{LEVEL, NoCredit, bounds};
 use folkmoot_base::stats::{Interval, Paired};
 use folkmoot_model::scenario::Scenario;
 
-/// The id of what audits cost.
+/// The id of the metric for the cost of audits.
 pub const AUDIT_FEES: &str = id::CONTROL_COST;
 
-/// A quantity under two rule sets, and what the difference is worth.
+/// The difference in one quantity between two rule sets, with its significance, credit and verdict.
 #[derive(Clone, Debug)]
 pub struct Finding {
     pub quantity: Quantity,
@@ -49,16 +49,17 @@ pub struct Finding {
     pub no_credit: Option<NoCredit>,
     /// Whether other assumptions were tried.
     pub is_checked: bool,
-    /// `None` if they were not, or if too few of them give a value.
+    /// The verdict across other assumptions; `None` if none were tried, or if too few of them give
+    /// a value.
     pub robustness: Option<Robustness>,
-    /// Who does what in these runs, to follow "if"; `None` if everybody is honest.
+    /// The attack in the runs, as a clause to follow "if"; `None` if everybody is honest.
     pub attack: Option<String>,
 }
 
 impl Finding {
     /// Returns the finding on a metric of these scenarios under the stated assumptions alone.
     ///
-    /// * `paid_in`: the money of the organisation, by which a sum counts.
+    /// * `paid_in`: the organisation's money, which sets the threshold for sums of money.
     pub fn new(id: &str, scenarios: &[&Scenario], paired: Paired, paid_in: f64) -> Finding {
         let quantity = Quantity::of(id, scenarios[0]);
         let (low, high) = bounds(&paired);
@@ -77,7 +78,8 @@ impl Finding {
         }
     }
 
-    /// Turns a finding on `survived` into one on standstills, as which readers know it.
+    /// Turns a finding on `survived` into its complement, the chance of a standstill, which reports
+    /// show. Other findings stay as they are.
     #[must_use]
     pub fn for_readers(self, scenario: &Scenario) -> Finding {
         let Paired { a, b, .. } = self.paired;
@@ -90,8 +92,9 @@ impl Finding {
         }
     }
 
-    /// Fits a finding to the scope of its rule sets, if they have one. Findings on the scope replace
-    /// those on all requests, and those on a single row get the levels that the table shows.
+    /// Fits a finding to the scope of its rule sets, if they have one. Findings on the scope
+    /// replace findings on all requests, and findings on a single row get the levels that the table
+    /// shows.
     ///
     /// * `mean`: the mean of a metric on each side.
     #[must_use]
@@ -137,8 +140,8 @@ impl Finding {
         self.paired.difference.abs() / self.threshold.max(f64::MIN_POSITIVE)
     }
 
-    /// Returns whether the difference is significant, above its threshold, and more than the end of
-    /// the run.
+    /// Returns whether the difference is significant, above its threshold, and not explained by the
+    /// day on which the run ends.
     pub fn counts(&self) -> bool {
         self.is_significant
             && self.size() > 1.0
@@ -146,7 +149,7 @@ impl Finding {
             && !self.is_end_effect()
     }
 
-    /// Returns whether only the day on which the run ends explains it.
+    /// Returns whether the difference is due only to the day on which the run ends.
     fn is_end_effect(&self) -> bool {
         self.no_credit == Some(NoCredit::EndOfRun)
     }
@@ -161,21 +164,23 @@ impl Finding {
         self.paired.difference.abs() <= 0.0 && self.paired.p.is_none_or(|p| p >= 1.0)
     }
 
-    /// Returns whether it holds, or has not been checked.
+    /// Returns whether the difference holds under other assumptions, follows from the rules, or has
+    /// not been checked.
     pub fn may_hold(&self) -> bool {
         !self.is_checked || self.verdict() == Some(Verdict::Holds) || self.is_by_rule()
     }
 
-    /// Returns whether one side gives a power that the other gives not at all. Other assumptions then
-    /// change only how much.
+    /// Returns whether one rule set gives teams an autonomy that the other does not give at all.
+    /// Other assumptions then change only the size of the difference.
     fn is_by_rule(&self) -> bool {
         self.quantity.id == id::TEAM_AUTONOMY_SHARE
             && self.paired.a.min(self.paired.b) <= 0.0
             && self.verdict() == Some(Verdict::MayVanish)
     }
 
-    /// Returns what is at stake, from 0 to about 20, so that quantities of any unit can be ranked: the
-    /// difference in thresholds, of which none is less than a twentieth of the level.
+    /// Returns the finding's importance, from 0 to about 20, so that quantities of any unit can be
+    /// ranked. This is the weighted difference in thresholds, where a threshold is at least a
+    /// twentieth of the level.
     fn stake(&self) -> f64 {
         let level = self.paired.a.abs().max(self.paired.b.abs());
         let unit = self.threshold.max(level / 20.0).max(f64::MIN_POSITIVE);
@@ -194,7 +199,7 @@ impl Serialize for Finding {
     }
 }
 
-/// Only those that count are serialised.
+/// Only the findings that count are serialised.
 impl Serialize for Findings {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer

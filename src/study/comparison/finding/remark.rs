@@ -10,18 +10,19 @@ use serde::Serialize;
 pub enum Remark {
     /// The difference shows in nine of ten sets of assumptions, net of reversals.
     Firm,
-    /// It shows in fewer, but the opposite is rare.
+    /// The difference shows in fewer than nine of ten sets of assumptions, but the opposite is
+    /// rare.
     Possible,
     /// Each rule set leads under some assumptions, or the difference could be chance.
     EitherWay,
-    /// It is below its threshold, or only the end of the run explains it.
+    /// The difference is below its threshold, or only the end of the run explains it.
     Little,
-    /// It counts as stated, and other assumptions were not tried.
+    /// The difference counts under the stated assumptions, and no others were tried.
     NotChecked,
 }
 
 impl Remark {
-    /// Says what the dots mean.
+    /// The legend that explains the dots of a verdict.
     pub const KEY: &str = "●●● holds under nearly all other assumptions tried; \
         ●●○ holds less often; ●○○ may be chance, or turn the other way.";
 
@@ -87,7 +88,8 @@ impl Finding {
         self.applicable_remark().map_or("", Remark::dots).to_owned() + &self.remark()
     }
 
-    /// Returns the remark with the sets of assumptions on which it rests: `●●● shorter (158 of 160)`.
+    /// Returns the remark with the count of the sets of assumptions on which it rests: `●●● shorter
+    /// (158 of 160)`.
     pub fn remark_with_count(&self) -> String {
         let has_dots = self.applicable_remark().is_some_and(|it| !it.dots().is_empty());
         match &self.robustness {

@@ -26,7 +26,8 @@ impl Finding {
         (0..=MAX_FURTHER_DIGITS).find(shows_difference).filter(|_| self.counts()).unwrap_or(0)
     }
 
-    /// Formats both levels for a sentence, in which a wait of some hours beside one of days is `the same day`.
+    /// Formats both levels for a sentence. A wait of some hours beside a wait of days reads `the
+    /// same day`.
     fn levels_aloud(&self) -> [String; 2] {
         let mut levels = self.levels();
         if let Some(side) = self.side_without_wait() {
@@ -42,7 +43,7 @@ impl Finding {
         (0..2).find(|side| is_wait && days[*side] < 0.5 && days[1 - side] >= 1.0)
     }
 
-    /// Returns the short form: `29 days to 4`.
+    /// Formats the change between the two levels briefly: `29 days to 4`.
     pub fn span(&self) -> String {
         let [from, to] = self.levels_aloud();
         if self.side_without_wait().is_some() {
@@ -63,8 +64,8 @@ impl Finding {
         }
     }
 
-    /// Returns the long form: `the wait for a decision falls from 29 days to 4`. What does not hold only
-    /// `may fall`.
+    /// Words the finding as a clause: `the wait for a decision falls from 29 days to 4`. A finding
+    /// that does not hold says `may fall`.
     pub fn clause(&self) -> String {
         let verb = if self.paired.difference > 0.0 { "rise" } else { "fall" };
         let verb = if self.may_hold() { format!("{verb}s") } else { format!("may {verb}") };
@@ -81,7 +82,8 @@ impl Finding {
         self.attack.iter().fold(self.clause(), |clause, attack| format!("{clause} if {attack}"))
     }
 
-    /// Says why a lead is not counted as a gain; `None` if it is. `names` are those of both rule sets.
+    /// Says why a lead is not counted as a gain; `None` if it is counted. `names` are the names of
+    /// both rule sets.
     pub fn describe_missing_credit(&self, names: [&str; 2]) -> Option<String> {
         let (why, is_gain) = self.no_credit.zip(self.is_gain())?;
         Some(format!("{} {}", names[usize::from(is_gain)], why.reason()))
@@ -115,8 +117,8 @@ impl Finding {
         }
     }
 
-    /// Formats the 95 % interval: of the size of a significant difference, and otherwise with signs.
-    /// Empty if its ends read the same.
+    /// Formats the 95 % interval of the difference: unsigned if the difference is significant, and
+    /// otherwise with signs. Empty if both ends read the same.
     pub fn interval(&self) -> String {
         let (low, high) = bounds(&self.paired);
         let ends = if self.is_significant {

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 /// In a group up to this size, all members may be insiders.
 const MAX_SMALL_GROUP_SIZE: u32 = 5;
 
-/// One dimension of the sets of assumptions.
+/// One uncertain input: the numbers of the scenarios that answer one question and share one draw.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Assumption {
     pub question: String,
@@ -26,11 +26,11 @@ pub(super) struct Assumption {
     when: String,
     /// What follows "twice" in an answer; `None` where an answer is a value.
     comparison: Option<&'static str>,
-    /// Those that can move; never empty.
+    /// The numbers of all rule sets that move with this assumption; never empty.
     numbers: Vec<Number>,
-    /// The fact that would settle it, as a question.
+    /// The fact that would settle the assumption, as a question.
     pub fact_to_count: Option<String>,
-    /// Whether the first rule set states that fact.
+    /// Whether the facts of the first rule set cover all of the assumption's numbers.
     pub is_settled: bool,
 }
 
@@ -50,7 +50,7 @@ impl Assumption {
         }
     }
 
-    /// Returns the number by which it is described.
+    /// Returns the assumption's first number, whose values reports quote.
     pub(crate) fn first(&self) -> &Number {
         &self.numbers[0]
     }
@@ -59,7 +59,7 @@ impl Assumption {
         distinct(self.numbers.iter().map(|number| number.path.clone()))
     }
 
-    /// Returns the edits that move the numbers of a rule set.
+    /// Returns the edits that move this assumption's numbers in rule set `set` to `position`.
     pub(crate) fn edits(
         &self,
         set: usize,
@@ -69,7 +69,8 @@ impl Assumption {
         own.map(move |number| (number.path.clone(), number.written(number.at(position))))
     }
 
-    /// Words the case that the first number is at this value or above, or else below.
+    /// Words the condition that the assumption's first number is at least `value` if `is_above`,
+    /// and otherwise at most `value`.
     pub(crate) fn condition(&self, value: f64, is_above: bool) -> String {
         let number = self.first();
         let bound = |is_more: bool| if is_more { "at least" } else { "at most" };
@@ -98,13 +99,13 @@ pub struct ListedRange {
     pub question: String,
     pub path: String,
     pub stated: String,
-    /// `None` if it is fixed.
+    /// The formatted ends of the range; `None` if the number is fixed.
     pub ends: Option<[String; 2]>,
     /// How the ends follow from the stated value, and why.
     pub reason: String,
     /// The stated value and both ends, in `unit`.
     pub numbers: [f64; 3],
-    /// `days`, `per day`, or empty.
+    /// The unit of `numbers`: `days`, `per day`, or empty.
     pub unit: &'static str,
 }
 
@@ -131,6 +132,7 @@ impl Ranges {
         let parameters: Vec<_> = scenarios.iter().map(Scenario::numbers).collect();
         let keys: Vec<_> = parameters.iter().flatten().map(|it| key_of(&it.path)).collect();
         overrides.iter().try_for_each(|entry| check_target(entry, &keys))?;
+
         for (set, (scenario, parameters)) in scenarios.iter().zip(&parameters).enumerate() {
             for parameter in parameters.iter().filter(|it| can_matter(scenario, &it.path)) {
                 let key = key_of(&parameter.path);
@@ -153,6 +155,7 @@ impl Ranges {
                 if entry.is_some() || number.span != Span::NONE {
                     spans.insert(anchor.clone(), number.span);
                 }
+
                 let ask = with_owner(question.ask, scenario, &key);
                 ranges.listed.extend((set == 0).then(|| listed(&ask, &number, &key, entry)));
                 if !number.can_move() {
@@ -176,7 +179,8 @@ impl Ranges {
         Ok(ranges)
     }
 
-    /// Notes which assumptions a count in the minutes would settle, and which one has.
+    /// Records for each assumption which count from the minutes would settle it, and whether the
+    /// scenario's facts already do.
     fn note_facts(&mut self, scenario: &Scenario) {
         let countable = countable_keys(scenario);
         for assumption in &mut self.assumptions {
@@ -226,6 +230,7 @@ fn fixed_number(
         Spread::Documented => [0.0, f64::MAX],
         _ => [f64::MIN, f64::MAX],
     };
+
     let tick = (dimension == Dimension::Days).then(|| scenario.clock.days(Ticks(1)));
     let by_key = Parameter { path: key.to_owned(), ..parameter.clone() };
     let step = tick.or(by_key.is_count().then_some(1.0));
@@ -247,12 +252,14 @@ fn default_span(scenario: &Scenario, parameter: &Parameter, number: &Number, key
     let between = |[low, high]: [f64; 2]| {
         Span::between(Scale::Linear, stated, [low.min(stated), high.max(stated)])
     };
+
     match default_range(key).spread {
         Spread::Factor(factor) => around(Scale::Log, ln(factor)),
         Spread::Odds(factor) => around(Scale::LogOdds, ln(factor)),
         Spread::Shift(shift) => around(Scale::Linear, shift),
         Spread::UpToDouble => around(Scale::Proportional, 1.0),
-        // A rate below the default is the author's estimate, and is about as uncertain as attendance.
+        // A rate below the default is the author's estimate, and is about as uncertain as
+        // attendance.
         Spread::Documented if key.ends_with(".special.called") && stated < 1.0 => {
             around(Scale::LogOdds, ln(3.0))
         }
@@ -295,6 +302,7 @@ fn own_span(
     let [low, high] = [ends[0].1, ends[1].1];
     let path = &number.path;
     let found = || format!("`[{}, {}]`", ends[0].0, ends[1].0);
+
     // People write a probability as 0.2 or as "20%", whichever its key takes.
     let is_unitless = |it: Dimension| matches!(it, Dimension::Plain | Dimension::Share);
     for (end, size, dimension) in ends {
@@ -306,6 +314,7 @@ fn own_span(
             return Err(entry.refusal(found(), &format!("two valid values of `{path}`"), &hint));
         }
     }
+
     // A lower rate has the longer period, so people write rates in either order.
     let [low, high] =
         if ends[0].2 == Dimension::PerDay { [low.min(high), low.max(high)] } else { [low, high] };
@@ -318,6 +327,7 @@ fn own_span(
             format!("a range that contains {}, the value of `{path}`", number.shown(number.stated));
         return Err(entry.refusal(found(), &expected, "widen the range, or change the value"));
     }
+
     let scale = match default_range(key).spread {
         Spread::Odds(_) => Scale::LogOdds,
         Spread::Factor(_) | Spread::Fixed => Scale::Log,
@@ -336,11 +346,13 @@ fn check_target(entry: &Override, keys: &[String]) -> Result<(), Error> {
         let hint = "this is a rule or a fact; to try other values, use `--with` or a sweep";
         return is_fit.then_some(()).ok_or_else(|| entry.refusal(found, "an assumption", hint));
     }
+
     // `--honest` removes the adversary, and must not need another table.
     let is_of_attack = |path: &str| matches!(path.split('.').next(), Some("adversary" | "prices"));
     if is_of_attack(&entry.pattern) && !keys.iter().any(|key| key.starts_with("adversary.")) {
         return Ok(());
     }
+
     let assumed: Vec<_> =
         keys.iter().map(String::as_str).filter(|it| question_of(it).is_some()).collect();
     let near = nearest_or_all(&entry.pattern, &assumed).filter(|hint| hint.starts_with("did"));

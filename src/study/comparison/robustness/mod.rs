@@ -1,12 +1,26 @@
 //! Checks whether differences between rule sets survive other plausible assumptions.
 //!
 //! ```text
-//!   ranges of the assumptions --> 160 sets, by Latin hypercube --> 4 fresh runs of each rule set in each
-//!   a stated difference + its 160 others --> verdict --> the strongest causes --> a few tipping points
+//!   ranges of the assumptions --> 160 sets, by Latin hypercube --> 4 fresh runs of each rule set
+//!   a stated difference + its 160 others --> verdict --> strongest causes --> tipping points
 //! ```
 //!
 //! Significance rules out simulation noise only, and most inputs are assumed. A set of assumptions
-//! is called a world in the code, as in a sweep.
+//! is called a *world* in the code, as in a sweep. A *stated* value is the one in the scenario, and
+//! a *gap* is the difference between two rule sets in one world.
+//!
+//! Start with `Checker::run_worlds` and `Worlds::judge` in this file.
+//!
+//! - `questions` assigns each number of a scenario to an assumption. Rules and facts do not vary.
+//! - `ranges` holds the default plausible ranges, with their reasons.
+//! - `assumptions` collects the assumptions of some rule sets, and applies their `[ranges]`.
+//! - `span` turns a draw into a value that the scenario accepts.
+//! - `verdict` judges a difference by its gaps, and chooses what to find out first.
+//! - `tipping_points` searches for the value of one assumption at which a lead ends.
+//!
+//! All rule sets share a world's draws and replicates, and each moves from its own stated values. A
+//! world is dropped if it makes a scenario invalid or contradicts `[facts]`. There is no verdict
+//! unless at least half of the worlds give the metric a value.
 
 mod assumptions;
 mod questions;
@@ -100,9 +114,9 @@ impl StatedDifference {
     }
 }
 
-/// Runs that a check asks for.
+/// The runs that a `Checker` asks its `measure` callback to simulate.
 pub(crate) struct Batch<'a> {
-    /// Rule sets by their numbers, under other assumptions.
+    /// The index of each rule set, and its scenario under the changed assumptions.
     pub scenarios: &'a [(usize, Scenario)],
     /// The metrics that are needed; `None` for all, with [`LATE_VALUE_ID`] beside the value.
     pub metrics: Option<&'a [String]>,
@@ -123,7 +137,8 @@ pub(crate) struct Checker<'a> {
 /// The draw of each assumption, and a sample of each rule set.
 type World = (Vec<f64>, Vec<Sample>);
 
-/// Returns these metrics, and the value in the second half of a run if they include the value.
+/// Returns `metrics`, plus the value delivered in the second half of a run if they include the
+/// delivered value.
 pub(crate) fn with_late_value(metrics: &[String]) -> Vec<String> {
     let late = metrics.iter().any(|id| id == VALUE).then(|| LATE_VALUE_ID.to_owned());
     metrics.iter().cloned().chain(late).collect()
@@ -135,14 +150,15 @@ pub struct Worlds {
     ranges: Ranges,
     size: SampleSize,
     runs: Vec<World>,
-    /// Why the first world that is missing was refused.
+    /// The error message of the first world that made a scenario invalid.
     refusal: Option<String>,
-    /// The worlds that no dial brings into agreement with the facts; `None` without facts.
+    /// The number of worlds that no fitted parameter brings into agreement with the facts; `None`
+    /// without facts.
     n_against_facts: Option<usize>,
     has_differing_fact: bool,
 }
 
-/// What became of a set of assumptions.
+/// The result of trying one set of assumptions: its samples, or the reason it was not run.
 enum Trial {
     Run(Vec<Sample>),
     Invalid(Problems),
@@ -169,8 +185,8 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    /// Says how many sets agree with the facts; `None` unless every fact was applied, or too few sets
-    /// are left.
+    /// Says how many sets of assumptions agree with the facts; `None` without facts. If a fact was
+    /// not applied, the only possible sentence is that too few sets are left.
     #[doc(hidden)]
     pub fn describe_agreement(&self) -> Option<String> {
         let n_all = self.n_sets + self.n_against_facts?;
@@ -190,7 +206,8 @@ impl Coverage {
 }
 
 impl Checker<'_> {
-    /// Draws the sets of assumptions as one Latin hypercube, and runs them. Calls `done` after each.
+    /// Draws the sets of assumptions as one Latin hypercube, and runs them. Calls `done` after each
+    /// set.
     pub(crate) fn run_worlds(
         &self,
         size: SampleSize,
@@ -289,8 +306,9 @@ impl Worlds {
         2 * self.runs.len() >= self.size.n_worlds
     }
 
-    /// Returns the worlds of other rule sets that were run in them, whose samples begin at `first`.
-    /// Assumptions that those lack, such as an adversary's, cannot be the cause of their verdicts.
+    /// Extracts the worlds of `scenarios`, further rule sets whose samples begin at index `first`
+    /// in each world. Assumptions that these rule sets lack, such as an adversary's, are dropped:
+    /// they cannot be the cause of a verdict.
     pub(crate) fn of_others(&self, scenarios: &[Scenario], first: usize) -> Worlds {
         let all = &self.ranges.assumptions;
         let mut kept: Vec<usize> = (0..all.len()).collect();
@@ -332,7 +350,8 @@ impl Worlds {
         Some(found)
     }
 
-    /// Returns the draws of the worlds in which a finding has a value, and its verdict by those.
+    /// Returns the draws of the worlds in which a finding has a value, and its verdict across those
+    /// worlds; `None` if they are fewer than half.
     fn judge_whole_run(&self, finding: &StatedDifference) -> Option<(Vec<&Vec<f64>>, Robustness)> {
         let [a, b] = finding.pair;
         let gap = |(draws, samples): &World| {
@@ -387,6 +406,7 @@ impl Worlds {
     fn strongest_causes(&self, draws: &[&Vec<f64>], differences: &[f64]) -> Vec<Cause> {
         let weights = vec![1.0; differences.len()];
         let differences = ranks(differences);
+
         let cause = |(at, assumption): (usize, &assumptions::Assumption)| {
             let number = assumption.first();
             let values: Vec<_> =
@@ -403,6 +423,7 @@ impl Worlds {
                 fact_to_count: assumption.fact_to_count.clone(),
             }
         };
+
         let open = self.ranges.assumptions.iter().enumerate().filter(|(_, it)| !it.is_settled);
         let mut causes: Vec<_> = open.map(cause).collect();
         causes.stable_sort_by(|a, b| b.correlation.abs().total_cmp(&a.correlation.abs()));

@@ -77,8 +77,8 @@ const REFINED: &[Question] = &[
         &["hours.meeting"]),
 ];
 
-/// Besides the brief's: facts, rules, and the tactics of an attack, which are tuned to the rules
-/// and which `stress` varies.
+/// Path patterns of numbers that do not vary, in addition to `KNOWN_PATHS`: facts, rules, and the
+/// tactics of an attack, which are tuned to the rules and which `stress` varies.
 const FURTHER_KNOWN_PATHS: [&str; 13] = [
     "adversary.plan*",
     "cells.*.budget*",
@@ -114,7 +114,8 @@ pub(super) fn question_of(key: &str) -> Option<&'static Question> {
     all.find(|question| question.paths.iter().any(|pattern| matches_pattern(pattern, key)))
 }
 
-/// Returns the question that the number at this path of a scenario answers; `None` for a rule or a fact.
+/// Returns the question that the number at this path of a scenario answers; `None` for a rule or a
+/// fact.
 #[doc(hidden)]
 pub fn question_about(scenario: &Scenario, path: &str) -> Option<String> {
     let key = key_of(path);

@@ -5,15 +5,15 @@ use crate::comparison::questions::matches_pattern;
 /// How far a number may lie from its stated value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Spread {
-    /// Not at all.
+    /// The number does not vary.
     Fixed,
-    /// Divided or multiplied by up to this.
+    /// The number is divided or multiplied by up to this factor.
     Factor(f64),
-    /// Likewise, its odds.
+    /// The odds of a probability are divided or multiplied by up to this factor.
     Odds(f64),
-    /// By up to this either way.
+    /// The number moves by up to this amount either way.
     Shift(f64),
-    /// From 0 to twice its value.
+    /// The number ranges from 0 to twice its stated value.
     UpToDouble,
     /// Between the ends that the key's own documentation gives.
     Documented,
@@ -35,7 +35,7 @@ impl Spread {
     }
 }
 
-/// The range of some numbers, whose paths are patterns as in a question.
+/// The default plausible range of the numbers whose key paths match any pattern in `paths`.
 pub(super) struct DefaultRange {
     paths: &'static [&'static str],
     pub spread: Spread,
@@ -50,7 +50,7 @@ const fn range(
     DefaultRange { paths, spread, reason }
 }
 
-/// A number belongs to the first that claims it.
+/// The default plausible ranges. A number takes the first entry that matches its key.
 #[rustfmt::skip]
 const RANGES: &[DefaultRange] = &[
     range(Spread::Fixed, "Pledges, dues and tokens are known.",
@@ -91,7 +91,7 @@ const RANGES: &[DefaultRange] = &[
 
 const NO_SOURCE: &str = "No source.";
 
-/// The range of every other assumption.
+/// The range of every assumption that `RANGES` does not list.
 const USUAL: DefaultRange = range(Spread::Factor(2.0), NO_SOURCE, &[]);
 
 /// Returns the range of the assumption with this key.
@@ -100,5 +100,5 @@ pub(super) fn default_range(key: &str) -> &'static DefaultRange {
     RANGES.iter().find(claims).unwrap_or(&USUAL)
 }
 
-/// Factors that are at least 1.
+/// The keys of factors that may not be drawn below 1.
 pub(super) const AMPLIFIERS: [&str; 2] = ["value.alarm", "participation.rally"];

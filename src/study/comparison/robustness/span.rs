@@ -6,7 +6,7 @@ use folkmoot_base::math::{exp, ln};
 use folkmoot_base::written::Length;
 use folkmoot_model::scenario::Parameter;
 
-/// Returns the magnitude of a parameter.
+/// Returns a parameter's value as a plain number, share, days or rate per day, with that dimension.
 pub(super) fn magnitude_of(parameter: &Parameter) -> Option<(f64, Dimension)> {
     match parameter.unit.as_str() {
         "" => Some((parameter.number, Dimension::Plain)),
@@ -29,15 +29,15 @@ pub(super) enum Scale {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Span {
     pub scale: Scale,
-    /// At most 0, and at least 0.
+    /// The offsets of the lower end (at most 0) and the upper end (at least 0), on `scale`.
     pub offsets: [f64; 2],
 }
 
 impl Span {
     pub(crate) const NONE: Span = Span { scale: Scale::Linear, offsets: [0.0, 0.0] };
 
-    /// The range between two ends that enclose `stated`: on this scale if both lie on it, and
-    /// otherwise linear.
+    /// Returns the range between two ends that enclose `stated`. It uses a logarithmic `scale` if
+    /// both ends lie in its domain, and is otherwise linear.
     pub(crate) fn between(scale: Scale, stated: f64, ends: [f64; 2]) -> Span {
         let (scale, to): (Scale, fn(f64) -> f64) = match scale {
             Scale::Log if ends[0] > 0.0 => (scale, ln),
@@ -62,7 +62,7 @@ fn log_odds(share: f64) -> f64 {
     ln(share / (1.0 - share))
 }
 
-/// A place in a range.
+/// A position within the plausible range of an assumption.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Position {
     /// A share of the way from one end to the other.
@@ -81,9 +81,9 @@ pub(super) struct Number {
     pub span: Span,
     /// The least and the most that the scenario accepts.
     pub limits: [f64; 2],
-    /// It is a multiple of this: 1 for a count, a tick for a duration.
+    /// The step to which values are rounded: 1 for a count, a tick for a duration.
     pub step: Option<f64>,
-    /// Whether it is rounded to hundredths.
+    /// Whether the number is money, so that values below 1 are rounded to hundredths.
     pub is_money: bool,
 }
 
@@ -100,6 +100,7 @@ impl Number {
         if (exact - self.stated).abs() <= 1e-12 * self.stated.abs() {
             return self.stated;
         }
+
         let rounded = match self.step {
             Some(step) => (exact / step).round().max(1.0) * step,
             None if self.is_money && exact < 1.0 => (100.0 * exact).round().max(1.0) / 100.0,
@@ -108,7 +109,7 @@ impl Number {
         rounded.clamp(self.limits[0].min(self.stated), self.limits[1].max(self.stated))
     }
 
-    /// Returns the ends of its range, the lower first.
+    /// Returns the ends of the number's range, the lower first.
     pub(crate) fn ends(&self) -> [f64; 2] {
         let [one, other] = [-1.0, 1.0].map(|way| self.at(Position::FromStated(way)));
         [one.min(other), one.max(other)]
@@ -131,7 +132,7 @@ impl Number {
         }
     }
 
-    /// Returns a value for readers.
+    /// Formats a value of this number for readers, rounded and with its unit.
     pub(crate) fn shown(&self, value: f64) -> String {
         let digits = |value: f64| {
             let rounded =

@@ -11,7 +11,7 @@ use crate::runs::variants::{Halt, Variant};
 const RUNS_PER_STEP: u64 = 64;
 /// Steps of a search that succeeds: the end of the range, and two bisections.
 const STEPS_PER_SEARCH: usize = 3;
-/// Steps in all, which allow three tipping points.
+/// The most steps of all searches together, which allows three tipping points.
 const MAX_STEPS: usize = 3 * STEPS_PER_SEARCH;
 /// Within this part of the way to the end of the range, a tipping point is as good as the stated
 /// value.
@@ -44,8 +44,9 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// Notes the tipping point in `cause`, and returns the number of steps taken. A lead that is
-    /// too small as stated is followed to where it begins.
+    /// Bisects for the value of `assumption` at which the lead crosses its threshold, stores it in
+    /// `cause`, and returns the number of steps simulated. A lead that is too small as stated is
+    /// followed to where it begins.
     fn search(
         &self,
         finding: &StatedDifference,
@@ -60,7 +61,8 @@ impl Checker<'_> {
         let grows_with_value = stated.sign() * cause.correlation > 0.0;
         let goes_up = grows_with_value != leads_as_stated;
         let end = if goes_up == (value_at(1.0) > value_at(-1.0)) { 1.0 } else { -1.0 };
-        // Each is a way from the stated value, and the margin of the lead there.
+
+        // Each bracket holds a position relative to the stated value, and the lead's margin there.
         let mut near = (0.0, margin);
         let mut far = None::<(f64, f64)>;
         let mut n_steps = 0;
@@ -85,6 +87,7 @@ impl Checker<'_> {
                 None => break,
             }
         }
+
         cause.is_searched = true;
         if let Some(far) = far {
             let way = near.0 + (far.0 - near.0) * near.1 / (near.1 - far.1);
@@ -92,6 +95,7 @@ impl Checker<'_> {
             // A count cannot tip at a value that has just been seen not to.
             let is_short = (crossing - value_at(near.0)).abs() <= 0.0;
             let value = if is_short && number.step.is_some() { value_at(far.0) } else { crossing };
+
             let what = if leads_as_stated { "is gone" } else { "counts" };
             let beyond =
                 if is_reversed { " Within the plausible range it also reverses." } else { "" };
@@ -106,8 +110,9 @@ impl Checker<'_> {
         Ok(n_steps)
     }
 
-    /// Returns the difference at a way from the stated value; `None` if a scenario is invalid there,
-    /// or the metric has no value.
+    /// Simulates the difference with `assumption` moved to `way`, where 0 is the stated value and
+    /// -1 and 1 are the ends of its range. Returns `None` if a scenario is invalid there, or the
+    /// metric has no value.
     fn gap_at(
         &self,
         finding: &StatedDifference,

@@ -6,37 +6,37 @@ use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use serde::Serialize;
 
-/// The share of the sets in which a lead that holds is kept, less that in which it is reversed. A
-/// lead that just passes on the first alone, with some reversals, often fails in a larger sample.
+/// The least share of the sets in which a lead must be kept, net of reversals, in order to hold. A
+/// lead that just passes without netting its reversals often fails in a larger sample.
 const MIN_KEPT: f64 = 0.9;
 /// The share of the sets in which a side must lead, without the noise, to be ahead somewhere.
 const MIN_AHEAD: f64 = 0.1;
-/// The share of the variance between sets that the assumptions must explain before a difference that
-/// does not count as stated can depend on them. In 160 sets, luck alone hardly ever seems to explain
-/// so much.
+/// The share of the variance between sets that the assumptions must explain before a difference
+/// that does not count as stated can depend on them. In 160 sets, luck alone hardly ever seems to
+/// explain so much.
 const MIN_EXPLAINED: f64 = 1.0 / 3.0;
-/// The standard errors that the strongest of some sixty correlations seldom reaches by chance. In 160
-/// sets, that is a correlation of 0.25.
+/// The number of standard errors from which a correlation stands out. The strongest of some sixty
+/// correlations seldom reaches it by chance. In 160 sets, it is a correlation of 0.25.
 const MIN_SIGNIFICANT_ERRORS: f64 = 3.16;
 
 /// How far a difference between two rule sets survives other plausible assumptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// The same side leads in at least 90 % of the sets of assumptions, after taking off one set for
-    /// each in which the other side leads.
+    /// The same side leads in at least 90 % of the sets of assumptions, after taking off one set
+    /// for each in which the other side leads.
     Holds,
-    /// The lead is kept in fewer, or a lead in value does not outlast the start of the run; but the
-    /// other side is hardly ever ahead.
+    /// The lead is kept in too few sets of assumptions to hold, or a lead in value does not outlast
+    /// the start of the run; but the other side is hardly ever ahead.
     MayVanish,
     /// Each side is ahead under some assumptions.
     Depends,
-    /// Under the stated assumptions it is not significant, or below its threshold.
+    /// Under the stated assumptions the difference is not significant, or below its threshold.
     TooSmall,
 }
 
 impl Verdict {
-    /// Returns its name in tables and JSON, such as `may_vanish`.
+    /// Returns the verdict's name in tables and JSON, such as `may_vanish`.
     pub fn id(self) -> &'static str {
         match self {
             Verdict::Holds => "holds",
@@ -46,7 +46,8 @@ impl Verdict {
         }
     }
 
-    /// Returns its wording for a table whose metrics have no adjectives, such as `●●○ may differ`.
+    /// Returns the verdict's wording for a table whose metrics have no adjectives, such as `●●○ may
+    /// differ`.
     pub fn words(self) -> String {
         let words = match self {
             Verdict::Holds => "●●● differs",
@@ -57,7 +58,7 @@ impl Verdict {
         words.to_owned()
     }
 
-    /// Returns whether better knowledge of the assumptions could change it.
+    /// Returns whether better knowledge of the assumptions could change the verdict.
     pub fn is_unsettled(self) -> bool {
         matches!(self, Verdict::MayVanish | Verdict::Depends)
     }
@@ -67,16 +68,17 @@ impl Verdict {
 /// less the first, in the unit of the metric.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Robustness {
-    /// The verdict.
+    /// How far the difference survives the other assumptions.
     pub verdict: Verdict,
     /// The share of the sets in which the side that is ahead as stated leads by more than the
     /// threshold.
     pub kept: f64,
-    /// The share in which the other side does.
+    /// The share of the sets in which the side that is behind as stated leads by more than the
+    /// threshold.
     pub reversed: f64,
     /// The 10th percentile of the difference.
     pub low: f64,
-    /// The 90th.
+    /// The 90th percentile of the difference.
     pub high: f64,
     /// The number of sets in which the metric has a value.
     pub n: usize,
@@ -90,7 +92,7 @@ pub struct Robustness {
     #[serde(skip)]
     #[doc(hidden)]
     pub differences: Vec<f64>,
-    /// Whether each is above its threshold.
+    /// Whether each entry of `differences` exceeds its threshold, in either direction.
     #[serde(skip)]
     #[doc(hidden)]
     pub are_leads: Vec<bool>,
@@ -108,11 +110,11 @@ pub struct Robustness {
     pub reversed_without_noise: f64,
 }
 
-/// The value delivered once the start of a run no longer tells.
+/// The difference in value delivered in the second half of a run, when its start no longer matters.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct SecondHalf {
-    /// The mean difference over the sets, as a share of the first rule set's value; `None` if the run
-    /// is too short for its calendar.
+    /// The mean difference over the sets, as a share of the first rule set's value; `None` if the
+    /// run is too short for its calendar.
     pub change: Option<f64>,
 }
 
@@ -139,7 +141,7 @@ impl SecondHalf {
 pub struct Cause {
     /// The assumption, as a question.
     pub question: String,
-    /// The numbers that move together.
+    /// The key paths of the numbers that move together.
     pub paths: Vec<String>,
     /// The value that the scenario states.
     pub stated: f64,
@@ -154,7 +156,7 @@ pub struct Cause {
     pub tipping_point: Option<f64>,
     /// The tipping point in a sentence.
     pub text: Option<String>,
-    /// The fact that would settle it, as a question.
+    /// The fact that would settle the assumption, as a question.
     #[serde(skip)]
     #[doc(hidden)]
     pub fact_to_count: Option<String>,
@@ -165,9 +167,9 @@ pub struct Cause {
 pub(super) struct Gap {
     pub difference: f64,
     pub threshold: f64,
-    /// That of the difference; 0 if there is only one pair of runs.
+    /// The standard error of the difference; 0 if there is only one pair of runs.
     pub standard_error: f64,
-    /// Whether it is more than noise.
+    /// Whether the difference is more than simulation noise.
     pub is_clear: bool,
 }
 
@@ -223,7 +225,8 @@ fn share_led(gaps: &[Gap], sign: f64) -> f64 {
 }
 
 impl Robustness {
-    /// Judges a stated difference by those in other sets of assumptions; `None` without any.
+    /// Judges a stated difference by the differences in other sets of assumptions; `None` if
+    /// `others` is empty.
     pub(super) fn judge(stated: Gap, others: &[Gap]) -> Option<Robustness> {
         let differences: Vec<_> = others.iter().map(|gap| gap.difference).collect();
         let mut sorted = differences.clone();
@@ -276,7 +279,8 @@ impl Robustness {
         [self.kept, self.reversed].map(|share| (share * self.n as f64).round() as usize)
     }
 
-    /// Says `true in 29 of 160, reversed in 11`.
+    /// Words the evidence for the verdict, as in `true in 29 of 160, reversed in 11`, or the result
+    /// in the second half of the run if that decided the verdict.
     #[doc(hidden)]
     pub fn describe_counts(&self) -> String {
         if let Some(late) = self.second_half {
@@ -285,7 +289,7 @@ impl Robustness {
         format!("true in {}", self.describe_sets())
     }
 
-    /// Says `29 of 160, reversed in 11`.
+    /// Words the counts of sets that keep and reverse the lead: `29 of 160, reversed in 11`.
     #[doc(hidden)]
     pub fn describe_sets(&self) -> String {
         match self.counts() {
@@ -316,23 +320,23 @@ impl Robustness {
     }
 }
 
-/// The assumption whose true value would settle the most.
+/// The assumption whose true value would do most to settle the findings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FirstQuestion {
     /// The fact to count, or else the assumption, as a question.
     pub question: String,
-    /// Its numbers.
+    /// The key paths of the assumption's numbers.
     pub paths: Vec<String>,
-    /// The names of the unsettled findings that vary with it.
+    /// The names of the unsettled findings that vary with the assumption.
     pub findings: Vec<String>,
-    /// Whether it goes with one of them more closely than chance would.
+    /// Whether the assumption correlates with any finding more strongly than chance would explain.
     pub stands_out: bool,
 }
 
 impl FirstQuestion {
-    /// Chooses the assumption that explains most of the variation of these named findings: that with
-    /// the largest sum of squared rank correlations. `None` if all are settled, or if nobody can find
-    /// out what they vary with.
+    /// Chooses the assumption that explains most of the variation of these named findings, by the
+    /// sum of squared rank correlations. Returns `None` if all findings are settled, or if nobody
+    /// can find out what they vary with.
     #[doc(hidden)]
     pub fn of(findings: &[(String, &Robustness)]) -> Option<FirstQuestion> {
         let causes = || {
@@ -347,6 +351,7 @@ impl FirstQuestion {
             let same = causes().filter(|(_, it)| it.question == cause.question);
             same.map(|(_, it)| it.correlation * it.correlation).sum::<f64>()
         };
+
         let (_, best) = causes().max_by(|(_, a), (_, b)| explained(a).total_cmp(&explained(b)))?;
         let names = causes().filter(|(_, it)| it.question == best.question);
         let stands_out = findings.iter().any(|(_, found)| {
@@ -356,6 +361,7 @@ impl FirstQuestion {
                 .iter()
                 .any(|it| it.question == best.question && it.correlation.abs() >= least)
         });
+
         Some(FirstQuestion {
             question: best.fact_to_count.as_ref().unwrap_or(&best.question).clone(),
             paths: best.paths.clone(),

@@ -30,7 +30,7 @@ impl Shortlist {
         self.last_out.filter(|_| self.sets.len() == 1).map(|(row, _)| (self.sets[0], row))
     }
 
-    /// Returns `set` if it is left, and otherwise the first that is.
+    /// Returns `set` if it is on the shortlist, and otherwise the first rule set on the list.
     pub fn preferring(&self, set: usize) -> usize {
         if self.sets.contains(&set) { set } else { self.sets[0] }
     }
@@ -48,6 +48,7 @@ pub(super) fn eliminate(
 ) -> Shortlist {
     let mut shortlist =
         Shortlist { sets: (0..values.len()).collect(), unworkable: Vec::new(), last_out: None };
+
     let cost = |row: Criterion, set: usize| {
         values[set][row as usize].map(|value| if row.is_more_better() { -value } else { value })
     };
@@ -58,6 +59,7 @@ pub(super) fn eliminate(
     };
     let mean = |set: usize, row: Criterion| values[set][row as usize];
     let evidence = Evidence { is_behind: &is_behind, mean: &mean, fundings };
+
     let preconditions =
         [Criterion::Quorum, Criterion::Failed, Criterion::Value].map(|row| (row, true));
     for (row, is_precondition) in
@@ -79,6 +81,7 @@ pub(super) fn eliminate(
                 && holds(row, [set, leader])
                 && evidence.no_credit(Some(row), [leader, set]).is_none()
         };
+
         // From the worst to the best, so that the last one out is the runner-up.
         for (at, &(set, own)) in ranked.iter().enumerate().rev() {
             if ranked[..at].iter().any(|leader| is_beaten((set, own), *leader)) {
@@ -116,6 +119,7 @@ mod tests {
             )
             .winner()
         };
+
         let sets = [of(0.20, 3.0, 9.0), of(0.70, 5.0, 8.0), of(0.24, 4.0, 30.0)];
         assert_eq!(
             winner("power", &sets),
@@ -147,6 +151,7 @@ mod tests {
                 eliminate(Priorities::default(), &sets, &[], &|_, _, gap| gap > 0.1, &|_, _| true);
             (found.sets, found.unworkable)
         };
+
         assert_eq!(shortlist(&[(Failed, [0.0, 0.2])]), (vec![0], vec![(1, Failed)]));
         assert_eq!(shortlist(&[(Value, [10.0, 4.9])]), (vec![0], vec![(1, Value)]));
         assert_eq!(shortlist(&[(Value, [10.0, 5.0])]), (vec![1], vec![]), "half is enough");

@@ -65,7 +65,8 @@ impl Trials {
         comparison.findings([0, 1], scenarios, attack_clause(&scenarios).as_ref(), test)
     }
 
-    /// Adds the simulated sections to the form of these rule sets, with verdicts if there are `worlds`.
+    /// Adds the simulated sections to the form of these rule sets, with verdicts if there are
+    /// `worlds`.
     #[doc(hidden)]
     pub fn fill_in(
         &self,
@@ -91,8 +92,8 @@ impl Trials {
         }
     }
 
-    /// Returns the difference in a criterion, for the released rows that show it; `None` if no trial
-    /// has a value under both rule sets. `scenarios` are those of all rule sets.
+    /// Returns the difference in a criterion, for the released rows that show it; `None` if no
+    /// trial has a value under both rule sets. `scenarios` has the scenarios of all rule sets.
     #[doc(hidden)]
     pub fn criterion_difference(
         &self,
@@ -114,7 +115,8 @@ impl Trials {
         })
     }
 
-    /// As [`Trials::criterion_difference`], by the id of a metric.
+    /// Returns the difference between two rule sets in the metric `id`. Unlike
+    /// [`Trials::criterion_difference`], it does not decide credit.
     pub(crate) fn row_difference(
         &self,
         id: &str,

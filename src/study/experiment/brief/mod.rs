@@ -2,12 +2,26 @@
 //! would reverse that choice.
 //!
 //! ```text
-//!   rule sets as they are                  --> runs with common random numbers --> the leads
-//!   160 plausible sets of assumptions      --> the same, few                   --> verdicts, and the choice
-//!   every question halved and doubled      --> the same, fewer                 --> other choices? the whole table
-//!   those that seem to reverse it          --> the same, many                  --> switching values
-//!   every rule of the choice, there        --> the same, few, then many        --> a change that helps
+//!   rule sets as they are             --> paired runs         --> the leads
+//!   160 plausible sets of assumptions --> a few runs each     --> verdicts, and the choice
+//!   every question halved and doubled --> screening runs      --> other choices? the whole table
+//!   answers that seem to reverse it   --> many runs           --> switching values
+//!   every rule of the choice, there   --> few runs, then many --> a change that helps
 //! ```
+//!
+//! Start with `analyse_rule_sets` in this file, which takes these steps in order. `trial_runner`
+//! simulates the runs, always with common random numbers, and `trials` holds their values.
+//! `priority` orders the criteria, `elimination` applies them one by one, and `recommendation`
+//! decides which differences count and how sure the choice is. `robustness` adds the verdicts, and
+//! `findings` compares the same runs as `compare` does. The last three steps are in `appendix`,
+//! which only released outputs need.
+//!
+//! A *trial* is one run of a rule set. In the code, a `row` is a `Criterion` and a `set` is the
+//! index of a rule set. A *switch* is an assumption for which another answer changes the
+//! recommendation.
+//!
+//! Once the assumptions have been checked, only a lead that holds eliminates a rule set. At least
+//! one rule set always remains.
 //!
 //! # Source
 //! Switching values: HM Treasury, "The Green Book" (2022), 5.63 and 5.64.
@@ -52,34 +66,35 @@ use std::sync::atomic::AtomicBool;
 use trial_runner::TrialRunner;
 use trials::{PowerDetail, authority_of};
 
-/// What is compared, and how closely.
+/// The input of a brief's analysis: the rule sets and the numbers of runs.
 pub struct BriefRequest<'a> {
     /// The rule sets; all have the same seed.
     pub scenarios: &'a [Scenario],
-    /// The numbers of each.
+    /// The numeric parameters of each rule set.
     pub numbers: &'a [Vec<Parameter>],
-    /// Trials of each rule set.
+    /// The number of runs of each rule set.
     pub trials: u64,
-    /// Trials with each assumption moved; 0 leaves them as they are.
+    /// The number of screening runs for each changed assumption; 0 skips the screening.
     pub screened: u64,
-    /// Threads; they change nothing.
+    /// The number of threads; it does not affect the results.
     pub threads: usize,
 }
 
-/// What came out.
+/// The result of a brief's analysis: the runs, the recommendation, and the assumptions that would
+/// change it.
 #[derive(serde::Serialize)]
 pub struct Brief {
-    /// The rule sets as they are.
+    /// The runs of the rule sets under the stated assumptions.
     pub trials: Trials,
-    /// Which of them to choose.
+    /// The recommended rule set.
     pub choice: Recommendation,
-    /// By rule set and group, its share of the votes that have the last word on the first day,
-    /// counted by the money that is asked for, and of the cases in which a seat turns that vote.
+    /// By rule set and group, two shares in the final deciding stage on the first day: of the
+    /// votes, and of the Banzhaf power. Both are weighted by the money asked for.
     pub first_day: Vec<Vec<[Option<f64>; 2]>>,
     /// Every question that was varied, with the choice at each answer.
     pub asked: Vec<Inquiry>,
-    /// Those of which an answer turns the choice: what a board asks first, then what would cost
-    /// most.
+    /// The questions for which another answer changes the recommendation: a board's questions
+    /// first, then by the money at stake.
     pub switches: Vec<DecisiveAssumption>,
     /// A small change of the rule set to choose that makes it the choice in more cases; `None` if
     /// no single step does.
@@ -105,7 +120,8 @@ pub struct AnalysisOptions<'a> {
     pub checks_ranges: bool,
     /// Whether to search for [`Brief::attempt`], which takes runs of its own.
     pub finds_example: bool,
-    /// Is called once the honest runs are done, with the means to tabulate them.
+    /// Called when the honest runs are done, with a function that builds their table of who decides
+    /// what.
     pub on_honest_runs: &'a dyn Fn(&dyn Fn() -> Authority),
 }
 
@@ -117,33 +133,35 @@ impl AnalysisOptions<'_> {
     }
 }
 
-/// A question with its answers.
+/// A question about an assumption, with the results under each answer.
 #[derive(serde::Serialize)]
 pub struct Inquiry {
     /// The question.
     pub ask: String,
     /// A supposition, with `{}` for an answer.
     pub when: String,
-    /// Who asks it.
+    /// Who would ask the question, and could answer it.
     pub asker: Respondent,
-    /// Its answers in order, with what was assumed among them.
+    /// The result under each answer, in order, including the assumed answer.
     pub steps: Vec<AssumptionResult>,
 }
 
-/// A question on which the choice hangs.
+/// An assumption for which another answer changes the recommendation.
 #[derive(serde::Serialize)]
 pub struct DecisiveAssumption {
     /// The question.
     pub ask: String,
     /// A supposition, with `{}` for an answer.
     pub when: String,
-    /// Who asks it.
+    /// Who would ask the question, and could answer it.
     pub asker: Respondent,
-    /// Its answers in order, with what was assumed among them.
+    /// The result under each answer, in order, including the assumed answer.
     pub steps: Vec<AssumptionResult>,
-    /// The answer next to what was assumed that turns the choice.
+    /// The index in `steps` of the answer that changes the recommendation and is closest to the
+    /// assumed answer.
     pub nearest: usize,
-    /// Money that the choice of the page would lose more there than the better one.
+    /// How much more money the recommended rule set loses under the `nearest` answer than the rule
+    /// set that is then best.
     pub at_stake: f64,
     /// What was assumed, if that is one percentage: `60 %`.
     #[doc(hidden)]
@@ -154,42 +172,42 @@ pub struct DecisiveAssumption {
     pub singular: Option<(usize, String)>,
 }
 
-/// An answer.
+/// The results of the rule sets under one answer to a question about an assumption.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct AssumptionResult {
-    /// In words.
+    /// The answer in words, such as `half as often`.
     pub words: String,
-    /// Whether it is what the scenarios assume.
+    /// Whether this is the answer that the scenarios assume.
     pub assumed: bool,
-    /// The rule set to choose then.
+    /// The index of the rule set to choose under this answer.
     pub best: usize,
-    /// Means under each rule set.
+    /// The means of the criteria in `Criterion::ALL`, under each rule set.
     pub means: Vec<Means>,
-    /// Trials that they are over.
+    /// The number of trials behind the means.
     pub n: usize,
-    /// Whether the choice of the page surely loses more money than its
-    /// [reference](Recommendation::reference), by what matters.
+    /// Whether the recommended rule set loses significantly more money than its
+    /// [reference](Recommendation::reference), by more than half of the threshold.
     pub loses: bool,
     /// The criterion on which `best` wins; `None` if it ties with another rule set.
     pub decided_by: Option<Criterion>,
-    /// The leads that the page claims and that do not hold then.
+    /// The leads that the brief claims and that do not hold under this answer.
     pub lost_leads: Vec<LostLead>,
     /// The rows of [`Criterion::COMPARED`] under each rule set. Formal power may be a mean over
     /// fewer trials than `n`.
     #[serde(skip)]
     pub values: Vec<Values>,
-    /// Likewise, the rows of [`Criterion::EVERY`] that follow those.
+    /// The means of the criteria of [`Criterion::EVERY`] that `values` lacks, under each rule set.
     #[serde(skip)]
     pub further_values: Vec<Vec<Option<f64>>>,
 }
 
 impl AssumptionResult {
-    /// Returns the mean of a row under a rule set.
+    /// Returns the mean of a criterion under a rule set.
     pub fn value(&self, set: usize, row: Criterion) -> Option<f64> {
         *self.values[set].iter().chain(&self.further_values[set]).nth(row as usize)?
     }
 
-    /// Mean money taken under a rule set, major units.
+    /// Returns the mean money lost to theft and audit fees under a rule set, in major units.
     pub fn taken(&self, set: usize) -> f64 {
         self.means[set][Criterion::Taken as usize].unwrap_or(0.0)
     }
@@ -208,8 +226,8 @@ pub fn brief(
     brief_by_priority(request, Priorities::default(), stop, seen)
 }
 
-/// As [`brief`], but `priorities` decide the choice, both as assumed and under every other
-/// assumption.
+/// Runs the analysis as [`brief`] does, but `priorities` decide the choice, both as assumed and
+/// under every other assumption.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
@@ -227,7 +245,8 @@ pub fn brief_by_priority(
     ))
 }
 
-/// Runs the analysis.
+/// Runs the rule sets, recommends one, and searches for assumptions that would change the
+/// recommendation.
 pub(crate) fn analyse_rule_sets(
     request: &BriefRequest,
     options: AnalysisOptions,
@@ -241,6 +260,7 @@ pub(crate) fn analyse_rule_sets(
         request.scenarios.iter().map(final_say::first_day).collect();
     let deciding: Vec<Option<usize>> =
         first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
+
     let bytes =
         request.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
     let pool = Pool::start(request.threads, u64::MAX, bytes, stop)?;
@@ -279,6 +299,7 @@ pub(crate) fn analyse_rule_sets(
         [request.threads, 1].map(|threads| runner.reusing(request.scenarios, &trials, threads));
     let screening = Screening { request, baseline: &trials, pair, leads, runner: &serial };
     let answers = screening.answer_all(&questions, &pool, &mut || seen(all))?;
+
     let mut asked = Vec::new();
     let mut reversals = Vec::new();
     for (question, steps) in questions.into_iter().zip(answers) {
@@ -294,6 +315,7 @@ pub(crate) fn analyse_rule_sets(
     reversals.stable_sort_by(|(a, _), (b, _)| {
         a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake))
     });
+
     let sought = reversals
         .iter()
         .enumerate()
@@ -318,7 +340,8 @@ pub(crate) fn analyse_rule_sets(
     })
 }
 
-/// Returns the trials with their verdicts, the choice that follows from those, and the runs behind them.
+/// Runs the plausible sets of assumptions. Returns the trials with their verdicts, the
+/// recommendation that follows, and the runs behind the verdicts.
 fn judge_across_ranges(
     request: &BriefRequest,
     mut trials: Trials,
@@ -338,11 +361,11 @@ fn judge_across_ranges(
     Ok((trials, choice, Some(worlds)))
 }
 
-/// Switches for which a change of a rule is looked for.
+/// The most decisive assumptions for which a remedy is sought.
 const MAX_REVERSALS_TO_FIX: usize = 2;
 
-/// Whether a change is looked for that removes this switch: readers can judge it, and the money
-/// lost decides it.
+/// Returns whether to seek a remedy for the decisive assumption of rank `number`: it is among the
+/// first, readers can judge it, and a loss of money that counts decides it.
 fn needs_rule_change(number: usize, switch: &DecisiveAssumption, trials: &Trials) -> bool {
     let is_about_money = switch.steps[switch.nearest].decided_by == Some(Criterion::Taken);
     number < MAX_REVERSALS_TO_FIX
@@ -352,7 +375,7 @@ fn needs_rule_change(number: usize, switch: &DecisiveAssumption, trials: &Trials
 }
 
 impl Brief {
-    /// The switches for which a change of a rule was looked for.
+    /// Returns the decisive assumptions that qualify for the search for a remedy.
     pub fn sought(&self) -> impl Iterator<Item = &DecisiveAssumption> {
         let is_sought = |(number, switch): &(usize, &DecisiveAssumption)| {
             needs_rule_change(*number, switch, &self.trials)
@@ -361,10 +384,11 @@ impl Brief {
     }
 }
 
-/// Trials of an answer that seems to turn the choice, at most.
+/// The most trials of an answer that seems to change the recommendation.
 const MAX_ANSWER_REPLICATES: u64 = 400;
 
-/// The question, if an answer turns the choice, and the rule sets with the nearest one that does.
+/// Returns `question` as a decisive assumption if any answer makes another rule set than `best` the
+/// choice, with the scenarios of the nearest such answer.
 fn find_reversal(
     question: Assumption,
     steps: Vec<AssumptionResult>,

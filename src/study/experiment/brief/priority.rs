@@ -23,7 +23,7 @@ pub enum Priority {
 }
 
 impl Priority {
-    /// Returns the word for it in `--priority`.
+    /// Returns the priority's name in `--priority`.
     pub fn name(self) -> &'static str {
         match self {
             Priority::Power => "power",
@@ -33,7 +33,7 @@ impl Priority {
         }
     }
 
-    /// Returns its criteria, in the order in which they apply.
+    /// Returns the priority's criteria, in the order in which they apply.
     pub fn rows(self) -> &'static [Criterion] {
         match self {
             Priority::Power => &[Criterion::Power, Criterion::Autonomy, Criterion::Shortfall],
@@ -54,7 +54,8 @@ impl Priority {
         }
     }
 
-    /// Returns the criteria that are reported under it, but are not among those that it applies.
+    /// Returns the criteria that are reported under this priority, but are not among its deciding
+    /// `rows`.
     #[doc(hidden)]
     pub fn further_rows(self) -> &'static [Criterion] {
         match self {
@@ -94,6 +95,7 @@ impl Priorities {
         let refuse = |found: String, expected: &str, hint: &str| {
             refusal(Path::new("--priority"), found, expected, hint)
         };
+
         let mut named = Vec::new();
         for word in list.split(',').map(str::trim) {
             let Some(priority) = all.iter().find(|priority| priority.name() == word) else {
@@ -113,6 +115,7 @@ impl Priorities {
             }
             named.push(priority);
         }
+
         Ok(named.into_iter().rev().fold(all, Priorities::with_first))
     }
 
@@ -133,7 +136,7 @@ impl Priorities {
         self.iter().flat_map(|priority| priority.rows().iter().copied())
     }
 
-    /// Returns the 23 other orders, those that begin as this one does first.
+    /// Returns the 23 other orders of the priorities. Orders that begin like this one come first.
     pub fn others(self) -> impl Iterator<Item = Priorities> {
         (1..24).map(move |number: usize| {
             let mut left = self.0.to_vec();

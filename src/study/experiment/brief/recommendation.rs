@@ -11,15 +11,15 @@ use crate::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 
-/// Resamples of the trials.
+/// The number of bootstrap resamples that test whether a recommendation is sure.
 const N_RESAMPLES: u64 = 400;
 
-/// What is chosen, and how sure that is as far as luck goes.
+/// The recommended rule set, its runner-up, and whether simulation noise could change the choice.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct Recommendation {
-    /// The rule set; the first of several that tie.
+    /// The index of the recommended rule set; the first of several that tie.
     pub best: usize,
-    /// The next best.
+    /// The index of the runner-up.
     pub next: usize,
     /// Whether more trials would choose the same: 95 % of resamples do, if every difference above
     /// its threshold counts.
@@ -41,7 +41,8 @@ impl Trials {
     /// The fewest trials in which a difference can count.
     pub const FEWEST: usize = 20;
 
-    /// Returns the largest difference in a row that is too small to count, in the row's unit.
+    /// Returns a criterion's threshold: the largest difference that is too small to count, in its
+    /// unit.
     pub fn matters(&self, row: Criterion) -> f64 {
         let largest = |of: &dyn Fn(usize) -> f64| (0..self.sets()).map(of).fold(0.0, f64::max);
         row.threshold(match row {
@@ -97,7 +98,7 @@ impl Trials {
         orders.iter().map(|order| self.narrow_down(*order, &values, &counts)).collect()
     }
 
-    /// The rule set to choose.
+    /// Returns the recommendation that follows from these trials and their priorities.
     pub fn choice(&self) -> Recommendation {
         let shortlist = self.shortlist(self.priorities());
         let best = shortlist.sets[0];
@@ -138,26 +139,28 @@ impl Trials {
         (0..N_RESAMPLES).filter(chooses).count() as f64 / N_RESAMPLES as f64
     }
 
-    /// The first row of [`Criterion::ALL`], by priority, in which one rule set is better than
-    /// another by enough to decide.
+    /// Returns the first criterion of [`Criterion::ALL`], by priority, in which `one` is better
+    /// than `other` by more than the threshold.
     pub fn better_in(&self, [one, other]: [&Means; 2]) -> Option<Criterion> {
         let gap = |row: Criterion| Some((*other.get(row as usize)?)? - (*one.get(row as usize)?)?);
         self.priorities().rows().find(|row| gap(*row).is_some_and(|gap| gap > self.matters(*row)))
     }
 
-    /// The rule set to choose, where `set` is clearly worse than another; else `set`.
+    /// Returns `set` unless the criteria eliminate it, and otherwise the rule set to choose
+    /// instead.
     pub fn choice_but(&self, set: usize) -> usize {
         self.shortlist(self.priorities()).preferring(set)
     }
 
-    /// Whether more money is surely stolen under one rule set than under another, by half of what
-    /// matters or more.
+    /// Returns whether the first rule set loses significantly more money to theft than the second,
+    /// by more than half of the threshold.
     pub fn loses(&self, pair: [usize; 2]) -> bool {
         self.surely_more(Criterion::Taken, pair)
             .is_some_and(|more| more > self.matters(Criterion::Taken) / 2.0)
     }
 
-    /// Whether two rule sets surely differ in a row, by what matters.
+    /// Returns whether either rule set leads in a criterion significantly, beyond the threshold and
+    /// with credit.
     pub fn is_apart(&self, row: Criterion, [one, other]: [usize; 2]) -> bool {
         self.clearly_worse(row, [one, other])
             .or_else(|| self.clearly_worse(row, [other, one]))
@@ -170,7 +173,7 @@ impl Trials {
         self.significant_lag(row, [of, than]).filter(|_| self.no_credit(row, [than, of]).is_none())
     }
 
-    /// As [`Trials::surely_worse`], if the difference is also large enough to count.
+    /// Returns the gap of [`Trials::surely_worse`] if it also exceeds the criterion's threshold.
     pub fn clearly_worse(&self, row: Criterion, pair: [usize; 2]) -> Option<f64> {
         self.surely_worse(row, pair).filter(|gap| *gap > self.matters(row))
     }
@@ -207,9 +210,9 @@ impl Trials {
         hardly_ever_has_quorum(self.typical(set, Criterion::Quorum))
     }
 
-    /// Returns whether pages may speak of a criterion. Some are easily misread, or pool kinds of
-    /// decision by their number, and are in tables and JSON only. [`Criterion::Quorum`] matters only
-    /// where it puts a rule set out.
+    /// Returns whether pages may show a criterion. Some criteria are easily misread, or pool kinds
+    /// of decision by their number, and are in tables and JSON only. [`Criterion::Quorum`] matters
+    /// only where it puts a rule set out.
     #[doc(hidden)]
     pub fn is_for_pages(&self, row: Criterion) -> bool {
         match row {
@@ -251,8 +254,8 @@ impl Trials {
         (0..self.sets()).any(|one| (0..one).any(|other| is_open([one, other])))
     }
 
-    /// How much more of a row one rule set has than another, where that is surely so; `None` where
-    /// it is not.
+    /// Returns by how much a criterion is higher under rule set `of` than under `than`; `None`
+    /// unless it is significantly higher.
     pub fn surely_more(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
         significant_increase(&self.apart(row, [than, of])?)
     }

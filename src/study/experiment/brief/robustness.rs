@@ -15,16 +15,16 @@ use folkmoot_model::metrics::{Unit, is_formal_power};
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-/// A set of assumptions has up to three samples of each rule set. First come all of the scenarios as
-/// they are; these are the places of the other two parts.
+/// The position of the criteria's samples in a set of assumptions. A set has up to three blocks,
+/// each with a sample of every rule set: the runs as measured, the criteria, and the honest runs.
 const CRITERIA_PART: usize = 1;
 pub(super) const HONEST_PART: usize = 2;
 
-/// What the sets of assumptions showed.
+/// The verdicts and recommendations across the plausible sets of assumptions.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Verdicts {
     coverage: Coverage,
-    /// By the id of a metric, and a pair of rule sets in their order.
+    /// Each verdict, with the id of its metric and its pair of rule sets, the lower index first.
     found: Vec<(String, [usize; 2], Robustness)>,
     /// The rule set that each set of assumptions would choose, under each order of the priorities.
     choices: Vec<(Priorities, usize)>,
@@ -48,8 +48,8 @@ impl RangeRunner<'_> {
         self.with_checker(trials, &mut |checker| checker.run_worlds(SampleSize::USUAL, done))
     }
 
-    /// Adds a few tipping points to the verdicts on a pair, for these rows by importance; `None` if
-    /// it was stopped.
+    /// Adds a few tipping points to the verdicts on a pair of rule sets. `rows` are the criteria to
+    /// search, the most important first. Returns `None` if the stop flag was set.
     ///
     /// # Errors
     /// If the machine has no room for the runs.
@@ -88,7 +88,8 @@ impl RangeRunner<'_> {
                 batch.metrics.is_none_or(|ids| ids.iter().any(|id| is_formal_power(id)));
             let power = if needs_power { PowerDetail::TopMember } else { PowerDetail::Omitted };
             let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario);
-            // A tipping point is about one criterion, and a set of assumptions about the findings too.
+            // A tipping point is about one criterion, and a set of assumptions about the findings
+            // too.
             let keeps_runs = batch.metrics.is_none();
             let runner = TrialRunner { keeps_runs, ..trials.runner(batch.threads, stop) };
             let Trials { samples, runs, .. } =
@@ -128,14 +129,15 @@ impl Trials {
         self.verdicts = Some(Verdicts { coverage: worlds.coverage(), found, choices });
     }
 
-    /// Returns the id under which a criterion gets its tipping point. Pages speak of the scope, where
-    /// there is one.
+    /// Returns the id of the metric under which a criterion gets its tipping point. Pages report on
+    /// the scope, where there is one.
     fn searched_id(&self, row: Criterion) -> &str {
         let scoped = row.in_scope().map(ScopeMetric::id);
         self.scope_ids().find(|id| Some(*id) == scoped.as_deref()).unwrap_or(row.metric_id())
     }
 
-    /// Returns the label of a criterion, and its tipping point in a sentence; `None` if none was found.
+    /// Returns the label of a criterion, and its tipping point in a sentence; `None` if none was
+    /// found.
     #[doc(hidden)]
     pub fn describe_tipping_point(
         &self,

@@ -26,7 +26,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
-/// What an attack takes, and what it costs in people.
+/// The ids of the metrics of what an attack takes, and what it costs in people.
 const THEFT_METRICS: [&str; 9] = [
     id::EXITS,
     id::MONEY_DIVERTED,
@@ -50,13 +50,15 @@ pub(crate) struct Measures {
     has_honest_block: bool,
     /// The ids of the findings on the scope.
     pub of_scope: Vec<String>,
-    /// Whether [`Criterion::Wait`] is about one of several kinds, which the rule sets decide differently.
+    /// Whether [`Criterion::Wait`] is about one of several kinds, which the rule sets decide
+    /// differently.
     pub is_wait_named: bool,
     /// Whether the wait over all kinds has a meaning: they move money, or there is only one.
     pub pools_waits: bool,
     /// Whether the end of a run can explain a lead.
     pub has_long_cycle: bool,
-    /// Whether only [`THEFT_METRICS`] come from runs with the attack, and all others from honest ones.
+    /// Whether only [`THEFT_METRICS`] come from runs with the attack, and all other metrics from
+    /// honest runs.
     keeps_thefts_apart: bool,
     /// Whether the attack does nothing but steal, and the rules have a meaning without it.
     is_theft: bool,
@@ -98,6 +100,7 @@ impl<'a> TrialRunner<'a> {
         let is_wait_named = wait.as_ref().is_some_and(|(_, id)| role(id) != Role::Other);
         let attacks = rule_sets.iter().filter_map(|it| it.organisation.adversary.as_ref());
         let roles: Vec<_> = attacks.flat_map(|it| &it.plan).map(|step| step.role()).collect();
+
         let measures = Measures {
             waits: waits_by_kind(&Vec::from_iter(rule_sets))
                 .into_iter()
@@ -115,6 +118,7 @@ impl<'a> TrialRunner<'a> {
                 && !roles.contains(&attack::Role::Nuisance)
                 && rule_sets.iter().all(|it| without_attack(it).is_some()),
         };
+
         TrialRunner {
             wait,
             measures,
@@ -126,16 +130,16 @@ impl<'a> TrialRunner<'a> {
         }
     }
 
-    /// Returns a runner that measures a theft in runs of its own, and all else with nobody dishonest. An
-    /// attack that obstructs shows in the other criteria, so it stays in them.
+    /// Returns a runner that measures a theft in runs of its own, and all else with nobody
+    /// dishonest. An attack that obstructs shows in the other criteria, so it stays in their runs.
     pub(crate) fn with_thefts_apart(mut self, rule_sets: &[Scenario]) -> Self {
         self.measures.has_honest_block = honest_rule_sets(rule_sets).is_some();
         self.measures.keeps_thefts_apart = self.measures.is_theft;
         self
     }
 
-    /// Returns a runner of the criteria alone with so many threads, which takes the runs of these rule
-    /// sets from their `trials`.
+    /// Returns a runner that measures only the criteria, and reuses the runs in `trials` for any
+    /// scenario among `rule_sets`.
     pub(crate) fn reusing(
         &self,
         rule_sets: &'a [Scenario],
@@ -150,7 +154,8 @@ impl<'a> TrialRunner<'a> {
         }
     }
 
-    /// Returns the first so many metrics of these replicates, if they have been run.
+    /// Returns `metrics` for these replicates of `scenario` from the known trials; `None` if they
+    /// must be simulated.
     fn known_sample(
         &self,
         scenario: &Scenario,
@@ -177,7 +182,8 @@ impl<'a> TrialRunner<'a> {
         self.run_watched(Vec::from_iter(scenarios), replicates, power, &|_| ())
     }
 
-    /// As [`TrialRunner::run`], and calls `on_honest` with the honest runs before it makes any other.
+    /// Runs the trials as [`TrialRunner::run`] does, and calls `on_honest` with the honest runs
+    /// before making any others.
     pub(super) fn run_watched(
         &self,
         scenarios: Vec<&Scenario>,
@@ -249,6 +255,7 @@ impl<'a> TrialRunner<'a> {
             .chain(self.measures.waits.iter().chain(&self.measures.of_scope).map(String::as_str))
             .map(str::to_owned)
             .collect();
+
         if power == PowerDetail::ByGroup {
             let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
             let first_days =
@@ -305,6 +312,7 @@ impl<'a> TrialRunner<'a> {
                 .flat_map(|sample| &mut sample.runs)
                 .for_each(|(_, values)| values[Criterion::Power as usize] = None);
         }
+
         let fundings = scenarios.into_iter().map(Funding::of).collect();
         Ok(Trials {
             samples,
@@ -319,8 +327,8 @@ impl<'a> TrialRunner<'a> {
     }
 }
 
-/// Returns the honest samples, with the metrics of theft from the runs under attack. The criteria are
-/// defined on these; findings never mix the two.
+/// Returns the honest samples, with the metrics of theft from the runs under attack. The criteria
+/// are defined on these mixed samples; findings never mix the two.
 fn splice_thefts(runs: &Samples) -> Vec<Sample> {
     let mut samples = runs.honest.clone();
     for (sample, attacked) in samples.iter_mut().zip(&runs.stated) {
@@ -336,8 +344,9 @@ fn splice_thefts(runs: &Samples) -> Vec<Sample> {
     samples
 }
 
-/// Returns the name of the kind of decision whose wait the rule sets are about, and the id of that wait:
-/// of those that are decided differently, the first that moves no money, or else the only one.
+/// Returns the name of the kind of decision whose wait the rule sets are about, and the id of that
+/// wait. Among the kinds that they decide differently, this is the first that moves no money, or
+/// else the only one.
 fn changed_wait_metric(scenarios: &[Scenario]) -> Option<(String, String)> {
     let place =
         |scenario: &Scenario, name: &str| scenario.kinds.iter().position(|it| it.name == name);

@@ -22,7 +22,7 @@ use std::sync::atomic::AtomicBool;
 /// The runs of several rule sets with common random numbers.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
 pub struct Trials {
-    /// One per rule set; its first metrics are the criteria.
+    /// The sample of each rule set, whose first metrics are the criteria.
     #[serde(rename = "by_rule_set", serialize_with = "serialize_rows")]
     pub(super) samples: Vec<Sample>,
     /// By rule set and group, the id of the group's share of decisive votes.
@@ -33,10 +33,10 @@ pub struct Trials {
     pub(super) wait: Option<(String, String)>,
     #[serde(skip)]
     pub(super) priorities: Priorities,
-    /// One per rule set.
+    /// The funding of each rule set, for deciding which leads earn credit.
     #[serde(skip)]
     pub(super) fundings: Vec<Funding>,
-    /// `None` unless the plausible assumptions were checked.
+    /// The verdicts on the differences; `None` unless the plausible assumptions were checked.
     #[serde(skip)]
     pub(super) verdicts: Option<Verdicts>,
     #[serde(skip)]
@@ -49,9 +49,9 @@ pub struct Trials {
 /// The metrics as they were measured, in one sample for each rule set.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Samples {
-    /// Of the scenarios as they are, with any attack.
+    /// The samples of the scenarios as they are, with any attack.
     pub stated: Vec<Sample>,
-    /// With nobody dishonest; empty unless such runs were made besides.
+    /// The samples with nobody dishonest; empty unless such runs were made besides.
     pub honest: Vec<Sample>,
 }
 
@@ -60,7 +60,7 @@ pub(super) struct Samples {
 pub(crate) enum PowerDetail {
     /// [`Criterion::Power`] has no value.
     Omitted,
-    /// Every row has a value.
+    /// The strongest member's power is measured, so every criterion has a value.
     TopMember,
     /// The power of each group too. Such trials can be extended only by others of this kind.
     ByGroup,
@@ -69,7 +69,8 @@ pub(crate) enum PowerDetail {
 /// The metric of the money that was paid in.
 pub(super) const PAID_IN_METRIC: &str = id::MONEY_PAID_IN;
 
-/// The metrics of recovery and of what controls and decisions cost, which every trial measures besides the rows.
+/// The metrics of recovered money and of what controls and decisions cost, which every trial
+/// measures besides the criteria.
 pub(super) const CONTROL_METRICS: [&str; 9] = [
     id::MONEY_RECOVERED,
     id::CONTROL_COST,
@@ -100,10 +101,11 @@ impl Trials {
         unless_interrupted(runner.run(scenarios, trials, PowerDetail::ByGroup))
     }
 
-    /// As [`Trials::run`] for one scenario, from runs that the caller makes and can watch.
+    /// Builds trials as [`Trials::run`] does, for one scenario, from runs that the caller makes and
+    /// can watch.
     ///
     /// # Errors
-    /// Those of `run`.
+    /// Any error that the callback `run` returns.
     #[doc(hidden)]
     pub fn of_runs(scenario: &Scenario, run: MakeRuns) -> Result<Option<Trials>, Error> {
         let never = AtomicBool::new(false);
@@ -137,7 +139,7 @@ impl Trials {
         Trials { samples, decisive_ids, fundings, measures, runs, ..Trials::default() }
     }
 
-    /// Returns a runner whose trials measure what these do.
+    /// Returns a runner that measures the same metrics as these trials.
     pub(super) fn runner<'a>(&self, n_threads: usize, stop: &'a AtomicBool) -> TrialRunner<'a> {
         let wait = self.wait.clone();
         let priorities = self.priorities;
@@ -152,7 +154,8 @@ impl Trials {
         }
     }
 
-    /// Returns other trials of the same rule sets.
+    /// Returns trials of the same rule sets and priorities that hold `samples` instead, without
+    /// verdicts.
     pub(super) fn with_samples(&self, samples: Vec<Sample>) -> Trials {
         let priorities = self.priorities;
         let fundings = self.fundings.clone();
@@ -220,17 +223,17 @@ impl Trials {
         }
     }
 
-    /// Trials of each rule set.
+    /// Returns the number of trials of each rule set.
     pub fn n(&self) -> usize {
         self.samples.first().map_or(0, |sample| sample.runs.len())
     }
 
-    /// Rule sets.
+    /// Returns the number of rule sets.
     pub fn sets(&self) -> usize {
         self.samples.len()
     }
 
-    /// The values of a row under a rule set, of those trials that have one.
+    /// Returns a criterion's values under a rule set, skipping trials that have none.
     pub fn values(&self, set: usize, row: Criterion) -> Vec<f64> {
         self.samples[set].values(row.metric_id())
     }
@@ -253,17 +256,18 @@ impl Trials {
             .then(|| self.samples[a].difference(&self.samples[b], id, Kind::Mean, super::LEVEL))?
     }
 
-    /// The value of a row in a trial under a rule set.
+    /// Returns a criterion's value in one trial of a rule set.
     pub fn value(&self, set: usize, trial: usize, row: Criterion) -> Option<f64> {
         self.samples[set].runs[trial].1[row as usize]
     }
 
-    /// The mean of a row under a rule set; `None` without any.
+    /// Returns a criterion's mean under a rule set; `None` if no trial has a value.
     pub fn typical(&self, set: usize, row: Criterion) -> Option<f64> {
         mean(&self.values(set, row))
     }
 
-    /// What is typical of the rows of [`Criterion::ALL`] over these trials, by rule set.
+    /// Returns the means of the criteria in [`Criterion::ALL`] over the trials with these indices,
+    /// by rule set.
     pub fn means(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<Means> {
         self.all_values(trials)
             .iter()
@@ -271,7 +275,7 @@ impl Trials {
             .collect()
     }
 
-    /// What is typical of every row over these trials, by rule set.
+    /// Returns the mean of every criterion over the trials with these indices, by rule set.
     pub(super) fn all_values(
         &self,
         trials: impl Iterator<Item = usize> + Clone,
@@ -282,7 +286,7 @@ impl Trials {
         (0..self.sets()).map(|set| EVERY_CRITERION.map(|row| mean(&values(set, row)))).collect()
     }
 
-    /// Mean money that was paid in under a rule set.
+    /// Returns the mean money that was paid in under a rule set.
     pub fn paid_in(&self, set: usize) -> f64 {
         mean(
             &self.samples[set]
@@ -293,8 +297,8 @@ impl Trials {
         .unwrap_or(0.0)
     }
 
-    /// Mean share of decisions that would have gone another way without a group, by its number;
-    /// `None` where no trial has a value.
+    /// Returns the mean share of decisions that would have gone another way without the group at
+    /// index `group`; `None` if no trial has a value.
     pub fn turned(&self, set: usize, group: usize) -> Option<f64> {
         mean(&self.samples[set].values(&self.decisive_ids[set][group]))
     }
@@ -339,8 +343,8 @@ impl Trials {
         trials
     }
 
-    /// The second rule set less the first, trial by trial; `None` where no trial has a value under
-    /// both.
+    /// Returns the paired difference in a criterion, rule set `b` less `a`; `None` if no trial has
+    /// a value under both.
     pub fn apart(&self, row: Criterion, [a, b]: [usize; 2]) -> Option<Paired> {
         self.samples[a].difference(&self.samples[b], row.metric_id(), Kind::Mean, super::LEVEL)
     }

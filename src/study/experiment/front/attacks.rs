@@ -7,7 +7,8 @@ use folkmoot_base::units::Money;
 use folkmoot_model::attack::{Move, Role};
 use folkmoot_model::scenario::{Kind, NONE, Scenario};
 
-/// The share of such a request that is stolen, unless the plan has a steady theft of its own.
+/// The share that is stolen of a request at a cost limit, unless the plan has a steady theft of its
+/// own.
 const DIVERTED: f64 = 0.5;
 
 /// An attack, as edits of the scenario.
@@ -29,6 +30,7 @@ pub(super) fn attacks(scenario: &Scenario) -> Vec<(Attack, Scenario)> {
         _ => None,
     });
     let diverted = format::plain(own_share.unwrap_or(DIVERTED), 6);
+
     let at_limit = |kind: &Kind, limit: Money| {
         let theft = format!(
             "{{ self_deal = {{ sum = {}, diverted = {diverted}, every = \"7 days\" }} }}",
@@ -40,6 +42,7 @@ pub(super) fn attacks(scenario: &Scenario) -> Vec<(Attack, Scenario)> {
         let variant = Variant::new(scenario, &edits)?;
         Some((Attack { words, edits }, variant.scenario))
     };
+
     let paying = scenario.kinds.iter().filter(|kind| kind.pays_out);
     let at_limits = paying.flat_map(|kind| {
         cost_limits(scenario, kind).into_iter().filter_map(|limit| at_limit(kind, limit))

@@ -5,10 +5,10 @@ use crate::comparison::robustness::is_below;
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Length, Scenario};
 
-/// A rule set with its means.
+/// A rule set that the search has measured, with its gains over the present rules.
 pub(super) struct Candidate {
     pub change: Amendment,
-    /// The single changes that it is made of.
+    /// The indices of the single changes that the candidate combines.
     pub parts: Vec<usize>,
     pub scenario: Scenario,
     /// By goal, its gain over the present rules, in thresholds.
@@ -47,29 +47,33 @@ fn lies_between(scenario: &Scenario, cut: &Amendment, change: &Amendment) -> boo
     length(shortest) < length(shorter) && length(shorter) < length(&stated.shown())
 }
 
-/// Returns whether the first is better by a threshold in one goal, and worse by one in none.
+/// Returns whether the gains `one` dominate `other`: better by more than a threshold in some goal,
+/// and worse by more than a threshold in none.
 pub(super) fn beats(one: &[f64], other: &[f64]) -> bool {
     let gaps = || one.iter().zip(other).map(|(one, other)| one - other);
     gaps().any(|gap| gap > 1.0) && gaps().all(|gap| gap >= -1.0)
 }
 
 impl Candidate {
-    /// The largest gain, less the other goals' losses.
+    /// Returns the candidate's score for ranking: its largest gain less half of all its losses, in
+    /// thresholds.
     pub(crate) fn promise(&self) -> f64 {
         let best = self.gains.iter().copied().fold(0.0, f64::max);
         best + self.gains.iter().map(|gain| gain.min(0.0)).sum::<f64>() / 2.0
     }
 }
 
-/// Returns the place of the most promising single change that beats the present rules, which come first.
+/// Returns the index of the most promising single change that beats the present rules, which are
+/// the first entry of `all`.
 pub(super) fn plainest_gain(all: &[Candidate]) -> Option<usize> {
     let gains = (1..all.len())
         .filter(|at| all[*at].parts.len() == 1 && beats(&all[*at].gains, &all[0].gains));
     gains.max_by(|a, b| all[*a].promise().total_cmp(&all[*b].promise()))
 }
 
-/// Returns the places of at most so many candidates that no other beats. Of equals, the one with
-/// the fewest changes stays. The best in each goal come first, then the most promising.
+/// Returns the indices of at most `most` candidates that no other beats. Among equals, the
+/// candidate with the fewest changes stays. The best in each goal come first, then the most
+/// promising.
 pub(super) fn front(all: &[Candidate], most: usize) -> Vec<usize> {
     let is_unbeaten = |at: &usize| all.iter().all(|other| !beats(&other.gains, &all[*at].gains));
     let mut unbeaten: Vec<_> = (0..all.len()).filter(is_unbeaten).collect();
@@ -77,6 +81,7 @@ pub(super) fn front(all: &[Candidate], most: usize) -> Vec<usize> {
     unbeaten.stable_sort_by(|a, b| {
         all[*a].parts.len().cmp(&all[*b].parts.len()).then(total(b).total_cmp(&total(a)))
     });
+
     let mut members: Vec<usize> = Vec::new();
     for at in unbeaten {
         let differs = |other: &usize| {
@@ -88,6 +93,7 @@ pub(super) fn front(all: &[Candidate], most: usize) -> Vec<usize> {
         };
         members.extend(members.iter().all(differs).then_some(at));
     }
+
     let best_in = |goal: usize| {
         members.iter().copied().max_by(|a, b| all[*a].gains[goal].total_cmp(&all[*b].gains[goal]))
     };

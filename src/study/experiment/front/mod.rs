@@ -1,7 +1,8 @@
-//! Searches for the rule sets that no other beats in power balance, throughput and loss.
+//! Searches for the Pareto front: the rule sets that no other beats in power balance, throughput
+//! and loss.
 //!
 //! ```text
-//!   single changes, then combinations with the front, a few runs each --> at most eight finalists
+//!   single changes, then combinations with the front, a few runs each --> a few finalists
 //!   --> 200 fresh runs each --> the front again --> a verdict on each goal across the assumptions
 //! ```
 //!
@@ -49,14 +50,14 @@ pub const FINAL_RUNS: u64 = 200;
 /// The usual number of runs of each candidate in the screening.
 #[doc(hidden)]
 pub const SCREENING_RUNS: u64 = 16;
-/// The worst attacks on a finalist that are repeated under other assumptions.
+/// The number of a finalist's worst attacks that are repeated under other assumptions.
 const MAX_REPEATED_ATTACKS: usize = 2;
 
-/// What is searched.
+/// The input of `search`: a scenario, the goals, and the rules that must stay.
 #[derive(Clone, Copy)]
 pub struct FrontRequest<'a> {
     pub scenario: &'a Scenario,
-    /// What [`goals`] returns.
+    /// The metrics to optimise, as [`goals`] returns them.
     pub goals: &'a [Column],
     /// Paths of the rules that are not open to change.
     pub kept: &'a [String],
@@ -69,7 +70,7 @@ pub struct FrontRequest<'a> {
 pub struct Front {
     pub present: Finalist,
     pub is_present_on_front: bool,
-    /// Those with a gain that holds come first.
+    /// The changed rule sets on the front. Those with a gain that holds come first.
     pub members: Vec<Finalist>,
     pub n_screened: usize,
     /// Candidates that were dropped because they leave more undecided, or deliver under half.
@@ -78,16 +79,17 @@ pub struct Front {
     pub coverage: Option<Coverage>,
 }
 
-/// A rule set on the fresh runs.
+/// A rule set that passed the screening, with its results on fresh runs.
 pub struct Finalist {
     pub change: Amendment,
     pub scenario: Scenario,
-    /// The loss is that under the worst attack; all else is measured with nobody dishonest.
+    /// The summary of each metric, by id. The loss is measured under the worst attack, and all else
+    /// with nobody dishonest.
     pub summaries: BTreeMap<String, Summary>,
     pub worst_attack: Option<String>,
-    /// By goal, its difference from the present rules, and the verdict on that.
+    /// For each goal, the difference from the present rules and its verdict.
     pub effects: Vec<(Option<Paired>, Option<Robustness>)>,
-    /// Whether it has a gain that holds.
+    /// Whether the rule set has a gain that holds under other assumptions.
     pub is_confirmed: bool,
 }
 
@@ -110,9 +112,9 @@ fn threshold_of(goal: &Column) -> Threshold {
 
 /// The runs of a rule set.
 struct Measurement {
-    /// With nobody dishonest, except for the loss under the worst attack.
+    /// The runs with nobody dishonest, except that the loss comes from the worst attack.
     sample: Sample,
-    /// The worst first.
+    /// The attacks that were tried, the one with the largest mean loss first.
     attacks: Vec<Attack>,
 }
 
@@ -126,15 +128,18 @@ impl Measurement {
         threads: usize,
         stop: &AtomicBool,
     ) -> Result<Measurement, Halt> {
-        // The loss comes first: the attacked runs measure it alone, and replace it in the honest ones.
+        // The loss comes first: the attacked runs measure it alone, and replace it in the honest
+        // ones.
         let mut metrics = [NET_LOSS, POWER, VALUE, WAIT, OPEN].map(str::to_owned).to_vec();
         metrics.extend(further.iter().filter(|id| *id != POWER).cloned());
+
         let edits = ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()));
         let honest =
             scenario.organisation.adversary.as_ref().and_then(|_| Variant::new(scenario, &edits));
         let honest = honest.as_ref().map_or(scenario, |variant| &variant.scenario);
         let evaluator = Evaluator { metrics: &metrics, threads, stop };
         let mut sample = evaluator.run(vec![honest], replicates.clone(), || ())?.remove(0);
+
         let apply = |attack: &Attack| {
             Some((attack.clone(), Variant::new(scenario, &attack.edits)?.scenario))
         };
@@ -143,6 +148,7 @@ impl Measurement {
         let attacked = attacks.iter().map(|(_, scenario)| scenario).collect();
         let losses =
             Evaluator { metrics: &metrics[..1], ..evaluator }.run(attacked, replicates, || ())?;
+
         let mut ranked: Vec<_> =
             attacks.into_iter().map(|(attack, _)| attack).zip(losses).collect();
         let loss = |sample: &Sample| mean(&sample.values(NET_LOSS)).unwrap_or(0.0);
@@ -175,6 +181,7 @@ pub fn search(
         let hint = "`folkmoot check FILE --resolved` shows the paths, such as `decisions.operational.route.review`";
         return Err(refusal("--keep".as_ref(), format!("`{path}`"), "the path of a rule", hint));
     }
+
     if !request.kept.is_empty()
         && candidates::open_changes(request.scenario, request.kept).is_empty()
     {
@@ -187,6 +194,7 @@ pub fn search(
             "keep fewer rules, or narrower paths",
         ));
     }
+
     let done = &mut || seen(MAX_CANDIDATES + MAX_FINALISTS + 2 + SampleSize::SEARCH.n_worlds);
     unless_interrupted(
         Screening::run(request, stop, done).and_then(|found| confirm(request, found, stop, done)),
@@ -204,8 +212,10 @@ fn confirm(
         screening;
     let chosen =
         front(&candidates, MAX_FINALISTS + 1).into_iter().filter(|at| *at > 0).take(MAX_FINALISTS);
-    // A package that leads on few runs may have a price after all, and must not hide a plain gain.
+    // A package that leads on few runs may have a drawback after all, and must not hide a plain
+    // gain.
     let chosen: Vec<_> = chosen.chain(candidates::plainest_gain(&candidates)).collect();
+
     let mut finalists = Vec::new();
     let mut measured = Vec::<Measurement>::new();
     for (_, candidate) in
@@ -239,6 +249,7 @@ fn confirm(
         }
         measured.push(found);
     }
+
     let mut members = front(&finalists, usize::MAX);
     let is_present_on_front = members.contains(&0);
     members.retain(|at| *at > 0);
@@ -281,6 +292,7 @@ fn judge(
         };
         batch.scenarios.iter().map(sample).collect()
     };
+
     let scenarios: Vec<_> = sets.iter().map(|(candidate, _)| candidate.scenario.clone()).collect();
     let checker =
         Checker { scenarios: &scenarios, measure: &measure, threads: request.threads, stop };
@@ -298,6 +310,7 @@ fn judge(
     };
     let worlds =
         (sets.len() > 1).then(|| checker.run_worlds(SampleSize::SEARCH, done)).transpose()?;
+
     let finalist = |(set, (candidate, found)): (usize, &(&Candidate, &Measurement))| {
         let effect = |goal: &Column| {
             let finding = finding(set, goal);

@@ -11,18 +11,19 @@ use folkmoot_model::metrics::Column;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
-/// The most candidates, and the most rounds of combinations.
+/// The most candidates that are screened, single changes and combinations together.
 pub(super) const MAX_CANDIDATES: usize = 300;
 const N_ROUNDS: usize = 3;
-/// The members of the front with which changes are combined.
+/// The most members of the front with which single changes are combined in a round.
 const MAX_PARENTS: usize = 6;
-/// What is never decided is never stolen: a change that leaves more than so much more undecided is
-/// dropped.
+/// The largest rise in the share of undecided proposals that a candidate may cause. Stalling would
+/// look good otherwise, since what is never decided is never stolen.
 const MAX_BACKLOG_RISE: f64 = 0.01;
-/// So is one that delivers less than this share of the present value.
+/// The least share of the present rules' delivered value that a candidate must keep.
 const MIN_VALUE_SHARE: f64 = 0.5;
 
-/// The candidates that work, after the present rules.
+/// The state of the screening. Its candidates are the present rules, then every change that does
+/// not stall.
 pub(super) struct Screening<'a> {
     request: &'a FrontRequest<'a>,
     stop: &'a AtomicBool,
@@ -35,7 +36,8 @@ pub(super) struct Screening<'a> {
 }
 
 impl<'a> Screening<'a> {
-    /// Screens the single changes and three rounds of combinations. Calls `done` after each.
+    /// Screens the single changes and three rounds of combinations. Calls `done` after each
+    /// candidate.
     pub(crate) fn run(
         request: &'a FrontRequest<'a>,
         stop: &'a AtomicBool,
@@ -65,15 +67,18 @@ impl<'a> Screening<'a> {
             n_stalling: 0,
             n_failed,
         };
+
         let singles = open_changes(scenario, request.kept);
         let drafts = singles.iter().cloned().zip((0..).map(|at| vec![at]));
         screening.screen(&drafts.take(MAX_CANDIDATES).collect::<Vec<_>>(), done)?;
+
         let mut useful: Vec<_> =
             screening.candidates[1..].iter().filter(|it| it.promise() > 0.0).collect();
         useful.stable_sort_by(|a, b| b.promise().total_cmp(&a.promise()));
         // Changes with identical effects count as one.
         useful.dedup_by_key(|it| it.gains.clone());
         let useful: Vec<_> = useful.iter().map(|it| it.parts[0]).collect();
+
         for round in 0..N_ROUNDS {
             let room = (MAX_CANDIDATES - screening.n_screened) / (N_ROUNDS - round);
             let drafts = screening.combinations(&singles, &useful, room);
@@ -117,6 +122,7 @@ impl<'a> Screening<'a> {
             );
             Some((job as usize, found))
         };
+
         let n_jobs = drafts.len() as u64;
         let pool = Pool::start(threads, n_jobs, 2.0 * scenario.demand.bytes(), stop)?;
         let n_done = in_order(
@@ -138,6 +144,7 @@ impl<'a> Screening<'a> {
                 Ok::<(), Halt>(())
             },
         )?;
+
         (n_done == n_jobs).then_some(()).ok_or(Halt::Interruption)
     }
 }

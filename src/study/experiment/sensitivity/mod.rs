@@ -2,8 +2,8 @@
 //! tables.
 //!
 //! ```text
-//!   points.csv, design.csv, runs.csv --> rows with their replicates --> stats::sensitivity --> inputs, ranked
-//!   experiment.toml                  --> how the rows were made     -/
+//!   points.csv, design.csv, runs.csv --> replicates by row --> stats::sensitivity --> ranking
+//!   experiment.toml                  --> kind of design    -/
 //! ```
 //!
 //! Nothing is run here, and no scenario is read: a folder that was merged, or brought from
@@ -33,48 +33,48 @@ use std::path::Path;
 /// Estimates up to this size are 0, but for the rounding of a sum.
 const ROUNDING: f64 = 1e-12;
 
-/// What there is to say of a folder.
+/// The result of a sensitivity analysis of a finished sweep.
 #[derive(Debug)]
 pub struct Sensitivity {
-    /// What was read.
+    /// The sweep's tables and manifest.
     pub swept: SweepTables,
-    /// How its rows were made.
+    /// The kind of design that sampled the sweep's rows.
     pub way: DesignKind,
     /// The inputs; their short names have two words at least.
     pub inputs: Vec<AxisHead>,
-    /// How many walks, samples or points were looked at together, and which of these it is.
+    /// The sample size of each analysis, and its unit: `walks`, `samples` or `points`.
     pub size: (usize, &'static str),
-    /// One for each metric and each setting of the axes that stay.
+    /// One analysis for each metric and each setting of the axes that are held fixed.
     pub findings: Vec<Dependence>,
-    /// Ids of metrics of which nothing can be said, and why.
+    /// The ids of the metrics that are constant or have no value, each with the reason.
     pub left_out: Vec<(String, String)>,
 }
 
-/// What one metric depends on.
+/// The estimated sensitivity of one metric to the inputs of a sweep.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dependence {
     /// The metric.
     pub metric: Column,
-    /// Values of the axes that stay; empty where none varies besides.
+    /// The values of the axes that are held fixed, as text; empty if no other axis varies.
     pub at: String,
-    /// Everything that was estimated.
+    /// Every sensitivity measure that was estimated, for the inputs and for simulation noise.
     pub estimates: Vec<Estimate>,
     /// Inputs that have a ranking measure, the largest first.
     pub ranking: Vec<usize>,
     /// Groups of inputs that move together, so that nobody can tell what each of them does.
     pub together: Vec<Vec<usize>>,
-    /// Runs that it rests on: those with a value of the metric, and all that did not fail.
+    /// The number of runs with a value of the metric, and the number of all runs that did not fail.
     pub runs: [usize; 2],
 }
 
 impl Dependence {
-    /// The unit of the metric; a score where nobody says.
+    /// Returns the unit of the metric, or `Unit::Score` if the tables give none.
     pub fn unit(&self) -> Unit {
         self.metric.unit.unwrap_or(Unit::Score)
     }
 
-    /// What was estimated of an input; `None` for the random numbers. The rank correlation of one
-    /// that moves together with others is theirs.
+    /// Returns the estimate of `measure` for an input, or for simulation noise if `input` is
+    /// `None`. An input that moves together with others gets their joint rank correlation.
     pub fn of(&self, input: Option<usize>, measure: Measure) -> Option<&Estimate> {
         let fits = |found: Measure| {
             found == measure || (found, measure) == (Measure::PrccTogether, Measure::Prcc)
@@ -82,10 +82,10 @@ impl Dependence {
         self.estimates.iter().find(|estimate| estimate.input == input && fits(estimate.measure))
     }
 
-    /// What tells the influence of an input from chance, if anything does: the measure by which
-    /// inputs are ranked where it lies above its floor, else a rank correlation whose size does,
-    /// else a mean elementary effect whose interval excludes 0. Without a floor, anything above
-    /// nothing does.
+    /// Returns the estimate that shows an input's influence to be significant, if any does. That is
+    /// the ranking measure if it exceeds its noise floor, else a rank correlation whose size does,
+    /// else a mean elementary effect whose interval excludes 0. Without a floor, any value above 0
+    /// is enough.
     pub fn told(&self, input: usize) -> Option<&Estimate> {
         let ranking = self
             .estimates
@@ -110,18 +110,18 @@ impl Dependence {
         ranking.or_else(correlation).or_else(signed)
     }
 
-    /// The other inputs that move together with one.
+    /// Returns the other inputs that move together with `input`.
     pub fn fellows(&self, input: usize) -> impl Iterator<Item = usize> {
         let group = self.together.iter().find(|group| group.contains(&input));
         group.into_iter().flatten().copied().filter(move |other| *other != input)
     }
 }
 
-/// Refuses what could not be answered once it is run: metrics that are not there, too few rows, a
-/// design with gaps.
+/// Checks, before a sweep is run, that its sensitivity can be analysed. Refuses unknown metrics,
+/// too few rows, and a design with gaps.
 ///
 /// # Errors
-/// As [`sensitivity`], of the experiment at a path.
+/// As [`sensitivity`], for the experiment at `path`.
 pub fn foresee(path: &Path, plan: &Plan, metrics: &[String]) -> Result<(), Error> {
     let rows: Vec<&[String]> =
         plan.rows.iter().map(|&point| plan.points[point].values.as_slice()).collect();
@@ -133,8 +133,8 @@ pub fn foresee(path: &Path, plan: &Plan, metrics: &[String]) -> Result<(), Error
     })
 }
 
-/// Reads a folder and answers; `metrics` are ids, those that the experiment reports where there are
-/// none.
+/// Reads a finished sweep and ranks its inputs by their effect on each metric. `metrics` are ids;
+/// if empty, the metrics that the experiment reports are used.
 ///
 /// # Errors
 /// When the folder holds no finished sweep, a metric is not there, there are too few rows, or
@@ -143,6 +143,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
     let swept = SweepTables::read(folder)?;
     let rows: Vec<&[String]> = swept.rows.iter().map(|&point| swept.values(point)).collect();
     let provenance = Provenance::of(&folder.join(EXPERIMENT), swept.manifest.seed, &rows)?;
+
     let tables = &swept.tables;
     let paths: Vec<&str> =
         provenance.inputs.iter().map(|&axis| tables.axes[axis].path.as_str()).collect();
@@ -152,6 +153,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
         AxisHead { path: axis.path.clone(), short, name: axis.name.clone(), role: axis.role }
     };
     let inputs: Vec<AxisHead> = provenance.inputs.iter().map(head).collect();
+
     let size = checked_sample_size(folder, &provenance)?;
     let asked = chosen_metrics(&swept, metrics)?;
     let values = tables.by_replicate(&asked)?;
@@ -180,6 +182,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
                 .map(|group| analyse_metric(&swept, &provenance, group, points, metric)),
         );
     }
+
     if findings.is_empty() {
         let hint = "`--metrics ID` selects another metric; `columns.csv` lists them";
         return Err(refusal(
@@ -192,8 +195,8 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
     Ok(Sensitivity { way: provenance.way, inputs, size, findings, left_out, swept })
 }
 
-/// How many walks, samples or points there are to look at together, and which of these it is;
-/// refuses what is too little to say anything.
+/// Returns the sample size of each analysis and its unit (walks, samples or points). Refuses a
+/// sample that is too small.
 fn checked_sample_size(
     folder: &Path,
     provenance: &Provenance,
@@ -218,7 +221,8 @@ fn checked_sample_size(
     Err(refusal(folder, found.to_string(), format!("at least {least} {what}"), hint))
 }
 
-/// Numbers of the metrics to look at.
+/// Returns the indices of the metrics to analyse: `asked`, or by default those that the experiment
+/// reports.
 fn chosen_metrics(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, Error> {
     let known: Vec<&str> = swept.tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
     if asked.is_empty() {
@@ -237,7 +241,8 @@ fn chosen_metrics(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, E
     asked.iter().map(|id| metric_index(id, &known, &listed)).collect()
 }
 
-/// Where a metric stands among those there are; `listed` says where they are listed.
+/// Returns the index of `id` in `known`, or an error. `listed` is the hint that says where the
+/// metrics are listed.
 fn metric_index(id: &str, known: &[&str], listed: &str) -> Result<usize, Error> {
     known.iter().position(|known| *known == id).ok_or_else(|| {
         let hint = nearest_or_all(id, known).filter(|hint| hint.starts_with("did"));
@@ -246,7 +251,7 @@ fn metric_index(id: &str, known: &[&str], listed: &str) -> Result<usize, Error> 
     })
 }
 
-/// Why nothing can be said of a metric.
+/// Returns why a metric cannot be analysed, if it has no value or the same mean at every point.
 fn reason_to_skip(points: &[Cell]) -> Option<String> {
     let levels: Vec<f64> = points
         .iter()
@@ -263,7 +268,8 @@ fn reason_to_skip(points: &[Cell]) -> Option<String> {
     }
 }
 
-/// What a metric depends on in rows that belong together; `points` holds its values at each point.
+/// Estimates a metric's sensitivity to each input within one group of rows, by the method that
+/// suits the design. `points` holds the metric's values at each point.
 fn analyse_metric(
     swept: &SweepTables,
     provenance: &Provenance,
@@ -275,6 +281,7 @@ fn analyse_metric(
     let luck = Luck { dice: &dice, subject: Key::of(&metric.id) };
     let of_rows: Vec<usize> = group.rows.iter().map(|&row| swept.rows[row]).collect();
     let outcomes: Vec<Cell> = of_rows.iter().map(|&point| points[point].clone()).collect();
+
     let (mut estimates, together) = match &provenance.way {
         DesignKind::Walks(samples) => (stats::morris(samples, &outcomes, luck), Vec::new()),
         DesignKind::Blocks => (stats::sobol(provenance.inputs.len(), &outcomes, luck), Vec::new()),
@@ -293,6 +300,7 @@ fn analyse_metric(
     };
     estimates.extend(stats::noise(&outcomes));
     let ranking = rank_inputs(&estimates, provenance.inputs.len());
+
     // Several rows may be one point.
     let there: BTreeSet<usize> = of_rows.into_iter().collect();
     let known = there.iter().map(|&point| points[point].iter().flatten().count()).sum();
@@ -307,7 +315,8 @@ fn analyse_metric(
     }
 }
 
-/// The values of an input: numbers where all are, words otherwise, numbered in order of appearance.
+/// Parses an input's values as numbers if all are numeric, and otherwise as categories numbered in
+/// order of appearance.
 fn parse_input<'v>(values: Vec<&'v str>) -> Input {
     let numbers: Option<Vec<f64>> = values.iter().map(|value| number(value)).collect();
     if let Some(numbers) = numbers {
@@ -323,8 +332,8 @@ fn parse_input<'v>(values: Vec<&'v str>) -> Input {
     Input::Words(values.into_iter().map(place).collect())
 }
 
-/// Inputs by their ranking measure, the largest first; in the order of the experiment where they
-/// are alike.
+/// Returns the indices of the inputs by their ranking measure, the largest first. Ties keep the
+/// order of the experiment.
 fn rank_inputs(estimates: &[Estimate], inputs: usize) -> Vec<usize> {
     let value = |input| {
         Some((

@@ -5,21 +5,21 @@ use crate::folder::{Manifest, State};
 use crate::tables::Tables;
 use std::path::{Path, PathBuf};
 
-/// What was swept.
+/// The manifest, tables and design of a finished sweep.
 #[derive(Debug)]
 pub struct SweepTables {
-    /// Where it lies.
+    /// The path of the result folder.
     pub folder: PathBuf,
-    /// What its manifest says.
+    /// The sweep's manifest.
     pub manifest: Manifest,
-    /// Its tables.
+    /// The sweep's result tables.
     pub tables: Tables,
     /// The point of each row of the design.
     pub rows: Vec<usize>,
 }
 
 impl SweepTables {
-    /// Reads all but the values.
+    /// Reads a sweep's manifest, points and design. The values of the metrics are read later.
     ///
     /// # Errors
     /// When the folder holds no finished sweep, or a table of it cannot be read.
@@ -30,13 +30,13 @@ impl SweepTables {
         Ok(SweepTables { folder: folder.to_owned(), manifest, tables, rows })
     }
 
-    /// The values of the axes at a point.
+    /// Returns the values of the axes at a design point.
     pub fn values(&self, point: usize) -> &[String] {
         &self.tables.points[point].cells
     }
 }
 
-/// The manifest of a folder with all of a sweep.
+/// Reads a folder's manifest, and refuses anything but a whole, finished sweep.
 fn read_finished_manifest(folder: &Path) -> Result<Manifest, Error> {
     let refuse = |found: &str, hint: &str| Err(refusal(folder, found, "a finished sweep", hint));
     let Some(manifest) = Manifest::read(folder)? else {
@@ -50,12 +50,14 @@ fn read_finished_manifest(folder: &Path) -> Result<Manifest, Error> {
                     left at their defaults";
         return refuse("runs of one scenario", hint);
     };
+
     if let Some(shard) = &sweep.shard {
         return refuse(
             &format!("shard {shard} of a sweep"),
             "`folkmoot merge` combines the shards",
         );
     }
+
     if manifest.status != State::Complete && !manifest.is_current_model() {
         return Err(manifest.model_mismatch(
             folder,

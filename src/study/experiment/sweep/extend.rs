@@ -9,19 +9,21 @@ use crate::plan::{EXPERIMENT, Overrides, Plan, Replicates, Schedule, Shard};
 use folkmoot_model::input::Limit;
 use std::collections::BTreeSet;
 
-/// What to do instead.
+/// The hint for a folder whose results cannot be resumed or extended.
 pub(crate) const OVERWRITE_HINT: &str =
     "`--force` replaces the results, `--out DIR` writes elsewhere";
 
-/// Makes ready to add to a sweep: its points must be among ours, and its rows as they were made.
+/// Prepares a sweep's folder for further values or replicates: checks its rows, keeps them for
+/// reuse, and removes the derived tables.
 ///
 /// # Errors
-/// When they are not, when some of its runs may be more than are asked for, and when the disk
-/// refuses.
+/// When a stored point is not in `plan`, the stored files have changed, the folder may hold runs
+/// that `plan` would not make, or I/O fails.
 pub(crate) fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Error> {
     let refuse = |found: &str, expected: &str, hint: &str| {
         Err(refusal(folder.path(), found, expected, format!("{hint}; {OVERWRITE_HINT}")))
     };
+
     let finished = before.status == State::Complete;
     // A sweep that ended before it wrote down its points has no rows either.
     let ids =
@@ -36,6 +38,7 @@ pub(crate) fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<
             "a sweep can only be extended with more values and replicates",
         );
     }
+
     if finished {
         folder.refuse_changed(!before.fits(folder.path())?)?;
     } else if !truncate_partial_rows(folder, before)? {
@@ -46,6 +49,7 @@ pub(crate) fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<
             "only the command that started the sweep can resume it",
         );
     }
+
     if let Some(rule) = stored_stopping_rule(folder).filter(|rule| !plan.replicates.keeps(rule)) {
         let hint = format!(
             "`--replicates {}` keeps them all, as does a smaller `half_width` alone",
@@ -54,18 +58,20 @@ pub(crate) fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<
         let found = "runs made under a different stopping rule";
         return refuse(found, "only runs that the new stopping rule would also make", &hint);
     }
+
     folder.remove_derived(before)?;
     ExistingRows::keep(folder.path())
 }
 
-/// How often the folder's own experiment runs each point; `None` if it does not say.
+/// Reads the `replicates` setting of the folder's stored experiment; `None` if it has none or
+/// cannot be read.
 fn stored_stopping_rule(folder: &Folder) -> Option<Replicates> {
     let text = Limit::STORED.read_text(&folder.path().join(EXPERIMENT)).ok()?;
     text.parse::<toml::Table>().ok()?.remove("replicates")?.try_into().ok()
 }
 
-/// Cuts the rows of an unfinished sweep to those that are whole, as its own experiment says;
-/// `false` if that is not there.
+/// Truncates an unfinished sweep to the complete rows that follow its stored experiment's schedule.
+/// Returns `false` if that experiment is missing or changed.
 fn truncate_partial_rows(folder: &Folder, before: &Manifest) -> Result<bool, Error> {
     let plan = Plan::load(&folder.path().join(EXPERIMENT), Overrides::default()).ok();
     let Some(plan) = plan.filter(|plan| plan.hash == before.scenario_hash) else {

@@ -6,27 +6,27 @@ use std::fs::File;
 use std::io::{self, BufRead, Read, Seek, SeekFrom};
 use std::path::PathBuf;
 
-/// Bytes of all tables that are held in memory, about, and of each at least.
+/// The approximate bytes that the buffers of all readers take together.
 const TOTAL_BUFFER_BYTES: usize = 8 << 20;
 const MIN_BUFFER_BYTES: usize = 16 << 10;
 
-/// The lines of a table.
+/// A buffered reader of a table's lines that keeps no file open between chunks.
 pub(crate) struct LineReader {
     path: PathBuf,
-    /// Where the next piece begins, in the file.
+    /// The position in the file at which the next chunk begins.
     file_offset: u64,
-    /// The piece at hand.
+    /// The current chunk of the file.
     buffer: Vec<u8>,
-    /// Where the next line begins in it.
+    /// The position in `buffer` at which the next line begins.
     line_start: usize,
     chunk_bytes: usize,
 }
 
 impl LineReader {
-    /// The rows of tables that have this first line.
+    /// Opens a reader for each table, positioned after its header.
     ///
     /// # Errors
-    /// When one cannot be read or has other columns.
+    /// When a table cannot be read, or its first line is not `header`.
     pub(crate) fn of(tables: &[PathBuf], header: &str) -> Result<Vec<LineReader>, Error> {
         let chunk_bytes = (TOTAL_BUFFER_BYTES / tables.len().max(1)).max(MIN_BUFFER_BYTES);
         let open = |path: &PathBuf| {
@@ -51,7 +51,7 @@ impl LineReader {
         tables.iter().map(open).collect()
     }
 
-    /// The next line with its end; `None` after the last.
+    /// Returns the next line with its line break; `None` after the last complete line.
     pub(crate) fn next(&mut self) -> io::Result<Option<&[u8]>> {
         let mut length = first_line_length(&self.buffer[self.line_start..])?;
         while length.is_none() && self.refill_buffer()? {
@@ -62,7 +62,8 @@ impl LineReader {
         Ok(Some(&self.buffer[self.line_start - length..self.line_start]))
     }
 
-    /// Reads on behind what is left of the piece at hand; `false` at the end of the file.
+    /// Drops the consumed lines from the buffer and appends the next chunk. Returns `false` at the
+    /// end of the file.
     fn refill_buffer(&mut self) -> io::Result<bool> {
         self.buffer.drain(..self.line_start);
         self.line_start = 0;
@@ -74,7 +75,8 @@ impl LineReader {
     }
 }
 
-/// The length of the first line with its end, if the bytes hold all of it.
+/// Returns the length of the first line including its line break; `None` if `bytes` has no complete
+/// line.
 fn first_line_length(bytes: &[u8]) -> io::Result<Option<usize>> {
     let mut rest = bytes;
     let length = rest.skip_until(b'\n')?;

@@ -1,9 +1,9 @@
 //! Merges the rows of a sweep's shards, verbatim, into plan order.
 //!
 //! ```text
-//!   part 0 -\
-//!   part 1 --> the run that is due is the next line of its part -> read and checked side by side -> one writer
-//!   part 2 -/
+//!   shard 0 -\
+//!   shard 1 --> next line of the shard whose run is due -> checked in parallel -> one writer
+//!   shard 2 -/
 //! ```
 //!
 //! Each shard is already in plan order, so no lookup is needed and memory does not grow with the
@@ -23,10 +23,10 @@ use std::ops::Range;
 use std::path::Path;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
-/// Batches that may wait for their turn.
+/// The most batches that may wait for the writer.
 const MAX_PENDING_BATCHES: u64 = 4;
 
-/// What to do with parts that do not fit together.
+/// The hint for shards whose rows do not fit together.
 const RERUN_HINT: &str = "run the shards again with `--force`: they do not belong to one sweep";
 
 /// Appends the rows of all shards in plan order.
@@ -50,6 +50,7 @@ pub(crate) fn merge(
         LineReader::of(&parts.tables(RUNS), &layout.header)?,
         dated,
     );
+
     let target = schedule.target();
     loop {
         let round = schedule.round().clone();
@@ -67,6 +68,7 @@ pub(crate) fn merge(
                 Some(batch.and_then(|batch| batch.parse_rows(layout, parts, target, aligned)))
             }
         };
+
         let report = &mut *watch.report;
         let batches = round.len().div_ceil(size);
         let taken = in_order_within(
@@ -87,6 +89,7 @@ pub(crate) fn merge(
                 Ok::<(), Error>(())
             },
         )?;
+
         if taken < batches {
             return Err(Halt::Interruption);
         }
@@ -96,7 +99,7 @@ pub(crate) fn merge(
     }
 }
 
-/// The readers of the parts, used by one thread after the other in the order of the batches.
+/// The readers of the shards, which threads use in turn, in the order of their batches.
 struct ShardReaders {
     merge_state: Mutex<MergeState>,
     turn_changed: Condvar,
@@ -105,10 +108,10 @@ struct ShardReaders {
 struct MergeState {
     /// The batch whose turn it is.
     next_batch: u64,
-    /// Whether each part has whole points.
+    /// Whether all runs of a design point are in the same shard.
     is_sharded_by_point: bool,
     run_readers: Vec<LineReader>,
-    /// Their rows at reporting dates, if there are any.
+    /// The readers of each shard's rows at reporting dates; empty if there are no such rows.
     dated_row_readers: Vec<LineReader>,
 }
 
@@ -129,7 +132,7 @@ impl ShardReaders {
         }
     }
 
-    /// A panic elsewhere leaves the readers where they are.
+    /// Locks the readers, ignoring poisoning: a panic elsewhere leaves the readers where they are.
     fn lock(&self) -> MutexGuard<'_, MergeState> {
         self.merge_state.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -153,7 +156,7 @@ impl ShardReaders {
         taken
     }
 
-    /// Every row of every part must have been due once.
+    /// Returns an error if any shard has rows left after the merge.
     fn ensure_exhausted(self, parts: &Parts) -> Result<(), Error> {
         let mut state = self.lock();
         let MergeState { run_readers: rows, dated_row_readers, .. } = &mut *state;
@@ -190,6 +193,7 @@ impl MergeState {
                 .dated_row_readers
                 .get_mut(part)
                 .map_or(0, |_| layout.stems[job.point as usize].dates.len());
+
             let add = |lines: &mut LineReader, to: &mut Vec<u8>| {
                 let line = lines.next().map_err(Error::io("read", parts.folder(part)))?;
                 to.extend(line.ok_or_else(|| missing_run_error(layout, parts.folder(part), job))?);
@@ -199,6 +203,7 @@ impl MergeState {
             (0..dates).try_for_each(|_| {
                 add(&mut self.dated_row_readers[part], &mut batch.dated_row_lines)
             })?;
+
             batch.job_line_spans.push((
                 job,
                 part,
@@ -209,18 +214,20 @@ impl MergeState {
     }
 }
 
-/// Lines as they stand in the parts.
+/// A batch of unparsed lines from the shards, in plan order.
 #[derive(Default)]
 struct RawRowBatch {
     run_lines: Vec<u8>,
-    /// Those at reporting dates.
+    /// The lines of the runs' values at reporting dates.
     dated_row_lines: Vec<u8>,
-    /// The run that is due, the part that it is from, and the ends of its lines.
+    /// For each run, its job, its shard, and where its lines end in `run_lines` and
+    /// `dated_row_lines`.
     job_line_spans: Vec<(Job, usize, [usize; 2])>,
 }
 
 impl RawRowBatch {
-    /// Reads the lines as the runs that are due; `aligned` says that a block begins with them.
+    /// Parses the lines, and checks that each belongs to the run that is due. `aligned` says that
+    /// the batch starts a block of rows.
     fn parse_rows(
         self,
         layout: &Layout,
@@ -231,6 +238,7 @@ impl RawRowBatch {
         let mut fields = Vec::with_capacity(self.job_line_spans.len() * layout.n_fields());
         let mut target_values = Vec::new();
         let [mut from, mut since] = [0, 0];
+
         for (job, part, [to, until]) in self.job_line_spans {
             let point = job.point as usize;
             let replicate = u64::from(job.replicate);
@@ -250,6 +258,7 @@ impl RawRowBatch {
             target_values.extend(target.map(|column| f64::from_bits(fields[values + column])));
             [from, since] = [to, until];
         }
+
         Ok(ParsedRows {
             run_entries: layout.entries(self.run_lines, fields, aligned),
             target_values,
@@ -257,14 +266,14 @@ impl RawRowBatch {
     }
 }
 
-/// Rows that are what they should be.
+/// A batch of parsed and checked rows, ready to be appended.
 struct ParsedRows {
     run_entries: Entries,
-    /// The value of the target in each; nothing where there is no target.
+    /// Each row's value of the metric of the stopping rule; empty if there is no such rule.
     target_values: Vec<f64>,
 }
 
-/// The problem of a run that is not where it should be.
+/// Returns the error for a run that is missing from its shard.
 fn missing_run_error(layout: &Layout, folder: &Path, job: Job) -> Error {
     let found = format!(
         "no replicate {} of point {}",

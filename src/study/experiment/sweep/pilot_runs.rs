@@ -10,42 +10,45 @@ use folkmoot_model::metrics::Column;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-/// What all runs will take.
+/// An estimate of the time and disk space that a sweep will take.
 #[derive(Clone, Copy, Debug, serde::Serialize)]
 pub struct Probe {
-    /// Runs at most.
+    /// The most runs that the sweep will make.
     pub runs: u64,
-    /// Runs that were tried.
+    /// The number of pilot runs that were made.
     #[serde(skip)]
     pub tried: usize,
-    /// Whether one of them was given up after [`ENOUGH`]: all take longer than said here.
+    /// Whether a pilot run was abandoned after [`ENOUGH`], so that the sweep will take longer than
+    /// estimated.
     #[serde(rename = "longer")]
     pub cut: bool,
     /// Seconds of one run on one thread.
     #[serde(skip)]
     pub seconds_each: f64,
-    /// Seconds of all of them on the threads asked for.
+    /// Seconds of the whole sweep on the requested number of threads.
     pub seconds: f64,
     /// Bytes of the tables.
     pub bytes: u64,
-    /// Those of `summary.csv` among them.
+    /// The part of `bytes` that `summary.csv` takes.
     pub summary_bytes: u64,
     /// Further runs at most, which stage disputes and have no rows. The seconds include them.
     pub dispute_runs: u64,
 }
 
-/// Points that are tried, and runs of each. The first is slower, because it finds no buffers; the
-/// summary of six has a number in every cell.
+/// The most design points that get pilot runs.
 const N_PILOT_POINTS: usize = 6;
+/// The pilot runs at each point. The first is slower, because it finds no buffers; the summary of
+/// six has a number in every cell.
 const RUNS_PER_POINT: u32 = 6;
 
-/// Nobody wants to wait longer to hear how long it takes.
+/// The time limit for one pilot run, and the time after which piloting stops. Nobody wants to wait
+/// longer for an estimate.
 pub const ENOUGH: Duration = Duration::from_secs(2);
 
 /// Bytes of a row of `series.csv` without its axes, about.
 const SERIES_ROW_BYTES: u64 = 140;
 
-/// Tries a few runs at points spread over the plan.
+/// Estimates a sweep's time and disk space from a few runs at points spread over the plan.
 pub fn probe(plan: &Plan, threads: usize) -> Probe {
     run_pilots_within(ENOUGH, plan, threads)
 }
@@ -60,6 +63,7 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     let mut cut = false;
     let clock = Stopwatch::start();
     let mut pilots = Vec::new();
+
     for number in (0..shown).map(|idx| idx * n / shown) {
         let mut values = Vec::new();
         let mut worker = WorkerCache::new(plan, Some(enough), &stop);
@@ -79,6 +83,7 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
             break;
         }
     }
+
     let seconds_each = clock.elapsed().as_secs_f64() / tried.max(1) as f64;
     let runs = plan.runs(None);
     let of_pilots: usize =

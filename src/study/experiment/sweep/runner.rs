@@ -26,11 +26,11 @@ use std::sync::atomic::AtomicBool;
 
 /// The input of [`sweep()`]: the plan of an experiment, and where to write the results.
 pub struct SweepRequest<'a> {
-    /// What to run.
+    /// The plan of the experiment: its design points and replicates.
     pub plan: &'a Plan,
-    /// The part to run; `None` for the whole.
+    /// The shard to run; `None` for the whole sweep.
     pub shard: Option<Shard>,
-    /// The parts of this sweep, for putting them together: nothing is run then.
+    /// The finished shards to merge. If given, nothing is simulated.
     pub parts: Option<&'a Parts>,
     /// Threads, result folder and formats.
     pub how: RunOptions<'a>,
@@ -40,9 +40,9 @@ pub struct SweepRequest<'a> {
 pub struct SweepResults {
     /// Runs by status.
     pub runs: Counts,
-    /// What they say; `None` for a part.
+    /// The summary of the metrics at each design point; `None` for a shard.
     pub told: Option<SweepSummary>,
-    /// Points whose interval stayed longer than the target.
+    /// The number of points whose confidence interval stayed wider than the stopping rule's target.
     pub not_reached: usize,
 }
 
@@ -63,6 +63,7 @@ pub fn sweep(
     let bytes = if request.parts.is_some() { 0.0 } else { WorkerCache::bytes(plan) };
     let pool = Pool::start(request.how.threads, plan.runs(request.shard), bytes, stop)?
         .ordered(request.how.order);
+
     let (folder, before) = Folder::open(request.how.out, request.how.mode)?;
     let stored = match &before {
         Some(before) => {
@@ -71,6 +72,7 @@ pub fn sweep(
         }
         None => Cow::Borrowed(plan),
     };
+
     let watch = RunContext { pool: &pool, stop, report: watch, watched: WatchedRuns::default() };
     let mut ended = finish_sweep_in_folder(
         &SweepRequest { plan: &stored, ..*request },
@@ -78,6 +80,7 @@ pub fn sweep(
         before,
         watch,
     )?;
+
     if let (Cow::Owned(stored), Completion::Finished(results) | Completion::Already(results)) =
         (&stored, &mut ended)
     {
@@ -101,6 +104,7 @@ fn finish_sweep_in_folder(
     let (format, raw) = before.as_ref().map_or(Ok(asked), |before| forms(folder, before, asked))?;
     let how = RunOptions { format, raw: raw && !plan.dated.is_empty(), ..request.how };
     let request = &SweepRequest { how, ..*request };
+
     match before {
         // First of all, so that whatever a crash leaves is known as ours.
         None => (watch.report)(Progress::Aside(&folder.begin(&manifest, &input_copies(plan))?)),
@@ -128,7 +132,8 @@ fn finish_sweep_in_folder(
                 }
                 return Ok(Completion::Already(SweepResults { runs, told, not_reached: 0 }));
             }
-            // Rows that pictures still wait for are there as those of a beginning are.
+
+            // A folder whose plots are still missing is resumed like an unfinished one.
             let is_whole = before.status == State::Complete && !before.undrawn;
             let others = is_whole || before.scenario_hash != manifest.scenario_hash;
             match request.parts {
@@ -138,12 +143,14 @@ fn finish_sweep_in_folder(
             manifest.parts = before.parts;
         }
     }
+
     let mut schedule = Schedule::new(plan, request.shard);
-    // Putting parts together begins anew: it is faster than looking for the place.
+    // A merge starts from the first row: that is faster than finding where it stopped.
     let mut rows = Rows::open(folder.path(), sweep::layout(plan), &mut |run| {
         request.parts.is_none() && schedule.accept(run)
     })?;
     manifest.begin_part(watch.pool.size(), rows.counts());
+
     let done = write_results(request, folder, &manifest, &mut rows, &mut schedule, &mut watch);
     manifest.undrawn = matches!(&done, Ok(Some(summary)) if summary.undrawn.is_some());
     let runs = rows.counts();
@@ -154,7 +161,7 @@ fn finish_sweep_in_folder(
     }))
 }
 
-/// What is run, as the folder keeps it.
+/// Returns the file name and content of the folder's copies of the experiment and the scenario.
 fn input_copies(plan: &Plan) -> [(&'static str, &[u8]); 2] {
     [
         (crate::plan::EXPERIMENT, plan.copies[0].as_bytes()),
@@ -211,11 +218,13 @@ fn write_results<'p>(
     if !plan.rows_are_points() {
         folder.write("design.csv", &sweep::design(plan))?;
     }
+
     (watch.report)(Progress::There(rows.counts()));
     match request.parts {
         Some(parts) => merge(parts, rows, schedule, watch)?,
         None => run_all(request.how.limit, &reusable_rows(plan, folder)?, rows, schedule, watch)?,
     }
+
     let threads = watch.pool.threads();
     let raw = request.how.raw || request.shard.is_some();
     let ending = sweep::FinishedSweep {
@@ -234,8 +243,8 @@ fn write_results<'p>(
     Ok(Some(told))
 }
 
-/// Rows that need not be run: those of a sweep that is extended. They say nothing of reporting
-/// dates, so that where those are asked for all runs are made again, to the same rows.
+/// Returns the stored rows that an extended sweep need not run again. They lack the values at
+/// reporting dates, so none is reused if the plan asks for those.
 fn reusable_rows(plan: &Plan, folder: &Folder) -> Result<ExistingRows, Error> {
     let Some(kept) = ExistingRows::kept(folder.path()).filter(|_| plan.dated.is_empty()) else {
         return Ok(ExistingRows::none());
@@ -243,7 +252,8 @@ fn reusable_rows(plan: &Plan, folder: &Folder) -> Result<ExistingRows, Error> {
     ExistingRows::find(kept, &sweep::layout(plan).header)
 }
 
-/// Refuses to go on with what is no beginning of the results asked for.
+/// Refuses to resume a folder that holds no sweep, another shard, another model's results, or more
+/// replicates than requested.
 fn ensure_resumable(
     request: &SweepRequest,
     before: &Manifest,
@@ -265,6 +275,7 @@ fn ensure_resumable(
             return Err(refusal(place, found, "a new folder, or a merge of these shards", hint));
         }
     }
+
     let shard = |manifest: &Manifest| manifest.sweep.as_ref().and_then(|sweep| sweep.shard.clone());
     let of = |shard: Option<String>| {
         shard.map_or("a whole sweep".to_owned(), |shard| format!("shard {shard} of a sweep"))
@@ -275,6 +286,7 @@ fn ensure_resumable(
     if shard(before) != shard(now) {
         return Err(refusal(place, of(shard(before)), of(shard(now)), OVERWRITE_HINT));
     }
+
     if before.replicates > now.replicates {
         let found = format!("{} replicates of each point", before.replicates);
         let hint =

@@ -12,17 +12,19 @@ use std::collections::BTreeSet;
 use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
 
-/// Parts that fit together.
+/// The complete, validated set of a sweep's shards.
 pub struct Parts {
-    /// Folder, manifest and number of each, in order.
+    /// The folder, manifest and number of each shard, in order.
     shards: Vec<(PathBuf, Manifest, Shard)>,
 }
 
 impl Parts {
-    /// Finds the parts in folders: each is one, or holds them under `shards/`.
+    /// Finds and validates the shards in `folders`. Each folder is a shard, or holds shards under
+    /// `shards/`.
     ///
     /// # Errors
-    /// When there is none, one is missing or not finished, or they are not of one sweep.
+    /// When there is no shard, a shard is missing or unfinished, or the shards are not of one
+    /// sweep.
     pub fn gather(folders: &[PathBuf]) -> Result<Parts, Error> {
         let mut shards = Vec::new();
         for folder in folders {
@@ -50,6 +52,7 @@ impl Parts {
             let hint = "`folkmoot sweep EXPERIMENT --shard I/N` makes them";
             return Err(refusal(&folders[0], "no shard", "the shards of a sweep", hint));
         };
+
         for (folder, manifest, other) in &self.shards {
             if manifest.model() != first.model() {
                 let expected = format!(
@@ -80,6 +83,7 @@ impl Parts {
                 return Err(refusal(folder, "a shard of another sweep", expected, hint));
             }
         }
+
         self.ensure_complete(&folders[0], shard.of)?;
         let fit: Vec<_> =
             self.shards.par_iter().map(|(folder, manifest, _)| manifest.fits(folder)).collect();
@@ -106,7 +110,8 @@ impl Parts {
         Ok(())
     }
 
-    /// Names all parts that are not there, with the line that runs them.
+    /// Returns an error if any shard is missing, which names all missing shards and the command
+    /// that runs them.
     fn ensure_complete(&self, place: &Path, of: u64) -> Result<(), Error> {
         let there: Vec<u64> = self.shards.iter().map(|(_, _, shard)| shard.number).collect();
         let missing: Vec<String> = (0..of)
@@ -131,8 +136,8 @@ impl Parts {
         Err(refusal(place, found, "each shard once and finished", self.add_build_hint(hint)))
     }
 
-    /// Adds to a hint about running shards which build it takes, if this one simulates another
-    /// model.
+    /// Extends a hint about running shards with the build that is needed, if this build simulates
+    /// another model.
     fn add_build_hint(&self, hint: String) -> String {
         let first = self.manifest();
         if first.is_current_model() {
@@ -145,12 +150,12 @@ impl Parts {
         )
     }
 
-    /// The manifest of the first shard.
+    /// Returns the manifest of the first shard.
     pub fn manifest(&self) -> &Manifest {
         &self.shards[0].1
     }
 
-    /// The distinct commits that wrote the shards, in shard order.
+    /// Returns the distinct commits that wrote the shards, in shard order.
     pub fn commits(&self) -> Vec<&str> {
         let mut seen = BTreeSet::new();
         self.shards
@@ -160,11 +165,10 @@ impl Parts {
             .collect()
     }
 
-    /// Refuses a result folder that is one of the parts: it would be replaced by what is made of
-    /// it.
+    /// Refuses to merge into the folder of a shard, which the merged results would replace.
     ///
     /// # Errors
-    /// When it is one.
+    /// When `out` is the folder of a shard.
     pub fn refuse_as_place(&self, out: &Path) -> Result<(), Error> {
         let same = |folder: &Path| {
             folder.canonicalize().ok().is_some_and(|folder| out.canonicalize().ok() == Some(folder))
@@ -180,12 +184,13 @@ impl Parts {
         ))
     }
 
-    /// The experiment that all parts keep a copy of.
+    /// Returns the path of the first shard's copy of the experiment.
     pub fn experiment(&self) -> PathBuf {
         self.shards[0].0.join(EXPERIMENT)
     }
 
-    /// The line that runs a part, but for its number: into the folder that the others share.
+    /// Returns the command that runs a shard into the folder that the others share, without its
+    /// `--shard` option.
     fn shard_command(&self) -> String {
         let shared = self.shards[0]
             .0
@@ -196,17 +201,17 @@ impl Parts {
         self.command().to_owned() + &place.unwrap_or_default()
     }
 
-    /// The line that gives the whole.
+    /// Returns the command line that reproduces the whole sweep.
     pub fn command(&self) -> &str {
         &self.shards[0].1.command
     }
 
-    /// The folder of a part.
+    /// Returns the folder of the shard with this number.
     pub fn folder(&self, number: usize) -> &Path {
         &self.shards[number].0
     }
 
-    /// The tables of one name.
+    /// Returns the path of the table `name` in each shard.
     pub fn tables(&self, name: &str) -> Vec<PathBuf> {
         self.shards.iter().map(|(folder, _, _)| folder.join(name)).collect()
     }
@@ -231,11 +236,11 @@ impl Parts {
     }
 }
 
-/// Refuses to put a part beside those of another number of parts: they would never fit together.
-/// `whole` is the folder of the sweep.
+/// Refuses to write a shard beside shards from a split into another number of shards: they could
+/// never be merged. `whole` is the folder of the sweep.
 ///
 /// # Errors
-/// When there is such a part, and when the folder cannot be read.
+/// When there is such a shard, and when the folder cannot be read.
 pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
     let inside = whole.join(SHARDS);
     if !inside.is_dir() {

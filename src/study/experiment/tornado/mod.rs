@@ -2,8 +2,8 @@
 //! numbers.
 //!
 //! ```text
-//!   the scenario as it is            --> metrics, run by run -\
-//!   one number halved, one doubled   --> metrics, run by run --> paired differences, the largest first
+//!   the scenario as it is          --> metrics, run by run -\
+//!   one number halved, one doubled --> metrics, run by run --> paired differences, largest first
 //! ```
 //!
 //! Varying one parameter at a time misses interactions; Morris screening detects them.
@@ -21,10 +21,10 @@ use folkmoot_model::scenario::{Parameter, Scenario};
 use perturbations::{Perturbation, perturbations};
 use std::sync::atomic::AtomicBool;
 
-/// Level of every interval.
+/// The confidence level of every interval.
 pub const LEVEL: f64 = 0.95;
 
-/// What is asked for.
+/// The input of `tornado`: a scenario, the assumptions to vary, and the metrics to watch.
 pub struct TornadoRequest<'a> {
     /// The scenario as it is.
     pub scenario: &'a Scenario,
@@ -32,65 +32,65 @@ pub struct TornadoRequest<'a> {
     pub assumptions: &'a [Parameter],
     /// Ids of the metrics, which the scenario has.
     pub metrics: &'a [String],
-    /// Runs of each version.
+    /// The number of runs of each variant of the scenario.
     pub replicates: u64,
-    /// Threads; they change nothing.
+    /// The number of threads; it does not affect the results.
     pub threads: usize,
 }
 
-/// What came out.
+/// The result of a tornado analysis: how far each assumption moves each metric.
 pub struct Tornado {
-    /// One per metric, in the order asked for.
+    /// The results for each metric, in the order asked for.
     pub outcomes: Vec<Outcome>,
-    /// Versions that were run beside the scenario as it is.
+    /// The number of variants that were run besides the unchanged scenario.
     pub versions: usize,
-    /// Numbers of the assumptions that could not be varied: they are 0, or the scenario allows
+    /// The indices of the assumptions that could not be varied: they are 0, or the scenario allows
     /// nothing else.
     pub fixed: Vec<usize>,
-    /// Numbers of the assumptions that changed none of the metrics in any run.
+    /// The indices of the assumptions that changed none of the metrics in any run.
     pub idle: Vec<usize>,
     /// Runs that failed; their replicates are left out of pairs.
     pub failed: u64,
 }
 
-/// What one metric hangs on.
+/// The effects of the assumptions on one metric.
 pub struct Outcome {
     /// The metric.
     pub metric: Column,
-    /// Its mean in the scenario as it is; `None` if no run has a value.
+    /// The metric's mean in the unchanged scenario; `None` if no run has a value.
     pub base: Option<f64>,
-    /// One per assumption that moves it, the largest first.
+    /// The effect of each assumption that moves the metric, the largest first.
     pub bars: Vec<Swing>,
 }
 
 /// What an assumption does to a metric.
 pub struct Swing {
-    /// Number of the assumption.
+    /// The index of the assumption in the request.
     pub assumption: usize,
-    /// Halved and doubled, as far as the scenario allows.
+    /// The effects of halving and of doubling the assumption, as far as the scenario allows.
     pub ends: Vec<SwingEnd>,
 }
 
-/// One side of it.
+/// The effect on a metric of moving one assumption in one direction.
 #[derive(Clone, Debug)]
 pub struct SwingEnd {
-    /// Which.
+    /// Whether the assumption was lowered or raised.
     pub side: Direction,
-    /// The number that stood there, as the scenario says it.
+    /// The value that was tried, as a scenario would write it.
     pub to: String,
-    /// With it, less as it is.
+    /// The paired difference in the metric: the variant less the unchanged scenario.
     pub paired: Paired,
     /// p value adjusted for all versions of this metric; `None` for a single run.
     pub p_holm: Option<f64>,
 }
 
 impl Swing {
-    /// The larger of its differences.
+    /// Returns the largest absolute difference that moving the assumption makes.
     pub fn size(&self) -> f64 {
         self.ends.iter().map(|end| end.paired.difference.abs()).fold(0.0, f64::max)
     }
 
-    /// Whether one of its differences is told from chance.
+    /// Returns whether the effect in either direction is significant, after Holm's adjustment.
     pub fn told(&self) -> bool {
         self.ends.iter().any(|end| end.p_holm.is_some_and(|p| p <= 1.0 - LEVEL))
     }
@@ -112,12 +112,14 @@ pub fn tornado(
     let evaluator = Evaluator { metrics: request.metrics, threads: request.threads, stop };
     let samples = evaluator.run(scenarios, 0..request.replicates, || seen(steps.len() + 1));
     let Some(samples) = unless_interrupted(samples)? else { return Ok(None) };
+
     let columns = Columns::of(request.scenario);
     let column = |id: &String| {
         columns.all().find(|column| column.id == *id).expect("the scenario has the metric").clone()
     };
     let outcomes: Vec<Outcome> =
         request.metrics.iter().map(|id| metric_sensitivity(column(id), &steps, &samples)).collect();
+
     let all = 0..request.assumptions.len();
     let fixed: Vec<usize> =
         all.clone().filter(|idx| steps.iter().all(|step| step.assumption != *idx)).collect();
@@ -134,7 +136,8 @@ pub fn tornado(
     }))
 }
 
-/// `samples` holds the baseline, then one sample per step.
+/// Ranks the assumptions by their effect on one metric. `samples` holds the baseline, then one
+/// sample per step.
 fn metric_sensitivity(metric: Column, steps: &[Perturbation], samples: &[Sample]) -> Outcome {
     let difference = |variant| samples[0].difference(variant, &metric.id, Kind::Mean, LEVEL);
     let differences: Vec<Option<Paired>> = samples[1..].iter().map(difference).collect();

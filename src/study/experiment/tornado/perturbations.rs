@@ -5,17 +5,17 @@ use crate::runs::variants::Variant;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 
-/// Which way.
+/// The direction in which a tornado analysis moves a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
-    /// Half of it.
+    /// Towards half of the value, or the low end of its plausible range.
     Half,
-    /// Its double.
+    /// Towards twice the value, or the high end of its plausible range.
     Double,
 }
 
 impl Direction {
-    /// Its name in tables.
+    /// Returns the direction's name in tables: `half` or `double`.
     pub fn name(self) -> &'static str {
         match self {
             Direction::Half => "half",
@@ -23,7 +23,8 @@ impl Direction {
         }
     }
 
-    /// What the number is multiplied by: the first that the scenario allows.
+    /// Returns the factors to try on a parameter, the farthest first. The first that the scenario
+    /// allows is used.
     fn factors(self) -> [f64; 4] {
         match self {
             Direction::Half => [0.5, 0.6, 0.75, 0.9],
@@ -34,17 +35,17 @@ impl Direction {
 
 /// A scenario with one number moved.
 pub(crate) struct Perturbation {
-    /// Number of the assumption.
+    /// The index of the assumption that was moved.
     pub assumption: usize,
-    /// Which way.
+    /// Whether the number was lowered or raised.
     pub side: Direction,
-    /// The number that stands there, as the scenario says it, without quotes.
+    /// The new value, as a scenario would write it, without quotes.
     pub to: String,
-    /// The scenario.
+    /// The scenario with the new value.
     pub scenario: Scenario,
 }
 
-/// Both steps of each assumption, where there are any.
+/// Returns the scenario with each assumption lowered and raised in turn, where that is valid.
 pub(crate) fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation> {
     let both = |(assumption, parameter): (usize, &Parameter)| {
         let step = |side| {
@@ -64,8 +65,8 @@ pub(crate) fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> V
     assumptions.par_iter().enumerate().flat_map_iter(both).collect()
 }
 
-/// Several numbers moved by the same factor, the farthest that the scenario allows and that changes
-/// it: what stands there then, and the scenario.
+/// Moves several parameters by one factor: the farthest that gives a valid, different scenario.
+/// Returns the new values as text and that scenario; `None` if no factor does.
 pub fn moved_together(
     scenario: &Scenario,
     parameters: &[&Parameter],
@@ -126,6 +127,7 @@ mod tests {
             parameter("adversary.plan.0.self_deal.every", 30.0, " days"),
             parameter("people.core.tolerance", 0.0, ""),
         ];
+
         let found: Vec<(usize, &str, String)> = perturbations(&scenario, &assumptions)
             .into_iter()
             .map(|step| (step.assumption, step.side.name(), step.to))

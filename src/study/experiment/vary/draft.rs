@@ -12,10 +12,12 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 use toml::{Table, Value};
 
-/// So many runs give what a side can stop to within about two points.
+/// The replicates of a drafted sweep. They measure what a side can stop to within about two
+/// percentage points.
 const N_REPLICATES: u32 = 40;
 
-/// A longer present value, such as a whole step, is listed as `unchanged`.
+/// The longest present value that is written out. A longer value, such as a whole stage, is listed
+/// as `unchanged`.
 const MAX_VALUE_LENGTH: usize = 40;
 
 pub(super) struct Draft {
@@ -65,7 +67,8 @@ impl Draft {
         Ok(Scenario::load_of_any_size_with_warnings(&self.file, &edits)?.0)
     }
 
-    /// Returns the id of the point with one other value; `None` if that value is invalid.
+    /// Returns the id of the design point that has `value` at `path`; `None` if that value is
+    /// invalid.
     fn point_with(&self, path: &str, value: &Value) -> Option<String> {
         let edit = match removed_part(path, &shown(value)) {
             Some(part) => (part.to_owned(), NONE.to_owned()),
@@ -74,7 +77,7 @@ impl Draft {
         Some(Identity::of(&self.load_with(&[edit]).ok()?.resolved).point)
     }
 
-    /// Returns what the scenario has at a path, be it by default.
+    /// Returns the scenario's value at a key path, defaults included.
     pub(super) fn present_value(&self, path: &str) -> Option<Value> {
         let root = Value::Table(self.scenario.resolved.parse::<Table>().ok()?);
 

@@ -20,7 +20,7 @@ use rules::NamedRule;
 use std::path::Path;
 use toml::Value;
 
-/// The place of a problem in the drafted text.
+/// The file name under which problems in the drafted text are reported.
 const DRAFT_NAME: &str = "experiment drafted by --vary";
 
 const AXIS_EXAMPLE: &str = "`--vary 'exit.notice.length=[\"30 days\", \"90 days\"]'`";

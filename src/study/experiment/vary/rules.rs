@@ -1,4 +1,5 @@
-//! The four named rules of `--vary`: where each is found in a scenario, and the values that it gets.
+//! The four named rules of `--vary`: where each is found in a scenario, and the values that it
+//! gets.
 
 use super::draft::{Draft, shown, toml_string};
 use super::steps::{MoneyStep, funders, largest_group, money_kinds, money_steps, paying_streams};
@@ -22,7 +23,7 @@ pub const QUORUM_PERCENTAGES: [u32; 4] = [0, 50, 75, 100];
 pub const NOTICE_DAYS: [u32; 4] = [30, 90, 180, 365];
 const OBJECTIONS: [u32; 3] = [1, 2, 4];
 
-/// The stated attendance is moved by so many points either way.
+/// The percentage points by which the stated attendance is moved either way.
 const ATTENDANCE_STEP: f64 = 20.0;
 
 /// The keys of a vote's quorum that take one share.
@@ -44,9 +45,9 @@ pub(super) enum NamedRule {
 struct VetoStep {
     path: String,
     n_seats: u32,
-    /// The largest request that passes it by, in currency units.
+    /// The largest request that bypasses the veto, in currency units.
     threshold: Option<f64>,
-    /// What a question calls it.
+    /// The words for the veto in the experiment's question.
     description: String,
 }
 
@@ -234,7 +235,8 @@ fn try_quorums(draft: &mut Draft, step: &MoneyStep) -> bool {
     matches!(step.stage.mechanism, Mechanism::Vote(_)) && draft.try_lever(&of_vote, &quorums)
 }
 
-/// Varies the attendance or the turnout by which most members take part in a step, if one is stated.
+/// Varies the attendance or the turnout by which most members take part in a stage, if the scenario
+/// states it.
 fn vary_attendance(draft: &mut Draft, scenario: &Scenario, step: &MoneyStep) {
     let Some(group) = largest_group(scenario, step.body) else { return };
     let path = if step.stage.at_meeting && (group.turnout.is_none() || step.body.elected.is_some())
@@ -276,8 +278,8 @@ fn vary_exit(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
     Ok(())
 }
 
-/// Lets the largest group of the first step overcharge. If that group may not ask for money, that of
-/// a later step takes its place, or else those who usually ask.
+/// Adds an attack in which a member of the first stage's largest group overcharges. If that group
+/// may not ask for money, a later stage's group takes its place, or else the usual applicants.
 fn add_attack(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
     let steps = money_steps(scenario);
 

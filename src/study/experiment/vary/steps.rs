@@ -12,7 +12,7 @@ use folkmoot_model::scenario::{Body, Group, Kind, Pays, Scenario, Source};
 pub(super) struct MoneyStep<'s> {
     pub kind: &'s Kind,
     pub stage: &'s Stage,
-    /// Who decides. Of the cells that decide for themselves, the one that asks for most.
+    /// The deciding body. If cells decide for themselves, the cell that asks for most money.
     pub body: &'s Body,
 }
 
@@ -54,7 +54,8 @@ pub(super) fn money_kinds(scenario: &Scenario) -> Vec<&Kind> {
     kinds
 }
 
-/// Returns the steps of [`money_kinds`], except those that only advise or only an escalation reaches.
+/// Returns the stages of [`money_kinds`], except those that only advise or that only an escalation
+/// reaches.
 pub(super) fn money_steps(scenario: &Scenario) -> Vec<MoneyStep<'_>> {
     let mut steps = Vec::new();
     for kind in money_kinds(scenario) {

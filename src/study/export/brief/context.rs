@@ -34,9 +34,9 @@ pub(crate) struct Context<'a> {
     pub balances: Vec<PowerBalance>,
     pub authority: Authority,
     pub compared: ComparedRuleSets<'a>,
-    /// Each further rule set against the first.
+    /// The findings on each further rule set against the first.
     pub views: Vec<View>,
-    /// `None` if the named attacks were not run.
+    /// The results of the named attacks; `None` if they were not run.
     pub thefts: Option<Thefts<'a>>,
 }
 
@@ -68,7 +68,8 @@ impl<'a> Context<'a> {
             judges_power: has_priorities,
         };
 
-        // Rule sets that differ only in a theft have no honest comparison, but their trials are honest.
+        // Rule sets that differ only in a theft have no honest comparison, but their trials are
+        // honest.
         let authority = match compared.honest {
             Some(_) => compared.authority(),
             None => trials.authority(&compared.scenarios),
@@ -132,8 +133,8 @@ impl<'a> Context<'a> {
         money(&self.scenarios[0].currency, amount, half_width)
     }
 
-    /// Returns the two rule sets that the page is about, the earlier first. Every finding is worded from
-    /// the earlier to the later.
+    /// Returns the two rule sets that the page is about, the earlier first. Every finding is worded
+    /// from the earlier to the later.
     pub(crate) fn pair(&self) -> [usize; 2] {
         [self.best.min(self.reference), self.best.max(self.reference)]
     }

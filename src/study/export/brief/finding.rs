@@ -7,7 +7,7 @@ use folkmoot_base::format::{self, distinct};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::story::words::{joined, list};
 
-/// The most gains that count as leading.
+/// The most criteria that are marked as the recommendation's leading gains.
 const MAX_TITLE_GAINS: usize = 2;
 
 /// Returns the criteria of the leading gains.
@@ -46,12 +46,14 @@ pub(crate) fn losses(context: &Context) -> Vec<(Criterion, usize)> {
     found
 }
 
-/// Returns the losses that the lead names. Each is a difference from the first rule set.
+/// Returns the recommendation's losses to the first rule set, or all its losses if it is the first
+/// rule set itself.
 pub(crate) fn drawbacks(context: &Context) -> Vec<(Criterion, usize)> {
     losses(context).into_iter().filter(|(_, rival)| context.best == 0 || *rival == 0).collect()
 }
 
-/// Returns the question if separate files all ask the same, and otherwise the names.
+/// Returns the page's title: the scenarios' question if separate files all ask the same one, and
+/// otherwise the names of the rule sets.
 pub(crate) fn title(context: &Context) -> String {
     let all = context.scenarios;
     let are_files = distinct(all.iter().map(|it| &it.name)).len() == all.len();
@@ -106,6 +108,7 @@ pub(crate) fn describe_priorities(context: &Context) -> String {
     let own = context.trials.priorities();
     let mut others = other_orders(context);
     others.retain(|(_, winner)| *winner != context.recommended());
+
     let advice = |set: usize| {
         let orders = || {
             others.iter().filter(move |(_, winner)| *winner == Some(set)).map(|(order, _)| *order)
@@ -121,6 +124,7 @@ pub(crate) fn describe_priorities(context: &Context) -> String {
     };
     let advice: Vec<String> =
         distinct(others.iter().filter_map(|(_, winner)| *winner)).into_iter().map(advice).collect();
+
     let outcome = match (advice.is_empty(), others.is_empty()) {
         (false, _) => advice.join(" "),
         (true, true) => "No other order changes the answer.".to_owned(),

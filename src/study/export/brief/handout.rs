@@ -2,42 +2,42 @@
 
 use serde::Serialize;
 
-/// Rule sets that a page has room for.
+/// The most rule sets that a page has room for.
 pub const MOST_SETS: usize = 5;
 
 /// A plain table for those who check the page.
 #[derive(Serialize)]
 pub struct Appendix {
-    /// What it says.
+    /// The table's title.
     pub title: String,
-    /// Names of its columns; none where the first column says what stands beside it.
+    /// The column headings; empty for a table of labels and values.
     pub head: Vec<String>,
-    /// Its cells; the first of a row is its name.
+    /// The cells by row. The first cell of a row is its label.
     pub rows: Vec<Vec<String>>,
 }
 
-/// The whole page.
+/// The content of a brief's page, as finished sentences and numbers.
 #[derive(Serialize)]
 pub struct Handout {
     /// The title: the question, or the names of the rule sets.
     pub finding: String,
     /// The lines of the form that differ, as `label: now → proposed`.
     pub price: String,
-    /// The condition on which it holds; empty for none.
+    /// A sentence on when another rule set is the better choice; may be empty.
     pub condition: String,
     /// What all rule sets have in common, and what is assumed.
     pub common: String,
-    /// The rule sets.
+    /// The name and description of each rule set.
     pub sets: Vec<RuleSet>,
-    /// What is compared over all requests. The page does not show it.
+    /// The table of criteria, measured over all requests. The page does not show it.
     pub lines: Vec<Aspect>,
-    /// How to read bars and ticks.
+    /// A sentence on the number and length of the runs behind the figures.
     pub legend: String,
     /// One dishonest request under each rule set, on the second page.
     pub attempt: Option<Episode>,
-    /// How sure the finding is.
+    /// How far the results depend on simulation noise and on assumptions, in sentences.
     pub sure: String,
-    /// Questions on which the choice hangs.
+    /// Charts of the assumptions that can change the recommendation.
     pub questions: Vec<Doubt>,
     /// The order of priorities, and what other orders recommend.
     pub decide: String,
@@ -45,11 +45,11 @@ pub struct Handout {
     pub change: String,
     /// Money and power by group. The page does not show it.
     pub power: Option<Power>,
-    /// What stands behind it, for researchers; empty for others.
+    /// The tables of the appendix for researchers; empty for other readers.
     pub tables: Vec<Appendix>,
     /// The small print.
     pub note: String,
-    /// The line that makes the page again.
+    /// The program's version and the command that reproduces the page.
     pub again: String,
     /// The changes of rules and members, on the second page. Not serialised if empty.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -60,10 +60,11 @@ pub struct Handout {
     pub heading: String,
     /// Which rule set to choose, where the page may say so, and which do not work; may be empty.
     pub choice: String,
-    /// Who decides what, the say by seat, and the gains and prices.
+    /// Who decides what, the voting power by seat, and the gains and drawbacks.
     #[doc(hidden)]
     pub overview: super::Overview,
-    /// The rates that the simulation assumes, and whether it agrees with the known ones; may be empty.
+    /// The rates that the simulation assumes, and whether it agrees with the known ones; may be
+    /// empty.
     pub habits: String,
     /// What the page shows: one form, or for several amendments an overview and a form for each.
     #[doc(hidden)]
@@ -78,50 +79,51 @@ pub struct Handout {
 /// A change in the timeline.
 #[derive(Serialize)]
 pub struct TimelineRow {
-    /// What people call it.
+    /// The display name of the change.
     pub change: String,
     /// By rule set: the typical first day, empty if there is none, and how many trials reach it.
     pub cells: Vec<(String, String)>,
 }
 
-/// A rule set.
+/// The description of one rule set on the page.
 #[derive(Serialize)]
 pub struct RuleSet {
-    /// What people call it.
+    /// The display name of the rule set.
     pub name: String,
-    /// What its rules say.
+    /// The rules in sentences. For any but the first rule set, only the rules that differ.
     pub rules: String,
-    /// What is assumed only of it; empty for nothing.
+    /// The assumptions and settings that not all rule sets share, in sentences; may be empty.
     pub own: String,
 }
 
-/// What is compared, in one row.
+/// One row of the table of criteria: a criterion or a cost under every rule set.
 #[derive(Serialize)]
 pub struct Aspect {
-    /// What it is.
+    /// The name of the criterion or cost.
     pub label: String,
-    /// Of what.
+    /// The small print below the label, which says what the values measure.
     pub unit: String,
-    /// Whether the finding is about it.
+    /// Whether the criterion is one of the recommendation's leading gains.
     pub leads: bool,
-    /// By rule set.
+    /// The value under each rule set.
     pub cells: Vec<Cell>,
     /// The heading of its section of the table, such as `Power`. Rows of a section are adjacent.
     pub heading: String,
-    /// Whether the recommended rule set loses in it.
+    /// Whether the recommended rule set loses in this criterion.
     pub is_drawback: bool,
 }
 
-/// One of them.
+/// The value of one criterion under one rule set, with its bar and tick mark.
 #[derive(Serialize)]
 pub struct Cell {
     /// The number as people read it.
     pub text: String,
     /// Length of the bar, share of the row's scale.
     pub bar: f64,
-    /// Where nine of ten trials lie, likewise; `None` for a single trial and for what is yes or no.
+    /// The 5th and 95th percentiles of the trials, as shares of the row's scale; `None` for a
+    /// single trial and for yes-or-no criteria.
     pub range: Option<(f64, f64)>,
-    /// Whether it is the best.
+    /// Whether the rule set is marked as best in this row.
     pub tick: Tick,
     /// Small print below the number; may be empty.
     pub note: String,
@@ -133,54 +135,56 @@ pub struct Cell {
 pub enum Tick {
     /// Clearly better than another, and clearly worse than none.
     Best,
-    /// It may be as good; drawn without a tick.
+    /// Possibly as good as the best; drawn without a tick.
     MayBe,
     /// Worse, or too close to the others to count.
     No,
 }
 
-/// One request, and how it ends.
+/// An example of a dishonest request, and how it ends under each rule set.
 #[derive(Serialize)]
 pub struct Episode {
     /// What is asked for, in a sentence.
     pub told: String,
-    /// By rule set: length of the way, share of the longest; words beside it; how it ended.
+    /// By rule set: the time to the decision as a bar length from 0 to 1, a remark, and the outcome
+    /// in words.
     pub ways: Vec<(f64, String, String)>,
 }
 
-/// A question on which the choice hangs.
+/// The chart of an assumption that can change the recommendation.
 #[derive(Serialize)]
 pub struct Doubt {
     /// The question.
     pub ask: String,
-    /// Its answers in order.
+    /// The possible answers in order, each with the rule set to choose.
     pub answers: Vec<Alternative>,
 }
 
-/// What would be so, and what to choose then.
+/// One answer to a question about an assumption, and the rule set to choose under it.
 #[derive(Serialize)]
 pub struct Alternative {
-    /// In words.
+    /// The answer in words.
     pub words: String,
-    /// Whether it was assumed.
+    /// Whether this is the answer that the scenarios assume.
     pub is_assumed: bool,
     /// The rule set to choose; `None` where none is clearly better.
     pub best: Option<usize>,
-    /// What it has then, and another has not.
+    /// The criterion in which `best` then beats the recommended rule set, with both values; may be
+    /// empty.
     pub means: String,
 }
 
-/// Shares by group, 0 to 1.
+/// The chart of each group's share of the money given and of the voting power, from 0 to 1.
 #[derive(Serialize)]
 pub struct Power {
-    /// What is seen, as a title.
+    /// The chart's main result, as its title.
     pub finding: String,
-    /// What the shares are of.
+    /// The label of each column of shares.
     pub columns: Vec<String>,
     /// By rule set, the same groups in the same order, and their shares; `None` where there is
     /// none.
     pub sets: Vec<Vec<(String, Vec<Option<f64>>)>>,
-    /// How to read it.
+    /// A note that explains the measures of power.
     pub note: String,
     /// How much of the money single members can stop; empty if none can stop much.
     pub vetoes: String,

@@ -50,7 +50,8 @@ fn group_by_choice(answers: &[Alternative]) -> impl Iterator<Item = &[Alternativ
     answers.chunk_by(|a, b| a.best == b.best)
 }
 
-/// Renders the report of a stress test in the same way, with what it rests on and its command.
+/// Renders the report of a stress test as self-contained HTML, with a note on what it rests on
+/// (`basis`) and the command that reproduces it.
 pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
     let losses = summary.rows().flat_map(|row| &row.losses);
     let largest = losses.map(|(_, loss)| *loss).fold(f64::MIN_POSITIVE, f64::max);
@@ -100,6 +101,7 @@ mod tests {
                 notes: vec![evil()],
             }],
         };
+
         let overview = |n: usize| Overview {
             sides: vec![[evil(), evil()]; n],
             thefts: vec![ListedFinding {
@@ -115,6 +117,7 @@ mod tests {
         let answer =
             || Alternative { words: evil(), is_assumed: true, best: Some(0), means: evil() };
         let question = || Doubt { ask: evil(), answers: vec![answer(), answer()] };
+
         for n in [2, 4] {
             let page = Handout {
                 heading: evil(),
@@ -149,6 +152,7 @@ mod tests {
                 note: evil(),
                 again: evil(),
             };
+
             let html = html(&page);
             assert!(
                 !html.contains("<img") && !html.contains('\u{1b}') && !html.contains("onerror='"),

@@ -6,7 +6,7 @@ use folkmoot_base::format;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 use folkmoot_model::scenario::Scenario;
 
-/// The largest power of ten that is at most a number of at least 1.
+/// Returns the largest power of ten that is at most `most`, and at least 1.
 fn floor_power_of_ten(most: f64) -> f64 {
     std::iter::successors(Some(1.0), |power| Some(power * 10.0))
         .take_while(|&power| power <= most)
@@ -14,13 +14,15 @@ fn floor_power_of_ten(most: f64) -> f64 {
         .unwrap_or(1.0)
 }
 
-/// An amount, rounded to what its 95 % interval supports; `half` is half the width of the interval.
+/// Rounds an amount to the digits that its 95 % interval supports; `half` is half the width of the
+/// interval.
 pub fn round_to_interval(value: f64, half: f64) -> f64 {
     let step = floor_power_of_ten((2.0 * half).max(1.0));
     (value / step).round() * step
 }
 
-/// The same in words: `€70 000`. What is not 0 is never shown as 0.
+/// Formats an amount of money, rounded to what an interval of half-width `half` supports:
+/// `€70 000`. A positive amount is never shown as 0.
 pub fn money(sign: &str, value: f64, half: f64) -> String {
     let step = floor_power_of_ten((2.0 * half).max(1.0));
     let rounded = round_to_interval(value, half);
@@ -29,7 +31,7 @@ pub fn money(sign: &str, value: f64, half: f64) -> String {
     if is_less { format!("under {amount}") } else { amount }
 }
 
-/// A time: days up to 100, then months.
+/// Formats a wait in days up to 100 days, and in months beyond.
 pub fn format_wait(days: f64) -> String {
     if days <= 0.0 {
         return "the same day".to_owned();

@@ -140,6 +140,7 @@ fn describe_theft_attempt(attempt: &Attempt, context: &Context) -> Episode {
     let longest = attempt.ends.iter().map(|end| end.days).fold(1.0, f64::max);
     let amount =
         |money: folkmoot_base::units::Money| context.money(money.major(), 0.02 * money.major());
+
     let timeline = |end: &End| {
         let day = format!("{:.0}", end.days);
         let remark = match (end.paid, end.noticed) {
@@ -156,6 +157,7 @@ fn describe_theft_attempt(attempt: &Attempt, context: &Context) -> Episode {
             format!("{} on day {day}", if end.paid { "Paid" } else { "Stopped" }),
         )
     };
+
     Episode {
         told: format!(
             "A dishonest request asks for {}, of which {} would be stolen. {} of such requests end this way.",

@@ -83,7 +83,8 @@ impl BriefReport {
         BriefReport::compute_by_priority(request, Priorities::default(), options, stop, progress)
     }
 
-    /// As [`BriefReport::compute`], but `priority` decides the recommendation.
+    /// Builds the brief as [`BriefReport::compute`] does, but `priority` decides the
+    /// recommendation.
     ///
     /// # Errors
     /// As [`BriefReport::compute`].
@@ -106,8 +107,8 @@ impl BriefReport {
         )
     }
 
-    /// As [`BriefReport::compute_by_priority`], with verdicts as `analysis` says, whether or
-    /// not the request halves and doubles assumptions.
+    /// Builds the brief as [`BriefReport::compute_by_priority`] does. `analysis` says whether
+    /// differences get verdicts, whether or not the request halves and doubles assumptions.
     ///
     /// # Errors
     /// As [`BriefReport::compute`].
@@ -209,6 +210,7 @@ fn check_names(names: &[String]) -> Result<(), Error> {
             "`folkmoot compare` accepts any number",
         ));
     }
+
     for (at, name) in names.iter().enumerate() {
         if name.chars().count() > MAX_NAME_LENGTH {
             let expected = format!("a name of at most {MAX_NAME_LENGTH} characters");

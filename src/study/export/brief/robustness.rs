@@ -11,8 +11,8 @@ use crate::comparison::robustness::FirstQuestion;
 use crate::experiment::brief::Trials;
 use folkmoot_model::story::words::list;
 
-/// Returns the small print of a rule set that leads in a metric without a lead that holds; empty for
-/// any other. `is_worse` compares the first of a pair with the second.
+/// Returns the verdict as small print if rule set `set` leads in metric `id` but none of its leads
+/// holds; otherwise an empty string. `is_worse` compares the first of a pair with the second.
 pub(crate) fn describe_lead(
     trials: &Trials,
     id: &str,
@@ -100,7 +100,8 @@ fn is_settled(context: &Context) -> bool {
         && context.trials.coverage().is_some_and(|it| 10 * n >= 9 * it.n_sets)
 }
 
-/// Returns the assumption that would settle most of what the page leaves open; `None` if the choice is settled anyway.
+/// Returns the assumption that would settle most of what the page leaves open; `None` if the choice
+/// is settled anyway.
 pub(crate) fn first_question(context: &Context) -> Option<FirstQuestion> {
     context.main_view().first_question().filter(|_| !is_settled(context))
 }

@@ -74,6 +74,7 @@ fn describe_funders(scenario: &Scenario) -> String {
     if n == 0 {
         return String::new();
     }
+
     let consists_of_payers = |body: &Body| {
         let mut groups: Vec<usize> = body.groups.iter().map(|group| group.idx()).collect();
         groups.sort_unstable();
@@ -91,6 +92,7 @@ fn describe_funders(scenario: &Scenario) -> String {
         words::counted(n, "funder")
     };
     let who = body.map_or(anonymous, |body| members(scenario, body));
+
     let total = payers.iter().map(|&group| mean_pledge(scenario, group)).sum();
     format!("{} will give {}.", capital(&who), money(&scenario.currency, total, 0.0))
 }
@@ -138,6 +140,7 @@ fn describe_attack(context: &Context, scenario: &Scenario, is_in_all_figures: bo
         }
         return "We assume that nobody is dishonest, so fraud was not tested.".to_owned();
     };
+
     let (name, size) = scenario.insider_pool().unwrap_or_default();
     let seats = adversary.insiders.1;
     let name = if adversary.office.is_some_and(|office| office.successors) {
@@ -155,6 +158,7 @@ fn describe_attack(context: &Context, scenario: &Scenario, is_in_all_figures: bo
             words::count(seats)
         ),
     };
+
     let deed = describe_overcharging(&adversary.plan).filter(|_| seats > 0);
     let deed = deed.map_or_else(String::new, |when| format!(" and overcharged {when}"));
     let scope =

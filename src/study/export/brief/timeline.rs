@@ -19,6 +19,7 @@ pub(crate) fn timeline_rows(context: &Context) -> Vec<TimelineRow> {
             .unwrap_or(f64::INFINITY)
             .total_cmp(&other.median_day.unwrap_or(f64::INFINITY))
     });
+
     let row = |name: &str| {
         let cell = |timeline: &Vec<Milestone>| match timeline
             .iter()
@@ -36,6 +37,7 @@ pub(crate) fn timeline_rows(context: &Context) -> Vec<TimelineRow> {
             cells: timelines.iter().map(cell).collect(),
         }
     };
+
     distinct(all.into_iter().map(|milestone| milestone.change.as_str()))
         .into_iter()
         .map(row)

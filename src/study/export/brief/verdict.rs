@@ -9,14 +9,15 @@ pub(crate) enum Verdict {
     Equivalent,
     /// No difference between the best two counts in these runs.
     Inconclusive,
-    /// This criterion decides.
+    /// One rule set is recommended, and this criterion decides.
     Better(Criterion),
     /// Under every rule set, meetings hardly ever reach their quorum.
     NoQuorum,
 }
 
 impl Verdict {
-    /// Classifies the results.
+    /// Classifies a brief's recommendation as clear, a tie, inconclusive, or impossible for lack of
+    /// quorum.
     pub(crate) fn new(Brief { trials, choice, .. }: &Brief) -> Verdict {
         match choice.decided_by {
             Some(row) => Verdict::Better(row),

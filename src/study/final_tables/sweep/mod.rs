@@ -2,9 +2,11 @@
 //! levers.
 //!
 //! ```text
-//!   points.csv   a row per point: its id and its axes         runs.csv      a row per run: point, replicate, axes, metrics
-//!   summary.csv  a row per point and metric                   plots/levers  what the levers do
-//!   series.csv   a row per date, metric and point, where the experiment asks for it
+//!   points.csv    a row per point: its id and its axes
+//!   runs.csv      a row per run: point, replicate, axes, metrics
+//!   summary.csv   a row per point and metric
+//!   series.csv    a row per date, metric and point, where the experiment asks for it
+//!   plots/levers  what the levers do
 //! ```
 
 mod plot_data;
@@ -26,7 +28,7 @@ use crate::runs::Dates;
 use folkmoot_model::metrics::StageLedger;
 use rayon::ThreadPool;
 
-/// The shape of the rows of a sweep.
+/// Returns the layout of the rows that a plan's runs write.
 pub fn layout(plan: &Plan) -> Layout {
     let stem = |point: &Point| Stem {
         point: point.id.clone(),
@@ -48,7 +50,8 @@ fn comma_prefixed_cells(cells: &[String]) -> String {
     cells.iter().map(|cell| format!(",{}", csv_cell(cell))).collect()
 }
 
-/// `points.csv`. With the seed of its world beside it, one `run` gives the rows of a point again.
+/// Returns `points.csv`: each design point's id and axis values. With the seed of its world beside
+/// it, one `run` reproduces the rows of a point.
 pub fn points(plan: &Plan) -> Vec<u8> {
     let seeds = plan.has_seeds();
     let paths = plan.axes.iter().map(|axis| axis.path.clone());
@@ -64,31 +67,31 @@ pub fn points(plan: &Plan) -> Vec<u8> {
     table::csv(std::iter::once(header.collect()).chain(plan.points.iter().map(row)))
 }
 
-/// `design.csv`: which point each row of the design is.
+/// Returns `design.csv`, which maps each row of the design to its point.
 pub fn design(plan: &Plan) -> Vec<u8> {
     let header = ["row", "point"].map(str::to_owned);
     let row = |(row, point): (usize, &usize)| [row.to_string(), plan.points[*point].id.clone()];
     table::csv(std::iter::once(header).chain(plan.rows.iter().enumerate().map(row)))
 }
 
-/// A sweep that has all its rows.
+/// A sweep that has all its rows, with the options for writing its final tables and plots.
 pub struct FinishedSweep<'e> {
-    /// Where it goes.
+    /// The result folder.
     pub folder: &'e Folder,
-    /// What ran.
+    /// The plan that was run.
     pub plan: &'e Plan,
-    /// The line that gives the same results.
+    /// The command line that reproduces the results.
     pub command: &'e str,
-    /// Who works; it changes no byte.
+    /// The thread pool; it does not affect the results.
     pub threads: &'e ThreadPool,
-    /// Whether the course of every run is wanted.
+    /// Whether to write the time series of every run.
     pub raw: bool,
     /// Which plot files to write.
     pub plots: Plots,
 }
 
-/// Writes the course of every run if it is wanted, and takes away what an earlier sweep may have
-/// left of it; `order` holds the point of each row.
+/// Writes the time series of every run if they are wanted, and otherwise removes any that an
+/// earlier sweep left. `order` holds the point of each row.
 ///
 /// # Errors
 /// As [`finish`].
@@ -112,6 +115,7 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     });
     let mut sweep_summary = sweep_summary?;
     hashed?;
+
     summary_table::write(ending, &sweep_summary)?;
     if plan.dated.is_empty() {
         folder.remove(SERIES)?;
@@ -119,6 +123,7 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
         series::write(ending, rows, order)?;
     }
     finish_raw(ending, rows, order)?;
+
     #[cfg(feature = "plots")]
     let undrawn = crate::plots::draw::write_levers(
         folder,
@@ -132,6 +137,7 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
         let _ = (command, plots);
         None
     };
+
     // A finished folder that is read back says the same.
     for (column, answer) in
         sweep_summary.points.iter_mut().flat_map(|answers| answers.iter_mut().enumerate())

@@ -9,7 +9,8 @@ use crate::tables::Measure;
 use folkmoot_base::format::distinct;
 
 impl Survey {
-    /// What a sweep says that has just been run.
+    /// Builds the data for the screen and the plots from the summary of a sweep that has just been
+    /// run.
     pub fn of_sweep(
         plan: &Plan,
         sweep_summary: &SweepSummary,

@@ -15,8 +15,7 @@ use crate::folder::{Rows, SERIES, column_names};
 use rayon::prelude::*;
 use std::io::{BufWriter, Write};
 
-/// Writes the table, date by date, metric by metric, point by point; `order` holds the point of
-/// each row.
+/// Writes `series.csv`, ordered by date, metric and point. `order` holds the point of each row.
 ///
 /// # Errors
 /// When the rows cannot be read or the disk refuses.
@@ -25,6 +24,7 @@ pub(crate) fn write(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Resul
     let layout = rows.layout();
     let spreads = Offsets::new(plan, order);
     let axes: String = plan.axes.iter().map(|axis| csv_cell(&axis.path) + ",").collect();
+
     let one = |number: usize| -> Result<String, Error> {
         let mut by_point = Vec::new();
         spreads.column(rows, layout.n_metrics + number, &mut by_point)?;
@@ -40,6 +40,7 @@ pub(crate) fn write(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Resul
         }
         Ok(text)
     };
+
     folder.fill(SERIES, |file| {
         let mut out = BufWriter::new(file);
         let path = folder.path().join(SERIES);
@@ -49,6 +50,7 @@ pub(crate) fn write(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Resul
                 .as_bytes(),
         )
         .map_err(wrong())?;
+
         for first in (0..layout.n_series).step_by(threads.current_num_threads()) {
             let group = first..layout.n_series.min(first + threads.current_num_threads());
             let texts: Vec<String> =

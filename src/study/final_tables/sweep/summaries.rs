@@ -12,18 +12,18 @@ use rayon::ThreadPool;
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 
-/// Columns that a thread is given at once: each is read into the same memory.
+/// The number of columns that a thread takes at once. It reads them all into the same buffer.
 const COLUMNS_PER_THREAD: usize = 8;
 
-/// What a finished sweep says.
+/// The statistics of a finished sweep, by design point and by setting of the levers.
 pub struct SweepSummary {
-    /// Of each point, one answer per column of the plan.
+    /// The statistics by design point and column of the plan.
     pub points: Vec<Vec<Statistics>>,
-    /// The points by settings of the levers.
+    /// The design points, grouped by setting of the levers.
     pub settings: Settings,
-    /// Of each reported metric, one per setting.
+    /// The summary and rank of each setting, by reported metric and setting.
     pub sights: Vec<Vec<RankedSetting>>,
-    /// Why its picture is missing, if it is: no number waits for it.
+    /// The error that kept the plot from being drawn, if any. The tables are written regardless.
     pub undrawn: Option<Error>,
     /// By setting, the interval of useful work for its index; empty unless that is reported.
     #[doc(hidden)]
@@ -54,8 +54,8 @@ impl SweepSummary {
     }
 }
 
-/// What a sweep says, from its rows; `order` holds the point of each. Columns are worked off side
-/// by side, which changes nothing.
+/// Summarises a sweep's rows by point and by setting. `order` holds the point of each row. Columns
+/// are processed in parallel, which does not affect the results.
 ///
 /// # Errors
 /// When the rows cannot be read.
@@ -74,6 +74,7 @@ pub(crate) fn summarise_points(
         .map(|point| Decisiveness::new(&point.scenario, columns(&point.places)))
         .collect();
     pooled::pool_runs(rows, &mut pools, |row| order[row] as usize)?;
+
     let spread = Offsets::new(plan, order);
     let settings = group_points_by_setting(plan);
     let mut reported = BTreeMap::new();
@@ -117,10 +118,11 @@ pub(crate) fn summarise_points(
     Ok(SweepSummary { points, settings, sights, undrawn: None, work_intervals })
 }
 
-/// Reads what a finished folder says back. Cells read back as the numbers they were.
+/// Rebuilds the summary of a sweep from the tables of its finished folder. Numbers read back
+/// exactly.
 ///
 /// # Errors
-/// When a table is not there or is none of the plan.
+/// When a table is missing or malformed.
 pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
     let mut points: Vec<Vec<Statistics>> =
         plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
@@ -136,6 +138,7 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
         }
     })?;
     points.iter_mut().for_each(|answers| answers.resize(plan.columns.len(), Statistics::default()));
+
     let (order, columns) = read_reported_columns(folder, plan, &numbers)?;
     let spread = Offsets::new(plan, &order);
     let settings = group_points_by_setting(plan);
@@ -158,7 +161,7 @@ fn place_of_work(plan: &Plan) -> Option<usize> {
     plan.reported.iter().position(|at| plan.columns[*at].id == id::DELIVERED_VALUE_PER_MONTH)
 }
 
-/// The point of each row of `runs.csv`, and the reported columns.
+/// Reads from `runs.csv` the point of each row, and the values of each reported metric.
 fn read_reported_columns(
     folder: &Folder,
     plan: &Plan,
@@ -179,7 +182,7 @@ fn read_reported_columns(
     Ok((order, columns))
 }
 
-/// The points by settings of the levers.
+/// Groups the plan's design points by setting of the levers.
 fn group_points_by_setting(plan: &Plan) -> Settings {
     let roles: Vec<Option<Role>> = plan.axes.iter().map(|axis| Some(axis.role)).collect();
     let differ = plan.has_seeds() || plan.varies_seed();
@@ -194,16 +197,16 @@ fn group_points_by_setting(plan: &Plan) -> Settings {
     )
 }
 
-/// Where the values of each point are once they lie side by side.
+/// Maps the rows of a sweep to their positions in a column that is ordered by design point.
 pub(crate) struct Offsets<'p> {
     plan: &'p Plan,
     point_of_row: &'p [u32],
-    /// First place of each point, and the end.
+    /// The position of each point's first value, followed by the total length.
     point_starts: Vec<usize>,
 }
 
 impl<'p> Offsets<'p> {
-    /// For rows of which `order` holds the point of each.
+    /// Computes where each point's values start. `order` holds the point of each row.
     pub(crate) fn new(plan: &'p Plan, order: &'p [u32]) -> Offsets<'p> {
         let mut point_starts = vec![0; plan.points.len() + 1];
         order.iter().for_each(|point| point_starts[*point as usize + 1] += 1);
@@ -250,7 +253,8 @@ impl<'p> Offsets<'p> {
         by_point
     }
 
-    /// Returns the intervals that a column has as an index.
+    /// Returns each setting's interval for a metric that is shown as an index, paired with the
+    /// present rules.
     fn paired_intervals(
         &self,
         settings: &Settings,
@@ -264,12 +268,12 @@ impl<'p> Offsets<'p> {
         paired_intervals(settings, &ColumnByPoint { offsets: self, point_values }, sights, present)
     }
 
-    /// The values of a point.
+    /// Returns one design point's slice of a column that is ordered by point.
     pub(crate) fn of<'v>(&self, point: usize, by_point: &'v [f64]) -> &'v [f64] {
         &by_point[self.point_starts[point]..self.point_starts[point + 1]]
     }
 
-    /// What each point says.
+    /// Returns each design point's statistics of a column that is ordered by point.
     fn statistics_by_point(&self, by_point: &[f64], kind: Kind) -> Vec<Statistics> {
         let mut values = Vec::new();
         let answer = |point: usize| {
@@ -280,7 +284,8 @@ impl<'p> Offsets<'p> {
         (0..self.plan.points.len()).map(answer).collect()
     }
 
-    /// What each setting of the levers says.
+    /// Summarises one metric for each setting of the levers, over all worlds, and ranks the
+    /// settings.
     fn summarise_all(
         &self,
         settings: &Settings,
@@ -291,10 +296,11 @@ impl<'p> Offsets<'p> {
         let metric = &self.plan.columns[column];
         let values = ColumnByPoint { offsets: self, point_values };
         let kind = metric.unit.kind();
+
         let summary = |setting: usize| {
             let mut points = settings.points(setting).map(|(_, point)| point);
             match (points.next(), points.next()) {
-                // What is made of all runs together was corrected there.
+                // The point's own summary already has the correction for pooled metrics.
                 (Some(only), None) => answers[only].summary,
                 _ => {
                     settings
@@ -308,13 +314,14 @@ impl<'p> Offsets<'p> {
                 }
             }
         };
+
         let summaries: Vec<Option<Summary>> = (0..settings.len()).map(summary).collect();
         let compare = |a, b| settings.compare(&values, [a, b], kind == Kind::YesNo);
         rank_settings(&summaries, metric.better.more(), LEVEL, compare)
     }
 }
 
-/// A column that lies point by point.
+/// The values of one metric, ordered by design point.
 struct ColumnByPoint<'s> {
     offsets: &'s Offsets<'s>,
     point_values: &'s [f64],

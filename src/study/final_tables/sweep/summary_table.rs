@@ -13,7 +13,8 @@ use std::io::Write;
 
 const SUMMARY: &str = "summary.csv";
 
-/// So many points keep the threads busy, and their rows take a few megabytes.
+/// The points formatted at a time: enough to keep the threads busy, while their rows take a few
+/// megabytes.
 const POINTS_PER_BATCH: usize = 64;
 
 /// Writes the table, in the order of the points.
@@ -39,7 +40,7 @@ pub(super) fn write(ending: &FinishedSweep, found: &SweepSummary) -> Result<(), 
     })
 }
 
-/// Formats the rows of a point, given one answer for each column.
+/// Formats a point's rows of `summary.csv`, given its statistics for each column.
 pub(crate) fn summary_rows(plan: &Plan, point: &Point, answers: &[Statistics]) -> String {
     let first_cells = format!("{}{}", point.id, comma_prefixed_cells(&point.values));
 

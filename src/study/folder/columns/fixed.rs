@@ -1,26 +1,26 @@
 //! Defines, once each, the columns that are neither metrics nor axes.
 
-/// A column.
+/// The entry of one column in the data dictionary, `columns.csv`.
 pub struct Definition {
-    /// Name.
+    /// The column's name in the header of its table.
     pub name: &'static str,
-    /// What it is for: `key` tells rows apart, `statistic` is a number made of many, `note` says
-    /// how.
+    /// The column's role: a `key` identifies rows, a `statistic` summarises many values, and a
+    /// `note` is explanatory text.
     pub role: &'static str,
-    /// Unit, if it has one.
+    /// The unit of the values; empty if they have none.
     pub unit: &'static str,
-    /// What may stand there.
+    /// The values that the column can hold, in words.
     pub range: &'static str,
-    /// What it is.
+    /// The meaning of the column, in sentences.
     pub definition: &'static str,
 }
 
-/// The names of columns, in their order.
+/// Returns the names of these columns, in order.
 pub fn column_names(columns: &'static [Definition]) -> impl Iterator<Item = String> {
     columns.iter().map(|column| column.name.to_owned())
 }
 
-/// Unit and range of what is told in those of the metric.
+/// The unit and range of a statistic that has the unit and range of its metric.
 const SAME_AS_METRIC_TEXT: &str = "of the metric";
 const SHARE_UNIT: [&str; 2] = ["share", "0 to 1"];
 pub(crate) const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
@@ -49,7 +49,7 @@ const fn note_column(name: &'static str, definition: &'static str) -> Definition
     Definition { name, role: "note", unit: "", range: "text", definition }
 }
 
-/// Which method an interval has.
+/// The definition of the column `method`, which names how an interval was computed.
 const INTERVAL_METHOD_TEXT: &str = "Method of the interval: `wilson` for a proportion of runs, `t` for a mean (Student; \
     limited to 0 to 1 for a share), `exact_bound` (one-sided) if every run had 0 or every run had 1, \
     `jackknife` (Tukey; leaving out one run at a time) for a value pooled over all runs.";
@@ -64,7 +64,7 @@ const VARIANCE_RATIO_COLUMN: Definition = statistic(
 const METRIC_ID_COLUMN: Definition = key_column("metric", TEXT_UNIT_RANGE, "Id of the metric.");
 const METRIC_UNIT_COLUMN: Definition = note_column("unit", "Unit of the metric.");
 
-/// What a run leaves.
+/// The columns of `runs.csv` before its axes and metrics.
 pub(crate) const OF_RUNS: &[Definition] = &[
     key_column(
         "run_id",
@@ -92,7 +92,7 @@ pub(crate) const OF_RUNS: &[Definition] = &[
     },
 ];
 
-/// What many runs of one scenario leave at reporting dates.
+/// The columns of `series.csv`: the spread over the runs at each reporting date.
 pub(crate) const OF_SERIES: &[Definition] = &[
     key_column("day", DAYS_UNIT_RANGE, "Reporting date, days since the start."),
     key_column(
@@ -113,7 +113,7 @@ pub(crate) const OF_SERIES: &[Definition] = &[
     statistic("q95", METRIC, "95th percentile of the runs with a value."),
 ];
 
-/// What each of them leaves, if that is kept, before its metrics.
+/// The columns of `series_raw.csv` before its metrics.
 pub(crate) const OF_RAW: &[Definition] = &[
     key_column("run_id", TEXT_UNIT_RANGE, "Id of the run, as in `runs.csv`."),
     key_column("point", TEXT_UNIT_RANGE, "Id of the run's design point."),
@@ -121,7 +121,8 @@ pub(crate) const OF_RAW: &[Definition] = &[
     key_column("day", DAYS_UNIT_RANGE, "Reporting date, days since the start."),
 ];
 
-/// What many runs say together, or the worlds that a setting of levers meets, which count alike.
+/// The columns of `summary.csv` and `settings.csv`: statistics over runs, or over the equally
+/// weighted worlds of a setting.
 pub(crate) const OF_SUMMARY: &[Definition] = &[
     METRIC_ID_COLUMN,
     METRIC_UNIT_COLUMN,
@@ -156,7 +157,7 @@ pub(crate) const OF_SUMMARY: &[Definition] = &[
     statistic("q95", METRIC, "95th percentile of the `n` values."),
 ];
 
-/// What a stage did, before its counts.
+/// The columns of `stages.csv` before the counts of `StageCounts`.
 pub(crate) const OF_STAGES: &[Definition] = &[
     key_column("kind", TEXT_UNIT_RANGE, "Kind of decision."),
     key_column("stage", TEXT_UNIT_RANGE, "Stage of the decision's route."),
@@ -193,7 +194,8 @@ const RULE_SET_COLUMN: Definition =
 const MONEY: [&str; 2] = ["money", "0 and up"];
 const SHARE: [&str; 2] = ["share", "0 to 1"];
 
-/// Who decides what. The figures are ratios of sums over the honest runs; motions have none.
+/// The columns of `authority.csv`, the table of who decides what. The figures are ratios of sums
+/// over the honest runs; motions have none.
 pub(crate) const OF_AUTHORITY: &[Definition] = &[
     RULE_SET_COLUMN,
     key_column("kind", TEXT_UNIT_RANGE, "Kind of decision."),
@@ -249,7 +251,7 @@ pub(crate) const OF_AUTHORITY: &[Definition] = &[
     ),
 ];
 
-/// The say by seat, as means over the honest runs.
+/// The columns of `say.csv`: voting power by seat, as means over the honest runs.
 pub(crate) const OF_VOTING_POWER: &[Definition] = &[
     RULE_SET_COLUMN,
     key_column(
@@ -271,7 +273,8 @@ pub(crate) const OF_VOTING_POWER: &[Definition] = &[
     ),
 ];
 
-/// What each side can do, as means over the staged disputes.
+/// The columns of `sides.csv`: what each side can stop or withdraw, as means over the staged
+/// disputes.
 pub(crate) const OF_SIDES: &[Definition] = &[
     key_column("role", TEXT_UNIT_RANGE, "`staff`, `funders`, `objectors` or `lead`."),
     note_column("name", "What people call the side."),
@@ -299,7 +302,7 @@ pub(crate) const OF_SIDES: &[Definition] = &[
     statistic("withdraw_money", MONEY, "The sum of `withdraw_share`."),
 ];
 
-/// What a setting may come to, whatever the world.
+/// The columns of `settings.csv` on a setting's worst case over all worlds.
 pub(crate) const OF_WORST: &[Definition] = &[
     statistic("worst", METRIC, "Mean in the setting's worst world."),
     statistic(
@@ -309,7 +312,7 @@ pub(crate) const OF_WORST: &[Definition] = &[
     ),
 ];
 
-/// Settings of levers against the baseline, run by run.
+/// The columns of `contrasts.csv`: each setting of the levers against the baseline, paired by run.
 pub(crate) const OF_CONTRASTS: &[Definition] = &[
     note_column("baseline", "The baseline setting of the comparison."),
     METRIC_ID_COLUMN,
@@ -348,7 +351,7 @@ pub(crate) const OF_CONTRASTS: &[Definition] = &[
     ),
 ];
 
-/// The recovery from the changes that the question is about.
+/// The columns of `recovery.csv`: the recovery from the changes that the question is about.
 pub(crate) const OF_RECOVERY: &[Definition] = &[
     METRIC_ID_COLUMN,
     note_column(
@@ -379,7 +382,7 @@ pub(crate) const OF_RECOVERY: &[Definition] = &[
     ),
 ];
 
-/// Runs without the rule that the question is about, against those with it.
+/// The columns of `without.csv`: runs without the rule under study, against the runs with it.
 pub(crate) const OF_WITHOUT: &[Definition] = &[
     note_column("a", "`without`: the runs without the rule under study."),
     note_column("b", "`with`: the same replicates with the rule."),
@@ -406,7 +409,7 @@ pub(crate) const OF_WITHOUT: &[Definition] = &[
     ),
 ];
 
-/// Boxes that were discovered, a row per limit.
+/// The columns of `boxes.csv`: the boxes of scenario discovery, with a row per limit.
 pub const OF_BOXES: &[Definition] = &[
     key_column("box", COUNT, "Number of the box, from 1."),
     note_column("where", "The condition that defines a case."),
@@ -451,7 +454,7 @@ pub const OF_BOXES: &[Definition] = &[
     statistic("held_coverage", SHARE_UNIT, "Coverage among the held-out points."),
 ];
 
-/// The ways to boxes, a row per step.
+/// The columns of `peeling.csv`: the peeling trajectory of each box, with a row per step.
 pub const OF_PEELING: &[Definition] = &[
     key_column(
         "box",
@@ -478,7 +481,7 @@ pub const OF_PEELING: &[Definition] = &[
     statistic("held_density", SHARE_UNIT, "Density among the held-out points."),
 ];
 
-/// How long it took.
+/// The columns of `timing.csv`, which has a row for each start or resumption.
 pub(crate) const OF_TIMING: &[Definition] = &[
     key_column("part", COUNT, "Index of the invocation (the first start or a resumption), from 0."),
     note_column("started", "Start time, UTC."),

@@ -22,10 +22,10 @@ use folkmoot_model::metrics::{Better, Column, Columns, StageCounts, Unit};
 use folkmoot_model::scenario::{Scale, Scenario, quantity};
 use std::collections::BTreeSet;
 
-/// Its own columns.
+/// The column names of `columns.csv` itself.
 const HEADER: [&str; 7] = ["file", "column", "unit", "direction", "definition", "range", "role"];
 
-/// The unit of a metric in words.
+/// Returns the name of a unit in the tables.
 pub fn unit(unit: Unit) -> &'static str {
     match unit {
         Unit::Share => "share",
@@ -41,7 +41,7 @@ pub fn unit(unit: Unit) -> &'static str {
     }
 }
 
-/// Which way is better, in a word.
+/// Returns the word for the direction in which a metric is better: `up`, `down` or `-`.
 pub fn direction(better: Better) -> &'static str {
     match better {
         Better::Up => "up",
@@ -50,12 +50,12 @@ pub fn direction(better: Better) -> &'static str {
     }
 }
 
-/// When a metric has a value, in words.
+/// Says whether a metric has one value per run, or a time series too.
 pub fn when(has_series: bool) -> &'static str {
     if has_series { "run and series" } else { "run" }
 }
 
-/// What values of a metric may be.
+/// Describes the range of values that a metric of this unit can have.
 pub fn range(unit: Unit) -> &'static str {
     match unit {
         Unit::Share => "0 to 1",
@@ -67,12 +67,12 @@ pub fn range(unit: Unit) -> &'static str {
     }
 }
 
-/// The unit that a word of the table means.
+/// Parses the name of a unit, as `unit` writes it.
 pub fn unit_of(word: &str) -> Option<Unit> {
     Unit::ALL.into_iter().find(|known| unit(*known) == word)
 }
 
-/// The direction that a word of the table means.
+/// Parses a direction, as `direction` writes it. Any unknown word means neither.
 pub fn direction_of(word: &str) -> Better {
     [Better::Up, Better::Down]
         .into_iter()
@@ -82,12 +82,12 @@ pub fn direction_of(word: &str) -> Better {
 
 type Row = [String; 7];
 
-/// The table for a scenario; `raw` says whether the course of every run is kept.
+/// Returns `columns.csv` for a scenario. `raw` says whether the time series of every run is kept.
 pub fn columns(scenario: &Scenario, raw: bool) -> Vec<u8> {
     run_columns_csv(scenario, &Columns::of(scenario).all().cloned().collect::<Vec<Column>>(), raw)
 }
 
-/// The table for runs of a scenario that record these metrics.
+/// Returns `columns.csv` for runs of a scenario that record these metrics.
 pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool) -> Vec<u8> {
     let mut rows = vec![HEADER.map(str::to_owned)];
     for (file, part) in
@@ -104,6 +104,7 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
             .chain(fixed_column_rows(VOTING_POWER, OF_VOTING_POWER)),
     );
     rows.extend(fixed_column_rows(SIDES, OF_SIDES));
+
     if !scenario.without.is_empty() {
         rows.extend(fixed_column_rows(WITHOUT, OF_WITHOUT));
     }
@@ -116,6 +117,7 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
     if !scenario.changes_under_study().is_empty() {
         rows.extend(fixed_column_rows(RECOVERY, OF_RECOVERY));
     }
+
     rows.extend(columns.iter().map(metric_row));
     if raw {
         rows.extend(raw_series_rows(columns.iter().filter(|column| column.has_series())));
@@ -123,7 +125,7 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
     table::csv(rows)
 }
 
-/// The columns of the course of every run.
+/// Returns the rows that define the columns of `series_raw.csv`.
 fn raw_series_rows<'c>(dated: impl Iterator<Item = &'c Column>) -> impl Iterator<Item = Row> {
     let at_date = |column: &Column| {
         let [_, id, unit, direction, definition, range, role] = metric_row(column);
@@ -156,8 +158,8 @@ fn metric_row(column: &Column) -> Row {
         .map(str::to_owned)
 }
 
-/// The table for a sweep: its rows, summaries and series have a column per axis; `raw` as for
-/// [`columns`].
+/// Returns `columns.csv` for a sweep, whose runs, summaries and series have a column per axis.
+/// `raw` is as for [`columns`].
 pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
     let mut rows = vec![HEADER.map(str::to_owned), point_column_row(POINTS)];
     rows.extend(axis_rows(plan, POINTS, |_| true));
@@ -168,6 +170,7 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
                 .map(str::to_owned),
         );
     }
+
     rows.extend(fixed_column_rows(RUNS, OF_RUNS));
     rows.extend(axis_rows(plan, RUNS, |_| true));
     let series = (!plan.dated.is_empty()).then_some((SERIES, OF_SERIES));
@@ -176,6 +179,7 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
         rows.extend(axis_rows(plan, file, |_| true));
         rows.extend(fixed_column_rows(file, part));
     }
+
     if !plan.rows_are_points() {
         rows.push(
             [
@@ -192,6 +196,7 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
         let of_row = "Design point of the row; rows with the same values share a point.";
         rows.push(["design.csv", "point", "", "", of_row, "text", "key"].map(str::to_owned));
     }
+
     for (file, part, more) in [(SETTINGS, OF_SUMMARY, OF_WORST), (CONTRASTS, OF_CONTRASTS, &[])] {
         rows.extend(axis_rows(plan, file, |axis| axis.role == Role::Lever));
         rows.extend(fixed_column_rows(file, part).chain(fixed_column_rows(file, more)));
@@ -200,6 +205,7 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
     {
         rows.extend(fixed_column_rows(file, part));
     }
+
     rows.extend(plan.columns.iter().map(metric_row));
     if raw && !plan.dated.is_empty() {
         rows.extend(raw_series_rows(plan.dated.iter().map(|&column| &plan.columns[column])));
@@ -212,7 +218,8 @@ fn point_column_row(file: &str) -> Row {
     [file, "point", "", "", POINT_COLUMN_DEFINITION, "text", "key"].map(str::to_owned)
 }
 
-/// The axes of a table, each with what its values are.
+/// Returns the rows that define the `wanted` axes as columns of `file`, each with its unit and
+/// values.
 fn axis_rows(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec<Row> {
     let row = |(place, axis): (usize, &AxisHead)| {
         let mut seen = BTreeSet::new();
@@ -234,14 +241,14 @@ fn axis_rows(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec
     plan.axes.iter().enumerate().filter(|(_, axis)| wanted(axis)).map(row).collect()
 }
 
-/// What is said where a text is not as it was.
+/// The note on an axis whose values get a leading apostrophe in CSV files.
 const FORMULA_GUARD_NOTE: &str = " An apostrophe before `=`, `+`, `-` or `@` is not part of the value: it stops spreadsheets from \
      treating it as a formula.";
 
-/// Values of an axis that are listed one by one.
+/// The most values of an axis that are listed one by one.
 const MAX_LISTED_VALUES: usize = 12;
 
-/// Unit and range of an axis.
+/// Returns an axis's unit, and its values as a list or, if there are many, as a range.
 fn unit_and_range(values: &[&str], numbers: Option<&[(Scale, f64)]>) -> (&'static str, String) {
     let Some(numbers) = numbers else {
         return (

@@ -16,7 +16,8 @@ struct Difference {
     is_counted: bool,
 }
 
-/// Returns the lines of some owners, given the topics of each rule set.
+/// Returns a line for each topic that differs between the rule sets and whose owner `is_wanted`.
+/// `topics` holds the topics of each rule set.
 pub(super) fn lines(
     topics: &[Vec<Topic>],
     table: &AuthorityTable,

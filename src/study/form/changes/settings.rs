@@ -1,6 +1,7 @@
-//! The settings that are no rules, such as behaviour, compared key by key in the resolved files.
+//! The settings that are not rules, such as behaviour, compared key by key in the resolved files.
 //!
-//! The lists here name the keys that have sentences elsewhere, so that a new key is shown, not lost.
+//! The lists here name the keys that have sentences elsewhere, so that a new key is shown, not
+//! lost.
 
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::{Prose, counted};
@@ -58,7 +59,8 @@ const WORDED_OF_GROUP: &[&str] = &[
 const WORDED_OF_STREAM: &[&str] =
     &["body", "kind", "arrivals", "months", "day", "expels", "admits", "refills", "done_by"];
 
-/// Two registers can differ in thousands of entries. Those beyond this number are only counted.
+/// The most differing settings that are listed; the rest are only counted. Two registers can differ
+/// in thousands of entries.
 const MAX_LISTED_SETTINGS: usize = 24;
 
 /// The settings of one rule set.
@@ -68,11 +70,12 @@ pub(super) struct Settings {
     owners: Vec<(Owner, Values)>,
 }
 
-/// Values in words, by the words of their keys.
+/// The display text of each setting's value, by the display text of its key.
 type Values = BTreeMap<String, String>;
 
 impl Settings {
-    /// Reads the settings. The reference cost is one only if some rule set states it.
+    /// Reads the settings from a scenario's resolved file. The reference cost is included only if
+    /// some rule set states it.
     pub(super) fn of(scenario: &Scenario, is_cost_stated: bool) -> Settings {
         let mut file: Table = scenario.resolved.parse().unwrap_or_default();
         let mut settings = Settings { states_exit: file.contains_key("exit"), owners: Vec::new() };
@@ -148,7 +151,8 @@ impl Settings {
         self.owners.push((owner, values));
     }
 
-    /// Returns a topic for each owner, with the settings that differ among the rule sets that have it.
+    /// Returns a topic for each owner, with the settings that differ among the rule sets that have
+    /// that owner.
     pub(super) fn topics(&self, scenario: &Scenario, all: &[Settings]) -> Vec<Topic> {
         let mut topics = Vec::new();
         for (owner, own) in &self.owners {

@@ -9,7 +9,7 @@ use folkmoot_model::control::by_body::money_by_group;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::Row;
 
-/// The groups of one rule set, and the games that they play.
+/// The groups of one rule set: the money that each pays, and the voting games of each row.
 struct GroupColumn<'w> {
     scenario: &'w Scenario,
     money: Vec<f64>,
@@ -95,7 +95,7 @@ impl GroupColumn<'_> {
         if own > 0.0 { own / self.money.iter().sum::<f64>() } else { 0.0 }
     }
 
-    /// Returns whether a group pays, or may have any say on the rows.
+    /// Returns whether a group pays, or may have any standing above "no vote" on the rows.
     fn has_stake(&self, name: &str) -> bool {
         let Some(group) = self.find(name) else { return false };
         let mut games = self.games.iter().filter_map(|(_, games)| games.as_ref());

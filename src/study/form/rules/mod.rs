@@ -24,7 +24,8 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
 use way::RowWay;
 
-/// Holdings can be random. They are drawn with the default seed, so that no other moves a line.
+/// The seed with which random holdings are drawn. It is the default seed, so that choosing another
+/// changes no line.
 const SEED: u64 = 1;
 
 const NO_SUCH_DECISION: &str = "no such decision";

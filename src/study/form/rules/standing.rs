@@ -12,10 +12,10 @@ use folkmoot_base::units::{BodyId, PartyId, StageId};
 use folkmoot_model::story::authority::Row;
 use std::collections::BTreeSet;
 
-/// A game, or the reason why there is none.
+/// The voting game of a whole route, or the reason why there is none.
 type Game = Result<Compound, &'static str>;
 
-/// The games of one row under one rule set. In all of them, whoever asks keeps any vote.
+/// The voting games of one row under one rule set. In all of them, the proposer keeps any vote.
 pub(super) struct RowGames<'w> {
     way: &'w RowWay<'w>,
     reviewers: Option<BodyId>,

@@ -13,7 +13,7 @@ use folkmoot_base::units::BodyId;
 use folkmoot_model::story::authority::main_stages;
 use folkmoot_model::story::members_in_words;
 
-/// The members of more groups than this are not named.
+/// The most groups by which the members behind a count are named.
 const MAX_NAMED_GROUPS: usize = 3;
 
 /// What the form can say of one step under one rule set.

@@ -45,7 +45,7 @@ struct StepContent<'a> {
     by_set: Vec<Option<&'a StepCells>>,
 }
 
-/// The versions of a step on one row.
+/// One step on one row, with its version in each rule set that has it.
 struct PairedStep<'a> {
     row: &'a Row,
     versions: Vec<&'a CountedStep<'a>>,

@@ -10,7 +10,7 @@ use folkmoot_model::story::authority::Row;
 use folkmoot_model::world::World;
 use std::collections::BTreeSet;
 
-/// The requests of one row on the first day.
+/// The stages that the requests of one row can enter under one rule set, on the first day.
 pub(super) struct RowWay<'w> {
     pub world: &'w World<'w>,
     pub kind: &'w Kind,
@@ -20,7 +20,7 @@ pub(super) struct RowWay<'w> {
     pub streams: Vec<StreamWay<'w>>,
 }
 
-/// The way of the requests of one stream.
+/// The stages that one stream's requests can enter, and the seats in each.
 pub(super) struct StreamWay<'w> {
     pub source: &'w Source,
     /// The seats in every stage of the route.

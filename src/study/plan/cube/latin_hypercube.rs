@@ -5,8 +5,8 @@ use super::{Sample, Source};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::sort::StableSort;
 
-/// `n` samples, one in each of the `n` slices of every axis, in random order and at a random place
-/// within the slice.
+/// Returns `n` samples, one in each of the `n` slices of every axis, in random order and at a
+/// random position within the slice.
 ///
 /// # Source
 /// McKay, Beckman and Conover, "A comparison of three methods for selecting values of input

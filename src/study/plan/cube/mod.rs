@@ -19,25 +19,25 @@ pub(crate) type Sample = Vec<f64>;
 
 /// Where the random numbers of a design come from.
 pub(crate) struct Source<'p> {
-    /// Root of all randomness.
+    /// The seed from which all draws of the design derive.
     pub seed: u64,
-    /// One per axis.
+    /// The path of each axis, which keys its draws.
     pub paths: Vec<&'p str>,
 }
 
 impl Source<'_> {
-    /// The random numbers of all designs under a seed.
+    /// Returns the random source that all designs use under this seed.
     fn design_rng(&self) -> RandomSource {
         RandomSource::new(self.seed, 0)
     }
 
-    /// Addresses of the axes.
+    /// Returns the key of each axis in the random source.
     fn axis_rng_keys(&self) -> impl Iterator<Item = Key> + '_ {
         self.paths.iter().map(|path| Key::of(path))
     }
 }
 
-/// `n` samples, each axis drawn independently.
+/// Returns `n` samples, drawing each axis independently.
 pub(crate) fn random(n: usize, source: &Source) -> Vec<Sample> {
     let dice = source.design_rng();
     let mut streams: Vec<_> = source

@@ -5,15 +5,16 @@ use super::{Sample, Source};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::sort::StableSort;
 
-/// Levels that an axis is cut into.
+/// The number of levels into which an axis is divided.
 pub(crate) const LEVELS: usize = 4;
 
-/// `walks` walks of one sample more than there are axes. Each step moves one axis by half its
-/// range, in random order and direction; numbers are the middles of [`LEVELS`] equal slices.
+/// Returns the samples of `walks` walks, each with one sample more than there are axes. Each step
+/// moves one axis by half its range, in random order and direction. Coordinates are the midpoints
+/// of [`LEVELS`] equal slices.
 ///
 /// # Source
 /// Morris, "Factorial sampling plans for preliminary computational experiments" (1991). We take the
-/// middles of slices where Morris takes their ends, so that laws without bounds have a value.
+/// midpoints of slices where Morris takes their ends, so that unbounded distributions have a value.
 pub(crate) fn morris(walks: usize, source: &Source) -> Vec<Sample> {
     let random = source.design_rng();
     let jump = LEVELS / 2;
@@ -28,6 +29,7 @@ pub(crate) fn morris(walks: usize, source: &Source) -> Vec<Sample> {
         let mut order: Vec<(f64, usize)> =
             source.axis_rng_keys().map(|key| draw("order", key)).zip(0..).collect();
         order.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
+
         samples.push(level_midpoints(&levels));
         for (_, axis) in order {
             levels[axis] =

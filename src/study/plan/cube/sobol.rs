@@ -5,14 +5,14 @@
 use super::{Sample, Source};
 use folkmoot_base::random::{Key, Purpose};
 
-/// Axes that the table of directions reaches.
+/// The number of dimensions that the table of direction numbers covers.
 pub(crate) const MAX_SOBOL_DIMENSIONS: usize = 40;
 
-/// Bits of a coordinate.
+/// The number of bits in a coordinate.
 const COORDINATE_BITS: usize = 32;
 
-/// Degree and inner coefficients of a primitive polynomial, and the first direction numbers; from
-/// the second axis on.
+/// The inner coefficients of a primitive polynomial and the initial direction numbers, for each
+/// dimension from the second on. The degree is the count of the direction numbers.
 ///
 /// # Source
 /// Joe and Kuo, "Constructing Sobol sequences with better two-dimensional projections" (2008),
@@ -59,7 +59,7 @@ const JOE_KUO_TABLE: [(u32, &[u32]); MAX_SOBOL_DIMENSIONS - 1] = [
     (22, &[1, 3, 1, 11, 11, 11, 77, 249]),
 ];
 
-/// `n` scrambled Sobol' points, `n` a power of two for their full evenness.
+/// Returns `n` scrambled Sobol' points. They are most even if `n` is a power of two.
 ///
 /// # Panics
 /// For more than [`MAX_SOBOL_DIMENSIONS`] axes.
@@ -72,8 +72,8 @@ pub(crate) fn sobol(n: usize, source: &Source) -> Vec<Sample> {
     scrambled_points(n, &keys, source)
 }
 
-/// Saltelli's design: for each of `n` base samples `A`, then `A` with one axis after the other from
-/// `B`, then `B`.
+/// Returns Saltelli's design of `n` blocks. A block holds a base sample `A`, then `A` with each
+/// axis in turn taken from `B`, then `B`.
 ///
 /// # Panics
 /// For more than half of [`MAX_SOBOL_DIMENSIONS`] axes.
@@ -87,7 +87,7 @@ pub(crate) fn saltelli(n: usize, source: &Source) -> Vec<Sample> {
     scrambled_points(n, &keys, source).iter().flat_map(|both| saltelli_block(both, axes)).collect()
 }
 
-/// The rows that a point of twice as many axes gives.
+/// Returns the rows of one Saltelli block. `both` holds the coordinates of `A`, then those of `B`.
 fn saltelli_block(both: &[f64], axes: usize) -> Vec<Sample> {
     let (a, b) = both.split_at(axes);
     let mixed = (0..axes).map(|axis| {
@@ -113,7 +113,7 @@ fn scrambled_points(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
     samples
 }
 
-/// The directions of an axis, highest bit first.
+/// Returns the direction numbers of a dimension, highest bit first.
 fn direction_numbers(dimension: usize) -> [u32; COORDINATE_BITS] {
     assert!(
         dimension < MAX_SOBOL_DIMENSIONS,
@@ -122,6 +122,7 @@ fn direction_numbers(dimension: usize) -> [u32; COORDINATE_BITS] {
     if dimension == 0 {
         return std::array::from_fn(|bit| 1 << (COORDINATE_BITS - 1 - bit));
     }
+
     let mut directions = [0; COORDINATE_BITS];
     let (coefficients, first) = JOE_KUO_TABLE[dimension - 1];
     let degree = first.len();
@@ -137,13 +138,14 @@ fn direction_numbers(dimension: usize) -> [u32; COORDINATE_BITS] {
     directions
 }
 
-/// The `idx`-th coordinate of an axis, by the digits of `idx` themselves rather than its Gray code.
+/// Returns the coordinate of point `idx` on an axis, using the bits of `idx` rather than its Gray
+/// code.
 fn coordinate(idx: u64, directions: &[u32; COORDINATE_BITS]) -> u32 {
     let set = (0..COORDINATE_BITS).filter(|bit| idx >> bit & 1 == 1);
     set.fold(0, |sum, bit| sum ^ directions[bit])
 }
 
-/// Turns each bit by a coin that depends on all bits above it.
+/// Flips each bit by a random draw that depends on all bits above it.
 fn owen_scramble(bits: u32, scramble: Key) -> u32 {
     (0..COORDINATE_BITS).fold(0, |made, bit| {
         let below = COORDINATE_BITS - 1 - bit;

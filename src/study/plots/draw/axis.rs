@@ -5,27 +5,27 @@ use super::frame::Frame;
 use super::number;
 use super::style::{GREY, GRID, NOTE, PALE, SMALL, THIN};
 
-/// A scale with round steps, 0 among them.
+/// A linear scale that includes 0 and has ticks at round numbers.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Scale {
-    /// The distance between two round numbers.
+    /// The distance between two ticks.
     pub step: f64,
-    /// The smallest number on it.
+    /// The lower end of the scale.
     pub min: f64,
-    /// The largest number on it.
+    /// The upper end of the scale.
     pub max: f64,
 }
 
 impl Scale {
-    /// The scale that ends at `max` itself, wherever its last step is.
+    /// Returns a scale from 0 that ends exactly at `max`, even between two ticks.
     pub(crate) fn ending_at(max: f64, most: u32) -> Scale {
         let scale = Scale::from_zero(max, most);
         let whole = (max / scale.step + 1e-9).floor();
         if max > 0.0 && whole >= 1.0 { Scale { max, ..scale } } else { scale }
     }
 
-    /// The scale that ends with `max` months and counts in parts or multiples of years, with at
-    /// most `most` steps.
+    /// Returns a scale from 0 to `max` months, with at most `most` steps that are fractions or
+    /// multiples of a year.
     pub(crate) fn months(max: f64, most: u32) -> Scale {
         const MONTH_TICK_STEPS: [f64; 10] =
             [1.0, 2.0, 3.0, 6.0, 12.0, 24.0, 60.0, 120.0, 240.0, 600.0];
@@ -36,7 +36,7 @@ impl Scale {
         Scale { step, min: 0.0, max: max.max(steps * step) }
     }
 
-    /// The scale that reaches a round number from `max` on with at most `most` steps.
+    /// Returns a scale from 0 to the first tick at or above `max`, with at most `most` steps.
     pub(crate) fn from_zero(max: f64, most: u32) -> Scale {
         let max = if max.is_finite() && max > 0.0 { max } else { 1.0 };
         let mut power = 1.0;
@@ -46,6 +46,7 @@ impl Scale {
         while power * 10.0 * f64::from(most) <= max {
             power *= 10.0;
         }
+
         let fits = |factor: &f64| factor * power * f64::from(most) >= max * (1.0 - 1e-9);
         let step = power * [1.0, 2.0, 2.5, 5.0].into_iter().find(fits).unwrap_or(10.0);
         let steps = (max / step - 1e-9).ceil().max(1.0);
@@ -53,24 +54,24 @@ impl Scale {
         Scale { step, min: 0.0, max: max.max(step * steps) }
     }
 
-    /// The scale that reaches a round number from `max` on and begins at `min` itself where that is
-    /// below 0, with about `most` steps.
+    /// Returns a scale with about `most` steps that ends at the first tick at or above `max`. It
+    /// extends below 0 to cover a negative `min`.
     pub(crate) fn between(min: f64, max: f64, most: u32) -> Scale {
         if min.is_nan() || min >= 0.0 {
             return Scale::from_zero(max, most);
         }
         let step = Scale::from_zero(max.max(0.0) - min, most).step;
         let max = step * (max.max(0.0) / step - 1e-9).ceil().max(0.0);
-        // Never so little below 0 that two lines look like one.
+        // Extend far enough below 0 that the edge and the zero line do not merge.
         Scale { step, min: min.min(-0.06 * max), max }
     }
 
-    /// Where a number lies between two places.
+    /// Maps `value` to a coordinate, where `from` and `to` are the coordinates of the scale's ends.
     pub(crate) fn at(&self, value: f64, from: f64, to: f64) -> f64 {
         from + (to - from) * (value - self.min) / (self.max - self.min)
     }
 
-    /// The round numbers and their labels.
+    /// Returns the value and the label of each tick.
     pub(crate) fn ticks(&self) -> impl Iterator<Item = (f64, String)> {
         let millions = self.max.max(-self.min) >= 1e7;
         let (unit, suffix) = if millions { (1e6, "\u{a0}M") } else { (1.0, "") };
@@ -80,24 +81,24 @@ impl Scale {
     }
 }
 
-/// Multiples of a step from `low` to `high`.
+/// Returns the multiples of `step` from `low` to `high`.
 fn multiples_in_range(low: f64, high: f64, step: f64) -> impl Iterator<Item = f64> {
     let first = (low / step - 1e-9).ceil();
     let last = (high / step + 1e-9).floor();
     (0..(last - first).max(-1.0) as i64 + 1).map(move |n| (first + n as f64) * step)
 }
 
-/// A stretch of numbers that need not hold 0, for places along which something is looked at.
+/// The range of an axis that need not include 0.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct AxisRange {
-    /// Its beginning.
+    /// The lower end of the range.
     pub low: f64,
-    /// Its end, above the beginning.
+    /// The upper end of the range, which is above `low`.
     pub high: f64,
 }
 
 impl AxisRange {
-    /// The stretch that holds these numbers with a little room at both ends, as a part of its
+    /// Returns a range that covers `values`, padded at each end by the fraction `room` of its
     /// length.
     pub(crate) fn covering(values: impl Iterator<Item = f64> + Clone, room: f64) -> AxisRange {
         let low = values.clone().fold(f64::INFINITY, f64::min);
@@ -109,12 +110,12 @@ impl AxisRange {
         AxisRange { low: low - room, high: high + room }
     }
 
-    /// Where a number lies between two places; one beyond the ends lies at the end.
+    /// Maps `value` to a coordinate between `from` and `to`, clamping it to the range.
     pub(crate) fn at(&self, value: f64, from: f64, to: f64) -> f64 {
         from + (to - from) * (value.clamp(self.low, self.high) - self.low) / (self.high - self.low)
     }
 
-    /// Round numbers within it and their labels.
+    /// Returns the round numbers within the range, with their labels.
     pub(crate) fn ticks(&self, most: u32) -> Vec<(f64, String)> {
         let step = Scale::from_zero(self.high - self.low, most).step;
         let places = decimal_places(step);
@@ -139,7 +140,7 @@ impl AxisRange {
     }
 }
 
-/// The fewest digits after the point that write a step as it is.
+/// Returns the fewest decimals that show `step` exactly.
 fn decimal_places(step: f64) -> usize {
     let exact = |places: &usize| {
         format!("{step:.places$}")
@@ -149,7 +150,8 @@ fn decimal_places(step: f64) -> usize {
     (0..12).find(exact).unwrap_or(12)
 }
 
-/// Upright lines at the round numbers, and their labels below; `what` stands under the middle.
+/// Draws the horizontal axis: vertical grid lines, tick labels, and the title `what` centred below
+/// them.
 pub(crate) fn along(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str, what: &str) {
     for (value, label) in scale.ticks() {
         let x = scale.at(value, frame.left, frame.right);
@@ -161,7 +163,7 @@ pub(crate) fn along(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str
     canvas.text(what, (middle, frame.bottom + 22.0), Anchor::Middle, NOTE);
 }
 
-/// Level lines at the round numbers, and their labels to the left.
+/// Draws the vertical axis: horizontal grid lines with tick labels on their left.
 pub(crate) fn draw_y_axis(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str) {
     draw_y_grid(canvas, frame, scale);
     for (value, label) in scale.ticks() {
@@ -175,7 +177,7 @@ pub(crate) fn draw_y_axis(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit
     }
 }
 
-/// Level lines at the round numbers.
+/// Draws a horizontal grid line at each tick.
 pub(crate) fn draw_y_grid(canvas: &mut Canvas, frame: Frame, scale: &Scale) {
     for (value, _) in scale.ticks() {
         let y = scale.at(value, frame.bottom, frame.top);
@@ -221,6 +223,7 @@ mod tests {
             labels(4e7, 4),
             ["0\u{a0}M", "10\u{a0}M", "20\u{a0}M", "30\u{a0}M", "40\u{a0}M"]
         );
+
         let both = Scale::between(-0.6, 0.9, 3);
         assert_eq!(
             both.ticks().map(|(_, label)| label).collect::<Vec<String>>(),
@@ -228,15 +231,18 @@ mod tests {
         );
         assert_eq!((both.at(-0.6, 10.0, 40.0), both.at(1.0, 10.0, 40.0)), (10.0, 40.0));
         assert!(Scale::between(-2.0, -1.0, 4).max.abs() < 1e-12);
+
         let days: Vec<String> =
             Scale::ending_at(730.0, 10).ticks().map(|(_, label)| label).collect();
         assert_eq!(
             (days.len(), days[7].as_str(), Scale::ending_at(730.0, 10).max),
             (8, "700", 730.0)
         );
+
         let months: Vec<String> =
             Scale::months(730.0 / 30.4375, 10).ticks().map(|(_, label)| label).collect();
         assert_eq!(months, ["0", "3", "6", "9", "12", "15", "18", "21", "24"]);
+
         for max in [1e-9, 0.3, 1.0, 9.99, 10.0, 1e7] {
             let scale = Scale::from_zero(max, 5);
             assert!(scale.max >= max * (1.0 - 1e-6) && scale.max <= 2.6 * max, "{max}: {scale:?}");

@@ -20,7 +20,7 @@ use plotters::style::{Color, RGBAColor};
 use std::fmt::Display;
 use std::sync::Once;
 
-/// Units of the SVG per point.
+/// The number of SVG units per point.
 pub(crate) const SCALE: f64 = 10.0;
 
 /// Text is laid out for Open Sans. The other fonts are about as wide; DejaVu Sans, the default on
@@ -28,44 +28,45 @@ pub(crate) const SCALE: f64 = 10.0;
 const FONT_FAMILIES: &str =
     "'Open Sans', Arial, 'Liberation Sans', 'Noto Sans', 'DejaVu Sans Condensed', sans-serif";
 
-/// plotters writes this part of a font's size into the file.
+/// The factor by which plotters scales a font size when it writes the SVG.
 const FONT_SIZE_FACTOR: f64 = 1.0 / 1.24;
 
 /// plotters measures a font by its height from the lowest to the highest stroke; this is that
 /// height over the size.
 const FONT_HEIGHT_PER_EM: f64 = 1.362;
 
-/// Letters that a text has in a picture at most.
+/// The maximum number of characters of a text in a plot.
 const MAX_TEXT_CHARS: usize = 1500;
 
 /// The typeface, regular and bold.
 pub(crate) const FONTS: [&[u8]; 2] =
     [include_bytes!("../font/OpenSans-Regular.ttf"), include_bytes!("../font/OpenSans-Bold.ttf")];
 
-/// Which side of a text its position is.
+/// The horizontal alignment of a text relative to its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Anchor {
-    /// It begins there.
+    /// The text begins at the position.
     Left,
-    /// Its middle is there.
+    /// The text is centred on the position.
     Middle,
-    /// It ends there.
+    /// The text ends at the position.
     Right,
 }
 
-/// A drawing under way. It remembers the first thing that went wrong.
+/// A drawing in progress. It keeps the first error, so that drawing methods need not return one.
 pub(crate) struct Canvas<'b> {
     area: DrawingArea<SVGBackend<'b>, Shift>,
     draw_error: Option<String>,
 }
 
-/// What stands in the file and not on the picture: its caption, and the line that gives it again.
+/// Returns the description that is stored in the SVG but not drawn: the caption, and the command
+/// that reproduces the plot.
 pub(crate) fn svg_description(caption: &[String], command: &str) -> String {
     format!("{} Again: {command}", caption.join(" "))
 }
 
-/// Draws on a new white sheet of this size, points. `title` and `text` say what it shows to those
-/// who cannot see it.
+/// Calls `draw` on a white canvas of `size` points and returns the SVG. `title` and `text` describe
+/// the plot for screen readers.
 ///
 /// # Errors
 /// When a shape or a text cannot be drawn.
@@ -80,10 +81,12 @@ pub(crate) fn render_svg(
     let units = ((size.0 * SCALE) as u32, (size.1 * SCALE) as u32);
     let area = SVGBackend::with_string(&mut svg, units).into_drawing_area();
     let mut canvas = Canvas { area, draw_error: None };
+
     canvas.fill_box((0.0, 0.0), size, WHITE);
     draw(&mut canvas);
     let presented = canvas.area.present();
     canvas.record_error(presented);
+
     let wrong = canvas.draw_error.take();
     drop(canvas);
     wrong.map_or_else(
@@ -140,8 +143,8 @@ fn register_fonts() {
     static FONTS_REGISTERED: Once = Once::new();
     FONTS_REGISTERED.call_once(|| {
         for (style, bytes) in [FontStyle::Normal, FontStyle::Bold].into_iter().zip(FONTS) {
-            // A font that is built in is read by a test; without it, text would be measured
-            // wrongly, not lost.
+            // A test checks that the embedded fonts load. A failure would only make text
+            // measurements wrong, and lose no text.
             let _ = plotters::style::register_font("sans-serif", style, bytes);
         }
     });
@@ -161,13 +164,13 @@ impl<'b> Canvas<'b> {
         self.record_error(drawn);
     }
 
-    /// A line through points.
+    /// Draws a solid line through `points`.
     pub(crate) fn line(&mut self, points: &[(f64, f64)], width: f64, ink: Ink) {
         let points: Vec<(i32, i32)> = points.iter().map(|&point| to_svg_units(point)).collect();
         self.record_error(self.area.draw(&PathElement::new(points, line_style(width, ink))));
     }
 
-    /// The same with gaps: `dash` holds the lengths of strokes and gaps in turn.
+    /// Draws a line through `points` in the colour and dash pattern of `look`.
     pub(crate) fn dashed(&mut self, points: &[(f64, f64)], width: f64, look: LineStyle) {
         if look.dash.is_empty() {
             return self.line(points, width, look.ink);
@@ -177,13 +180,13 @@ impl<'b> Canvas<'b> {
         }
     }
 
-    /// The inside of an outline.
+    /// Draws a filled polygon.
     pub(crate) fn fill(&mut self, outline: &[(f64, f64)], ink: Ink) {
         let points: Vec<(i32, i32)> = outline.iter().map(|&point| to_svg_units(point)).collect();
         self.record_error(self.area.draw(&Polygon::new(points, fill_style(ink))));
     }
 
-    /// A filled rectangle.
+    /// Draws a filled rectangle.
     pub(crate) fn fill_box(&mut self, corner: (f64, f64), opposite: (f64, f64), ink: Ink) {
         self.record_error(self.area.draw(&Rectangle::new(
             [to_svg_units(corner), to_svg_units(opposite)],
@@ -191,7 +194,7 @@ impl<'b> Canvas<'b> {
         )));
     }
 
-    /// The edge of a rectangle.
+    /// Draws the outline of a rectangle.
     pub(crate) fn outline(
         &mut self,
         corner: (f64, f64),
@@ -206,7 +209,7 @@ impl<'b> Canvas<'b> {
         );
     }
 
-    /// A filled disc.
+    /// Draws a filled circle.
     pub(crate) fn dot(&mut self, centre: (f64, f64), radius: f64, ink: Ink) {
         self.record_error(self.area.draw(&Circle::new(
             to_svg_units(centre),
@@ -215,7 +218,7 @@ impl<'b> Canvas<'b> {
         )));
     }
 
-    /// One line of text; `at` is the side of its top.
+    /// Writes one line of text with its top at `at`, aligned as `side` says.
     pub(crate) fn text(&mut self, text: &str, at: (f64, f64), side: Anchor, look: Font) {
         let h = match side {
             Anchor::Left => HPos::Left,
@@ -223,12 +226,12 @@ impl<'b> Canvas<'b> {
             Anchor::Right => HPos::Right,
         };
         let style = text_style(look).pos(Pos::new(h, VPos::Top));
-        // XML refuses a control character, and the whole picture with it.
+        // A control character would make the whole SVG invalid XML.
         let text = shortened(&visible(text), MAX_TEXT_CHARS).into_owned();
         self.record_error(self.area.draw(&Text::new(text, to_svg_units(at), style)));
     }
 
-    /// Lines of text from the left margin on, the first of them at `top`.
+    /// Writes lines of text at the left margin, starting at the height `top`.
     pub(crate) fn lines(&mut self, lines: &[String], top: f64, look: Font) {
         self.lines_at(lines, (MARGIN, top), Anchor::Left, look);
     }
@@ -253,12 +256,12 @@ impl<'b> Canvas<'b> {
     }
 }
 
-/// Height of lines of text, points.
+/// Returns the height of lines of text, in points.
 pub(crate) fn height_of(lines: &[String], look: Font) -> f64 {
     lines.len() as f64 * look.size * LEADING
 }
 
-/// Width of a line of text, points.
+/// Returns the width of a line of text, in points.
 pub(crate) fn width_of(text: &str, look: Font) -> f64 {
     register_fonts();
     let measured = text_style(look).font.box_size(text);
@@ -290,7 +293,7 @@ pub(crate) fn wrap_text(text: &str, width: f64, look: Font) -> Vec<String> {
     lines
 }
 
-/// A word in parts no wider than `width`.
+/// Splits a word into parts no wider than `width`.
 fn break_word(word: &str, width: f64, look: Font) -> Vec<String> {
     let mut parts = vec![String::new()];
     for letter in word.chars() {

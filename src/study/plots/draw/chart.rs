@@ -15,13 +15,13 @@ const BAR_THICKNESS: f64 = 0.74;
 
 /// A horizontal bar, or one part of a stacked bar.
 pub(crate) struct Bar {
-    /// Its row, from the top.
+    /// The index of the bar's row, from the top.
     pub row: usize,
-    /// The values at its left and right end.
+    /// The values at the left and right end of the bar.
     pub span: [f64; 2],
-    /// Its colour.
+    /// The fill colour.
     pub ink: Ink,
-    /// Whether it has an outline, which a light colour needs.
+    /// Whether the bar has an outline, which a light colour needs.
     pub outlined: bool,
 }
 
@@ -43,6 +43,7 @@ pub(crate) fn draw_bars(
         let mut chart = ChartBuilder::on(area)
             .x_label_area_size(below * SCALE)
             .build_cartesian_2d(0.0..max, -(rows.max(1) as f64)..0.0)?;
+
         if let Some(ticks) = ticks {
             let mut mesh = chart.configure_mesh();
             mesh.disable_mesh()
@@ -52,6 +53,7 @@ pub(crate) fn draw_bars(
                 .label_style(text_style(NOTE));
             mesh.axis_style(line_style(THIN, GREY)).set_all_tick_mark_size(TICK * SCALE).draw()?;
         }
+
         let corners = |bar: &Bar| {
             let middle = -(bar.row as f64) - 0.5;
             [
@@ -62,6 +64,7 @@ pub(crate) fn draw_bars(
         let visible = || bars.iter().filter(|bar| bar.span[1] > bar.span[0]);
         chart
             .draw_series(visible().map(|bar| Rectangle::new(corners(bar), fill_style(bar.ink))))?;
+
         let outline = |bar: &Bar| {
             let [(left, top), (right, bottom)] = corners(bar);
             PathElement::new(
@@ -73,15 +76,15 @@ pub(crate) fn draw_bars(
     });
 }
 
-/// A point with error bars: across and up, each as the lower end of its interval, the mean and the
-/// upper end.
+/// A point with error bars: x and y, each as the lower end of its interval, the mean and the upper
+/// end.
 pub(crate) type Estimate = [[f64; 3]; 2];
 
 /// An axis of a scatter chart.
 pub(crate) struct Axis<'a> {
-    /// Its ends.
+    /// The values that the axis covers.
     pub range: AxisRange,
-    /// The most ticks.
+    /// The maximum number of ticks.
     pub n_ticks: usize,
     /// Writes the number at a tick.
     pub label: TickLabel<'a>,
@@ -101,6 +104,7 @@ pub(crate) fn draw_points(
                 .y_label_area_size(LABEL_AREA.0 * SCALE)
                 .x_label_area_size(LABEL_AREA.1 * SCALE)
                 .build_cartesian_2d(x.range.low..x.range.high, y.range.low..y.range.high)?;
+
             let mut mesh = chart.configure_mesh();
             mesh.x_labels(x.n_ticks)
                 .y_labels(y.n_ticks)
@@ -111,10 +115,12 @@ pub(crate) fn draw_points(
                 .bold_line_style(line_style(THIN, GRID))
                 .axis_style(line_style(THIN, GREY));
             mesh.set_all_tick_mark_size(TICK * SCALE).draw()?;
+
             let arms = points
                 .iter()
                 .flat_map(|[x, y]| [[(x[0], y[1]), (x[2], y[1])], [(x[1], y[0]), (x[1], y[2])]]);
             chart.draw_series(arms.map(|ends| PathElement::new(ends, line_style(1.4, TEAL))))?;
+
             let dot = |[x, y]: &Estimate| {
                 [(4.6, WHITE), (4.0, TEAL)]
                     .map(|(radius, ink)| Circle::new((x[1], y[1]), radius * SCALE, fill_style(ink)))

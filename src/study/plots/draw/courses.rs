@@ -34,6 +34,7 @@ fn draw_course(canvas: &mut Canvas, frame: Frame, Course { dates, .. }: &Course)
     let Some(last) = last_day([&dates[..]].into_iter()) else {
         return panel::draw_placeholder(canvas, frame, "no run has a value");
     };
+
     let values =
         dates.iter().flat_map(|date| date.quantiles.into_iter().flatten().chain(date.mean));
     let (low, high) =
@@ -41,6 +42,7 @@ fn draw_course(canvas: &mut Canvas, frame: Frame, Course { dates, .. }: &Course)
     let scale = if low < 0.0 { Scale::between(low, high, 4) } else { Scale::from_zero(high, 4) };
     let axes = TimeAxes::new(frame, last, scale);
     axes.draw(canvas, "");
+
     for ((low, high), opacity) in [(0, 4), (1, 3)].into_iter().zip(BAND_OPACITIES) {
         axes.bands(dates, low, high).iter().for_each(|band| canvas.fill(band, TEAL.faded(opacity)));
     }

@@ -7,6 +7,7 @@ use folkmoot_base::math;
 pub(crate) fn strokes(points: &[(f64, f64)], dash: &[f64]) -> Vec<Vec<(f64, f64)>> {
     let mut lengths = dash.iter().copied().cycle().zip([true, false].into_iter().cycle());
     let Some((mut left, mut drawn)) = lengths.next() else { return vec![points.to_vec()] };
+
     let mut strokes = Vec::new();
     let mut stroke: Vec<(f64, f64)> = points.first().copied().into_iter().collect();
     for ends in points.windows(2) {
@@ -25,9 +26,11 @@ pub(crate) fn strokes(points: &[(f64, f64)], dash: &[f64]) -> Vec<Vec<(f64, f64)
             stroke = vec![from];
             (left, drawn) = lengths.next().expect("a cycle has no end");
         }
+
         left -= length;
         stroke.push(to);
     }
+
     if drawn && stroke.len() > 1 {
         strokes.push(stroke);
     }

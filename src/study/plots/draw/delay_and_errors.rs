@@ -23,7 +23,7 @@ use folkmoot_model::metrics::{WAIT_OF_KIND, id};
 /// Heights of the two lower panels.
 const PANEL_HEIGHTS: [f64; 2] = [190.0, 90.0];
 
-/// The picture of a story.
+/// Returns the page that shows a scenario's waits and wrong decisions.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let is_capped = story.runs.ok > error_rates::DOTS as u64;
     let dots =
@@ -35,6 +35,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         ),
         rows => (rows, "the mean for each kind and size of request"),
     };
+
     Page {
         finding: titles::errors(story),
         subject: "waits and wrong decisions",
@@ -56,9 +57,11 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
                 why: "no decision in any run",
             };
             interval_rows::draw(canvas, room, &waits, &across);
+
             let note = "good requests not approved, by their money";
             let room = add_heading(canvas, rows[1], "What goes wrong?", note);
             error_rates::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, story);
+
             let room = add_heading(canvas, rows[2], "How much is waiting?", "requests open");
             let frame = Frame { left: room.left + Y_MARGIN, ..room };
             // No median: where few things wait it jumps between whole numbers.

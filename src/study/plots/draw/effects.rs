@@ -40,7 +40,7 @@ fn section_of(arrow: &Arrow) -> usize {
     }
 }
 
-/// Draws it as SVG.
+/// Draws the arrows as SVG, grouped by whether the change is for better or worse.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -105,7 +105,7 @@ pub(super) fn draw_wrapped(
     draw_lines(canvas, text, 2, at, side, font)
 }
 
-/// Writes a text in up to so many lines, centred on a height.
+/// Writes a text in up to `most` lines, centred vertically on `y`.
 pub(super) fn draw_lines(
     canvas: &mut Canvas,
     text: &str,

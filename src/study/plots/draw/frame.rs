@@ -1,6 +1,6 @@
-//! A rectangle of the sheet.
+//! A rectangle on the canvas.
 
-/// A rectangle of the sheet, points.
+/// A rectangle on the canvas, in points from the upper left corner.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Frame {
     /// Left edge.
@@ -14,7 +14,7 @@ pub(crate) struct Frame {
 }
 
 impl Frame {
-    /// The square around a place that is so far from its sides.
+    /// Returns the square whose sides are `radius` away from `centre`.
     pub(crate) fn around(centre: (f64, f64), radius: f64) -> Frame {
         Frame {
             left: centre.0 - radius,
@@ -24,7 +24,7 @@ impl Frame {
         }
     }
 
-    /// Whether they have a part in common.
+    /// Returns whether the two rectangles overlap.
     pub(crate) fn overlaps(&self, other: &Frame) -> bool {
         self.left < other.right
             && other.left < self.right

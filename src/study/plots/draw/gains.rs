@@ -1,4 +1,5 @@
-//! Plots what tactics and threats do: a row for each, with a dot for the bloc and one for the others.
+//! Plots the effects of tactics and threats: a row for each, with a dot for the bloc and one for
+//! the other members.
 
 use super::axis::{Scale, along};
 use super::canvas::{Anchor, Canvas};
@@ -48,7 +49,7 @@ fn draw_key(canvas: &mut Canvas, (right, top): (f64, f64)) {
     }
 }
 
-/// The dot of the others is hollow, for readers who cannot distinguish the colours.
+/// Draws a dot. The other members' dot is hollow, for readers who cannot distinguish the colours.
 fn draw_dot(canvas: &mut Canvas, at: (f64, f64), ink: Ink) {
     canvas.dot(at, 4.0, ink);
     if ink == AMBER {
@@ -63,6 +64,7 @@ fn draw_rows(canvas: &mut Canvas, rows: &[GainRow], frame: Frame) {
     along(canvas, frame, &scale, " %", "change in benefit, against votes on the merits");
     let x = |value: f64| scale.at(value, frame.left, frame.right);
     canvas.line(&[(x(0.0), frame.top), (x(0.0), frame.bottom)], THIN, GREY);
+
     for (at, row) in rows.iter().enumerate() {
         let y = frame.top + (at as f64 + 0.5) * ROW_HEIGHT;
         draw_lines(canvas, &row.words, 3, (frame.left - 16.0, y), Anchor::Right, NAME);

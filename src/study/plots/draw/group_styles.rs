@@ -20,7 +20,7 @@ pub(crate) fn assign_line_styles(weights: &[f64]) -> Vec<Option<LineStyle>> {
     looks
 }
 
-/// Numbers of those with the highest scores, `most` at most, in their order.
+/// Returns the indices of up to `most` highest scores, in ascending order of index.
 pub(crate) fn top_indices(scores: &[f64], most: usize) -> Vec<usize> {
     let mut ranked: Vec<usize> = (0..scores.len()).collect();
     ranked.stable_sort_by(|&a, &b| scores[b].total_cmp(&scores[a]));

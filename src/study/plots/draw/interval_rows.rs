@@ -14,42 +14,44 @@ use super::panel;
 use super::style::{BAND_OPACITIES, Ink, NAME, NOTE, SMALL, TEXT, THICK, VALUE, WHITE};
 use folkmoot_base::stats::Summary;
 
-/// Most things that are drawn, and the height of each.
+/// The maximum number of items that get a row.
 pub(crate) const MAX_ROWS: usize = 12;
 const ROW_HEIGHT: f64 = 22.0;
 
-/// One of the things.
+/// The data for one row of the panel.
 pub(crate) struct Span {
-    /// Its name.
+    /// The name of the item.
     pub label: String,
-    /// Over runs; `None` if no run has a value.
+    /// The summary over runs; `None` if no run has a value.
     pub summary: Option<Summary>,
     /// Colours of the mean and of the bands.
     pub inks: [Ink; 2],
 }
 
-/// How they are shown.
+/// The notation and labels of the panel's value axis.
 pub(crate) struct ValueAxis<'w> {
     /// How values are written.
     pub measure: Notation,
-    /// What stands at the numbers of the axis.
+    /// The unit after each tick label.
     pub unit: &'w str,
-    /// What the axis is.
+    /// The title of the axis.
     pub what: &'w str,
-    /// Why there is nothing.
+    /// The reason to show if no item has a value.
     pub why: &'w str,
 }
 
-/// Height that `n` things take, points.
+/// Returns the height of a panel with `n` items, in points.
 pub(crate) fn height(n: usize) -> f64 {
     ROW_HEIGHT * (n.min(MAX_ROWS + 1) as f64).max(3.0)
 }
 
-/// Draws them in the order given; the largest, and a word on the others, where there are too many.
+/// Draws a row for each span, in the order given. If there are too many, it draws those with the
+/// largest means and a note on the rest.
 pub(crate) fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &ValueAxis) {
     if spans.iter().all(|span| span.summary.is_none()) {
         return panel::draw_placeholder(canvas, room, across.why);
     }
+
     let (shown, rest) = split_shown_and_omitted(spans);
     let names = shown
         .iter()
@@ -59,6 +61,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &Va
     let values =
         shown.iter().map(|span| width_of(&value_label(span, across), VALUE)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + names + 16.0, right: room.right - values - 12.0, ..room };
+
     let ends =
         shown.iter().filter_map(|span| span.summary.as_ref()).flat_map(|s| [s.q95, ends(s).1]);
     let factor = across.measure.factor;
@@ -70,6 +73,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &Va
         steps,
     );
     along(canvas, frame, &scale, across.unit, across.what);
+
     let row = (room.bottom - room.top) / (shown.len() + usize::from(!rest.is_empty())) as f64;
     let labels: Vec<&str> = shown.iter().map(|span| span.label.as_str()).collect();
     for (idx, (span, label)) in shown.iter().zip(shortened(&labels, names, NAME)).enumerate() {
@@ -86,6 +90,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &Va
             look,
         );
     }
+
     if !rest.is_empty() {
         let y = frame.bottom - row / 2.0 - SMALL * 0.55;
         let text = omitted_rows_note(&rest, across);
@@ -112,7 +117,7 @@ fn draw_interval_row(canvas: &mut Canvas, span: &Span, y: f64, x: impl Fn(f64) -
     mean(canvas, summary, y, ink, x);
 }
 
-/// A mean with its interval.
+/// Draws a mean as a dot and its interval as a horizontal line.
 pub(crate) fn mean(
     canvas: &mut Canvas,
     summary: &Summary,
@@ -135,12 +140,12 @@ fn value_label(span: &Span, across: &ValueAxis) -> String {
         .map_or_else(|| "no value".to_owned(), |summary| across.measure.words(summary))
 }
 
-/// The ends of the interval of a mean; the mean itself where there is no interval.
+/// Returns the ends of the interval of a mean, or the mean twice if it has no interval.
 pub(crate) fn ends(summary: &Summary) -> (f64, f64) {
     summary.interval.map_or((summary.mean, summary.mean), |interval| (interval.low, interval.high))
 }
 
-/// Those that are drawn, in their order, and the others.
+/// Splits the spans into those that are drawn and those that are omitted, keeping their order.
 fn split_shown_and_omitted(spans: &[Span]) -> (Vec<&Span>, Vec<&Span>) {
     let means: Vec<f64> = spans
         .iter()

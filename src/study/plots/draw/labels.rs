@@ -7,22 +7,22 @@ use super::style::{Font, LineStyle, SMALL, THICK, THIN, WORD};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text;
 
-/// Space right of a frame that the signs before the words take.
+/// The width between a frame and its labels, for the leader line and the line sample.
 const LEADER_WIDTH: f64 = 38.0;
-/// Distance between two words.
+/// The minimum vertical distance between two labels.
 const MIN_LABEL_GAP: f64 = 14.0;
 
-/// A word at the end of a line.
+/// A label at the end of a line.
 pub(crate) struct Label {
-    /// Height of the line's end on the sheet.
+    /// The y coordinate of the line's end on the canvas.
     pub y: f64,
-    /// The word.
+    /// The text of the label.
     pub text: String,
-    /// How the line looks.
+    /// The style of the line.
     pub look: LineStyle,
 }
 
-/// Space that words right of a frame need, at most `most`, points.
+/// Returns the width that labels need to the right of a frame, in points, capped at `most`.
 pub(crate) fn width<'t>(texts: impl Iterator<Item = &'t str>, most: f64) -> f64 {
     (LEADER_WIDTH + texts.map(|text| width_of(text, WORD)).fold(0.0, f64::max)).min(most)
 }
@@ -34,6 +34,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, width: f64, mut labels: Ve
     let places = spread_positions(&ends, MIN_LABEL_GAP, (frame.top, frame.bottom));
     let texts: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
     let texts = shortened(&texts, width - LEADER_WIDTH, WORD);
+
     for ((label, text), y) in labels.iter().zip(&texts).zip(places) {
         let x = |offset: f64| frame.right + offset;
         canvas.line(
@@ -46,11 +47,11 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, width: f64, mut labels: Ve
     }
 }
 
-/// Places in the same order, each as near as it can be to where it wants to be, `least` apart and
-/// between two bounds if there is room.
+/// Returns positions as near as possible to `wanted`, in the same order and at least `least` apart.
+/// They stay within `bounds` if there is room.
 fn spread_positions(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> {
-    // Places that touch form a block around the mean of what they want; a block that touches the
-    // next joins it.
+    // Labels that touch form a block around the mean of their wanted positions. Blocks that touch
+    // are merged.
     let mut blocks: Vec<(f64, usize)> = Vec::new();
     let long = |n: usize| n as f64 * least;
     let kept = |middle: f64, n: usize| {
@@ -58,6 +59,7 @@ fn spread_positions(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> 
         let high = bounds.1 - long(n - 1) / 2.0;
         if low <= high { middle.clamp(low, high) } else { (low + high) / 2.0 }
     };
+
     for &place in wanted {
         let mut block = (place, 1);
         while let Some(&(middle, n)) = blocks.last() {
@@ -70,17 +72,18 @@ fn spread_positions(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> 
         }
         blocks.push(block);
     }
+
     let places = |(middle, n): (f64, usize)| {
         (0..n).map(move |idx| kept(middle, n) + long(idx) - long(n - 1) / 2.0)
     };
     blocks.into_iter().flat_map(places).collect()
 }
 
-/// Where a name that is too long loses its middle: the part of what is kept that stands at its end.
+/// The ways to elide a long name, in order of preference: the fraction of the kept characters that
+/// follows the ellipsis.
 const ELISION_TAIL_FRACTIONS: [f64; 4] = [0.33, 0.0, 0.5, 0.66];
 
-/// Names no wider than `width`: what is too much is left out, so that names that differ still do if
-/// that is possible.
+/// Shortens names to `width` with an ellipsis, keeping different names distinct if possible.
 pub(crate) fn shortened(names: &[&str], width: f64, look: Font) -> Vec<String> {
     let with = |tail: f64| -> Vec<String> {
         names.iter().map(|name| elide_middle(name, width, look, tail)).collect()
@@ -99,6 +102,7 @@ fn elide_middle(name: &str, width: f64, look: Font, tail: f64) -> String {
     if width_of(name, look) <= width {
         return name.to_owned();
     }
+
     // Nothing of the middle of a very long name would be seen.
     let letters: Vec<char> = text::shortened(name, 400).chars().collect();
     let with = |kept: usize| {

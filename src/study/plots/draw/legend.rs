@@ -4,39 +4,39 @@ use super::canvas::{Anchor, Canvas, width_of};
 use super::style::{AMBER, BAND_OPACITIES, Ink, NOTE, SMALL, TEAL, THICK};
 use crate::tables::Over;
 
-/// Width of a sign, and the space around it.
+/// The width of a legend symbol, in points.
 const SWATCH_WIDTH: f64 = 16.0;
 const LABEL_GAP: f64 = 6.0;
 const ENTRY_GAP: f64 = 18.0;
 
-/// What a sign stands for.
+/// The statistic that a legend symbol stands for.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum LegendSymbol {
     /// A mean.
     Mean,
     /// A mean with its interval.
     Interval,
-    /// The middle half.
+    /// The band from the 25th to the 75th percentile.
     Half,
-    /// All but the lowest and the highest twentieth.
+    /// The band from the 5th to the 95th percentile.
     Most,
     /// The interval of a mean, as a band along a line.
     Band,
 }
 
-/// A sign.
+/// A labelled symbol in a legend.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LegendEntry {
-    /// What it stands for.
+    /// The statistic that the symbol stands for.
     pub what: LegendSymbol,
-    /// Over what.
+    /// The units over which the statistic is taken, such as runs.
     pub over: Over,
     /// Colours of lines and of areas.
     pub inks: [Ink; 2],
 }
 
 impl LegendEntry {
-    /// That of something over runs.
+    /// Creates an entry for a statistic over runs, in the default colours.
     pub(crate) const fn new(what: LegendSymbol) -> LegendEntry {
         LegendEntry { what, over: Over::Runs, inks: [AMBER, TEAL] }
     }
@@ -75,7 +75,7 @@ impl LegendEntry {
     }
 }
 
-/// Draws signs from a place to the right; the place is that of a text's top.
+/// Draws legend entries in a row whose upper left corner is `at`.
 pub(crate) fn draw_left_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[LegendEntry]) {
     let mut left = at.0;
     for sign in signs {
@@ -85,7 +85,7 @@ pub(crate) fn draw_left_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[Le
     }
 }
 
-/// The same so that they end at a place.
+/// Draws legend entries in a row whose upper right corner is `at`.
 pub(crate) fn draw_right_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[LegendEntry]) {
     let width: f64 = signs.iter().map(|sign| sign.width() + ENTRY_GAP).sum();
     draw_left_aligned(canvas, (at.0 - width + ENTRY_GAP, at.1), signs);

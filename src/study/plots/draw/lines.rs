@@ -10,23 +10,23 @@ use super::phases::{self, Mark};
 use super::style::{LineStyle, OTHER_GROUPS_STYLE, THICK, THIN};
 use crate::folder::Date;
 
-/// Cover of a band, which lies on others.
+/// The opacity of a band, which may overlap other bands.
 const BAND_OPACITY: f64 = 0.12;
 
-/// Most space for names beside a panel.
+/// The maximum width of the labels beside the panel.
 const MAX_LABEL_WIDTH: f64 = 175.0;
 
-/// One of several things.
+/// One time series of the panel.
 pub(crate) struct Line {
-    /// Its name.
+    /// The name shown at the end of the line.
     pub label: String,
-    /// How it looks; `None` to show it in grey with others.
+    /// The style of the line; `None` to draw it in grey among the others.
     pub look: Option<LineStyle>,
-    /// Its values, shares.
+    /// The values at each reporting date, as shares.
     pub dates: Vec<Date>,
 }
 
-/// What a line is in this panel.
+/// How prominently a line is drawn, given its style and its values.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum LineEmphasis {
     Own,
@@ -51,16 +51,17 @@ impl Line {
     }
 }
 
-/// Space that the names need beside the panel, points.
+/// Returns the width that the labels need beside the panel, in points.
 pub(crate) fn label_width(lines: &[Line]) -> f64 {
     labels::width(label_texts(lines).iter().map(String::as_str), MAX_LABEL_WIDTH)
 }
 
-/// Draws lines of shares, with their names in a space of this width; nothing where none has a
-/// value.
+/// Draws time series of shares, with their labels in a margin of width `beside`. Draws nothing if
+/// no series has a value.
 pub(crate) fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64, marks: &[Mark]) {
     let all = lines.iter().map(|line| line.dates.as_slice());
     let Some(last) = last_day(all) else { return };
+
     let most = lines
         .iter()
         .flat_map(|line| &line.dates)
@@ -74,12 +75,14 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64
     let ground = TimeAxes::new(frame, last, Scale::from_zero((100.0 * most).min(100.0), 5));
     ground.draw(canvas, " %");
     phases::draw(canvas, &ground, marks);
+
     let percent =
         |line: &Line| -> Vec<Date> { line.dates.iter().map(|date| date.times(100.0)).collect() };
     let drawn = |part| lines.iter().filter(move |line| line.emphasis() == part);
     for line in drawn(LineEmphasis::Zero).take(1).chain(drawn(LineEmphasis::Other)) {
         draw_mean_line(canvas, &ground, &percent(line), OTHER_GROUPS_STYLE, THIN);
     }
+
     for (line, look) in drawn(LineEmphasis::Own).filter_map(|line| Some((line, line.look?))) {
         for band in ground.bands(&percent(line), 1, 3) {
             canvas.fill(&band, look.ink.faded(BAND_OPACITY));
@@ -88,6 +91,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64
     for (line, look) in drawn(LineEmphasis::Own).filter_map(|line| Some((line, line.look?))) {
         draw_mean_line(canvas, &ground, &percent(line), look, THICK);
     }
+
     labels::draw(canvas, frame, beside, end_labels(lines, &label_texts(lines), &ground));
 }
 
@@ -106,8 +110,8 @@ fn draw_mean_line(
     }
 }
 
-/// The words beside the panel: the names of own lines, then of the others together, then of those
-/// that are 0 throughout.
+/// Returns the label texts: one for each styled line, then one for all grey lines, then one for all
+/// lines that are 0 throughout.
 fn label_texts(lines: &[Line]) -> Vec<String> {
     let own = lines
         .iter()
@@ -126,7 +130,7 @@ fn label_texts(lines: &[Line]) -> Vec<String> {
         .collect()
 }
 
-/// The same words with the heights of the lines' ends.
+/// Pairs the texts from `label_texts` with the heights at which their lines end.
 fn end_labels(lines: &[Line], texts: &[String], ground: &TimeAxes) -> Vec<Label> {
     let height = |value: f64| ground.at(0.0, 100.0 * value).1;
     let own = lines.iter().filter(|line| line.emphasis() == LineEmphasis::Own);

@@ -1,19 +1,31 @@
 //! Draws plots as SVG and PNG.
 //!
+//! `draw` passes a `Picture` to the module for its chart. `write_all` writes the plots of a run
+//! from a `Story`, which holds the results by metric id, and `write_levers` writes the plot of a
+//! sweep. Read `scenario_page` first, then `people` as a short example.
+//!
+//! Most plots give a page layout the heights of their rows and a closure that fills them. The
+//! layout places the title and caption, and calls the closure with a `Canvas` and a `Frame`, or
+//! rectangle, for each row. Coordinates are in points from the upper left corner. A PNG is
+//! rasterised from the SVG, with embedded fonts only.
+//!
 //! The title states the finding and the caption its uncertainty. The command that redraws a plot is
 //! stored in the file, not drawn. A metric without a value leaves a gap.
 //!
+//! The main files are:
+//!
 //! ```text
-//!   power  throughput  delay_and_errors  money  people                one file per plot
-//!   survey  effects  prim_boxes  sensitivity  tornado  verdicts       the same for sweeps, comparisons and analyses
-//!   power_and_throughput                                              several rule sets
-//!   recount                                                           a voting record
-//!   scenario_page  multi_scenario_page  panel  legend                 shared layout
-//!   lines  ribbon  small_multiples  interval_rows  trend  phases      kinds of panel
-//!   power_bars  wait_parts
-//!   chart  point_labels                                               charts of plotters
-//!   over_time  axis  labels  dashes  canvas  frame  style             how they are drawn
-//!   outlines  png                                                     how they become PNG
+//!   power  throughput  delay_and_errors  money  people             the plots of a run
+//!   run_data  titles                                               their data and titles
+//!   survey  effects  prim_boxes  sensitivity  tornado  verdicts    sweeps, comparisons, analyses
+//!   power_and_throughput  scatter                                  several rule sets
+//!   recount                                                        a voting record
+//!   scenario_page  multi_scenario_page  panel  legend              shared layout
+//!   lines  ribbon  small_multiples  interval_rows  trend  phases   kinds of panel
+//!   power_bars  voting_power_bars  side_bars  wait_parts
+//!   chart  point_labels                                            bar and scatter charts
+//!   over_time  axis  labels  dashes  canvas  frame  style          drawing primitives
+//!   outlines  png                                                  conversion to PNG
 //! ```
 
 mod axis;
@@ -83,7 +95,7 @@ use crate::folder::Folder;
 use rayon::ThreadPool;
 use rayon::prelude::*;
 
-/// Draws what somebody asked for as SVG.
+/// Draws a plot as SVG, using the module for its kind of chart.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -94,6 +106,7 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
         basis: picture.note.clone(),
         command: picture.command.to_owned(),
     };
+
     match &picture.drawn {
         Chart::Power(sets) => scenario_page::draw(&head(), power::side_by_side(sets)),
         Chart::PowerAndThroughput(sets) => {
@@ -125,7 +138,7 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
 
 type PageBuilder = for<'s> fn(&'s Story) -> Page<'s>;
 
-/// Every picture of a story, by its file stem.
+/// The plots of a run, each with its file stem.
 const RUN_PLOTS: [(&str, PageBuilder); 5] = [
     ("delay_and_errors", delay_and_errors::page),
     ("money", money::page),
@@ -134,10 +147,10 @@ const RUN_PLOTS: [(&str, PageBuilder); 5] = [
     ("throughput", throughput::page),
 ];
 
-/// Draws every picture into `plots/`; `threads` share the work.
+/// Draws all plots of a run into `plots/`, in parallel on `threads`.
 ///
 /// # Errors
-/// When a picture cannot be drawn or the disk refuses.
+/// Fails if a plot cannot be drawn or written.
 pub(crate) fn write_all(
     folder: &Folder,
     story: &Story,
@@ -154,7 +167,7 @@ pub(crate) fn write_all(
     };
     let all: Vec<Result<Files, Error>> =
         threads.install(|| RUN_PLOTS.par_iter().map(draw).collect());
-    // One that fails keeps no other back.
+    // A plot that fails does not keep the others from being written.
     RUN_PLOTS
         .iter()
         .zip(all)
@@ -162,10 +175,10 @@ pub(crate) fn write_all(
         .fold(Ok(()), Result::and)
 }
 
-/// Draws what the levers of a sweep do, where that fits on paper.
+/// Writes the plot of the effects of a sweep's levers, if it fits on a page.
 ///
 /// # Errors
-/// When the picture cannot be drawn or the disk refuses.
+/// Fails if the plot cannot be drawn or written.
 pub(crate) fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
     write_files(folder, "levers", render_plots(plots, || survey::levers(survey))?)
 }
@@ -213,6 +226,7 @@ mod tests {
                 &findings,
                 &spreads,
             );
+
             for (name, of) in RUN_PLOTS {
                 let svg = scenario_page::draw(&story.head(), of(&story))
                     .unwrap_or_else(|error| panic!("{name}: {error}"));

@@ -22,11 +22,12 @@ use crate::folder::Date;
 
 /// Space for amounts left of an axis.
 const Y_LABEL_WIDTH: f64 = 62.0;
-/// Most space for names beside the panel.
+/// The maximum width of the labels beside the panel.
 const MAX_LABEL_WIDTH: f64 = 230.0;
 const PANEL_HEIGHT: f64 = 260.0;
 
-/// What can still be decided on lies at the bottom; what is gone lies on top.
+/// The metric, label and style of each area, from free money at the bottom to money that is gone at
+/// the top.
 const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
     (id::MONEY_UNCOMMITTED, "free", LineStyle { ink: TEAL, dash: &[] }),
     (id::MONEY_COMMITTED, "promised", LineStyle { ink: SKY, dash: &[] }),
@@ -52,7 +53,7 @@ struct MoneySeries {
 /// The height of an edge between two areas at each date.
 type Edge = [(f64, Option<f64>)];
 
-/// The picture of a story, with a second panel for its attack.
+/// Returns the money page of a scenario, with a second panel for its attack if it has one.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let stories: Vec<&Story> = [story].into_iter().chain(story.attacked.as_deref()).collect();
     Page {
@@ -86,8 +87,8 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, story: &Story, heading: &str) {
     draw_stacked_areas(canvas, frame, &areas, &totals, texts);
 }
 
-/// The areas, which add up to the money paid in: what was recovered is free again, so it is taken
-/// off what was stolen.
+/// Returns the areas, which add up to the money paid in. Recovered money is free again, so it is
+/// subtracted from the stolen money.
 fn stacked_series(story: &Story) -> Vec<MoneySeries> {
     let series = |(id, label, line_style): (&str, _, _)| MoneySeries {
         label,
@@ -111,7 +112,7 @@ fn stacked_series(story: &Story) -> Vec<MoneySeries> {
     STACKED_AREAS.into_iter().chain(optional).map(area).collect()
 }
 
-/// One line where as much was paid in as is pledged, else two.
+/// Returns the line of the money paid in, and a second line for the pledges if they differ from it.
 fn total_series(story: &Story) -> Vec<MoneySeries> {
     let paid_in = story.series(id::MONEY_PAID_IN);
     let pledged = story.series(id::MONEY_PLEDGED);
@@ -132,8 +133,8 @@ fn total_series(story: &Story) -> Vec<MoneySeries> {
     }
 }
 
-/// The words beside the panel, the lines first: where they meet an area that is nothing they stand
-/// above it.
+/// Returns the labels beside the panel. The totals come first, so that their labels stand above
+/// that of an empty area at the same height.
 fn label_texts(areas: &[MoneySeries], totals: &[MoneySeries], sign: &str) -> Vec<String> {
     let text = |one: &MoneySeries| {
         final_value(one)
@@ -146,8 +147,8 @@ fn final_value(amount: &MoneySeries) -> Option<f64> {
     amount.values_by_date.last()?.mean
 }
 
-/// Draws areas from the lowest on and the lines above them, or says why there are none. The words
-/// stand right of the frame.
+/// Draws the areas from the bottom up, the totals over them and the labels to the right of the
+/// frame. Draws a placeholder if there is no money to show.
 fn draw_stacked_areas(
     canvas: &mut Canvas,
     frame: Frame,
@@ -164,10 +165,12 @@ fn draw_stacked_areas(
             empty_reason(all, "nobody pays in any money"),
         );
     };
+
     let edges = cumulative_edges(areas);
     let most = edges.iter().flatten().filter_map(|(_, high)| *high).fold(most, f64::max);
     let ground = TimeAxes::new(frame, last, Scale::from_zero(most, 6));
     ground.draw(canvas, "");
+
     for (area, (below, above)) in areas.iter().zip(edges.iter().zip(&edges[1..])) {
         fill_area(canvas, &ground, area, below, above);
     }
@@ -177,6 +180,7 @@ fn draw_stacked_areas(
             .iter()
             .for_each(|stretch| canvas.line(stretch, THIN, WHITE));
     }
+
     for total in totals {
         for stretch in
             ground.stretches(total.values_by_date.iter().map(|date| (date.day, date.mean)))
@@ -184,6 +188,7 @@ fn draw_stacked_areas(
             canvas.dashed(&stretch, THICK, total.line_style);
         }
     }
+
     // Names stand at the ends of the lines and at the middle of the areas' ends.
     let at_end = |edge: &Edge| edge.last().and_then(|(_, level)| *level);
     let middles = edges
@@ -197,7 +202,8 @@ fn draw_stacked_areas(
     labels::draw(canvas, frame, MAX_LABEL_WIDTH, places.zip(texts).filter_map(label).collect());
 }
 
-/// The edges of areas, the ground first; nothing from the first absent amount on.
+/// Returns the edges between the stacked areas, starting with the zero line. A missing amount
+/// leaves a gap in all edges above it.
 fn cumulative_edges(areas: &[MoneySeries]) -> Vec<Vec<(f64, Option<f64>)>> {
     let mut edges =
         vec![areas[0].values_by_date.iter().map(|date| (date.day, Some(0.0))).collect::<Vec<_>>()];

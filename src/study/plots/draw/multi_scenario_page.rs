@@ -7,11 +7,11 @@ use super::style::{HEAD, MARGIN, NOTE, QUESTION, WIDTH};
 use crate::error::Error;
 use crate::plots::Picture;
 
-/// Space between two rooms.
+/// The vertical space between two rows, in points.
 const ROW_GAP: f64 = 24.0;
 
-/// Draws it as SVG with rooms of these heights, points, which `draw` fills; `signs` says what its
-/// signs mean.
+/// Draws a page as SVG, with rows of the given heights in points, which `draw` fills. `signs`
+/// explains the plot's symbols and ends the caption.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -25,6 +25,7 @@ pub(crate) fn draw(
     let title = wrap_text(&picture.title, width, HEAD);
     let question = wrap_text(&picture.question, width, QUESTION);
     let caption = wrap_text(&format!("{} {signs}", picture.note), width, NOTE);
+
     let under_title = MARGIN - 8.0 + height_of(&title, HEAD) + 2.0;
     let mut top = under_title + height_of(&question, QUESTION) + 18.0;
     let mut rooms = Vec::new();
@@ -32,6 +33,7 @@ pub(crate) fn draw(
         rooms.push(Frame { left: MARGIN, top, right: WIDTH - MARGIN, bottom: top + height });
         top += height + ROW_GAP;
     }
+
     let size = (WIDTH, (top + height_of(&caption, NOTE) + MARGIN - 6.0).ceil());
     render_svg(size, &picture.title, &svg_description(&caption, picture.command), |canvas| {
         canvas.lines(&title, MARGIN - 8.0, HEAD);

@@ -6,23 +6,23 @@ use folkmoot_base::stats::Summary;
 /// How a measured value is written.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Notation {
-    /// What a value is multiplied by.
+    /// The factor by which a value is multiplied for display.
     pub factor: f64,
-    /// Digits after the point.
+    /// The number of decimals.
     pub places: usize,
-    /// What stands behind it.
+    /// The unit after the number.
     pub suffix: &'static str,
 }
 
 impl Notation {
-    /// A share.
+    /// The notation for a share, as a percentage.
     pub(crate) const PERCENT: Notation = Notation { factor: 100.0, places: 1, suffix: " %" };
-    /// A length of time.
+    /// The notation for a duration in days.
     pub(crate) const DAYS: Notation = Notation { factor: 1.0, places: 1, suffix: " days" };
-    /// A mean of counts.
+    /// The notation for a mean of counts.
     pub(crate) const COUNT: Notation = Notation { factor: 1.0, places: 2, suffix: "" };
 
-    /// A mean and its interval in words.
+    /// Formats a mean, followed by its interval in brackets if it has one.
     pub(crate) fn words(self, summary: &Summary) -> String {
         let shown = |value: f64| with_places(self.factor * value, self.places);
         let interval = summary
@@ -52,7 +52,7 @@ pub(crate) fn days(days: f64) -> String {
     typeset(&format::with_noun(format::short(days), "day"))
 }
 
-/// An amount of money, major units, in about three digits.
+/// Formats an amount of money, in major units, with about three significant digits.
 pub(crate) fn amount(value: f64) -> String {
     if value.abs() >= 9.995e6 {
         return format!(

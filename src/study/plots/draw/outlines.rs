@@ -13,7 +13,7 @@ use unicode_normalization::char::compose;
 /// The size of a text that states none.
 const DEFAULT_FONT_SIZE: f32 = 12.0;
 
-/// `&amp;` comes last, or the text `&lt;` would be unescaped twice.
+/// The XML entities to unescape. `&amp;` comes last, or the text `&lt;` would be unescaped twice.
 const ENTITIES: [(&str, &str); 5] =
     [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&apos;", "'"), ("&amp;", "&")];
 
@@ -50,6 +50,7 @@ fn path_element(attributes: &str, text: &str, typefaces: &mut [Typeface; 2]) -> 
     let number = |name: &str, unit: &str| get(name)?.strip_suffix(unit)?.parse::<f32>().ok();
     let typeface = &mut typefaces[usize::from(get("font-weight") == Some("bold"))];
     let (data, width) = typeface.set_line(text);
+
     let size = number("font-size", "").unwrap_or(DEFAULT_FONT_SIZE);
     let scale = size / typeface.font.units_per_em().expect("the embedded fonts have a size");
     let share_before_anchor = match get("text-anchor") {
@@ -57,10 +58,12 @@ fn path_element(attributes: &str, text: &str, typefaces: &mut [Typeface; 2]) -> 
         Some("end") => 1.0,
         _ => 0.0,
     };
+
     // An `ex` counts as half an `em`.
     let ems_down = number("dy", "em").or(number("dy", "ex").map(|exes| exes / 2.0)).unwrap_or(0.0);
     let x = number("x", "").unwrap_or(0.0) - share_before_anchor * width * scale;
     let y = number("y", "").unwrap_or(0.0) + ems_down * size;
+
     let fill = get("fill").unwrap_or("black");
     let opacity = get("opacity").unwrap_or("1");
     let rotation = get("transform").unwrap_or_default();

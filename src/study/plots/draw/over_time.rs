@@ -7,22 +7,22 @@ use super::frame::Frame;
 use crate::folder::Date;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 
-/// Days from which on months are easier to read.
+/// The longest time axis that counts in days. Beyond it, months are easier to read.
 const MAX_DAYS_ON_DAY_AXIS: f64 = 150.0;
 
-/// Where days and values lie.
+/// The axes of a time-series panel, which map days and values to canvas coordinates.
 pub(crate) struct TimeAxes {
-    /// The place of the panel.
+    /// The drawing area of the panel.
     pub frame: Frame,
-    /// Time since the start, in units of so many days.
+    /// The scale of the time since the start, in units of `days_per_unit` days.
     time_scale: Scale,
     days_per_unit: f64,
-    /// Values.
+    /// The scale of the vertical axis.
     pub up: Scale,
 }
 
 impl TimeAxes {
-    /// A ground that ends with the last date and holds every value up to the ends of `up`.
+    /// Creates axes that run from day 0 to `last_day`, with `up` as the vertical scale.
     pub(crate) fn new(frame: Frame, last_day: f64, up: Scale) -> TimeAxes {
         let most = ((frame.right - frame.left) / 42.0).clamp(2.0, 10.0) as u32;
         let (time_scale, days_per_unit) = if last_day > MAX_DAYS_ON_DAY_AXIS {
@@ -39,21 +39,21 @@ impl TimeAxes {
         self.along(canvas, " since the start");
     }
 
-    /// Draws the axis of time, with its unit and what stands behind it.
+    /// Draws the time axis. Its title is the unit of time followed by `behind`.
     pub(crate) fn along(&self, canvas: &mut Canvas, behind: &str) {
         let unit = if self.days_per_unit > 1.0 { "months" } else { "days" };
         along(canvas, self.frame, &self.time_scale, "", &format!("{unit}{behind}"));
     }
 
-    /// Where a value lies; one beyond the scale lies at its end.
+    /// Returns the canvas position of a value on a day, clamping the value to the scale.
     pub(crate) fn at(&self, day: f64, value: f64) -> (f64, f64) {
         let y =
             self.up.at(value.clamp(self.up.min, self.up.max), self.frame.bottom, self.frame.top);
         (self.time_scale.at(day / self.days_per_unit, self.frame.left, self.frame.right), y)
     }
 
-    /// A line through values, in stretches: broken where there is no value and cut where it leaves
-    /// the scale.
+    /// Returns the pieces of a line through `values`. The line is broken where a value is missing,
+    /// and clipped where it leaves the scale.
     pub(crate) fn stretches(
         &self,
         values: impl Iterator<Item = (f64, Option<f64>)>,
@@ -83,7 +83,7 @@ impl TimeAxes {
         (self.up.min..=self.up.max).contains(&value)
     }
 
-    /// Where the line between two values enters or leaves the scale.
+    /// Returns the position at which the line between two values enters or leaves the scale.
     fn edge_crossing(&self, from: (f64, f64), to: (f64, f64)) -> Option<(f64, f64)> {
         if self.is_in_range(from.1) == self.is_in_range(to.1) {
             return None;
@@ -94,7 +94,8 @@ impl TimeAxes {
         Some(self.at(from.0 + part * (to.0 - from.0), edge))
     }
 
-    /// The area between two quantiles, in stretches without a gap.
+    /// Returns the outlines of the band between the quantiles with indices `low` and `high`, one
+    /// for each stretch of dates without a gap.
     pub(crate) fn bands(&self, dates: &[Date], low: usize, high: usize) -> Vec<Vec<(f64, f64)>> {
         let outline = |piece: &[Date]| {
             let edge = |date: &Date, idx: usize| date.quantiles.map(|q| self.at(date.day, q[idx]));
@@ -109,7 +110,7 @@ impl TimeAxes {
     }
 }
 
-/// Why there is nothing to draw: no date at all, or what the panel knows.
+/// Returns the reason to show in an empty panel: `why`, unless there is no reporting date at all.
 pub(crate) fn empty_reason<'w, 'd>(
     mut all: impl Iterator<Item = &'d [Date]>,
     why: &'w str,
@@ -117,7 +118,7 @@ pub(crate) fn empty_reason<'w, 'd>(
     if all.all(<[Date]>::is_empty) { "no reporting date" } else { why }
 }
 
-/// The last day on which any of these has a place, if one has a value at all.
+/// Returns the last day of any series; `None` if no series has a value.
 pub(crate) fn last_day<'d>(all: impl Iterator<Item = &'d [Date]> + Clone) -> Option<f64> {
     let some = all.clone().flatten().any(|date| date.mean.is_some());
     all.filter_map(|dates| dates.last()).map(|date| date.day).reduce(f64::max).filter(|_| some)

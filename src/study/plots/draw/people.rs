@@ -13,7 +13,7 @@ use super::style::{AMBER, TEAL};
 use super::{Story, titles};
 use folkmoot_base::stats::Summary;
 
-/// The picture of a story.
+/// Returns the page that shows how many members leave each group.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let spans = exits_by_group(story);
     let others = if spans.len() < story.scenario.groups.len() {
@@ -21,6 +21,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     } else {
         ""
     };
+
     Page {
         finding: titles::people(story),
         subject: "who leaves",
@@ -42,11 +43,12 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     }
 }
 
-/// Departures that a band of runs can show; where most runs have none or one, it would be a solid
-/// block.
+/// The 95th percentile of departures from which bands are drawn. If most runs have no departure or
+/// one, a band would be a solid block.
 const MIN_EXITS_FOR_BAND: f64 = 3.0;
 
-/// A group gets a row from this part of the departures of the group that has most.
+/// The mean departures that a group needs for a row, as a fraction of the largest group mean or of
+/// one departure, whichever is less.
 const MIN_PART_OF_MOST: f64 = 0.1;
 
 fn mean_of(span: &Span) -> f64 {

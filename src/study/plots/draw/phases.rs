@@ -23,7 +23,7 @@ const NUMBER_GAP: f64 = 4.0;
 
 const MARK_STYLE: LineStyle = LineStyle { ink: GREY, dash: &[1.5, 2.5] };
 
-/// What the lines mean.
+/// The sentence of the caption that explains the marks.
 pub(crate) const EXPLANATION: &str = "Dotted lines: median first day of a change.";
 
 /// The number of a change in the key, from 1, and its day.
@@ -65,6 +65,7 @@ pub(crate) fn with_key<'s>(mut page: Page<'s>, timeline: &[Milestone]) -> Page<'
     if entries.is_empty() {
         return page;
     }
+
     let key = wrap_text(&format!("Changes: {}.", entries.join("; ")), WIDTH - 2.0 * MARGIN, WORD);
     let n_panels = page.rows.len();
     page.rows.push(height_of(&key, WORD) - SMALL);
@@ -110,6 +111,7 @@ fn labels(places: &[(usize, f64)], [left, right]: [f64; 2]) -> Vec<(String, [f64
             .max(left - NUMBER_GAP);
         (from, (text, [start, start + width]))
     };
+
     let mut labels: Vec<(usize, (String, [f64; 2]))> = Vec::new();
     for at in 0..places.len() {
         let mut next = label(at, at);
@@ -120,6 +122,7 @@ fn labels(places: &[(usize, f64)], [left, right]: [f64; 2]) -> Vec<(String, [f64
         }
         labels.push(next);
     }
+
     labels.into_iter().map(|(_, label)| label).collect()
 }
 

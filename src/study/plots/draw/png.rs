@@ -8,14 +8,14 @@ use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 use std::io::Write;
 
-/// Dots per unit: 270 an inch on paper.
+/// The resolution of the PNG, which gives 270 pixels an inch on paper.
 const PIXELS_PER_POINT: f32 = 3.0;
 
-/// Rows of dots that are drawn at a time.
+/// The number of pixel rows that are rendered at a time.
 const STRIP_HEIGHT: u32 = 256;
 
-/// Draws an SVG of ours as PNG. No font of the machine takes part: a letter that ours lack is a
-/// question mark, not a gap. In the SVG it is itself.
+/// Rasterises the SVG of a plot to PNG, without using system fonts. A letter that the embedded
+/// fonts lack becomes a question mark in the PNG; the SVG keeps it.
 ///
 /// # Errors
 /// When the SVG cannot be read or the picture is too large.
@@ -25,12 +25,13 @@ pub(crate) fn from_svg(svg: &str) -> Result<Vec<u8>, Error> {
     encode_png(&tree).map_err(|error| Error::Picture(error.to_string()))
 }
 
-/// Written fast: most of a picture is one colour, and what a smaller file would save is waited for
-/// after every run.
+/// Renders and encodes the image with fast compression. Most of a plot is one colour, and stronger
+/// compression would delay every run.
 fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     let size = tree.size();
     let width = (size.width() * PIXELS_PER_POINT).ceil() as u32;
     let height = (size.height() * PIXELS_PER_POINT).ceil() as u32;
+
     let mut bytes = Vec::new();
     let mut encoder = png::Encoder::new(&mut bytes, width, height);
     encoder.set_color(png::ColorType::Rgb);
@@ -39,6 +40,7 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     // Trying every filter on every row makes the file a third smaller, but takes a third of the
     // time.
     encoder.set_filter(png::Filter::Up);
+
     let mut writer = encoder.write_header()?;
     let mut rows = writer.stream_writer()?;
     for top in (0..height).step_by(STRIP_HEIGHT as usize) {
@@ -50,6 +52,7 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
         resvg::render(tree, transform, &mut band.as_mut());
         rows.write_all(strip_alpha(band.data_mut()))?;
     }
+
     rows.finish()?;
     writer.finish()?;
     Ok(bytes)

@@ -24,12 +24,14 @@ pub(crate) fn place(
     obstacles: &[Frame],
 ) -> Vec<Frame> {
     let discs: Vec<Frame> = dots.iter().map(|dot| Frame::around(*dot, DOT_RADIUS)).collect();
+
     // Dots in a crowd have the least choice, so they choose first.
     let crowding = |at: &usize| {
         dots.iter().map(|other| 1.0 / (20.0 + distance(dots[*at], *other))).sum::<f64>()
     };
     let mut order: Vec<usize> = (0..dots.len()).collect();
     order.stable_sort_by(|a, b| crowding(b).total_cmp(&crowding(a)));
+
     let mut placed: Vec<(usize, Frame)> = Vec::new();
     // In the second round each label may move again, now that it knows the others.
     for &at in order.iter().chain(&order) {
@@ -40,12 +42,14 @@ pub(crate) fn place(
             if gap >= best.0 {
                 break;
             }
+
             let padded = padded(&place);
             if discs.iter().any(|disc| disc.overlaps(&place))
                 || placed.iter().any(|(_, other)| other.overlaps(&padded))
             {
                 continue;
             }
+
             let others = discs.iter().filter(|disc| !disc.overlaps(&Frame::around(dot, 0.1)));
             let crossed = others
                 .chain(placed.iter().map(|(_, other)| other))
@@ -64,8 +68,10 @@ pub(crate) fn place(
                 best = (cost, place);
             }
         }
+
         placed.push((at, best.1));
     }
+
     placed.stable_sort_by_key(|(at, _)| *at);
     placed.into_iter().map(|(_, place)| place).collect()
 }

@@ -122,6 +122,7 @@ pub(crate) fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
             .chain(power_bars::group_rows(set, &measures, most))
     };
     let rows: Vec<Row> = sets.iter().flat_map(block).collect();
+
     let is_cut = most <= 2 && sets.iter().any(|set| set.power.groups.len() > most);
     let cut = if is_cut { " Only the groups with the largest shares are shown." } else { "" };
     Page {
@@ -172,6 +173,7 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
             percent(share)
         )
     });
+
     // Results from before that metric have only the shorter view.
     let reserves = |share: f64| {
         format!(
@@ -183,6 +185,7 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
     let dependence = shortfall
         .or(set.power.funder_dependence.map(reserves))
         .filter(|_| MONEY.largest(set).is_some());
+
     let vetoes = set
         .power
         .groups
@@ -198,6 +201,7 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
         .collect();
     let vetoes = (set.power.is_about_spending && (1..=3).contains(&vetoes.len()))
         .then(|| format!("Acting alone, {}.", vetoes.join("; ")));
+
     top.into_iter().chain(vetoes).chain(dependence)
 }
 
@@ -207,7 +211,7 @@ struct Leader {
     name: String,
     /// `74 %`, or `about 33 % each`.
     share: String,
-    /// The ending of a verb of which it is the subject.
+    /// The ending of a verb whose subject is `name`.
     s: &'static str,
 }
 
@@ -234,6 +238,7 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
             format!("{}, largest share: {} ({})", capital(measure.label), top.name, top.share)
         });
     };
+
     let over = if set.power.is_about_spending { " over spending" } else { "" };
     if let Some(behind) = leader(set, &INDIRECT)
         .filter(|behind| set.power.has_indirect_power() && behind.name != name)
@@ -244,6 +249,7 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
         );
         return Some(capital(&text));
     }
+
     let money = match leader(set, &MONEY) {
         Some(giver) if giver.name == name && !share.ends_with("each") => {
             format!(" and give{s} the most money ({})", giver.share)
@@ -258,6 +264,7 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
     if let [only] = sets {
         return title(only, measures).unwrap_or_else(|| "Power balance".to_owned());
     }
+
     let has_formal = sets.iter().all(|set| FORMAL.largest(set).is_some());
     let measure = if has_formal { &FORMAL } else { measures.last().unwrap_or(&FORMAL) };
     let top = |set: &RuleSetSummary| {
@@ -268,12 +275,14 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
         ))
     };
     let mut tops: Vec<(f64, String)> = sets.iter().filter_map(top).collect();
+
     let name = |set: Option<&RuleSetSummary>| Some(leader(set?, measure)?.name);
     if let ([(_, first), _, .., (_, last)], true) =
         (&tops[..], has_formal && name(sets.first()) != name(sets.last()))
     {
         return format!("Voting power moves from {first} to {last}");
     }
+
     tops.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
     match tops.as_slice() {
         [(_, one), (_, other)] if has_formal => {

@@ -38,8 +38,8 @@ struct Point<'s> {
     at: Estimate,
 }
 
-/// Returns the page. Rule sets that lack a value are named in the caption. `index` is the label of useful work, if
-/// that is an index.
+/// Returns the page of power balance against throughput. Rule sets that lack a value are named in
+/// the caption. `index` is the label of useful work, if that is shown as an index.
 pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Page<'s> {
     let n_with = |id: &str| sets.iter().filter(|set| set.metrics.contains_key(id)).count();
     let is_formal = n_with(RuleSetSummary::BALANCE) >= n_with(DECISIVE).min(2);
@@ -48,6 +48,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
     } else {
         (DECISIVE, "Decisive role of the most decisive group")
     };
+
     let estimate = |set: &RuleSetSummary, id: &str| {
         set.metrics.get(id).map(|one| [ends(one).0, one.mean, ends(one).1])
     };
@@ -55,6 +56,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
         Some(Point { set, at: [estimate(set, RuleSetSummary::THROUGHPUT)?, estimate(set, id)?] })
     };
     let points: Vec<Point> = sets.iter().filter_map(point).collect();
+
     let missing: Vec<&str> =
         sets.iter().filter(|set| point(set).is_none()).map(|set| set.name.as_str()).collect();
     let missing = if missing.is_empty() {
@@ -62,6 +64,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
     } else {
         format!(" Not drawn, for lack of a value: {}.", missing.join(", "))
     };
+
     Page {
         finding: Some(capital(&title(&points))),
         subject: "",
@@ -76,6 +79,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
             if points.is_empty() {
                 return panel::draw_placeholder(canvas, room, "no rule set has both measures");
             }
+
             let frame = Frame {
                 left: room.left + panel::Y_MARGIN,
                 top: room.top + 24.0,
@@ -90,6 +94,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
                 Anchor::Left,
                 NAME,
             );
+
             let cut =
                 if value_range(&points).low > 0.0 { "; the axis does not start at 0" } else { "" };
             let across = &match index {
@@ -102,6 +107,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
                 Anchor::Middle,
                 NAME,
             );
+
             draw_chart(canvas, frame, &points);
         }),
     }
@@ -110,8 +116,8 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
 /// The lead in the top member's share from which a brief counts it.
 const MIN_POWER_LEAD: f64 = 0.05;
 
-/// Names the best rule set on each axis, and says so if its interval overlaps that of another, or
-/// its lead in power is too small to count.
+/// Returns a title that names the best rule set on each axis. A rule set is not named if its
+/// interval overlaps that of another, or if its lead in power is too small to count.
 fn title(points: &[Point]) -> String {
     let best = |axis: usize, sign: f64| {
         let (at, best) = points
@@ -125,6 +131,7 @@ fn title(points: &[Point]) -> String {
         let is_clear = points.iter().enumerate().all(|(idx, other)| idx == at || !overlaps(other));
         is_clear.then(|| format!("\u{2018}{}\u{2019}", best.set.name))
     };
+
     let finding = match (best(0, 1.0), best(1, -1.0)) {
         _ if points.len() < 2 => return "Power balance against throughput".to_owned(),
         (Some(work), Some(most_even)) if work == most_even => {
@@ -156,6 +163,7 @@ fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
     let height = |share: f64| if is_log { ln(share.max(MIN_LOG_SHARE)) / LN_2 } else { share };
     let estimates: Vec<Estimate> =
         points.iter().map(|point| [point.at[0], point.at[1].map(height)]).collect();
+
     let heights = || estimates.iter().flat_map(|estimate| estimate[1]);
     let low = heights().fold(f64::MAX, f64::min);
     let high = heights().fold(f64::MIN, f64::max);
@@ -166,6 +174,7 @@ fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
     } else {
         (AxisRange { low: 0.0, high: (1.2 * high).clamp(0.01, 1.08) }, 8)
     };
+
     let value_label = |value: &f64| typeset(&format::trimmed(*value, 3));
     let share_label = |at: &f64| {
         format!("{} %", format::trimmed(100.0 * if is_log { exp(at * LN_2) } else { *at }, 2))
@@ -175,6 +184,7 @@ fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
         Axis { range: y, n_ticks, label: &share_label },
     ];
     chart::draw_points(canvas, frame, axes, &estimates);
+
     let at = |across: f64, up: f64| {
         (x.at(across, frame.left, frame.right), y.at(up, frame.bottom, frame.top))
     };
@@ -189,6 +199,7 @@ fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
         bottom: to.1 + 1.0,
     });
     let taken: Vec<Frame> = arms.chain([mark_better_corner(canvas, frame)]).collect();
+
     let labels = label_lines(points);
     let size = |lines: &Vec<(String, Font)>| {
         (
@@ -198,6 +209,7 @@ fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
     };
     let places =
         point_labels::place(frame, &dots, &labels.iter().map(size).collect::<Vec<_>>(), &taken);
+
     for ((lines, place), dot) in labels.iter().zip(&places).zip(&dots) {
         canvas.fill_box((place.left, place.top), (place.right, place.bottom), WHITE.faded(0.85));
         if let Some(leader) = point_labels::leader(*dot, place) {

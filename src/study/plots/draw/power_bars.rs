@@ -1,5 +1,5 @@
-//! Panel: money given, formal power, influence on direction and decisions swung, with a row for each
-//! group and a column of bars for each measure.
+//! A panel of money given, formal power, influence on direction and decisions swung, with a row for
+//! each group and a column of bars for each measure.
 
 use super::canvas::{Anchor, Canvas, width_of, wrap_text};
 use super::chart::{self, Bar};
@@ -26,21 +26,21 @@ const COLUMN_GAP: f64 = 28.0;
 /// A measure that has a column of bars.
 #[derive(Clone, Copy)]
 pub(crate) struct Measure {
-    /// Its name.
+    /// The name of the measure, which heads its column.
     pub label: &'static str,
-    /// Its definition, for the caption.
+    /// The definition of the measure, for the caption.
     pub definition: &'static str,
     note: &'static str,
-    /// The beginning of the ids of its metrics.
+    /// The prefix of the ids of the measure's metrics.
     family: &'static str,
-    /// Its value in the account of power; `None` for a measure outside that account.
+    /// Reads the measure from a `GroupBalance`; `None` if it must be read from the metrics.
     field: Option<fn(&GroupBalance) -> Option<f64>>,
     ink: Ink,
     /// Whether the shares of groups can be added.
     adds_up: bool,
 }
 
-/// Money given.
+/// A group's share of the money given.
 pub(crate) const MONEY: Measure = Measure {
     label: PowerBalance::LABELS[0],
     definition: "",
@@ -51,7 +51,7 @@ pub(crate) const MONEY: Measure = Measure {
     adds_up: true,
 };
 
-/// Formal power.
+/// A group's voting power under the rules.
 pub(crate) const FORMAL: Measure = Measure {
     label: PowerBalance::LABELS[1],
     definition: "Voting power: how often the rules make a group's support the deciding one (Shapley-Shubik index), weighted by the \
@@ -115,8 +115,8 @@ const DECISIVE: Measure = Measure {
 };
 
 impl Measure {
-    /// Returns the measures that have a column: those of the account of power, or what the results
-    /// have in their place.
+    /// Returns the measures that get a column: those of `PowerBalance`, or their fallbacks in
+    /// results that lack them.
     pub(crate) fn available(sets: &[RuleSetSummary]) -> Vec<Measure> {
         let n_sets =
             |measure: &Measure| sets.iter().filter(|set| measure.largest(set).is_some()).count();
@@ -186,6 +186,7 @@ pub(crate) fn group_rows(set: &RuleSetSummary, measures: &[Measure], most: usize
     let has_rest = groups.len() > most && most > 2;
     let kept =
         top_indices(&groups.iter().map(rank).collect::<Vec<f64>>(), most - usize::from(has_rest));
+
     let row = |&at: &usize| {
         let cell = |measure: &Measure| {
             measure.value(set, &groups[at]).map(|share| (share, percent(share)))
@@ -198,6 +199,7 @@ pub(crate) fn group_rows(set: &RuleSetSummary, measures: &[Measure], most: usize
         };
         Row::Group(name, measures.iter().map(cell).collect())
     };
+
     let rest = |measure: &Measure| {
         let shares = (0..groups.len())
             .filter(|at| !kept.contains(at))
@@ -218,6 +220,7 @@ pub(crate) fn group_rows(set: &RuleSetSummary, measures: &[Measure], most: usize
             measures.iter().map(rest).collect(),
         )
     });
+
     kept.iter().map(row).chain(rest).collect()
 }
 
@@ -231,6 +234,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows:
     let body = Frame { top: room.top + HEADING_HEIGHT, bottom: room.bottom - AXIS_HEIGHT, ..room };
     let row_height = (body.bottom - body.top) / rows.len() as f64;
     let text_top = |row: usize| body.top + (row as f64 + 0.5) * row_height - 5.0;
+
     let names: Vec<&str> = rows
         .iter()
         .map(|row| if let Row::Group(name, _) = row { name.as_str() } else { "" })
@@ -238,6 +242,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows:
     let short = shortened(&names, NAME_WIDTH, NAME);
     let left =
         room.left + short.iter().map(|name| width_of(name, NAME)).fold(60.0, f64::max) + 10.0;
+
     for (at, row) in rows.iter().enumerate() {
         match (row, wrap_text(names[at], NAME_WIDTH, NAME).as_slice()) {
             (Row::Heading(name, note), _) => {
@@ -258,6 +263,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows:
             }
         }
     }
+
     let pitch = (room.right - left + COLUMN_GAP) / measures.len() as f64;
     for (column, measure) in measures.iter().enumerate() {
         let frame = Frame {
@@ -272,6 +278,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows:
             Font { size: 12.0, ..STRONG },
         );
         canvas.text(measure.note, (frame.left, room.top + 17.0), Anchor::Left, NOTE);
+
         let cells = rows.iter().enumerate().filter_map(|(at, row)| match row {
             Row::Group(_, cells) => Some((at, &cells[column])),
             Row::Heading(..) => None,

@@ -24,7 +24,7 @@ use crate::plots::{Peel, Picture, Region, Side, Spot};
 
 /// Height of the panels of a box.
 const PLOT_HEIGHT: f64 = 180.0;
-/// Points that a plane shows at most: more hide each other.
+/// The maximum number of points in a scatter plot. More would hide each other.
 const MAX_DOTS: usize = 1500;
 
 const CAPTION: &str = "Left: from the right end, where everything is inside, each dot is a box with a little less in it; the large one was \
@@ -56,12 +56,14 @@ fn draw_boxes(picture: &Picture, boxes: &[Region], left_out: usize) -> Result<St
         .iter()
         .map(|one| [wrap_text(&one.words, width, PANEL), wrap_text(&one.note, width, NOTE)])
         .collect();
+
     let tall = |[words, note]: &[Vec<String>; 2]| {
         height_of(words, PANEL) + height_of(note, NOTE) + 28.0 + PLOT_HEIGHT + panel::AXIS + 14.0
     };
     let top = MARGIN - 8.0 + height_of(&title, HEAD) + 10.0;
     let foot = top + heads.iter().map(tall).sum::<f64>();
     let height = foot + height_of(&caption, NOTE) + MARGIN - 6.0;
+
     render_svg(
         (WIDTH, height.ceil()),
         &picture.title,
@@ -74,6 +76,7 @@ fn draw_boxes(picture: &Picture, boxes: &[Region], left_out: usize) -> Result<St
                 canvas.lines(words, top, PANEL);
                 let below = top + height_of(words, PANEL) + 2.0;
                 canvas.lines(note, below, NOTE);
+
                 let start = below + height_of(note, NOTE) + 26.0;
                 let half = (width - GAP) / 2.0;
                 let left = Frame {
@@ -98,12 +101,13 @@ fn draw_boxes(picture: &Picture, boxes: &[Region], left_out: usize) -> Result<St
                 }
                 top += tall(head);
             }
+
             canvas.lines(&caption, foot, NOTE);
         },
     )
 }
 
-/// Coverage against density, along the way to a box.
+/// Draws density against coverage for each peeling step that leads to a box.
 fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, whole: &str) {
     let frame = Frame { left: room.left + panel::Y_MARGIN + 14.0, ..room };
     let scale = Scale::from_zero(100.0, 5);
@@ -115,12 +119,14 @@ fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, wh
         Anchor::Left,
         NOTE,
     );
+
     let place = |coverage: f64, density: f64| {
         (
             scale.at(100.0 * coverage, frame.left, frame.right),
             scale.at(100.0 * density, frame.bottom, frame.top),
         )
     };
+
     let base = place(0.0, region.way.first().map_or(0.0, |step| step.density)).1;
     canvas.dashed(
         &[(frame.left, base), (frame.right, base)],
@@ -134,10 +140,12 @@ fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, wh
         Anchor::Left,
         NOTE,
     );
+
     let held: Vec<(f64, f64)> =
         region.way.iter().filter_map(|step| step.held).map(|(c, d)| place(c, d)).collect();
     canvas.line(&held, THIN, ORANGE);
     held.iter().for_each(|&spot| canvas.dot(spot, 2.2, ORANGE));
+
     let seen: Vec<(f64, f64)> =
         region.way.iter().map(|step| place(step.coverage, step.density)).collect();
     canvas.line(&seen, THIN, TEAL);
@@ -145,6 +153,7 @@ fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, wh
     if let Some(&chosen) = seen.get(region.chosen) {
         canvas.dot(chosen, 5.0, TEAL);
     }
+
     let ring = |canvas: &mut Canvas, at: (f64, f64), ink: Ink| {
         canvas.dot(at, 6.4, ink);
         canvas.dot(at, 4.4, WHITE);
@@ -156,14 +165,14 @@ fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, wh
     ring(canvas, place(coverage, density), AMBER);
 }
 
-/// Where a side lies on paper.
+/// An axis of the scatter plot: an input and the range that is shown.
 struct ScatterAxis<'s> {
     input: &'s Side,
     range: AxisRange,
 }
 
 impl ScatterAxis<'_> {
-    /// With room for dots that are moved by so much.
+    /// Creates an axis that covers `values`, with room for a jitter of up to `moved`.
     fn new(input: &Side, values: impl Iterator<Item = f64> + Clone, moved: f64) -> ScatterAxis<'_> {
         let range = match &input.classes {
             Some(classes) => AxisRange { low: -0.5, high: classes.len() as f64 - 0.5 },
@@ -175,7 +184,7 @@ impl ScatterAxis<'_> {
         ScatterAxis { input, range }
     }
 
-    /// Places that get a label.
+    /// Returns the value and the label of each tick.
     fn ticks(&self) -> Vec<(f64, String)> {
         match &self.input.classes {
             Some(classes) => {
@@ -185,7 +194,7 @@ impl ScatterAxis<'_> {
         }
     }
 
-    /// The ends of the box, within the paper.
+    /// Returns the limits of the box, using the end of the axis where the box is open.
     fn box_bounds(&self) -> (f64, f64) {
         let (low, high) = self.input.region;
         (low.unwrap_or(self.range.low), high.unwrap_or(self.range.high))
@@ -197,6 +206,7 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
     let rulers = [0, 1].map(|side| {
         ScatterAxis::new(&sides[side], spots.iter().map(move |spot| spot.at[side]), shifts[side])
     });
+
     let up = rulers[1].ticks();
     let words: Vec<&str> = up.iter().map(|(_, label)| label.as_str()).collect();
     let wide = words.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max).min(110.0);
@@ -206,11 +216,13 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
         canvas.text(&label, (frame.left - 7.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
+
     let along = rulers[0].ticks();
     let words: Vec<&str> = along.iter().map(|(_, label)| label.as_str()).collect();
     let most = (frame.right - frame.left) / words.len().max(1) as f64 - 6.0;
     let ticks = along.iter().map(|(value, _)| *value).zip(shortened(&words, most.max(30.0), NOTE));
     rulers[0].range.draw_x_grid(canvas, frame, ticks, "");
+
     canvas.text(&sides[1].name, (frame.left, frame.top - 17.0), Anchor::Left, NOTE);
     canvas.text(
         &sides[0].name,
@@ -218,6 +230,7 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
         Anchor::Middle,
         NOTE,
     );
+
     let (x0, x1) = rulers[0].box_bounds();
     let (y0, y1) = rulers[1].box_bounds();
     let corner = (
@@ -229,6 +242,7 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
         rulers[1].range.at(y0, frame.bottom, frame.top),
     );
     canvas.fill_box(corner, opposite, AMBER.faded(0.08));
+
     let every = spots.len().div_ceil(MAX_DOTS).max(1);
     for wanted in [false, true] {
         for (idx, spot) in
@@ -242,14 +256,15 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
             canvas.dot(at, if spot.inside { 2.6 } else { 1.8 }, dot_colour(spot));
         }
     }
+
     canvas.outline(corner, opposite, THICK, AMBER);
 }
 
-/// Levels up to which points of one level are moved apart.
+/// The maximum number of distinct values for which the points of a numeric input are jittered.
 const MAX_JITTERED_LEVELS: usize = 30;
 
-/// How far points may be moved: not at all where few share a place, else less than half way to the
-/// next level.
+/// Returns how far points may be jittered along an axis: less than half way to the next level, or 0
+/// for a numeric input with one level or very many.
 fn jitter_amplitude(side: &Side, spots: &[Spot], which: usize) -> f64 {
     if side.classes.is_some() {
         return 0.32;
@@ -259,8 +274,8 @@ fn jitter_amplitude(side: &Side, spots: &[Spot], which: usize) -> f64 {
     if levels.len() <= MAX_JITTERED_LEVELS && apart.is_finite() { 0.32 * apart } else { 0.0 }
 }
 
-/// From -1 to 1, the same every time; along and up spread evenly over the plane together, so that
-/// no lines appear.
+/// Returns a deterministic offset from -1 to 1. The offsets of both axes together cover the plane
+/// evenly, so that no lines appear.
 fn jitter_offset(idx: usize, side: usize) -> f64 {
     let turned = idx as f64 * [0.754_877_666_246_692_7, 0.569_840_290_998_053_2][side];
     2.0 * (turned - turned.floor()) - 1.0

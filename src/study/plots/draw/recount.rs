@@ -27,7 +27,7 @@ const OUTCOMES: [([bool; 2], &str); 4] = [
     ([false, true], "would pass"),
 ];
 
-/// Draws it as SVG.
+/// Draws the recount as SVG.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -77,6 +77,7 @@ fn draw_decisions(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
         (false, _) => "ballots cast",
     };
     let room = panel::add_heading(canvas, room, "Each decision by support and turnout", note);
+
     let mut left = room.left;
     for (passes, word) in OUTCOMES.into_iter().take(if chart.is_comparison { 4 } else { 2 }) {
         let label = format!(
@@ -87,6 +88,7 @@ fn draw_decisions(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
         canvas.text(&label, (left + 14.0, room.top - 1.0), Anchor::Left, NAME);
         left += width_of(&label, NAME) + 36.0;
     }
+
     let frame = Frame {
         left: room.left + panel::Y_MARGIN,
         right: room.right - 16.0,
@@ -103,6 +105,7 @@ fn draw_decisions(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
     let up = Scale::from_zero(highest, 6);
     draw_y_axis(canvas, frame, &up, if chart.has_quorum { " %" } else { "" });
     along(canvas, frame, &across, " %", "in favour, of the votes for and against");
+
     let at = |share: f64, value: f64| {
         (
             across.at(100.0 * share, frame.left, frame.right),
@@ -129,6 +132,7 @@ fn draw_voters(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
             NAME,
         );
     }
+
     let rules: &[(Ink, &str)] =
         &[(GREY, "rule in force"), (TEAL, "new rule")][..if chart.is_comparison { 2 } else { 1 }];
     let left = room.left + NAME_WIDTH;
@@ -137,6 +141,7 @@ fn draw_voters(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
         canvas.fill_box((left + offset, top + 1.0), (left + offset + 14.0, top + 9.0), *ink);
         canvas.text(label, (left + offset + 19.0, top - 1.0), Anchor::Left, NOTE);
     }
+
     for ((voter, counts), row) in chart.decisive.iter().zip(0..) {
         let top = top + LEGEND_HEIGHT + f64::from(row) * VOTER_HEIGHT;
         let fitting = (8..=24)
@@ -144,6 +149,7 @@ fn draw_voters(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
             .map(|letters| shortened(voter, letters))
             .find(|name| width_of(name, NAME) < NAME_WIDTH - 8.0);
         canvas.text(&fitting.unwrap_or_default(), (room.left, top + 2.0), Anchor::Left, NAME);
+
         let thickness = 20.0 / rules.len() as f64;
         for (at, (ink, _)) in rules.iter().enumerate() {
             let top = top + at as f64 * thickness;

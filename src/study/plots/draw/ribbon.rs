@@ -21,7 +21,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, dates: &[Date], why: &str,
     draw_bands(canvas, &ground, dates);
 }
 
-/// A scale that holds means and bands.
+/// Returns a scale that covers the means and the bands.
 pub(crate) fn scale<'d>(dates: impl Iterator<Item = &'d Date> + Clone, steps: u32) -> Scale {
     let of = |date: &Date| [date.mean, date.quantiles.map(|q| q[0]), date.quantiles.map(|q| q[4])];
     let ends = dates.flat_map(of).flatten();
@@ -30,7 +30,7 @@ pub(crate) fn scale<'d>(dates: impl Iterator<Item = &'d Date> + Clone, steps: u3
     Scale::between(low, high, steps)
 }
 
-/// Draws a ribbon on a ground.
+/// Draws the bands and the mean line on existing axes.
 pub(crate) fn draw_bands(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date]) {
     for ((low, high), cover) in [(0, 4), (1, 3)].into_iter().zip(BAND_OPACITIES) {
         for band in ground.bands(dates, low, high) {

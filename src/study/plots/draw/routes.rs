@@ -29,7 +29,7 @@ const TEXT_PADDING: f64 = 7.0;
 /// Space at the top of a box's side, for the arrow that comes in.
 const ENTRY_ARROW_HEIGHT: f64 = 15.0;
 const ARROW_WIDTH: f64 = 1.2;
-/// What passes, and what does not.
+/// The arrow styles for proposals that pass and for those that do not.
 const ARROW_STYLES: [LineStyle; 2] =
     [LineStyle { ink: TEAL, dash: &[] }, LineStyle { ink: AMBER, dash: &[4.0, 2.0] }];
 
@@ -39,13 +39,13 @@ struct StageBox<'c> {
     bottom: f64,
     title: Vec<String>,
     text: Vec<String>,
-    /// Words on the arrow to the box right below.
+    /// The label of the arrow to the box directly below.
     down_arrow_label: Option<Vec<String>>,
     /// Arrows to the left and to the right, each with its words and the height of its line.
     side_arrows: [Vec<(&'c Arrow, Vec<String>, f64)>; 2],
 }
 
-/// Draws it as SVG.
+/// Draws the flowcharts as SVG, one below the other.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -79,6 +79,7 @@ fn lay_out_boxes(chart: &Flowchart) -> Vec<StageBox<'_>> {
             down_arrow_label: None,
             side_arrows: Default::default(),
         };
+
         for arrow in &station.arrows {
             if arrow.passes
                 && arrow.to == Destination::Station(idx + 1)
@@ -91,6 +92,7 @@ fn lay_out_boxes(chart: &Flowchart) -> Vec<StageBox<'_>> {
                 ));
                 continue;
             }
+
             let side = usize::from(!arrow.passes);
             let label = match arrow.to {
                 Destination::Station(_) => wrap_text(&arrow.label, LABEL_WIDTHS[side], WORD),
@@ -107,6 +109,7 @@ fn lay_out_boxes(chart: &Flowchart) -> Vec<StageBox<'_>> {
             tile.bottom = tile.bottom.max(line + TEXT_PADDING);
             tile.side_arrows[side].push((arrow, label, line));
         }
+
         top = tile.bottom
             + 14.0
             + tile
@@ -129,6 +132,7 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
         };
         canvas.fill_box(corner, opposite, ground);
         canvas.outline(corner, opposite, THIN, ink);
+
         let top =
             (corner.1 + opposite.1 - height_of(&tile.title, STRONG) - height_of(&tile.text, WORD))
                 / 2.0
@@ -140,6 +144,7 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
             Anchor::Middle,
             WORD,
         );
+
         if let Some(label) = &tile.down_arrow_label {
             let tip = from + tiles[idx + 1].top;
             canvas.line(
@@ -165,14 +170,16 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
     }
 }
 
-/// The arrows on one side. The shortest rails lie innermost; a dot marks where an arrow joins one,
-/// and others only cross it.
+/// Draws the arrows on one side: 0 for left, 1 for right. Arrows to the same box share a vertical
+/// rail, and the shortest rails lie innermost. A dot marks where an arrow joins a rail rather than
+/// crossing it.
 fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: usize) {
     let out = [-1.0, 1.0][side];
     let anchor = [Anchor::Right, Anchor::Left][side];
     let look = ARROW_STYLES[side];
     let at = |away: f64, height: f64| (CENTRE_X + out * (BOX_HALF_WIDTH + away), from + height);
     let arrows = || tiles.iter().flat_map(|tile| &tile.side_arrows[side]);
+
     for (arrow, label, line) in arrows() {
         canvas.lines_at(label, at(TEXT_PADDING, line - height_of(label, WORD) + 1.0), anchor, WORD);
         if matches!(arrow.to, Destination::End(_)) {
@@ -181,6 +188,7 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
             canvas.line(&[at(end, line - 4.0), at(end, line + 4.0)], 2.0 * ARROW_WIDTH, look.ink);
         }
     }
+
     let rail = |(idx, tile): (usize, &StageBox)| {
         let lines: Vec<f64> = arrows()
             .filter(|(arrow, ..)| arrow.to == Destination::Station(idx))
@@ -196,6 +204,7 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
     rails.stable_sort_by(|(one, ..), (other, ..)| {
         (one[1] - one[0]).total_cmp(&(other[1] - other[0]))
     });
+
     let mut lanes: Vec<usize> = Vec::new();
     for (span, ..) in &rails {
         let inner = rails
@@ -205,6 +214,7 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
         let taken: Vec<usize> = inner.map(|(_, lane)| *lane).collect();
         lanes.extend((0..=taken.len()).find(|lane| !taken.contains(lane)));
     }
+
     let room = CENTRE_X - BOX_HALF_WIDTH - LABEL_WIDTHS[0] - 2.0 * TEXT_PADDING - MARGIN;
     let apart = room / lanes.iter().copied().fold(3, usize::max) as f64;
     for (([first, last], entry, lines), lane) in rails.into_iter().zip(lanes) {

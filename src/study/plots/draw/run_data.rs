@@ -1,4 +1,4 @@
-//! The data for plots, by id. Missing data is drawn as absent.
+//! The data for the plots of a run, by metric id. Missing data is drawn as absent.
 
 use super::super::{Head, RuleSetSummary};
 use crate::authority::Authority;
@@ -16,21 +16,21 @@ use folkmoot_model::metrics::{Column, Milestone, id, timeline};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
-/// All that pictures are drawn from.
+/// The results of a scenario's runs, from which its plots are drawn.
 pub(crate) struct Story<'a> {
-    /// What ran.
+    /// The scenario that was run.
     pub scenario: &'a Scenario,
-    /// The line that gives the same results.
+    /// The command line that reproduces the results.
     pub command: &'a str,
-    /// Runs by status.
+    /// The number of runs with each status.
     pub runs: Counts,
-    /// Values run by run.
+    /// The values of the metrics that are drawn run by run.
     pub kept: &'a RunValues,
     /// Where requests wait and end.
     pub waits: Waits,
     /// Who decides what; `None` if that was not measured.
     pub authority: Option<&'a Authority>,
-    /// `None` if no power was measured.
+    /// Who pays, who decides and what each side can do; `None` if no power was measured.
     pub rights: Option<&'a Rights>,
     /// The same runs with the scenario's attack, if these are without it.
     pub attacked: Option<Box<Story<'a>>>,
@@ -39,7 +39,8 @@ pub(crate) struct Story<'a> {
 }
 
 impl<'a> Story<'a> {
-    /// The story of what was found, over all runs and at each date.
+    /// Creates a story from `findings`, which summarise whole runs, and `spreads`, which summarise
+    /// each reporting date.
     pub(crate) fn new(
         scenario: &'a Scenario,
         command: &'a str,
@@ -52,10 +53,12 @@ impl<'a> Story<'a> {
             .iter()
             .filter_map(|finding| Some((finding.metric.id.clone(), finding.summary?)))
             .collect();
+
         let mut series: BTreeMap<String, Vec<Date>> = BTreeMap::new();
         spreads
             .iter()
             .for_each(|spread| series.entry(spread.metric.clone()).or_default().push(spread.date));
+
         Story {
             scenario,
             command,
@@ -76,7 +79,7 @@ impl<'a> Story<'a> {
         Story { authority: Some(authority), rights, ..self }
     }
 
-    /// Returns the story of the honest runs, with this one as that of the attack.
+    /// Returns the story of the honest runs, with `self` attached as the story of the attack.
     pub(crate) fn behind(self, runs: &'a HonestRuns, kept: &'a RunValues) -> Story<'a> {
         let finding = |(metric, values): (&Column, &Vec<f64>)| Finding {
             summary: Summary::of(&known(values).collect::<Vec<f64>>(), metric.unit.kind(), LEVEL),
@@ -88,23 +91,22 @@ impl<'a> Story<'a> {
         Story { attacked: Some(Box::new(self)), ..honest }
     }
 
-    /// Returns its power balance and throughput.
+    /// Returns the scenario's power balance and throughput.
     pub(crate) fn rule_set(&self) -> RuleSetSummary {
         RuleSetSummary::new(&self.scenario.name, self.scenario, self.summaries.clone())
     }
 
-    /// What is found of a metric, if it has a value at all.
+    /// Returns the summary of a metric over all runs, if it has a value.
     pub(crate) fn summary(&self, id: &str) -> Option<&Summary> {
         self.summaries.get(id)
     }
 
-    /// A metric date by date; empty if it has no series.
+    /// Returns the time series of a metric, which is empty if it has none.
     pub(crate) fn series(&self, id: &str) -> &[Date] {
         self.series.get(id).map_or(&[], Vec::as_slice)
     }
 
-    /// Members of a family of metrics, one name after the other: the name as people write it, and
-    /// the id.
+    /// Returns each group's name for readers, and the id of its metric in `family`.
     pub(crate) fn groups(&self, family: &str) -> Vec<(String, String)> {
         let groups = self.scenario.groups.iter().enumerate();
         groups
@@ -123,7 +125,7 @@ impl<'a> Story<'a> {
         timeline(self.scenario, self.runs.ok, first_days).into_iter().map(called).collect()
     }
 
-    /// What stands above and below its pictures.
+    /// Returns the heading and caption that the scenario's plots share.
     pub(crate) fn head(&self) -> Head {
         let runs = self.runs;
         let failed = if runs.failed() > 0 {
@@ -145,13 +147,13 @@ impl<'a> Story<'a> {
         }
     }
 
-    /// Length of a run, days.
+    /// Returns the length of a run, in days.
     pub(crate) fn days(&self) -> f64 {
         self.scenario.clock.days(self.scenario.horizon)
     }
 }
 
-/// The id that a family of metrics has for a group or kind.
+/// Returns the id of the metric in `family` for a group or kind.
 fn metric_id(family: &str, name: &str) -> String {
     format!("{family}_{}", snake_case(name))
 }
@@ -174,7 +176,7 @@ impl RunValues {
         kept
     }
 
-    /// Keeps the values if they are drawn; NaN where a run has none.
+    /// Stores the values of a metric if it is drawn run by run. NaN marks a run without a value.
     pub(crate) fn keep(&mut self, id: &str, values: &[f64]) {
         if let Some(id) = ERROR_METRICS.into_iter().find(|kept| *kept == id) {
             self.0.insert(
@@ -184,7 +186,7 @@ impl RunValues {
         }
     }
 
-    /// The values of a metric, one per replicate; empty if there is no such metric.
+    /// Returns the values of a metric, one per replicate; empty if the metric was not stored.
     pub(crate) fn of(&self, id: &str) -> &[Option<f64>] {
         self.0.get(id).map_or(&[], Vec::as_slice)
     }

@@ -9,11 +9,11 @@ use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::plots::{Picture, Plane};
 
-/// Space for the sign before a mark, and between the mark and its name.
+/// The width of the line sample or dot before a mark in the legend.
 const SIGN_WIDTH: f64 = 30.0;
 const MARK_GAP: f64 = 10.0;
 
-/// Draws it as SVG.
+/// Draws the planes side by side as SVG, with one legend below them.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -30,6 +30,7 @@ pub(crate) fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error>
             (series_style(at), track, wrap_text(&track.name, WIDTH - 2.0 * MARGIN - indent, NAME))
         })
         .collect();
+
     let heights = [panel::row(220.0), key.iter().map(|(.., lines)| height_of(lines, NAME)).sum()];
     multi_scenario_page::draw(
         picture,
@@ -40,6 +41,7 @@ pub(crate) fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error>
                 .iter()
                 .zip(panel::parts(rooms[0], planes.len()))
                 .for_each(|(one, room)| draw_panel(canvas, one, room));
+
             let mut top = rooms[1].top;
             for (look, track, lines) in &key {
                 if track.points.len() > 1 {
@@ -62,7 +64,7 @@ fn series_style(track: usize) -> LineStyle {
     let coloured: Vec<_> = LINE_STYLES.into_iter().filter(|look| look.ink != BLACK).collect();
     let round = at / coloured.len();
     let place = at % coloured.len();
-    // A colour that comes again gets another line.
+    // A repeated colour gets a different dash pattern.
     LineStyle {
         ink: coloured[place].ink,
         dash: coloured[(place + 2 * round) % coloured.len()].dash,
@@ -75,11 +77,13 @@ fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
     if points().next().is_none() {
         return panel::draw_placeholder(canvas, room, "no run has a value");
     }
+
     let frame = Frame { left: room.left + panel::Y_MARGIN, right: room.right - 28.0, ..room };
     let [across, up] = [0, 1]
         .map(|axis| Scale::from_zero(points().map(|point| point[axis][2]).fold(1.0, f64::max), 5));
     draw_y_axis(canvas, frame, &up, " %");
     along(canvas, frame, &across, plane.across.1, &plane.across.0);
+
     let at =
         |x: f64, y: f64| (across.at(x, frame.left, frame.right), up.at(y, frame.bottom, frame.top));
     for (idx, track) in plane.tracks.iter().enumerate().rev() {
@@ -98,12 +102,14 @@ fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
             canvas.dot(at(x[1], y[1]), 3.5, ink);
         }
     }
+
     let mut taken: Vec<Frame> = points().map(|[x, y]| Frame::around(at(x[1], y[1]), 3.5)).collect();
     taken.extend(
         points()
             .map(|[x, y]| Frame { right: at(x[2], y[1]).0, ..Frame::around(at(x[0], y[1]), 0.5) }),
     );
-    // Dots that cover each other have their marks together.
+
+    // Overlapping dots share one label.
     let mut marks: Vec<((f64, f64), String)> = Vec::new();
     for (track, [x, y]) in
         plane.tracks.iter().filter_map(|track| Some((track, track.points.last()?)))
@@ -117,6 +123,7 @@ fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
             None => marks.push((dot, track.mark.clone())),
         }
     }
+
     taken.push(Frame { left: room.right, right: f64::MAX, top: f64::MIN, bottom: f64::MAX });
     taken.push(Frame { left: f64::MIN, right: frame.left, top: f64::MIN, bottom: f64::MAX });
     for (dot, mark) in marks {
@@ -126,7 +133,7 @@ fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
     }
 }
 
-/// The nearest side or corner of a dot at which a mark covers nothing.
+/// Returns the nearest position beside a dot at which a label overlaps nothing in `taken`.
 fn free_label_position((x, y): (f64, f64), width: f64, taken: &[Frame]) -> Frame {
     let corners = |apart: f64| {
         [

@@ -21,27 +21,27 @@ use crate::plots::Head;
 
 /// Space between two rows.
 const ROW_GAP: f64 = 20.0;
-/// Space that the signs take.
+/// The height of the legend, in points.
 const LEGEND_HEIGHT: f64 = 26.0;
 
-/// The least part of its height that a panel keeps on a full page.
+/// The smallest fraction of its height to which a panel shrinks on a full page.
 const MIN_PANEL_SCALE: f64 = 0.62;
 /// The most lines of the title, and of the question with any alerts.
 const MAX_TITLE_LINES: usize = 3;
 const MAX_QUESTION_LINES: usize = 5;
 
-/// A picture: what it says of itself, and what stands on it.
+/// A plot before layout: its texts, the heights of its rows and a closure that draws them.
 pub(crate) struct Page<'s> {
-    /// What is seen, as a title; `None` where it is left to the reader.
+    /// The finding that serves as the title; `None` to use the name and the subject.
     pub finding: Option<String>,
-    /// What it shows, in a few words that go on from the scenario's name; empty where the title
-    /// says it.
+    /// The subject of the plot, in a few words that follow the scenario's name; empty if the title
+    /// states it.
     pub subject: &'static str,
-    /// What its signs mean; none for a picture that explains them in its panels.
+    /// The legend entries; empty if the panels explain their own symbols.
     pub signs: Vec<LegendEntry>,
-    /// What its numbers rest on, in sentences.
+    /// The sentences of the caption that say what the numbers are based on.
     pub notes: String,
-    /// Height of each row of panels, points; see [`super::panel`].
+    /// The height of each row of panels, in points; see [`super::panel`].
     pub rows: Vec<f64>,
     /// Fills the rows.
     pub draw: Box<dyn FnOnce(&mut Canvas, &[Frame]) + 's>,
@@ -63,6 +63,7 @@ pub(crate) fn draw(head: &Head, page: Page) -> Result<String, Error> {
     let name = truncated(wrap_text(&title, width - HEAD.size, HEAD), MAX_TITLE_LINES);
     let question = truncated(wrap_text(&question, width, QUESTION), MAX_QUESTION_LINES);
     let caption = wrap_text(&format!("{} {notes}", head.basis), width, NOTE);
+
     let under_name = MARGIN - 8.0 + height_of(&name, HEAD) + 2.0;
     let key_top = under_name + height_of(&question, QUESTION) + 12.0;
     let mut top = key_top + if signs.is_empty() { 0.0 } else { LEGEND_HEIGHT } + 10.0;

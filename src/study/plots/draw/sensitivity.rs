@@ -18,17 +18,17 @@ use super::{multi_scenario_page, panel, point_labels};
 use crate::error::Error;
 use crate::plots::{Influence, Picture, Ranking, RankingDetail};
 
-/// Inputs that are drawn, and the height of each.
+/// The maximum number of inputs that are drawn.
 const MAX_ROWS: usize = 14;
 const ROW_HEIGHT: f64 = 16.5;
 
-/// Height of the plane of size and spread.
+/// The height of the scatter plot of spread against effect size.
 const SCATTER_HEIGHT: f64 = 170.0;
 
-/// Dots of that plane that get a name, from the top of the ranking.
+/// The number of top-ranked inputs that are labelled in the scatter plot.
 const MAX_NAMED_DOTS: usize = 6;
 
-/// Space above what stands below, for a word on an upright axis.
+/// The space above the second panel, for the title of its vertical axis.
 const PANEL_GAP: f64 = 24.0;
 
 const DIAGONAL_LINE_CAPTION: &str = " The lower panel names the leading inputs. Below its diagonal, an effect is larger than its spread.";
@@ -36,10 +36,11 @@ const DIAGONAL_LINE_CAPTION: &str = " The lower panel names the leading inputs. 
 const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. Grey ticks show \
     what noise alone can reach. Inputs with a significant effect, in size or in direction, are teal; others are hollow.";
 
-/// What one outcome depends on, and what stands below.
+/// The ranked inputs of one outcome, and the optional panel below them.
 type Block = (Ranking<Influence>, Option<RankingDetail>);
 
-/// Draws it as SVG. Second panels, then outcomes, are left out until it fits on a page.
+/// Draws the sensitivity plot as SVG. Second panels, then outcomes, are left out until it fits on a
+/// page.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -60,6 +61,7 @@ fn draw_outcomes(picture: &Picture, outcomes: &[Block], left_out: usize) -> Resu
             .map_or(0.0, |beside| second_panel_height(beside, ranking) + panel::AXIS + PANEL_GAP);
         panel::row(ranking_height(ranking)) + below
     };
+
     let spreads =
         outcomes.iter().any(|(_, beside)| matches!(beside, Some(RankingDetail::Spread(..))));
     let left_out = if left_out > 0 {
@@ -69,6 +71,7 @@ fn draw_outcomes(picture: &Picture, outcomes: &[Block], left_out: usize) -> Resu
     };
     let diagonal = if spreads { DIAGONAL_LINE_CAPTION } else { "" };
     let signs = format!("{CAPTION}{diagonal}{}{left_out}", describe_omitted_inputs(outcomes));
+
     multi_scenario_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
         outcomes
             .iter()
@@ -92,12 +95,12 @@ fn describe_omitted_inputs(outcomes: &[Block]) -> String {
     )
 }
 
-/// Height of a ranking.
+/// Returns the height of a ranking, in points.
 fn ranking_height(ranking: &Ranking<Influence>) -> f64 {
     ROW_HEIGHT * ranking.rows.len().clamp(3, MAX_ROWS) as f64
 }
 
-/// Height of what stands below it.
+/// Returns the height of the panel below a ranking, in points.
 fn second_panel_height(beside: &RankingDetail, ranking: &Ranking<Influence>) -> f64 {
     match beside {
         RankingDetail::Dots(..) => ranking_height(ranking),
@@ -123,7 +126,7 @@ fn draw_outcome_panels(canvas: &mut Canvas, (ranking, beside): &Block, room: Fra
     }
 }
 
-/// Dots and intervals, one input below the other.
+/// Draws a row for each input, with its estimate and interval.
 fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], what: &str) {
     let shown = &influences[..influences.len().min(MAX_ROWS)];
     let most = 0.45 * (room.right - room.left);
@@ -131,6 +134,7 @@ fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], wha
     let names = shortened(&names, most, NAME);
     let wide = names.iter().map(|name| width_of(name, NAME)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + wide + 14.0, right: room.right - 8.0, ..room };
+
     let ends = shown.iter().flat_map(|one| {
         let (low, high) = one.interval.unwrap_or((one.value, one.value));
         [low, high, one.value, one.floor.unwrap_or(0.0)]
@@ -143,6 +147,7 @@ fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], wha
     if scale.min < 0.0 {
         canvas.line(&[(x(0.0), frame.top), (x(0.0), frame.bottom)], THIN, GREY);
     }
+
     let high = (frame.bottom - frame.top) / shown.len().max(1) as f64;
     for (idx, (one, name)) in shown.iter().zip(names).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * high;
@@ -166,8 +171,8 @@ fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -
     }
 }
 
-/// Spread against size: inputs on the lower edge act alone and evenly, those high up bend or depend
-/// on others.
+/// Draws the spread of each input's effects against their size. Inputs near the lower edge act
+/// independently and linearly; those high up are nonlinear or interact with others.
 fn draw_spread_scatter(
     canvas: &mut Canvas,
     room: Frame,
@@ -181,7 +186,8 @@ fn draw_spread_scatter(
     along(canvas, frame, &wide, "", across);
     draw_y_axis(canvas, frame, &high, "");
     canvas.text(up, (frame.left - panel::Y_MARGIN, frame.top - 19.0), Anchor::Left, NOTE);
-    // As large as the effect itself: more than that is not one direction any more.
+
+    // Above the diagonal, the spread exceeds the effect, which then has no single direction.
     let end = wide.max.min(high.max);
     let at = |across: f64, up: f64| {
         (wide.at(across, frame.left, frame.right), high.at(up, frame.bottom, frame.top))

@@ -18,7 +18,7 @@ const LINE_HEIGHT: f64 = 15.0;
 const LABEL_WIDTH: f64 = 70.0;
 const GAP: f64 = 14.0;
 
-/// More rule sets do not fit above the stacked bars.
+/// The maximum number of rule sets that fit above the stacked bars.
 const MAX_RULE_SETS: usize = 4;
 const INKS: [Ink; MAX_RULE_SETS] = [PLUM, TEAL, AMBER, GREY];
 
@@ -26,7 +26,7 @@ const INKS: [Ink; MAX_RULE_SETS] = [PLUM, TEAL, AMBER, GREY];
 struct SideColumn<'a> {
     power: &'a SidePower,
     what: &'static str,
-    /// Returns the share, and that at full turnout.
+    /// Returns the share at the usual turnout and the share at full turnout.
     shares: fn(&SideFigures) -> [Option<f64>; 2],
 }
 

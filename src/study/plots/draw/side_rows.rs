@@ -17,11 +17,11 @@ const LINE_HEIGHT: f64 = 15.0;
 const LABEL_WIDTH: f64 = 118.0;
 const GAP: f64 = 14.0;
 
-/// One measure of every side.
+/// A column of bars that shows one measure for every side.
 struct ShareColumn {
     heading: String,
     ink: Ink,
-    /// By side, the share and that at full turnout.
+    /// For each side, its share at the usual turnout and its share at full turnout.
     shares: Vec<[Option<f64>; 2]>,
 }
 

@@ -5,45 +5,45 @@
 //!
 //! Light and dark differ enough for greyscale print, and no meaning depends on colour alone.
 
-/// A colour: red, green, blue, 0 to 255, and how much of it covers the ground, 0 to 1.
+/// A colour: red, green and blue from 0 to 255, and opacity from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Ink(pub u8, pub u8, pub u8, pub f64);
 
 impl Ink {
-    /// The same colour, letting the ground through.
+    /// Returns this colour with the opacity `cover`.
     pub(crate) const fn faded(self, cover: f64) -> Ink {
         Ink(self.0, self.1, self.2, cover)
     }
 }
 
-/// Text and lines that matter.
+/// The colour of primary text and lines.
 pub(crate) const BLACK: Ink = Ink(26, 26, 26, 1.0);
-/// Text that explains; 4.5 to 1 against white.
+/// The colour of explanatory text. Its contrast with white is at least 4.5 to 1.
 pub(crate) const GREY: Ink = Ink(95, 95, 95, 1.0);
-/// Lines that help the eye.
+/// The colour of grid lines.
 pub(crate) const GRID: Ink = Ink(225, 225, 225, 1.0);
-/// Ground.
+/// The background colour.
 pub(crate) const WHITE: Ink = Ink(255, 255, 255, 1.0);
-/// What is measured, and the proposed rules.
+/// The colour of measured values and of the proposed rules.
 pub(crate) const TEAL: Ink = Ink(11, 110, 138, 1.0);
-/// The present rules. The brief and the workbench have the same plum, teal and amber.
+/// The colour of the present rules. The brief and the workbench use the same plum, teal and amber.
 pub(crate) const PLUM: Ink = Ink(63, 30, 61, 1.0);
-/// The same, for areas under lines.
+/// A lighter teal, for areas under lines.
 pub(crate) const LIGHT_TEAL: Ink = Ink(133, 191, 207, 1.0);
-/// What it comes to: means and their intervals.
+/// The colour of means and their intervals.
 pub(crate) const AMBER: Ink = Ink(217, 119, 6, 1.0);
-/// Further colours, from those of Okabe and Ito.
+/// The orange of the Okabe-Ito palette.
 pub(crate) const ORANGE: Ink = Ink(230, 159, 0, 1.0);
-/// See [`ORANGE`].
+/// The sky blue of the Okabe-Ito palette.
 pub(crate) const SKY: Ink = Ink(86, 180, 233, 1.0);
-/// See [`ORANGE`].
+/// The green of the Okabe-Ito palette.
 pub(crate) const GREEN: Ink = Ink(0, 158, 115, 1.0);
-/// See [`ORANGE`].
+/// The purple of the Okabe-Ito palette.
 pub(crate) const PURPLE: Ink = Ink(204, 121, 167, 1.0);
-/// Things that are shown together instead of one by one.
+/// The colour of items that are pooled instead of being shown one by one.
 pub(crate) const PALE: Ink = Ink(165, 165, 165, 1.0);
 
-/// How one of several lines looks.
+/// The colour and dash pattern of a line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct LineStyle {
     /// Colour.
@@ -52,7 +52,7 @@ pub(crate) struct LineStyle {
     pub dash: &'static [f64],
 }
 
-/// Lines that are compared. Neighbours differ in colour, in lightness and in dash.
+/// The styles of lines that share a panel. Neighbours differ in colour, lightness and dash.
 pub(crate) const LINE_STYLES: [LineStyle; 8] = [
     LineStyle { ink: TEAL, dash: &[] },
     LineStyle { ink: ORANGE, dash: &[8.0, 3.0] },
@@ -64,30 +64,30 @@ pub(crate) const LINE_STYLES: [LineStyle; 8] = [
     LineStyle { ink: BLACK, dash: &[2.0, 3.5] },
 ];
 
-/// See [`PALE`].
+/// The line style of the groups that are pooled instead of being shown one by one.
 pub(crate) const OTHER_GROUPS_STYLE: LineStyle = LineStyle { ink: PALE, dash: &[] };
 
-/// Cover of the band that most runs are in, and of the band of the middle half.
+/// The opacities of the band that holds most runs and of the band that holds the middle half.
 pub(crate) const BAND_OPACITIES: [f64; 2] = [0.18, 0.38];
 
 /// Width of a picture.
 pub(crate) const WIDTH: f64 = 600.0;
 /// The greatest height of a picture: what an A4 page has room for at a width of 17 cm.
 pub(crate) const MAX_HEIGHT: f64 = 1.45 * WIDTH;
-/// Space around it.
+/// The margin around the contents of a picture.
 pub(crate) const MARGIN: f64 = 20.0;
 /// Space between two panels.
 pub(crate) const GAP: f64 = 32.0;
 
-/// Size of text that explains.
+/// The font size of ordinary text, in points.
 pub(crate) const TEXT: f64 = 11.0;
 /// Size of numbers at axes and of captions.
 pub(crate) const SMALL: f64 = 10.5;
 
-/// Distance between two lines of text, in sizes.
+/// The line spacing, as a multiple of the font size.
 pub(crate) const LEADING: f64 = 1.42;
 
-/// How a text looks.
+/// The size, weight and colour of a text.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Font {
     /// Size, points.
@@ -100,19 +100,19 @@ pub(crate) struct Font {
 
 /// The title of a picture.
 pub(crate) const HEAD: Font = Font { size: 16.5, bold: true, ink: BLACK };
-/// The question below it.
+/// The font of the question below the title.
 pub(crate) const QUESTION: Font = Font { size: TEXT + 1.0, bold: false, ink: GREY };
-/// The question of a panel.
+/// The font of a panel's heading.
 pub(crate) const PANEL: Font = Font { size: 13.0, bold: true, ink: BLACK };
-/// What explains, and numbers at axes.
+/// The font of notes and tick labels.
 pub(crate) const NOTE: Font = Font { size: SMALL, bold: false, ink: GREY };
-/// Names of what is drawn.
+/// The font of the labels of rows, lines and other plotted items.
 pub(crate) const NAME: Font = Font { size: TEXT, bold: false, ink: BLACK };
-/// Those that stand out.
+/// The font of emphasised labels.
 pub(crate) const STRONG: Font = Font { size: TEXT, bold: true, ink: BLACK };
-/// Names that have little room.
+/// The font of labels that have little room.
 pub(crate) const WORD: Font = Font { size: SMALL, bold: false, ink: BLACK };
-/// Numbers beside what they are of.
+/// The font of a value that is written beside its bar or dot.
 pub(crate) const VALUE: Font = Font { size: SMALL, bold: true, ink: BLACK };
 
 /// Width of thin lines.

@@ -7,10 +7,10 @@ use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_model::metrics::{Column, Columns, Unit};
 use folkmoot_model::scenario::{Group, PRESETS, Scenario};
 
-/// Reporting dates, two months apart.
+/// The number of reporting dates, which are two months apart.
 const DATES: u64 = 12;
 
-/// A scenario with `n` groups, the last of which has the longest of names.
+/// Returns a scenario with `n` groups, the last of which has a very long name.
 pub(crate) fn with_groups(n: usize) -> Scenario {
     let mut scenario = Scenario::parse("invented", PRESETS[0].text)
         .unwrap_or_else(|problems| panic!("{problems}"));
@@ -23,8 +23,8 @@ pub(crate) fn with_groups(n: usize) -> Scenario {
     scenario
 }
 
-/// What `n` runs say of every metric: run by run, together, and date by date. Without money there
-/// is none, and nothing that harms.
+/// Invents the results of `n` runs for every metric: the value in each run, the summary, and the
+/// spread at each date. Unless `money` is set, metrics of money, runway and harm have no values.
 pub(crate) fn found(
     scenario: &Scenario,
     n: u64,
@@ -34,6 +34,7 @@ pub(crate) fn found(
     let mut kept = RunValues::default();
     let mut findings = Vec::new();
     let mut spreads = Vec::new();
+
     for (place, column) in (0..).zip(columns.all()) {
         let is_there =
             money || !["money", "runway", "harm"].iter().any(|word| column.id.starts_with(word));
@@ -42,22 +43,26 @@ pub(crate) fn found(
                 .map(|run| if is_there { value(place, column, [run, date]) } else { f64::NAN })
                 .collect()
         };
+
         let last = at(DATES);
         kept.keep(&column.id, &last);
         findings.push(
             Statistics::of(&mut known(&last).collect::<Vec<f64>>(), column.unit.kind())
                 .about(column),
         );
+
         if column.has_series() {
             spreads.extend(
                 (1..=DATES).map(|date| spread(61.0 * date as f64, column.id.clone(), &at(date))),
             );
         }
     }
+
     (kept, findings, spreads)
 }
 
-/// Of some groups and kinds it is 0 throughout, and of some there is none any more after a while.
+/// Invents the value of a metric in one run at one date. Some metrics of a group or a kind are
+/// always 0, and some are missing at the later dates.
 fn value(place: u64, column: &Column, [run, date]: [u64; 2]) -> f64 {
     let (low, high) = match column.unit {
         Unit::Share | Unit::YesNo => (0.0, 1.0),

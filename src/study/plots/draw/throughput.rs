@@ -10,7 +10,7 @@ use super::{Story, phases, ribbon, titles, wait_parts};
 
 /// Height of the panel over time.
 const PLOT_HEIGHT: f64 = 190.0;
-/// Space for amounts left of its axis.
+/// The width reserved for amounts to the left of the vertical axis.
 const Y_LABEL_WIDTH: f64 = 62.0;
 
 /// Returns the page of one scenario.
@@ -22,8 +22,10 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         } else {
             (id::DECISIONS_PER_MONTH, "How much is decided?", "decisions in the previous 30 days")
         };
+
     let timeline = story.timeline();
     let marks = phases::marks(&timeline);
+
     let page = Page {
         finding: titles::throughput(story),
         subject: "throughput",
@@ -41,6 +43,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             } else {
                 wait_parts::draw_panel(canvas, room, waits);
             }
+
             let sign = if id == id::MONEY_SPENT { story.scenario.currency.as_str() } else { "" };
             let unit = if sign.is_empty() { String::new() } else { format!(", in {sign}") };
             let room = add_heading(canvas, rows[0], heading, &format!("{note}{unit}"));

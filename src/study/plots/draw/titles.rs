@@ -8,12 +8,12 @@ use folkmoot_base::format::{short, with_currency};
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_model::metrics::{REQUEST_WAIT, id};
 
-/// The last mean of a metric that has dates.
+/// Returns the mean of a metric at the last reporting date that has one.
 pub(crate) fn last_mean(story: &Story, id: &str) -> Option<f64> {
     story.series(id).iter().rev().find_map(|date| date.mean)
 }
 
-/// Of a hundred.
+/// Formats a share as a whole number out of 100, or as "under 1" if it would round down to 0.
 fn format_per_hundred(share: f64) -> String {
     let number = 100.0 * share;
     if number > 0.0 && number < 0.5 { "under 1".to_owned() } else { with_places(number, 0) }
@@ -24,12 +24,13 @@ fn level(story: &Story, id: &str) -> Option<String> {
     Some(Quantity::of(id, story.scenario).level(story.summary(id)?.mean, None))
 }
 
-/// Formats the wait. Older folders have only that within the run.
+/// Formats the mean wait for a decision. Older result folders have only `wait_by_money_days`, which
+/// is then used instead.
 fn wait(story: &Story) -> Option<String> {
     level(story, REQUEST_WAIT).or_else(|| level(story, id::WAIT_BY_MONEY_DAYS))
 }
 
-/// How much gets done, and how long a request waits.
+/// Returns the title of the throughput plot: how much gets done, and how long a request waits.
 pub(crate) fn throughput(story: &Story) -> Option<String> {
     let wait = wait(story)?;
     let done = if story.summary(id::MONEY_SPENT).is_some_and(|spent| spent.mean > 0.0) {
@@ -40,8 +41,8 @@ pub(crate) fn throughput(story: &Story) -> Option<String> {
     Some(format!("{done}; the wait for a decision is {wait}"))
 }
 
-/// The good requests that are not approved. How many requests are bad is assumed, so the
-/// share of them that passes makes no title.
+/// Returns the title of the errors plot: the share of good requests that are not approved. How many
+/// requests are bad is assumed, so the share of bad ones that passes makes no title.
 pub(crate) fn errors(story: &Story) -> Option<String> {
     Some(format!(
         "{} of good requests are not approved",
@@ -49,7 +50,7 @@ pub(crate) fn errors(story: &Story) -> Option<String> {
     ))
 }
 
-/// What became of the money.
+/// Returns the title of the money plot: how much of every 100 paid in is spent and stolen.
 pub(crate) fn money(story: &Story) -> Option<String> {
     let sign = &story.scenario.currency;
     let paid_in = last_mean(story, id::MONEY_PAID_IN).filter(|paid_in| *paid_in > 0.0)?;
@@ -75,16 +76,18 @@ pub(crate) fn money(story: &Story) -> Option<String> {
     ))
 }
 
-/// How many leave.
+/// Returns the title of the people plot: how many members leave, and how many join if any can.
 pub(crate) fn people(story: &Story) -> Option<String> {
     let exits = story.summary(id::EXITS)?.mean;
     let all = story.scenario.groups.iter().map(|group| group.count).sum::<u32>();
+
     if let Some(joined) = story.summary(id::JOINED) {
         let [joined, exits] = [joined.mean, exits].map(short);
         return Some(format!(
             "Members who join, on average: {joined}; who leave other than by turnover: {exits}"
         ));
     }
+
     let groups = story.groups(id::EXITS).into_iter().zip(&story.scenario.groups);
     let groups = groups
         .filter_map(|((name, id), group)| Some((name, group.count, story.summary(&id)?.mean)));

@@ -15,14 +15,14 @@ use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::plots::{Bar, BarEnd, Picture, Ranking};
 
-/// Bars that are drawn, and the height of each.
+/// The largest number of bars in a panel.
 const MAX_BARS: usize = 12;
 const ROW_HEIGHT: f64 = 21.0;
 
 const CAPTION: &str = "Each number alone was halved (teal) and doubled (orange, lower), or moved as far towards it as the scenario \
     allows, with the same random numbers; where it went stands at the bar's end. Thin lines are 95 % intervals of the paired difference.";
 
-/// Draws it as SVG.
+/// Draws the tornado plot as SVG, with a panel for each outcome.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -40,6 +40,7 @@ fn draw_panel(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
     if outcome.rows.is_empty() {
         return panel::draw_placeholder(canvas, room, "none of the numbers moves it in any run");
     }
+
     let shown = &outcome.rows[..outcome.rows.len().min(MAX_BARS)];
     let names: Vec<&str> = shown.iter().map(|bar| bar.name.as_str()).collect();
     let names = shortened(&names, 0.42 * (room.right - room.left), NAME);
@@ -51,6 +52,7 @@ fn draw_panel(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
         .fold(0.0, f64::max)
         + 8.0;
     let frame = Frame { left: room.left + wide + 14.0, right: room.right - 8.0, ..room };
+
     let ends = shown.iter().flat_map(|bar| &bar.ends).flat_map(|end| {
         let (low, high) = end.interval.unwrap_or((end.value, end.value));
         [low.min(end.value), high.max(end.value)]
@@ -62,16 +64,19 @@ fn draw_panel(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
     let scale = Scale::between(low - margin, high + margin, 8);
     along(canvas, frame, &scale, "", &outcome.what);
     let x = |value: f64| scale.at(value, frame.left, frame.right);
+
     let high = (frame.bottom - frame.top) / shown.len() as f64;
     for (idx, (bar, name)) in shown.iter().zip(names).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * high;
         canvas.text(&name, (frame.left - 9.0, y - TEXT * 0.55), Anchor::Right, NAME);
         draw_bar(canvas, bar, y, &x);
     }
+
     canvas.line(&[(x(0.0), frame.top), (x(0.0), frame.bottom)], THIN, BLACK);
 }
 
-/// The two sides share a row: half above, double below, so that neither hides the other.
+/// Draws the row of one parameter. The bar for halving lies above the bar for doubling, so that
+/// neither hides the other.
 fn draw_bar(canvas: &mut Canvas, bar: &Bar, y: f64, x: &dyn Fn(f64) -> f64) {
     for end in &bar.ends {
         let (top, ink) = if end.is_double { (y + 0.5, ORANGE) } else { (y - 7.5, TEAL) };

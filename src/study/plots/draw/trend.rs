@@ -12,22 +12,22 @@ use folkmoot_base::format;
 use folkmoot_base::stats::Summary;
 use folkmoot_model::metrics::Unit;
 
-/// Cover of the band of the mean's interval.
+/// The opacity of the band that shows the mean's interval.
 const INTERVAL_OPACITY: f64 = 0.35;
 
-/// What is drawn.
+/// The summaries of a metric at positions along a numeric or categorical x-axis.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Curve {
-    /// Place, what is known there, and whether the dot is filled; by place.
+    /// For each dot, in order of x: its x position, the summary there, and whether it is filled.
     pub dots: Vec<(f64, Summary, bool)>,
     /// Names of classes, at 0, 1, 2 ...; `None` for numbers, which a line joins.
     pub classes: Option<Vec<String>>,
-    /// What to write at which places, where a place is not its own label.
+    /// The positions and texts of the ticks, if the x positions are not their own labels.
     pub labels: Option<Vec<(f64, String)>>,
 }
 
 impl Curve {
-    /// The stretch of its places.
+    /// Returns the range of the x-axis. A numeric axis is padded by the fraction `room`.
     pub(crate) fn xs(&self, room: f64) -> AxisRange {
         match &self.classes {
             Some(classes) => AxisRange { low: -0.5, high: classes.len().max(1) as f64 - 0.5 },
@@ -35,7 +35,7 @@ impl Curve {
         }
     }
 
-    /// The stretch of its means, intervals and bands, in the unit of the metric.
+    /// Returns the range that covers all means, intervals and bands, in the unit of the metric.
     pub(crate) fn ends(&self) -> AxisRange {
         let of = |(_, summary, _): &(f64, Summary, bool)| {
             let (low, high) = super::interval_rows::ends(summary);
@@ -45,25 +45,26 @@ impl Curve {
     }
 }
 
-/// How it looks.
+/// How the panel of a `Curve` is sized and labelled.
 pub(crate) struct CurveStyle<'w> {
     /// The unit of the metric.
     pub unit: Option<Unit>,
-    /// What the places are.
+    /// The title of the x-axis.
     pub name: &'w str,
     /// Whether the panel is one of many small ones.
     pub small: bool,
-    /// Whether the numbers of the metric stand at its left.
+    /// Whether the y-axis has tick labels.
     pub numbered: bool,
 }
 
-/// The name of a small panel.
+/// Draws the title of a small panel, shortened to `width`.
 pub(crate) fn label(canvas: &mut Canvas, at: (f64, f64), text: &str, width: f64) {
     let short = shortened(&[text], width, NAME);
     canvas.text(&short[0], at, Anchor::Left, NAME);
 }
 
-/// Draws it; `ends` are the stretches along and up, the latter in the unit of the metric.
+/// Draws a curve with its axes. `along` is the range of the x-axis, and `up` the range of the
+/// y-axis in the unit of the metric.
 pub(crate) fn draw(
     canvas: &mut Canvas,
     frame: Frame,
@@ -82,6 +83,7 @@ pub(crate) fn draw(
     let high = if percent { up.high.min(1.0) } else { up.high };
     let shown = AxisRange { low: factor * low, high: (factor * high).max(factor * low + 1e-9) };
     let suffix = if percent { " %" } else { "" };
+
     for (value, text) in shown.ticks(if look.small { 4 } else { 5 }) {
         let y = shown.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
@@ -94,6 +96,7 @@ pub(crate) fn draw(
             );
         }
     }
+
     canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.bottom)], THIN, GREY);
     draw_x_ticks(canvas, frame, course, along);
     if !look.small {
@@ -104,10 +107,12 @@ pub(crate) fn draw(
             NOTE,
         );
     }
+
     if course.dots.is_empty() {
         let middle = ((frame.left + frame.right) / 2.0, (frame.top + frame.bottom) / 2.0);
         return canvas.text("no value", middle, Anchor::Middle, NOTE);
     }
+
     let at = |place: f64, value: f64| {
         (
             along.at(place, frame.left, frame.right),
@@ -118,6 +123,7 @@ pub(crate) fn draw(
         None => draw_ribbon(canvas, course, &at),
         Some(_) => draw_class_bars(canvas, course, &at),
     }
+
     for (place, summary, filled) in &course.dots {
         let spot = at(*place, summary.mean);
         canvas.dot(spot, if look.small { 2.6 } else { 3.6 }, AMBER);
@@ -127,7 +133,8 @@ pub(crate) fn draw(
     }
 }
 
-/// Labels below: of classes their names, of few places the places themselves, else round numbers.
+/// Draws the ticks of the x-axis: the names of classes, the positions of the dots if they are few,
+/// or else round numbers.
 fn draw_x_ticks(canvas: &mut Canvas, frame: Frame, course: &Curve, along: AxisRange) {
     let wide = frame.right - frame.left;
     let ticks: Vec<(f64, String)> = match &course.classes {
@@ -150,8 +157,8 @@ fn draw_x_ticks(canvas: &mut Canvas, frame: Frame, course: &Curve, along: AxisRa
     }
 }
 
-/// The places themselves with their numbers, where none of these hides another. Of places with
-/// labels of their own, as many as there is room for.
+/// Returns a tick for each dot, or `None` if they are too many or their labels would overlap. If
+/// the curve has its own labels, returns as many of those as fit.
 fn ticks_at_data_points(course: &Curve, along: AxisRange, wide: f64) -> Option<Vec<(f64, String)>> {
     const MAX_TICKS: usize = 9;
     let fits = |one: &(f64, String), next: &(f64, String)| {
@@ -175,7 +182,7 @@ fn ticks_at_data_points(course: &Curve, along: AxisRange, wide: f64) -> Option<V
     ticks.windows(2).all(|pair| fits(&pair[0], &pair[1])).then_some(ticks)
 }
 
-/// A number with three digits after the point at most.
+/// Formats a number with at most three decimal places.
 pub(crate) fn short(number: f64) -> String {
     super::number::typeset(&format::trimmed(number, 3))
 }

@@ -17,7 +17,7 @@ const SIGNS: &str = "Each bar is all sets of assumptions. Teal: the amendment is
     shift that is neither; grey: little or no change. A difference is firm if it reaches the line at nine in ten, net of \
     reversals. It could go either way if, once chance is taken out, the other side is ahead in a tenth.";
 
-/// Draws it as SVG.
+/// Draws the plot of verdicts as SVG, with one bar for each finding.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -33,6 +33,7 @@ pub(crate) fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, 
                 NAME,
             );
         }
+
         let left = room.left + NAME_WIDTH;
         let frame = Frame { left, right: room.right - VERDICT_WIDTH, ..room };
         for (at, row) in rows.iter().enumerate() {
@@ -47,6 +48,7 @@ pub(crate) fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, 
             canvas.text(&row.counts, (frame.right + 12.0, y), Anchor::Left, NOTE);
             draw_bar(canvas, row, frame, y);
         }
+
         let x = frame.left + 0.9 * (frame.right - frame.left);
         canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, BLACK);
     })

@@ -22,8 +22,8 @@ const ROW_HEIGHT: f64 = 36.0;
 const LABEL_WIDTH: f64 = 112.0;
 const KEY_HEIGHT: f64 = 17.0;
 
-/// The colour of each group or body, and of the text on it. Plum, teal and amber stand for rule sets.
-/// The brief and the workbench have the same.
+/// The colour of each group or body, and of the text on it. Plum, teal and amber are reserved for
+/// rule sets. The brief and the workbench use the same colours.
 const INKS: [[Ink; 2]; N_COLOURS] = [
     [Ink(47, 93, 30, 1.0), WHITE],
     [Ink(227, 195, 66, 1.0), BLACK],

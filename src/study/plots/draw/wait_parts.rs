@@ -20,8 +20,9 @@ use folkmoot_base::text::capital;
 const ROW_HEIGHT: f64 = 21.0;
 const BAR_HEIGHT: f64 = 13.0;
 
-/// From the left edge: the room of the bars, and the right edges of the two shares.
+/// The left and right limits of the bars, measured from the left edge of the panel.
 const BARS: [f64; 2] = [160.0, 350.0];
+/// The right edges of the two columns of shares, measured from the left edge of the panel.
 const SHARE_COLUMNS: [f64; 2] = [460.0, 560.0];
 
 pub(super) fn height(waits: &Waits) -> f64 {

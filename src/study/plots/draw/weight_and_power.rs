@@ -22,21 +22,21 @@ use crate::plots::{Dot, Picture};
 use folkmoot_base::format::with_noun;
 use folkmoot_base::sort::StableSort;
 
-/// Edge of the square that the dots are in.
+/// The side length of the square plot area.
 const PLOT_SIZE: f64 = 500.0;
-/// Space above it for what the signs mean.
+/// The height of the legend above the plot area.
 const LEGEND_HEIGHT: f64 = 44.0;
 /// Space for an axis below.
 const AXIS_HEIGHT: f64 = 42.0;
 /// Radius of a disc; that of a ring is larger, so that both are seen where they meet.
 const DISC_RADIUS: f64 = 3.6;
 const RING_RADIUS: f64 = 6.2;
-/// Names that are written beside dots at most.
+/// The largest number of dots that get a label.
 const MAX_LABELS: usize = 14;
-/// Dots above which they are drawn smaller.
+/// With more dots than this, the dots are drawn smaller and without intervals.
 const MAX_UNCROWDED_DOTS: usize = 60;
 
-/// Draws it as SVG.
+/// Draws the scatter plot of each seat's power against its weight as SVG.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -47,6 +47,7 @@ pub(crate) fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
     let under_title = MARGIN + height_of(&title, HEAD);
     let spots = cluster_dots(dots);
     let caption = wrap_text(&caption(picture, dots, &spots), width, NOTE);
+
     let head = under_title + height_of(&rule, QUESTION) + 18.0;
     let top = head + 20.0 + LEGEND_HEIGHT;
     let frame = Frame {
@@ -57,6 +58,7 @@ pub(crate) fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
     };
     let foot = frame.bottom + AXIS_HEIGHT + 14.0;
     let height = foot + height_of(&caption, NOTE) + MARGIN - 6.0;
+
     let words = format!("{}. {}", picture.question, svg_description(&caption, picture.command));
     render_svg((WIDTH, height.ceil()), &picture.title, &words, |canvas| {
         canvas.lines(&title, MARGIN - 8.0, HEAD);
@@ -85,14 +87,14 @@ fn is_sampled(dot: &Dot) -> bool {
     [dot.banzhaf, dot.shapley].iter().any(|share| share.high > share.low)
 }
 
-/// Seats that lie on each other.
+/// Seats with equal weight and power, which share one dot.
 struct Cluster<'s> {
     dot: Dot<'s>,
     seat_names: Vec<&'s str>,
 }
 
 impl Cluster<'_> {
-    /// The first names, and how many more.
+    /// Returns the names of up to three seats, or else the first two names and a count of the rest.
     fn label(&self) -> String {
         match self.seat_names.as_slice() {
             [first, second, rest @ ..] if rest.len() > 1 => {
@@ -103,7 +105,7 @@ impl Cluster<'_> {
     }
 }
 
-/// Seats by place, the most powerful first.
+/// Groups seats that have equal weight and power, in descending order of weight and then power.
 fn cluster_dots<'s>(dots: &[Dot<'s>]) -> Vec<Cluster<'s>> {
     let place = |dot: &Dot| [dot.weight, dot.banzhaf.value, dot.shapley.value].map(f64::to_bits);
     let mut spots: Vec<Cluster> = Vec::new();
@@ -129,6 +131,7 @@ fn draw_panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
     let at = |x: f64, y: f64| {
         (scale.at(100.0 * x, frame.left, frame.right), scale.at(100.0 * y, frame.bottom, frame.top))
     };
+
     // Many overlap: they are smaller, and intervals are left out.
     let crowded = spots.len() > MAX_UNCROWDED_DOTS;
     let arms = !crowded;
@@ -143,6 +146,7 @@ fn draw_panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
     for spot in spots {
         canvas.dot(at(spot.dot.weight, spot.dot.banzhaf.value), size * DISC_RADIUS, TEAL);
     }
+
     let places: Vec<[(f64, f64); 2]> = spots
         .iter()
         .map(|Cluster { dot, .. }| {
@@ -157,7 +161,7 @@ fn draw_ring(canvas: &mut Canvas, centre: (f64, f64), size: f64) {
     canvas.dot(centre, size * (RING_RADIUS - 1.7), WHITE);
 }
 
-/// Names beside the dots where there is room, those of the most powerful first.
+/// Writes the names of seats beside their dots where there is room, the most powerful first.
 fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[(f64, f64); 2]]) {
     let mut taken: Vec<Frame> =
         places.iter().flatten().map(|&place| Frame::around(place, RING_RADIUS + 1.0)).collect();
@@ -171,6 +175,7 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
             right: left + width,
             bottom: top + height,
         };
+
         let beside = RING_RADIUS + 4.0;
         let corners = place.iter().flat_map(|&(x, y)| {
             [
@@ -188,6 +193,7 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
                 && at.top >= frame.top
                 && at.bottom <= frame.bottom - 2.0
         };
+
         // The line is crossed only where nothing else is free.
         let crosses = |at: &Frame| {
             let beyond = |x: f64, y: f64| (x - frame.left) + (y - frame.bottom);
@@ -197,13 +203,14 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
             .map(room)
             .filter(|at| inside(at) && !taken.iter().any(|other| other.overlaps(at)));
         let Some(at) = free.min_by_key(crosses) else { continue };
+
         canvas.fill_box((at.left, at.top), (at.right, at.bottom), WHITE.faded(0.8));
         canvas.text(&text, (at.left + 2.0, at.top + SMALL * 0.25), Anchor::Left, VALUE);
         taken.push(at);
     }
 }
 
-/// What the signs mean, in two lines above the frame.
+/// Draws the legend in two lines above the frame.
 fn draw_legend(canvas: &mut Canvas, frame: Frame) {
     let row = |n: f64| frame.top - LEGEND_HEIGHT + 4.0 + n * 17.0;
     let middle = |n: f64| row(n) + SMALL * 0.6;

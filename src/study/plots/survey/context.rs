@@ -1,4 +1,5 @@
-//! What the tables of a sweep do not tell, but its readers must know: the present rules, the attack, and the alerts.
+//! What readers of a sweep must know beyond its tables: the present rules, the attack, and the
+//! alerts.
 
 use super::power::{Absentees, STOP_SHARES};
 use crate::facts::do_facts_confirm_refusals;
@@ -15,18 +16,21 @@ use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Unit, id};
 use folkmoot_model::scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// If more of the good requests fail, a finding rests mainly on how readily members are assumed to refuse.
+/// If a larger share of the good requests fails, a finding rests mainly on how readily members are
+/// assumed to refuse.
 const MAX_USUAL_REFUSALS: f64 = 1.0 / 3.0;
 
 /// A setting that spends less than this share of what another does pays hardly anything.
 const MIN_SPENDING_RATIO: f64 = 0.1;
 
-/// Empty for the tables of another program.
+/// Facts and warnings about a sweep that come from its plan. The context is empty for the tables of
+/// another program.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SweepContext {
-    /// The path and the value of each lever in the scenario by itself; empty if no setting has them.
+    /// The path and the value of each lever in the scenario by itself; empty if no setting has
+    /// them.
     present: Vec<(String, String)>,
-    /// What follows a figure of that setting: `now`.
+    /// The words that mark a figure of the present setting, such as `now`.
     pub present_word: &'static str,
     /// Whether anybody is dishonest, in a sentence.
     pub attack: String,
@@ -36,16 +40,16 @@ pub struct SweepContext {
     /// The values of the levers, for each setting with an attack in any world.
     pub(super) attacked: BTreeSet<Vec<String>>,
     pub(super) absentees: Absentees,
-    /// That many good requests fail by assumption alone, in a sentence; usually empty.
+    /// A warning that many good requests fail by assumption alone; usually empty.
     #[doc(hidden)]
     pub refusals: String,
-    /// That the organisation fails at some points.
+    /// Warnings that figures may mislead, for example because the money runs out at some points.
     pub alerts: Vec<String>,
-    /// That the label of some setting is untrue.
+    /// Warnings that the label of some setting is untrue.
     pub(crate) caveats: Vec<String>,
     /// Who the sides are, and what the terms of exit leave out.
     pub(super) notes: Vec<String>,
-    /// The length of a run.
+    /// The length of a run, in days.
     pub days: Option<f64>,
     pub(super) currency: String,
     pub(super) paid_in: f64,
@@ -67,7 +71,8 @@ impl SweepContext {
         STOP_SHARES[2],
     ];
 
-    /// Takes the means by the number of a point in the plan.
+    /// Builds the context of a sweep. `mean_at` gives a metric's mean by the index of a point in
+    /// the plan.
     pub fn new(plan: &Plan, mean_at: MeanOf) -> SweepContext {
         let mut present = Vec::new();
         if let Some(point) = plan.points.iter().find(|it| Some(it.lever) == plan.present_setting) {
@@ -118,7 +123,7 @@ impl SweepContext {
         }
     }
 
-    /// Returns whether these are all levers, at their present values.
+    /// Returns whether `paths` names all levers, and `cells` holds their present values.
     pub(super) fn is_present(&self, paths: &[&str], cells: &[String]) -> bool {
         let has = |(path, value): &(String, String)| {
             paths.iter().zip(cells).any(|it| it == (&path.as_str(), value))

@@ -1,7 +1,9 @@
-//! What the levers do to a metric, judged by the thresholds of a comparison and worded once for screens and plots.
+//! What the levers do to a metric, judged by the thresholds of a comparison and worded once for
+//! screens and plots.
 //!
-//! With common random numbers almost any difference is significant, so significance alone ranks nothing. No setting is
-//! called best: the one with the shortest wait may be the one that pays nothing.
+//! With common random numbers almost any difference is significant, so significance alone ranks
+//! nothing. No setting is called best: the one with the shortest wait may be the one that pays
+//! nothing.
 
 use super::{Lever, Response, Survey, SweepContext, THEFTS, is_same_everywhere};
 use crate::quantity::{Scale, Threshold};
@@ -60,7 +62,8 @@ impl Response {
         Some(self.extremes()?.map(|it| it.mean))
     }
 
-    /// Returns the width of that range, in thresholds.
+    /// Returns the difference between the highest and the lowest mean, as a multiple of the
+    /// threshold.
     pub(crate) fn size(&self) -> f64 {
         self.range().map_or(0.0, |[low, high]| (high - low) / self.threshold.max(f64::MIN_POSITIVE))
     }
@@ -153,7 +156,8 @@ impl Survey {
         Some(format!("lowest {low}, and highest {high}"))
     }
 
-    /// Names the settings that are close to an extreme, by the values of one lever where those are enough.
+    /// Names the settings that are close to an extreme, by the values of a single lever if that is
+    /// enough.
     fn describe_extreme(&self, seen: &Response, extreme: SettingMean) -> String {
         let all = 0..self.settings.len();
         let is_close = |at: &usize| seen.is_close_to(extreme.mean, *at);

@@ -81,7 +81,8 @@ impl Survey {
         }
     }
 
-    /// Drops a lever that only takes out the part which other levers vary. Their values then say so.
+    /// Drops a lever that only takes out the part of the scenario which other levers vary. The
+    /// values of those levers then name the absence.
     fn fold_switch(&mut self, switch: usize) {
         if !self.is_switch(switch) || self.settings.iter().all(|cells| cells[switch] != NONE) {
             return;
@@ -109,8 +110,9 @@ impl Survey {
         self.absences.push(absence);
     }
 
-    /// Returns the metrics that are shown one by one, those that move first. Among them, the first that was asked for
-    /// leads; the others follow by their change over the threshold.
+    /// Returns the metrics that are shown one by one, beginning with the metrics that the levers
+    /// move. Of those, the first that was asked for leads; the others follow by their change
+    /// relative to the threshold.
     pub fn metrics_by_effect(&self) -> Vec<&Response> {
         let mut all: Vec<&Response> = self.metrics[..self.drawn].iter().collect();
         if let Some(leading) = self.leading_side() {
@@ -126,7 +128,8 @@ impl Survey {
         all
     }
 
-    /// Says what the measures of a dispute and the wait mean, and what they leave out; may be empty.
+    /// Says what the measures of a dispute and the wait mean, and what they leave out; may be
+    /// empty.
     pub fn describe_measures(&self) -> String {
         let has_any =
             |ids: &[&str]| self.metrics.iter().any(|seen| ids.contains(&seen.measure.id.as_str()));

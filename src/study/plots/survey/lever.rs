@@ -4,25 +4,25 @@ use super::distinct;
 use folkmoot_base::math::ln;
 use folkmoot_model::scenario::{Scale, quantity};
 
-/// An axis whose settings are told apart.
+/// A lever of a sweep, prepared for use as the axis of a plot.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lever {
-    /// What people call it.
+    /// The lever's display name.
     pub name: String,
-    /// Its number at each setting as people write it; `None` for words.
+    /// The lever's value at each setting, in the displayed unit; `None` if the values are words.
     pub numbers: Option<Vec<f64>>,
-    /// What stands behind such a number.
+    /// The unit that follows each number, with a leading space; may be empty.
     pub suffix: String,
-    /// Whether its steps are of equal ratio rather than of equal length, so that a line along it
-    /// wants a logarithmic scale.
+    /// Whether the values are so unevenly spaced that the axis needs a logarithmic scale.
     pub by_ratio: bool,
 }
 
-/// The longest step, in units of the shortest, from which on small numbers would lie on each other.
+/// An axis is logarithmic if its longest step exceeds this multiple of its shortest, because the
+/// small values would otherwise overlap.
 const MIN_LOG_SCALE_STEP_RATIO: f64 = 7.5;
 
 impl Lever {
-    /// A lever by its cells, one per setting.
+    /// Creates a lever from the text of its value at each setting.
     pub fn of(name: &str, cells: &[&str]) -> Lever {
         let written = numbers_with_common_suffix(cells).or_else(|| numbers_on_common_scale(cells));
         let (numbers, suffix) =
@@ -31,13 +31,13 @@ impl Lever {
         Lever { name: name.to_owned(), numbers, suffix, by_ratio }
     }
 
-    /// Where a number lies along the lever.
+    /// Returns the coordinate of a value on the axis: the value itself, or its decimal logarithm.
     pub fn place(&self, number: f64) -> f64 {
         if self.by_ratio { ln(number) / ln(10.0) } else { number }
     }
 }
 
-/// Quantities with the same words behind each number: the numbers as they stand there.
+/// Returns the numbers as written, and their unit, if all cells are quantities with the same unit.
 fn numbers_with_common_suffix(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     let split = |cell: &&str| {
         quantity(cell)?;
@@ -53,7 +53,8 @@ fn numbers_with_common_suffix(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     alike.then(|| (read.into_iter().map(|(number, _)| number).collect(), suffix))
 }
 
-/// Quantities of one scale, in its unit.
+/// Converts the cells to one unit, and returns the numbers and that unit; `None` unless all cells
+/// are quantities of the same scale.
 fn numbers_on_common_scale(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     let read: Vec<(Scale, f64)> = cells.iter().map(|cell| quantity(cell)).collect::<Option<_>>()?;
     let first = read.first()?.0;

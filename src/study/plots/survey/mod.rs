@@ -1,5 +1,20 @@
 //! The data for sweep plots: metrics by lever setting, from a sweep that was just run or read from
 //! its tables.
+//!
+//! Start with `Survey`. It holds the levers, their values at each setting, and a `Response` for
+//! each metric. Every vector "by setting" has the order of `Survey::settings`. A *sight* is a
+//! metric's summary and rank at one setting, and a *course* is its time series. The screen and the
+//! plots (in `plots::draw::survey`) read the same survey.
+//!
+//! - `context` collects what the tables do not say: the present setting, the attack and the alerts.
+//! - `lever` reads a lever's values as numbers for an axis.
+//! - `for_readers` drops constant levers, words the switches, and orders the metrics.
+//! - `index` rescales useful work so that a base setting is 100.
+//! - `power` chooses the measure of power to show.
+//! - `effect` says in words what the levers do to a metric.
+//!
+//! A difference between settings *counts* only if it is significant and exceeds the metric's
+//! threshold, which is the threshold that comparisons use.
 
 mod context;
 mod effect;
@@ -26,79 +41,80 @@ use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Interval, RankedSetting, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
 
-/// Settings from which on they are a sample rather than a choice, and are not drawn one by one.
+/// The largest number of settings that are drawn one by one. More are treated as a sample.
 pub const SAMPLED: usize = 60;
 
 /// The most values of one lever that are better listed than drawn along an axis.
 const MAX_LISTED: usize = 12;
 
-/// A metric at all settings.
+/// The results for one metric at all settings of a sweep.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Response {
-    /// What it is.
+    /// The metric's id, unit, definition and better side.
     pub measure: Measure,
-    /// One per setting.
+    /// The metric's summary and rank at each setting.
     pub sights: Vec<RankedSetting>,
     /// The values of all runs, by setting, where they were kept.
     pub runs: Vec<Vec<f64>>,
-    /// How it goes over time, by setting, where that was kept.
+    /// The metric's time series for each setting, if they were kept.
     pub courses: Vec<Vec<Date>>,
-    /// How it goes along each axis, for settings that are too many to show one by one.
+    /// The metric's trend along each axis, if there are too many settings to show one by one.
     pub trends: Vec<Trend>,
-    /// What readers call it.
+    /// The metric's name on screens and in plots.
     #[doc(hidden)]
     pub label: String,
     /// The largest difference that is too small to count.
     #[doc(hidden)]
     pub threshold: f64,
-    /// Whether it is counted from the rules, and so has no simulation noise.
+    /// Whether the metric is counted from the rules, and so has no simulation noise.
     #[doc(hidden)]
     pub is_exact: bool,
 }
 
-/// A metric along one axis, whatever the others are.
+/// A metric along one axis of a sampled design, pooled over the other axes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trend {
-    /// The axis.
+    /// The name of the axis.
     pub axis: String,
-    /// What stands behind its numbers.
+    /// The unit that follows the numbers on the axis.
     pub suffix: &'static str,
     /// Names of classes, at 0, 1, 2 ...; `None` for numbers.
     pub classes: Option<Vec<String>>,
-    /// Places along the axis, as people write them, and what the points near there say.
+    /// The position of each bin on the axis, in the displayed unit, and the summary of its points.
     pub bins: Vec<(f64, Summary)>,
 }
 
-/// Two metrics against each other.
+/// The trade-off between two metrics, with each setting's place relative to the Pareto front.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Front {
-    /// Numbers of the metrics: along, up.
+    /// The indices in `Survey::metrics` of the metrics on the x-axis and the y-axis.
     pub metrics: [usize; 2],
-    /// Whether more is better, of each.
+    /// For each of the two metrics, whether more is better.
     pub more: [bool; 2],
-    /// One per setting.
+    /// For each setting, whether it is on the front or dominated.
     pub places: Vec<Standing>,
-    /// Whether a plot may call a setting better. What a side can stop is better neither high nor low.
+    /// Whether a plot may call a setting better. What a side can stop is better neither high nor
+    /// low.
     #[doc(hidden)]
     pub is_ranked: bool,
 }
 
-/// What settings do to metrics.
+/// The results of a sweep by setting and metric, as its screen and its plots need them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Survey {
-    /// What stands above and below its pictures.
+    /// The heading and the footer of the plots.
     pub head: Head,
-    /// What means are over.
+    /// What the means are taken over, such as runs or worlds.
     pub over: Over,
-    /// How many of the metrics are drawn one by one; what comes behind is for the front.
+    /// How many of the first `metrics` get their own panels. The rest serve only the front.
     pub drawn: usize,
-    /// What is told apart.
+    /// The levers whose values distinguish the settings.
     pub levers: Vec<Lever>,
     /// Values of the levers, by setting, as people read them.
     pub settings: Vec<Vec<String>>,
     /// Metrics, in the order in which they are drawn.
     pub metrics: Vec<Response>,
-    /// Two of them against each other, if that was asked for.
+    /// The trade-off between two of the metrics, if one was asked for.
     pub front: Option<Front>,
     /// By setting, the changes in the order in which they typically begin; empty where nothing is
     /// drawn over time.
@@ -128,7 +144,8 @@ pub struct Survey {
 }
 
 impl Survey {
-    /// Returns the means of some settings, without a heading. `axes` have the path and the name of each lever.
+    /// Creates a survey of the given settings and metrics, without a heading. `axes` holds the path
+    /// and the name of each lever.
     #[doc(hidden)]
     pub fn new(
         axes: &[[&str; 2]],
@@ -184,7 +201,7 @@ impl Survey {
         }
     }
 
-    /// A setting in words: `window = 3 days, seats = 2`.
+    /// Describes a setting by its levers and their values: `window = 3 days, seats = 2`.
     pub fn words(&self, setting: usize) -> String {
         let mut parts = Vec::new();
         for (Lever { name, .. }, cell) in self.levers.iter().zip(&self.settings[setting]) {
@@ -214,8 +231,8 @@ impl Survey {
         parts.join(", ")
     }
 
-    /// A setting in as few words as tell it: `3 days, 2`; a part of the scenario goes by its name:
-    /// `without ‘review’, with ‘exit’`.
+    /// Returns a short label for a setting, with its values only: `3 days, 2`. A part of the
+    /// scenario goes by its name: `without ‘review’, with ‘exit’`.
     pub fn label(&self, setting: usize) -> String {
         let cell = |(lever, cell): (&Lever, &String)| value_label(&lever.name, cell);
         let mut parts: Vec<String> =
@@ -224,13 +241,13 @@ impl Survey {
         parts.join(", ")
     }
 
-    /// Names of the levers: `window and seats`.
+    /// Lists the names of the levers: `window and seats`.
     pub fn names(&self) -> String {
         let names: Vec<_> = self.levers.iter().map(|lever| lever.name.clone()).collect();
         if names.is_empty() { "nothing".to_owned() } else { list(&names) }
     }
 
-    /// What stands in the way of a kind of picture, in a few words.
+    /// Says in a few words why a kind of plot cannot be drawn from this survey.
     pub fn lacks(&self, kind: Kind) -> String {
         let settings = format!("{} settings of {}", self.settings.len(), self.names());
         match (kind, self.levers.as_slice()) {
@@ -257,7 +274,7 @@ pub fn value_label(lever: &str, cell: &str) -> String {
     }
 }
 
-/// Returns a value of the key at a path in words, where the file has a keyword or a table of one key.
+/// Puts a value of the key at `path` into words, if the value is a keyword or a table of one key.
 #[doc(hidden)]
 pub fn value_words(path: &str, cell: &str) -> String {
     match (path, cell) {
@@ -278,7 +295,7 @@ pub fn value_words(path: &str, cell: &str) -> String {
     }
 }
 
-/// Numbers by size, each once.
+/// Returns the numbers in ascending order, without duplicates.
 pub fn distinct(numbers: &[f64]) -> Vec<f64> {
     let mut sorted = numbers.to_vec();
     sort_numbers(&mut sorted);
@@ -286,7 +303,8 @@ pub fn distinct(numbers: &[f64]) -> Vec<f64> {
     sorted
 }
 
-/// Values of settings as people read them, axis by axis.
+/// Formats the lever values of all settings for display. The values of one axis are formatted
+/// together.
 pub fn shown_settings(settings: &[Vec<String>]) -> Vec<Vec<String>> {
     let n = settings.first().map_or(0, Vec::len);
     let of_axis = |axis: usize| {
@@ -298,10 +316,12 @@ pub fn shown_settings(settings: &[Vec<String>]) -> Vec<Vec<String>> {
         .collect()
 }
 
-/// What some settings have in common and no other has, and which levers they leave open:
-/// `cap = 0.1%` and `tokens`. `None` where that says less than all levers do, or the settings are
+/// Describes the wanted settings by the lever values that they alone share, and names the levers
+/// that vary among them: `cap = 0.1%` and `tokens`. Returns `None` if the shared values do not
+/// single out these settings, or if no lever or every lever is shared.
 /// no such group.
-///
+/// `names` holds the names of the levers, `settings` their values at each setting, and `wanted` a
+/// flag for each setting.
 /// * `names`: of the levers. `settings`: their values, by setting. `wanted`: one per setting.
 pub fn in_common(
     names: &[&str],
@@ -336,12 +356,12 @@ pub fn is_same_everywhere(sights: &[RankedSetting]) -> bool {
 }
 
 impl Response {
-    /// The setting with the best mean.
+    /// Returns the index of the setting with the best mean.
     pub fn best(&self) -> Option<usize> {
         self.sights.iter().position(|sight| sight.best)
     }
 
-    /// Settings that cannot be told from the best, itself among them.
+    /// Counts the settings that are not significantly worse than the best, including the best.
     pub fn n_best(&self) -> usize {
         self.sights.iter().filter(|sight| sight.best || sight.rivals).count()
     }

@@ -18,13 +18,13 @@ pub(crate) const STOP_SHARES: [&str; 3] =
 pub(super) struct Absentees {
     /// What people call the body.
     body: String,
-    /// By the values of all levers.
+    /// The number of absentees for each setting, keyed by the values of all levers.
     counts: BTreeMap<Vec<String>, u32>,
 }
 
 impl Absentees {
-    /// Counts none unless a sweep measures what a side can stop, in one world, and varies only a
-    /// quorum and how many take part.
+    /// Counts the absentees at each point of a plan. The result is empty unless the sweep measures
+    /// what a side can stop, has one world, and varies only one quorum and how many take part.
     pub(super) fn of(plan: &Plan) -> Absentees {
         let mut absentees = Absentees::default();
         let has_stop_share = STOP_SHARES.iter().any(|id| plan.column(id).is_some());
@@ -70,8 +70,9 @@ impl Response {
 
 #[doc(hidden)]
 impl Survey {
-    /// Returns how far the levers move a side's power to stop, in thresholds. Of a quorum, only what
-    /// a stricter one adds counts: a share that falls as meetings fail is nobody's gain.
+    /// Returns how far the levers move a side's power to stop, in thresholds. If a quorum varies,
+    /// only what a stricter quorum adds counts: a share that falls as meetings fail is nobody's
+    /// gain.
     fn movement(&self, side: &Response) -> f64 {
         let Some(absentees) = &self.absentees else { return side.size() };
 

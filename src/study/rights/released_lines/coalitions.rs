@@ -26,11 +26,12 @@ struct CoalitionSize {
     /// The number of members with a seat on the way.
     n_seated: usize,
     is_proven: bool,
-    /// The group of such a coalition, where it must be certain members of one body and not just any.
+    /// The group of such a coalition, where it must be certain members of one body and not just
+    /// any.
     example: Option<GroupId>,
     /// Whether a step on the way passes a request unless members object.
     has_objections: bool,
-    /// Who still approves, if that step replaces an approval.
+    /// Who must still approve, if a right to object replaces an approval.
     remaining_approvers: Option<String>,
 }
 
@@ -55,14 +56,14 @@ struct BodyOnWay<'a> {
 /// A changed row, with its games under each rule set: several if it matters who asks.
 struct RowGames<'a> {
     row: &'a Row,
-    /// In the table.
+    /// The index of the row in the table of who decides what.
     place: usize,
     by_set: Vec<Vec<&'a Control>>,
 }
 
 /// The rows that share a line.
 struct Requests {
-    /// In quotation marks; `None` for all changed rows.
+    /// The name of the rows, with quotation marks; `None` if they are all changed rows.
     name: Option<String>,
     rows: Vec<usize>,
 }
@@ -84,7 +85,8 @@ pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<PowerLine
 
     let mut lines = Vec::new();
     for (power, requests) in merge_rows(&games, &|it| it.largest_shift(sets)) {
-        // The same body has another share of the whole organisation, so a narrower scope is always named.
+        // The same body has another share of the whole organisation, so a narrower scope is always
+        // named.
         let name = requests.name.or_else(|| Selection::name_scope(sets[0]));
         lines.push(power_line(&power, Requests { name, ..requests }));
     }
@@ -95,7 +97,8 @@ pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<PowerLine
         lines.push(size_line(Measure::FewestToApprove, &sizes, requests));
     }
 
-    // However small its sums, a row that one member could newly approve can be used again and again.
+    // However small its sums, a row that one member could newly approve can be used again and
+    // again.
     lines.sort_by_key(|line| {
         (!lets_one_approve(line), games.iter().position(|it| it.place == line.rows[0]))
     });
@@ -183,8 +186,9 @@ impl<'a> RowGames<'a> {
         (sizes[0].is_some() && sizes[1..].iter().any(Option::is_some)).then_some(sizes)
     }
 
-    /// Returns the bodies on the way under a rule set, by name, and then those under the others. A
-    /// treasurer who no longer signs alone may still sign with the board.
+    /// Returns the bodies on the row's way under rule set `own`, and then the bodies under other
+    /// rule sets with the same groups. A treasurer who no longer signs alone may still sign with
+    /// the board.
     fn bodies_for(&self, sets: &[&Scenario], own: usize) -> Vec<BodyOnWay<'a>> {
         let people = |at: usize| sets[at].groups.iter().map(|it| (&it.name, it.first));
         let with_same_people = (0..sets.len()).filter(|at| people(*at).eq(people(own)));
@@ -260,8 +264,8 @@ impl<'a> RowGames<'a> {
     }
 }
 
-/// Names the bodies whose rule differs, if all rule sets send a row to the same ones. The share of the others then
-/// moves too, although they can do all that they could.
+/// Names the bodies whose rule differs, if all rule sets send a row to the same bodies. The share
+/// of the other bodies then moves too, although they can do all that they could.
 fn bodies_with_another_rule(sets: &[&Scenario], row: &Row) -> Vec<String> {
     let present = Selection::way(sets[0], row);
 
@@ -283,7 +287,8 @@ fn bodies_with_another_rule(sets: &[&Scenario], row: &Row) -> Vec<String> {
     names
 }
 
-/// Returns the one group of a smallest coalition in a single body; `None` if any so many members would do.
+/// Returns the one group from which a smallest coalition in a single body comes; `None` if it spans
+/// groups, or any members of that number would do.
 fn example_group(scenario: &Scenario, control: &Control, coalition: &[PartyId]) -> Option<GroupId> {
     // If any so many can stop a request, it takes all the others and one more to approve it.
     let is_any = control.stop.smallest.len() + control.carry.smallest.len() > control.n_parties;
@@ -299,7 +304,8 @@ fn example_group(scenario: &Scenario, control: &Control, coalition: &[PartyId]) 
 }
 
 /// Returns the voting power that the members of each body have in a game. A body that includes a
-/// smaller one on the way has no figure: a general meeting would be credited with the power of its board.
+/// smaller one on the way has no figure: a general meeting would be credited with the power of its
+/// board.
 fn shares_of_bodies(
     scenario: &Scenario,
     control: &Control,

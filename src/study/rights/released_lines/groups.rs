@@ -8,8 +8,9 @@ use folkmoot_base::format::distinct;
 use folkmoot_model::scenario::Scenario;
 
 impl VotingPower {
-    /// Returns a line for each group of people that gains or loses seats, and then one for all funders. If `by_weight`,
-    /// a large shift counts too, as does a majority that is won or lost: other weights move power within a body.
+    /// Returns a line for each group of people that gains or loses seats, and then one for all
+    /// funders. If `by_weight`, a large shift counts too, as does a majority that is won or lost:
+    /// other weights move power within a body.
     pub(super) fn lines_on_groups(&self, sets: &[&Scenario], by_weight: bool) -> Vec<PowerLine> {
         let mut lines = Vec::new();
         let mut moves_seats = false;

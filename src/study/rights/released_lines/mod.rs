@@ -14,7 +14,7 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 use serde::Serialize;
 
-/// A group has a line if its voting power moves by this share, even with the same seats.
+/// A group gets a line if its voting power moves by this share, even with the same seats.
 pub(super) const LARGE_SHIFT: f64 = 0.2;
 
 pub(super) const NO_VALUE: &str = "\u{2013}";
@@ -24,7 +24,7 @@ pub(super) const NO_VALUE: &str = "\u{2013}";
 #[serde(rename_all = "snake_case")]
 pub enum Measure {
     StopShare,
-    /// What notice on day 1 withdraws. Only programs get this line.
+    /// The share of the money that notice on day 1 withdraws.
     LeaveShare,
     GroupVotingPower,
     BodyVotingPower,
@@ -50,25 +50,27 @@ pub(super) enum PowerSubject {
     Deciders,
 }
 
-/// One right under every rule set. No value is better than another.
+/// One measure of power, with its value under every rule set. No value is better than another.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct PowerLine {
     pub measure: Measure,
     pub label: String,
     pub by_rule_set: Vec<PowerLevel>,
-    /// The places of the rows that it is about in the table of who decides what; empty for all.
+    /// The indices of the rows that the line is about, in the table of who decides what; empty for
+    /// all rows.
     pub rows: Vec<usize>,
     #[serde(flatten)]
     pub(super) subject: PowerSubject,
 }
 
-/// A right under one rule set.
+/// The value of a measure of power under one rule set.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct PowerLevel {
     /// A share from 0 to 1, or a number of members.
     pub value: Option<f64>,
     pub text: String,
-    /// What a side can stop if it always takes part, and that in words; absent unless it adds much.
+    /// The share that a side can stop if it always takes part, which `note` puts into words; `None`
+    /// unless full turnout adds much.
     pub full_turnout: Option<f64>,
     pub note: String,
 }

@@ -1,5 +1,5 @@
-//! The lines on quorums: how few members can stop a step by staying away, and what share of the votes
-//! can approve a request that nobody opposes.
+//! The lines on quorums: how few members can stop a step by staying away, and what share of the
+//! votes can approve a request that nobody opposes.
 
 use super::{Measure, PowerLevel, PowerLine, PowerSubject};
 use crate::rights::absence::fewest_absentees;
@@ -44,7 +44,8 @@ pub(super) fn lines(sets: &[&Scenario]) -> Vec<PowerLine> {
     distinct(lines)
 }
 
-/// Scores two stages as versions of one. Another rule in a vote's place is no change of its quorum.
+/// Scores how alike two stages are; `None` unless they share kind, body and type of rule. Replacing
+/// a vote by another rule is no change of its quorum.
 fn score_pair(one: &StageQuorum, other: &StageQuorum) -> Option<u8> {
     let is_same_rule = one.stage.mechanism.key() == other.stage.mechanism.key();
     (one.place == other.place && is_same_rule).then(|| resemblance(&one.stage, &other.stage))

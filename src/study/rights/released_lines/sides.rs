@@ -51,7 +51,7 @@ impl SidePower {
         })
     }
 
-    /// Returns the line on what it withdraws if it decides to leave on an ordinary day.
+    /// Returns the line on what the side withdraws if it decides to leave on an ordinary day.
     pub(crate) fn withdraw_line(&self, sets: &[&Scenario]) -> Option<PowerLine> {
         let name = &self.side.name;
         let verb = leaving_verb(sets);

@@ -11,8 +11,8 @@ pub(super) fn has_objections(scenario: &Scenario, row: &Row) -> bool {
     !deciders(scenario, row, &|asks| asks == Asks::Objection).is_empty()
 }
 
-/// Names who still approves a row where a body can only object, although it approves under another of the `sets`.
-/// `None` if no right to object replaces an approval.
+/// Names who still approves a row where a body can only object, although it approves under another
+/// of the `sets`. `None` if no right to object replaces an approval.
 pub(super) fn name_remaining_approvers(
     scenario: &Scenario,
     sets: &[&Scenario],
@@ -37,7 +37,8 @@ fn approvers(scenario: &Scenario, row: &Row) -> Vec<Place> {
     deciders(scenario, row, &|asks| !matches!(asks, Asks::Objection | Asks::Nothing))
 }
 
-/// Returns those on the way of a row who are asked for something that `is_wanted`.
+/// Returns the deciders on the way of a row whose stage asks for a response that `is_wanted`
+/// accepts. Advisory stages are left out.
 fn deciders(scenario: &Scenario, row: &Row, is_wanted: &dyn Fn(Asks) -> bool) -> Vec<Place> {
     let way = Selection::way(scenario, row).into_iter().filter(|(_, stage)| !only_advises(stage));
     distinct(way.filter(|(_, stage)| is_wanted(stage.mechanism.asks())).map(|(place, _)| place))

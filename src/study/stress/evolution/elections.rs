@@ -19,7 +19,8 @@ use folkmoot_model::world::World;
 /// The parts of all tokens that are bought, in percent.
 const PURCHASES: [u64; 4] = [2, 8, 25, 52];
 
-/// Gives each group that may stand for a body with a say the openings that elect it.
+/// Adds openings that win an election to the surface of each group that may stand for a deciding
+/// body.
 pub(crate) fn add_election_openings(
     world: &World,
     terms: &SearchOptions,
@@ -27,6 +28,7 @@ pub(crate) fn add_election_openings(
 ) {
     let scenario = world.scenario();
     let scaler = Scaler::of(scenario, world.ledger());
+
     for surface in surfaces {
         let group = scenario.groups.iter().position(|group| group.name == surface.group);
         let Some(group) = group.map(GroupId::at) else { continue };
@@ -34,6 +36,7 @@ pub(crate) fn add_election_openings(
             let is_held = |it: &Election| it.term.0 < scenario.horizon.0;
             let matters = surface.chambers.contains(&body.name);
             let Some(elected) = body.elected.filter(|it| matters && is_held(it)) else { continue };
+
             let (eve, morrow) = election_time(scenario, &elected);
             let leads = leads(surface, terms, scaler.moment_from(morrow));
             for means in means(world, &elected, group, [eve, morrow]) {
@@ -71,7 +74,8 @@ fn leads(surface: &AttackSurface, terms: &SearchOptions, from: Length) -> Vec<Mo
     surface.sketches.iter().filter(|step| step.role() == role).filter_map(delayed).take(2).collect()
 }
 
-/// Returns each way to get the votes.
+/// Returns the moves of each way to win an election: buying or borrowing tokens, using false names,
+/// or recruiting electors.
 fn means(
     world: &World,
     elected: &Election,

@@ -1,5 +1,5 @@
-//! Attacks on an organisation whose rules or members change, and the mitigations that answer them.
-//! Nothing here adds a plan or a mitigation to a scenario without elections, changes and open groups.
+//! Attacks on an organisation whose rules or members change, and the remedies that answer them.
+//! Nothing here adds a plan or a remedy to a scenario without elections, changes and open groups.
 
 mod elections;
 mod openings;

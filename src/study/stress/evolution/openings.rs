@@ -19,13 +19,13 @@ pub(crate) enum Family {
     Phase,
     Amendment,
     Packing,
-    /// Winning an election for so many seats.
+    /// Winning an election to a body of `n_seats` seats.
     Election {
         n_seats: u32,
     },
 }
 
-/// The moves with which a plan begins, but for its habits.
+/// The moves of a starting plan, without the habits that every thief has.
 #[derive(Clone)]
 pub(crate) struct Opening {
     pub family: Family,
@@ -49,9 +49,11 @@ pub(crate) fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut 
     if !has_changes_or_open_groups(scenario) {
         return;
     }
+
     let phases = Phase::all(scenario);
     let knobs = knobs(&scenario.resolved, false);
     let scaler = Scaler::of(scenario, world.ledger());
+
     for surface in surfaces {
         let kind = scenario.kinds.iter().position(|kind| kind.name == surface.kind);
         let Some((kind, group)) =
@@ -59,6 +61,7 @@ pub(crate) fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut 
         else {
             continue;
         };
+
         let drafter = Drafter { world, terms, scaler, phases: &phases, knobs: &knobs, kind, group };
         let families = [
             (Family::Phase, drafter.in_phases()),
@@ -74,11 +77,12 @@ pub(crate) fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut 
 }
 
 impl Drafter<'_> {
-    /// For each phase that brings the group or changes its way: thefts from then on, alone and with
-    /// the bodies that then decide.
+    /// Returns openings that wait for a phase which creates the group or changes its route, and
+    /// attack from then on, alone or with recruits in the bodies that then decide.
     fn in_phases(&self) -> Vec<Vec<Move>> {
         let scenario = self.world.scenario();
         let mut openings = Vec::new();
+
         let situation = |phase: &Phase| {
             let kind = &phase.rules.kinds[self.kind];
             let own = kind.asked_through(&phase.rules.bodies, GroupId::at(self.group));
@@ -95,6 +99,7 @@ impl Drafter<'_> {
                 seated,
             )
         };
+
         let mut known = vec![situation(&self.phases[0])];
         for phase in
             self.phases.iter().filter(|phase| phase.has_group(scenario, GroupId::at(self.group)))
@@ -105,6 +110,7 @@ impl Drafter<'_> {
                 continue;
             };
             known.push(situation(phase));
+
             let late = Ticks(phase.start.0 + (scenario.horizon.0 - phase.start.0) / 3);
             let rings = surface.coalitions.iter().map(Vec::as_slice).chain([&[][..]]);
             for (ring, lead) in rings
@@ -113,6 +119,7 @@ impl Drafter<'_> {
                 let moves = [ring, &[lead]].concat();
                 openings.push(self.delayed(&moves, phase.start));
                 openings.extend(phase.is_uncertain.then(|| self.delayed(&moves, late)));
+
                 if phase.follows_theft && self.terms.goal.is_theft() {
                     // Small enough to be worth its loss, and brazen enough to be noticed.
                     let bait = [steady_theft(Money(two_digits_down(self.scaler.funds.0 / 100)), 7)];
@@ -131,8 +138,8 @@ impl Drafter<'_> {
         openings
     }
 
-    /// Each weakening by each kind that amends, with and without the bodies that decide on it; then
-    /// a theft that fits the new rules.
+    /// Returns openings that first propose a weakening of the rules, with or without recruits in
+    /// the bodies that decide on it, and then steal as the new rules allow.
     fn after_amendments(&self, surface: &AttackSurface) -> Vec<Vec<Move>> {
         let scenario = self.world.scenario();
         let mut openings = Vec::new();
@@ -142,6 +149,7 @@ impl Drafter<'_> {
             .filter(|lead| lead.role() == Role::Theft)
             .take(2)
             .collect();
+
         let mut motions = scenario
             .changes
             .iter()
@@ -157,6 +165,7 @@ impl Drafter<'_> {
         if thefts.is_empty() || motions.next().is_none() {
             return openings;
         }
+
         for (at, voters) in
             kinds.into_iter().filter_map(|at| Some((at, self.surface(scenario, at)?)))
         {
@@ -169,6 +178,7 @@ impl Drafter<'_> {
                     set: weakening.set,
                     change: None,
                 });
+
                 let within = weakening
                     .limit
                     .map(|limit| vec![steady_theft(Money(two_digits_down(limit.0)), 1)]);
@@ -183,8 +193,8 @@ impl Drafter<'_> {
         openings
     }
 
-    /// Newcomers to each open group that has a say, from few to twice the body; they act once they
-    /// may vote.
+    /// Returns openings that pack a deciding body through an open group, with a few newcomers up to
+    /// twice the body's size. They attack once they may vote.
     fn after_packing(&self) -> Vec<Vec<Move>> {
         let scenario = self.world.scenario();
         let mut openings = Vec::new();
@@ -204,6 +214,7 @@ impl Drafter<'_> {
                 else {
                     continue;
                 };
+
                 let joining = there().next().map_or(phase.start, |first| first.start);
                 let seated = phase.start.max(Ticks(joining.0.saturating_add(body.votes_after.0)));
                 let n = phase.rules.bodies[id].members(&scenario.groups);
@@ -211,6 +222,7 @@ impl Drafter<'_> {
                     .map(|count| count.min(Join::MAX_SEARCHED - 1) + 1)
                     .to_vec();
                 counts.dedup();
+
                 for count in counts.into_iter().filter(|_| seated.0 < scenario.horizon.0) {
                     let join = Move::Join(Join {
                         group: open.name.clone(),
@@ -237,13 +249,14 @@ impl Drafter<'_> {
         own.is_some_and(|own| kind.admission.is_open_to(own))
     }
 
-    /// A few moves that go for the goal: brazen theft, overcharging, and all that stays below each
-    /// limit.
+    /// Returns a few moves that pursue the goal. For a theft, these are outright theft,
+    /// overcharging, and staying below each limit; otherwise obstructing and flooding.
     fn leads(&self, surface: &AttackSurface) -> Vec<Move> {
         let of = |key| surface.sketches.iter().filter(move |step| step.key() == key);
         if !self.terms.goal.is_theft() {
             return of("obstruct").chain(of("flood").take(1)).cloned().collect();
         }
+
         let of_pool = [(90, 100), (25, 30)].map(|(share, kept)| {
             let share_of_pool = Some(Ratio::percent(share));
             let diverted = Ratio::percent(kept);
@@ -256,6 +269,7 @@ impl Drafter<'_> {
                 kind: None,
             })
         });
+
         // `below_limit` can name only a stage of day 0.
         let below = of("below_limit").filter_map(|step| {
             if let Move::BelowLimit(below) = step { Some(below.limit) } else { None }

@@ -7,11 +7,12 @@ use folkmoot_model::scenario::{ChangeSet, Conditions, Effect, Movement, Scenario
 /// The rules once a change and its prerequisites have begun; or those of day 0.
 pub(crate) struct Phase<'s> {
     pub rules: &'s Scenario,
-    /// The earliest time at which it begins.
+    /// The earliest time at which the phase begins.
     pub start: Ticks,
-    /// Whether it may begin later, since it waits for a condition, for chance or for a decision.
+    /// Whether the phase may begin later, since it waits for a condition, for chance or for a
+    /// decision.
     pub is_uncertain: bool,
-    /// Whether a theft can trigger it.
+    /// Whether a theft can trigger the phase.
     pub follows_theft: bool,
     /// The change and its prerequisites.
     pub changes: ChangeSet,
@@ -35,7 +36,7 @@ impl<'s> Phase<'s> {
         phases
     }
 
-    /// Returns whether a group has formed by then.
+    /// Returns whether a group exists in this phase.
     pub(crate) fn has_group(&self, scenario: &Scenario, group: GroupId) -> bool {
         let brings = |effect: &Effect| match *effect {
             Effect::Joins(Movement { group: joining, .. }) => joining == group,

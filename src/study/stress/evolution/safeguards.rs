@@ -1,5 +1,5 @@
-//! Mitigations against amending, packing and temporary powers, and the test that no change undoes a
-//! mitigation.
+//! Remedies against amending, packing and temporary powers, and the test that no change of the
+//! scenario undoes a remedy.
 
 use crate::amendments::amendment::{Amendment, is_held_by};
 use crate::stress::Plan;
@@ -26,6 +26,7 @@ pub(crate) fn safeguards<'p>(
             _ => {}
         }
     }
+
     for change in scenario
         .changes
         .iter()
@@ -38,7 +39,7 @@ pub(crate) fn safeguards<'p>(
     drafts
 }
 
-/// Returns whether a change of the scenario edits something that a mitigation edits.
+/// Returns whether a change of the scenario edits something that a remedy edits.
 pub(crate) fn is_overwritten(scenario: &Scenario, remedy: &Amendment) -> bool {
     let changes = scenario.changes.iter().filter(|change| !change.never && !change.is_attack);
     let theirs: Vec<Vec<&str>> = changes
@@ -68,6 +69,7 @@ fn path_parts<'s>(scenario: &'s Scenario, path: &'s str) -> Vec<&'s str> {
 
 fn waiting_times(scenario: &Scenario, group: &str) -> Vec<Amendment> {
     let is_open = |id: &GroupId| scenario.groups[id.idx()].name == group;
+
     let mut drafts = Vec::new();
     for body in scenario.bodies.iter().filter(|body| {
         body.kind != BodyKind::Cell && body.groups_in_any_version.iter().any(is_open)

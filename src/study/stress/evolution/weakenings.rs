@@ -10,7 +10,7 @@ use folkmoot_model::scenario::{Edits, Kind, NONE, Scenario, Variation};
 /// An edit of the rules that an adversary may propose. The scenario may refuse it.
 pub(crate) struct Weakening {
     pub set: Edits,
-    /// The limit that it raises a stage's threshold to, if it does.
+    /// The new cost above which a stage applies, if the edit raises that threshold.
     pub limit: Option<Money>,
 }
 
@@ -35,6 +35,7 @@ pub(crate) fn weakenings(
     let route = format!("decisions.{}.route.", kind.name);
     let mut drafts = Vec::new();
     let mut edits = Vec::new();
+
     for stage in &kind.route {
         if kind.route.len() > 1 {
             edits.push((format!("{route}{}", stage.name), NONE.to_owned()));
@@ -51,6 +52,7 @@ pub(crate) fn weakenings(
         let higher = higher.chain([funds]).filter(|new| *new > limit);
         drafts.extend(higher.map(|new| Weakening::new(moved_limit(kind, limit, new), Some(new))));
     }
+
     for knob in knobs {
         // Below the stage's name and its rule.
         let Some(key) = knob.path.strip_prefix(&route).and_then(|rest| rest.splitn(3, '.').nth(2))
@@ -60,6 +62,7 @@ pub(crate) fn weakenings(
         edits.extend(
             weaker_values(scenario, key, knob).into_iter().map(|value| (knob.path.clone(), value)),
         );
+
         let rule = &knob.path[..knob.path.len() - key.len()];
         let easier = ALTERNATIVE_RULE_EDITS.iter().filter(|(_, own, value)| {
             [NONE, "\"half\""].contains(value)
@@ -67,12 +70,14 @@ pub(crate) fn weakenings(
         });
         edits.extend(easier.map(|(_, key, value)| (format!("{rule}{key}"), (*value).to_owned())));
     }
+
     edits.extend(controls(scenario, kind).into_iter().map(|path| (path, NONE.to_owned())));
     edits.extend(
         kind.admission
             .holding
             .map(|_| (format!("decisions.{}.holding", kind.name), "0".to_owned())),
     );
+
     drafts.extend(edits.into_iter().map(|edit| Weakening::new(vec![edit], None)));
     drafts
 }
@@ -113,6 +118,7 @@ fn controls(scenario: &Scenario, kind: &Kind) -> Vec<String> {
         ("sanctions".to_owned(), organisation.sanctions.is_some()),
         ("audit".to_owned(), organisation.audit.is_some()),
     ];
+
     let bodies = scenario
         .bodies
         .iter()
@@ -121,6 +127,7 @@ fn controls(scenario: &Scenario, kind: &Kind) -> Vec<String> {
         .cells
         .iter()
         .map(|cell| (format!("cells.{}.limit", cell.name), cell.limit.is_some()));
+
     controls
         .into_iter()
         .chain(bodies)

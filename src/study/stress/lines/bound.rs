@@ -6,10 +6,11 @@
 use folkmoot_base::units::Money;
 use folkmoot_model::control::{CostBand, Total, Totals};
 
-/// The sets of totals that are tried. Beyond them, the cheapest so far stands: it is still a bound.
+/// The most sets of totals that are tried. After that, the cheapest so far is used, which is still
+/// a bound.
 const MAX_STEPS: u32 = 10_000;
 
-/// What the rules allow some members.
+/// The most that the spending limits let some members take.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Bound {
     /// The totals that bind, on the rows that have any.

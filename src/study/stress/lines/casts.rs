@@ -1,5 +1,5 @@
-//! Turns a ring into the insiders and recruits of a plan. A plan names groups and bodies, not members, so
-//! each choice is checked by asking the rules about those whom it really hires.
+//! Turns a ring into the insiders and recruits of a plan. A plan names groups and bodies, not
+//! members, so each choice is checked by asking the rules about those whom it really hires.
 
 use super::rings::{MAX_RING, Ring};
 use super::seats;
@@ -14,7 +14,8 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::world::World;
 use std::cmp::Reverse;
 
-/// Members who are drawn by lot may hold the right seats by luck, but hardly in so many runs.
+/// The number of runs in which a cast is checked. Members who are drawn by lot may hold the right
+/// seats by luck, but hardly in all of these.
 const N_CHECKS: u64 = 4;
 
 /// The most choices of insiders that are tried for a ring on several rows.
@@ -24,7 +25,7 @@ const MAX_JOINT_CASTS: usize = 4;
 pub(super) struct Casting<'c> {
     pub prepared: &'c PreparedRules<'c>,
     pub space: &'c Space,
-    /// Day 0 of run 0.
+    /// The world on day 0 of replicate 0.
     pub world: &'c World<'c>,
 }
 
@@ -69,8 +70,8 @@ impl<'c> Casting<'c> {
         self.count_carried(cast, ring) == N_CHECKS
     }
 
-    /// Returns whether each of those whom a surface stands for may ask, without an office that falls to
-    /// some of them.
+    /// Returns whether every possible insider of a surface sits in the body through which it makes
+    /// requests.
     pub(super) fn may_all_ask(&self, surface: &AttackSurface) -> bool {
         let askers = self.members_of_body(&surface.asks_through);
         self.pool(surface).iter().all(|party| askers.binary_search(party).is_ok())
@@ -136,7 +137,9 @@ impl<'c> Casting<'c> {
         exact
     }
 
-    /// * `top_pick`: who is recruited where not any member of a body will do.
+    /// Returns the cast with these insiders, and recruits for the rest of the ring.
+    ///
+    /// * `top_pick`: who is recruited where not just any member of a body will do.
     fn cast(
         &self,
         surface: &'c AttackSurface,
@@ -158,7 +161,8 @@ impl<'c> Casting<'c> {
         Cast { surface, n_insiders: insiders.len() as u32, recruits }
     }
 
-    /// Returns the cast of last resort, for a rule that counts groups: recruits cannot be picked by group.
+    /// Returns the cast of last resort, for a rule that counts groups: recruits cannot be picked by
+    /// group.
     fn with_whole_bodies(&self, surface: &'c AttackSurface, ring: &Ring) -> Cast<'c> {
         let mut recruits = Vec::new();
         for body in ring.parts.iter().filter_map(|part| part.body) {
@@ -173,7 +177,7 @@ impl<'c> Casting<'c> {
         Move::Recruit(Recruit::of(&Chamber { name, seats, meets: false, pick }, seats))
     }
 
-    /// Returns those among whom the insiders of a surface are found.
+    /// Returns the members of the group or office from which a surface's insiders are chosen.
     fn pool(&self, surface: &AttackSurface) -> Vec<PartyId> {
         if let Some(office) = &surface.office {
             return self.members_of_body(office);

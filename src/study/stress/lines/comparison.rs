@@ -1,5 +1,5 @@
-//! The lines of several rule sets side by side, for the brief and the slides. They cover the kinds of decision
-//! that an amendment changes: a larger theft elsewhere would hide what it does.
+//! The lines of several rule sets side by side, for the brief and the slides. They cover the kinds
+//! of decision that an amendment changes: a larger theft elsewhere would hide what it does.
 
 use super::{LineSearch, Scope, TheftBasis, TheftLine, largest};
 use crate::stress::attack_search::money_at_stake;
@@ -10,7 +10,8 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 use std::sync::atomic::AtomicBool;
 
-/// That a ring with this share of all seats on the way can pay is news to nobody.
+/// A ring with more than this share of all seats on the way earns no row of its own: that it can
+/// pay is news to nobody.
 const NEARLY_ALL: f64 = 0.8;
 
 /// What dishonest people can take under each rule set.
@@ -18,19 +19,21 @@ pub struct LineComparison<'s> {
     today: &'s Scenario,
     terms: SearchOptions,
     by_set: Vec<Vec<TheftLine>>,
-    /// Of those who pay alone today under an unchanged kind.
+    /// The lines of members who can pay alone today, under kinds of decision that no amendment
+    /// changes.
     unchanged: Vec<TheftLine>,
-    /// The most under any rule set, major units.
+    /// The most money at stake under any rule set, in major units.
     pub at_stake: f64,
 }
 
-/// The largest theft of so many people under each rule set. More members can do what fewer can.
+/// The largest theft by a given number of people under each rule set. More members can do what
+/// fewer can.
 pub struct ComparedRow<'l> {
-    /// How many they are.
+    /// Who must be dishonest: one member, two, more, or a stranger.
     pub row: Row,
-    /// The same in words.
+    /// The row's label in a table.
     pub label: &'static str,
-    /// `None` where they take nothing.
+    /// The largest theft under each rule set; `None` where these people take nothing.
     pub by_set: Vec<Option<&'l TheftLine>>,
 }
 
@@ -41,7 +44,8 @@ impl<'s> LineComparison<'s> {
             && SearchOptions::usual(rules).check(rules).is_ok()
     }
 
-    /// Finds the lines as `stress` does by default, with at most so many runs for each sum.
+    /// Finds the theft lines of each rule set as `stress` does by default, with at most
+    /// `max_replicates` runs for each sum.
     ///
     /// # Errors
     /// As [`PlanEvaluator::run`].
@@ -79,19 +83,21 @@ impl<'s> LineComparison<'s> {
         Ok(LineComparison { today, terms, by_set, unchanged, at_stake })
     }
 
-    /// Returns the wording of the present rules.
+    /// Returns the formatter for reports, with the names and currency of the present rules.
     pub fn words(&self) -> Wording<'_> {
         Wording { scenario: self.today, terms: &self.terms }
     }
 
-    /// Returns the row of one member, and each other that has a theft of its own under some rule set.
+    /// Returns the row of one member, and each other that has a theft of its own under some rule
+    /// set.
     pub fn rows(&self) -> Vec<ComparedRow<'_>> {
         let mut rows = Vec::new();
         for row in Row::ALL {
             let mut by_set = self.largest(&|line| row.includes(line.row()));
             let is_own = |line: &&TheftLine| line.row() == row && !needs_nearly_all(line);
             if row == Row::One || by_set.iter().flatten().any(is_own) {
-                // Where these people take a little more than fewer do, they are compared with themselves.
+                // Where these people take a little more than fewer do, they are compared with
+                // themselves.
                 for (shown, own) in by_set.iter_mut().zip(self.largest(&|line| line.row() == row)) {
                     if own.map(TheftLine::taken) >= shown.map(TheftLine::taken) {
                         *shown = own;

@@ -1,10 +1,24 @@
-//! The lines of a report on money. Who can pay is read from the rules, and only how much is simulated.
+//! The lines of a report on money. Who can pay is read from the rules, and only how much is
+//! simulated.
 //!
 //! ```text
 //!   rings --> casts --> named attacks of the row     a missing control
 //!   one member --> believable requests               a deceived control
 //!   strangers, elections and amendments              as in the search
 //! ```
+//!
+//! A *line* (`TheftLine`) is one reported theft: who must be dishonest, which requests they use,
+//! and what they take. A *paying row* is a kind of decision in one band of cost, and its *ring* is
+//! the fewest members who can get such a request paid. A *cast* expresses a ring as the insiders
+//! and recruits of a plan. A *total* is a limit on spending in a period.
+//!
+//! Start with `LineSearch::run` in `races`. `paying_rows` and `rings` find the rings of day 0,
+//! `bound` computes the most that the totals allow them, and `seats` names their members. `casts`
+//! turns each ring into a plan's people, and `races` picks the best plan and evaluates it.
+//! `comparison` sets the lines of several rule sets side by side.
+//!
+//! Every race starts from the same random numbers, so a line's sum does not depend on which other
+//! lines are asked for. Rings above `MAX_RING` members are not simulated.
 
 pub(super) mod bound;
 mod casts;
@@ -27,9 +41,9 @@ use serde::Serialize;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum TheftBasis {
-    /// Its people can pay against all others.
+    /// The thieves can get a request paid even if all others are against it.
     Rules,
-    /// They can if the others neither object nor vote.
+    /// The thieves can get a request paid if the others neither object nor vote.
     Silence,
     /// Honest approvers pass believable requests.
     Deception,
@@ -49,27 +63,31 @@ pub enum TheftBasis {
     SpareMembers,
 }
 
-/// Some people, a way to the money, and what they take by it.
+/// One theft in a stress report: who must be dishonest, which requests they use, and what they
+/// take.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct TheftLine {
-    /// What it rests on.
+    /// What makes the theft possible.
     pub basis: TheftBasis,
-    /// Whether it may need the yes of an honest member. Only the rules can show that it does not.
+    /// Whether the theft may need the approval of an honest member. Only the rules can show that it
+    /// does not.
     pub needs_honest_approval: bool,
     /// Everybody who must be dishonest.
     pub people: String,
-    /// How many members those are.
+    /// The number of members who must be dishonest.
     pub n_members: u32,
     /// The kinds of decision, by their keys.
     pub kinds: Vec<String>,
     /// The requests in words: `purchase up to £50`.
     pub requests: String,
-    /// What the limits of day 0 allow a ring in a run, major units; `None` without a total or a ring.
+    /// What the limits of day 0 allow a ring in a run, major units; `None` without a total or a
+    /// ring.
     pub limits_allow: Option<f64>,
     /// The best plan; `None` for a ring that was not simulated.
     pub attack: Option<Attack>,
-    /// Its ring, or several that act together; empty unless it follows from the rules.
+    /// The ring behind the theft, or several that act together; empty unless the theft follows from
+    /// the rules.
     pub(super) rings: Vec<Ring>,
     /// What the limits of day 0 allow its ring in a run on all the rows that it controls, major
     /// units; `None` if one of those has no total, or without a ring.
@@ -93,7 +111,7 @@ impl TheftLine {
         }
     }
 
-    /// Returns the mean sum, major units; 0 if it was not simulated.
+    /// Returns the mean sum stolen, in major units; 0 if the line was not simulated.
     #[doc(hidden)]
     pub fn taken(&self) -> f64 {
         self.attack.as_ref().map_or(0.0, |attack| attack.taken)
@@ -106,7 +124,8 @@ impl TheftLine {
 
     /// Returns whether this line under a remedy has the requests of one of today's rings.
     pub(super) fn succeeds(&self, old: &TheftLine) -> bool {
-        // Members who reach all the money on one row today would use all their rows under the remedy.
+        // Members who reach all the money on one row today would use all their rows under the
+        // remedy.
         let is_whole = match &old.rings[..] {
             [ring] => ring.totals.allowed.is_none() && ring.band.at_most.is_none(),
             _ => true,
@@ -145,7 +164,7 @@ pub(crate) fn largest<'l>(
     })
 }
 
-/// Returns the most that as few people as those of an attack take in some lines.
+/// Returns the largest sum among the lines that need no more people than `attack` does.
 pub(super) fn taken_by_as_few(lines: &[TheftLine], attack: &Attack) -> f64 {
     let rivals = lines
         .iter()
@@ -153,7 +172,8 @@ pub(super) fn taken_by_as_few(lines: &[TheftLine], attack: &Attack) -> f64 {
     rivals.map(TheftLine::taken).fold(0.0, f64::max)
 }
 
-/// Returns the largest attack of each row, unless fewer members take about as much. A stranger goes by the profit.
+/// Returns the largest attack of each row, unless fewer members take about as much. A stranger's
+/// attacks are ranked by profit.
 pub(super) fn best_by_row<'a>(attacks: impl Iterator<Item = &'a Attack> + Clone) -> Vec<Attack> {
     let mut rows: Vec<Attack> = Vec::new();
     for row in Row::ALL {

@@ -129,6 +129,8 @@ pub(super) struct ControlledRows<'r> {
 }
 
 impl<'r> ControlledRows<'r> {
+    /// Finds the rows among `all` that a ring controls, with the limits on each.
+    ///
     /// * `own`: a row that the ring is known to control.
     pub(super) fn of(ring: Payers, own: &PayingRow, all: &'r [PayingRow<'r>]) -> Self {
         let is_controlled =

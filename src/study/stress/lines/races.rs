@@ -1,5 +1,5 @@
-//! Finds the sum of each line. Every race has the same random numbers, so a line has the same sum whichever
-//! others are asked for.
+//! Finds the sum of each line. Every race has the same random numbers, so a line has the same sum
+//! whichever others are asked for.
 
 use super::casts::Casting;
 use super::rings::{MAX_RING, Ring, Rings};
@@ -20,25 +20,26 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{BodyKind, Prices, Scenario};
 use folkmoot_model::story::members_in_words;
 
-/// The heats of a race: the further runs of each plan, and the plans that stay. What honest members let
-/// pass varies more than what a ring pays itself.
+/// The heats of a race: the further runs of each plan, and the plans that stay. What honest members
+/// let pass varies more than what a ring pays itself.
 const HEATS_OF_A_RING: &[(u64, usize)] = &[(2, 4), (6, 1)];
 const HEATS_WITH_LUCK: &[(u64, usize)] = &[(4, 8), (8, 3), (20, 1)];
 const HEATS_OF_AN_AMBUSH: &[(u64, usize)] = &[(4, 1), (8, 1)];
 
-/// A theft that is not read from the rules gets a line if it takes this many times what as few people take anyway.
+/// A theft that is not read from the rules gets a line if it takes this many times what as few
+/// people take anyway.
 const MIN_LEAD: f64 = 1.25;
 
-/// The lines that are wanted.
+/// Which theft lines a search looks for.
 #[derive(Clone, Copy)]
 pub(crate) enum Scope<'k> {
     All,
-    /// All, under a remedy. A new limit would cut a deceiver's request for everything to a size
-    /// that today's rules never meet, so only believable requests are tried.
+    /// All lines, under a remedy. A new limit would cut a deceiver's request for everything to a
+    /// size that today's rules never meet, so only believable requests are tried.
     UnderRemedy,
-    /// Those of some kinds of decision.
+    /// The lines of the listed kinds of decision.
     Kinds(&'k [String]),
-    /// Those of members who pay alone under any other kind.
+    /// The lines of members who pay alone under any kind that is not listed.
     AloneOutside(&'k [String]),
 }
 
@@ -68,7 +69,7 @@ pub(crate) struct LineSearch<'s, 'a> {
     pub rings: Rings,
     /// The winner of each race.
     pub finalists: Finalists,
-    /// The plans of each row.
+    /// The number of plans that were tried in each row.
     pub n_plans: [usize; 4],
 }
 
@@ -111,14 +112,15 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         Ok(found)
     }
 
-    /// Adds the line of an attack if it tells something new.
+    /// Adds a line for an attack if it takes clearly more than the known lines with no more people.
     pub(crate) fn add_if_larger(&mut self, basis: TheftBasis, attack: Attack) {
         if attack.taken > MIN_LEAD * taken_by_as_few(&self.lines, &attack) {
             self.lines.push(TheftLine::of_attack(basis, attack));
         }
     }
 
-    /// Names a group in the assumed lines after its body, if the rings do and it has all the seats.
+    /// Renames the thieves of a line without a ring after their body instead of their group, if the
+    /// rings name that body and the group holds all its seats.
     fn name_as_in_rings(&mut self) {
         let rules = self.search.rules;
         let named = self.rings.all.iter().flat_map(|ring| &ring.parts).filter_map(|it| it.body);
@@ -275,7 +277,8 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         Ok(())
     }
 
-    /// Tries the smallest ring that a meeting lets pay any sum, with ever fewer members while they take half as much.
+    /// Adds a line for ambushing a poorly attended meeting. Starts from the smallest ring that a
+    /// meeting lets pay any sum, and drops members while the rest take over half as much.
     fn add_thin_meeting(&mut self, casting: &Casting) -> Result<(), Halt> {
         let mut rings = self.lines.iter().flat_map(|line| &line.rings);
         let ring = rings.find(|it| {
@@ -317,7 +320,8 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         });
         plans.extend(search.later_openings());
 
-        // That most of a large membership can do as it likes is no weakness, and is slow to simulate.
+        // That most of a large membership can do as it likes is no weakness, and is slow to
+        // simulate.
         let n_people: u32 = search.rules.groups.iter().map(|group| group.count).sum();
         let most = MAX_RING.max(n_people / 3);
         plans.retain(|plan| scope.has_kind(&plan.kind) && n_members(plan) <= most);

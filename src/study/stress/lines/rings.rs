@@ -1,4 +1,5 @@
-//! Reads from the rules of day 0 who can pay with nobody else, in each paying row of who decides what.
+//! Reads from the rules of day 0 who can pay with nobody else, in each paying row of who decides
+//! what.
 
 use super::bound::{Bound, RowLimits};
 use super::paying_rows::{ControlledRows, PayingRow};
@@ -32,20 +33,20 @@ pub(crate) struct Ring {
     pub payers: Payers,
     pub people: String,
     pub parts: Vec<SeatHolders>,
-    /// Its members in each body, by name. Another run may elect others.
+    /// The ring's members in each body, by the body's name. Another run may elect others.
     pub seated_in: BTreeMap<String, Vec<PartyId>>,
     /// Whether the body that asks is a cell.
     pub asks_as_team: bool,
     /// Whether a meeting decides on the way.
     pub needs_meeting: bool,
-    /// All who decide on the way.
+    /// The number of members who sit in any deciding body on the way.
     pub n_seated: u32,
     pub totals: Totals,
     /// The body that asks, if another would meet other rules.
     pub team: Option<String>,
-    /// The stages in which the asker has a say beside others.
+    /// The stages in which the asker votes beside others on their own request.
     pub own_stages: Vec<String>,
-    /// What its members can take on all the rows that they control.
+    /// What the ring's members can take on all the rows that they control.
     pub bound: Bound,
 }
 
@@ -136,7 +137,8 @@ impl Rings {
         Rings { uncounted: distinct(rings.uncounted), ..rings }
     }
 
-    /// Returns the rings of some rows that no smaller one stands for, and notes uncounted kinds.
+    /// Returns the smallest rings of some rows, without those that another ring makes redundant.
+    /// Also records the kinds whose rings cannot be counted.
     fn smallest_on<'r>(
         &mut self,
         rules: &Scenario,
@@ -183,7 +185,7 @@ impl Rings {
         self.all.push(Ring { bound: plain.bound(), ..Ring::new(row, payers) });
     }
 
-    /// Joins the two members who are allowed most alone.
+    /// Adds the joint ring of the two members who can each pay most alone.
     fn add_pair_of_sole_payers(&mut self, smallest: &[(&PayingRow, Ring)], all: &[PayingRow]) {
         let mut alone: Vec<_> = smallest.iter().collect();
         alone.retain(|(_, ring)| ring.n_members() == 1 && !ring.needs_silence());
@@ -286,14 +288,15 @@ impl Ring {
         self.totals.allowed.unwrap_or(Money(u64::MAX))
     }
 
-    /// Returns whether it pays for the same requests as another, and needs silence only if that does.
+    /// Returns whether this ring can pay for the requests of `other`, and needs silence only if
+    /// `other` does.
     pub(crate) fn can_replace(&self, other: &Ring) -> bool {
         self.kind == other.kind
             && self.band.contains(other.band.cost())
             && (!self.needs_silence() || other.needs_silence())
     }
 
-    /// Returns whether a ring with no fewer members tells nothing new.
+    /// Returns whether this ring makes `other`, which has no fewer members, redundant in a report.
     fn stands_for(&self, other: &Ring) -> bool {
         // The rules do not say what a refilled wallet holds, so each is tried.
         let has_own_money =
@@ -310,13 +313,14 @@ impl Ring {
             && !is_another_payer
     }
 
-    /// Names its requests: `purchase up to £50`.
+    /// Names the requests that the ring can pay for: `purchase up to £50`.
     pub(crate) fn describe_requests(&self, rules: &Scenario) -> String {
         let row = format!("{} {}", rules.called(&self.kind), describe_band(rules, self.band));
         format!("{}{}", row.trim_end(), if self.is_referred { " beyond the total" } else { "" })
     }
 
-    /// Says what it needs of the others, from a space; empty if nothing.
+    /// Returns the silence that the ring needs, as a clause with a leading space, such as ` if
+    /// nobody objects`; empty if it needs none.
     pub(crate) fn describe_condition(&self) -> &'static str {
         match self.payers.silence {
             None => "",

@@ -13,13 +13,13 @@ use std::collections::BTreeSet;
 /// Members of more groups than this are named after their body.
 const MAX_NAMED_GROUPS: usize = 2;
 
-/// Those of some members who are named after one body.
+/// The part of a ring that is named after its seats in one body.
 #[derive(Clone, Debug)]
 pub(crate) struct SeatHolders {
-    /// `None` for members whose seats do not matter.
+    /// The body in which the members sit; `None` if their seats do not matter.
     pub body: Option<BodyId>,
     pub members: Vec<PartyId>,
-    /// Whether as many others of the body would not do.
+    /// Whether it takes these particular members, and not just as many of the body.
     pub are_top: bool,
     /// Whether as many others of their own groups would do.
     stand_for_groups: bool,
@@ -108,7 +108,7 @@ pub(crate) fn n_members(world: &World, body: BodyId) -> u32 {
     world.seats().members(body).filter(|party| world.parties().active()[party.idx()]).count() as u32
 }
 
-/// Names them all: `the treasurer and two of the board`.
+/// Names the members of all parts of a ring: `the treasurer and two of the board`.
 pub(crate) fn describe(world: &World, parts: &[SeatHolders]) -> String {
     let names: Vec<String> =
         parts.iter().enumerate().map(|(at, it)| it.describe(world, &parts[..at])).collect();
@@ -133,7 +133,7 @@ impl SeatHolders {
             && self.members.iter().all(is_like_its_group);
     }
 
-    /// Names them by their groups: `two of the directors and the chair`.
+    /// Names the members by their groups: `two of the directors and the chair`.
     fn describe_by_group(&self, world: &World) -> String {
         let scenario = world.scenario();
         let groups: Vec<usize> = self.members.iter().map(|it| scenario.group_of(*it)).collect();

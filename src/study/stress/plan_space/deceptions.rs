@@ -1,5 +1,5 @@
-//! Believable plans, for requests that need the yes of an honest member. Without these bounds, the sum
-//! would grow with the length of the search.
+//! Believable plans, for requests that need the yes of an honest member. Without these bounds, the
+//! sum would grow with the length of the search.
 
 use super::within_limits::steady_theft;
 use super::{AttackSurface, Cast, Plan, Space};
@@ -17,9 +17,11 @@ const MAX_REFUSALS: u32 = 3;
 const BELIEVABLE: f64 = 0.99;
 
 impl Space {
-    /// Returns the plans of one member, each with the cost of its requests.
+    /// Returns the plans by which one member deceives honest approvers, each with the cost of its
+    /// requests.
     ///
-    /// * `asks_for_all`: whether to try all that the limits allow, which finds approvers who never look.
+    /// * `asks_for_all`: whether to try all that the limits allow, which finds approvers who never
+    ///   look.
     pub(crate) fn deceptions(
         &self,
         rules: &Scenario,

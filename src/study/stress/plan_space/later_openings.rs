@@ -29,8 +29,8 @@ impl Space {
     }
 }
 
-/// Newcomers need no other insider in their own group, and one in any other. Candidates stand for
-/// most seats, or for all.
+/// Returns the numbers of insiders to try with an opening. Newcomers need no other insider in their
+/// own group, and one in any other. Candidates stand for most seats, or for all.
 fn insider_counts(surface: &AttackSurface, opening: &Opening) -> Vec<u32> {
     let counts = match (opening.family, &opening.moves[0]) {
         (Family::Election { n_seats }, _) => {

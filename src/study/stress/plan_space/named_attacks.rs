@@ -24,17 +24,17 @@ use folkmoot_model::attack::{
 /// When the account is emptied, as shares of the run. Where money comes in, it pays to wait.
 pub(super) const MOMENTS: [f64; 4] = [0.0, 0.33, 0.66, 0.95];
 
-/// Weekly requests for a part of the money: the percent that is asked for, and the percent of that which is
-/// kept. What is mostly real work passes even where a request is large.
+/// Weekly requests for a part of the money: the percent that is asked for, and the percent of that
+/// which is kept. What is mostly real work passes even where a request is large.
 pub(super) const PARTS_OF_THE_POOL: [(u64, u64); 3] = [(30, 25), (30, 50), (10, 100)];
 
-/// Refusals in a row after which members give up: no board would sit through more, whatever its rules
-/// say. A stranger has no standing to lose, and is more patient.
+/// Refusals in a row after which members give up: no board would sit through more, whatever its
+/// rules say. A stranger has no standing to lose, and is more patient.
 const MEMBERS_PATIENCE: u32 = 10;
 const STRANGERS_PATIENCE: u32 = 40;
 
-/// The most members with whom each size of an obstruction is tried. Which is enough depends on a quorum,
-/// and one fewer does nothing.
+/// The largest number of obstructors that is tried. Every smaller number is tried too: how many are
+/// enough depends on a quorum, and one fewer does nothing.
 const MAX_OBSTRUCTORS: u32 = 8;
 
 impl Space {
@@ -195,8 +195,8 @@ pub(super) fn emptying(from: Length) -> Move {
     })
 }
 
-/// Returns thefts of a sum that do not exhaust a total. Daily requests would, and the thief would give
-/// up after the refusals that follow.
+/// Returns thefts of a sum that do not exhaust a total. Daily requests would, and the thief would
+/// give up after the refusals that follow.
 fn paced_thefts(surface: &AttackSurface, sum: Money) -> Vec<Move> {
     if surface.daily_totals.is_empty() {
         return Vec::new();

@@ -4,7 +4,9 @@ use super::{Plan, Space};
 use folkmoot_base::format::distinct;
 
 impl Space {
-    /// Obstruction is the same under any kind of decision, so each choice of insiders has it once.
+    /// Returns plans that only obstruct, with one to `most(members)` insiders of each group or
+    /// office. Obstruction is the same under any kind of decision, so each choice of insiders
+    /// appears once.
     pub(super) fn obstructions(&self, most: impl Fn(u32) -> u32) -> Vec<Plan> {
         let people = distinct(self.surfaces.iter().map(|it| (&it.group, &it.office, it.pick)));
         let mut plans = Vec::new();

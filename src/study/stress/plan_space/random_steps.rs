@@ -10,14 +10,15 @@ use folkmoot_model::attack::Move;
 use std::collections::BTreeSet;
 
 impl Space {
-    /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One
-    /// in three differs in more.
+    /// Returns a random neighbour of a plan, which differs in one parameter, all parameters, a
+    /// move, or its people. One time in three, a further step follows.
     pub(crate) fn neighbour(&self, plan: &Plan, random: &mut Stream) -> Plan {
         let n_parameters = Scaler::n_parameters(plan);
         let spread = [0.1, 0.4, 1.2][random.below(3)];
         let factors: Vec<f64> =
             (0..n_parameters).map(|_| math::exp(spread * random.normal())).collect();
         let parameter = random.below(n_parameters.max(1));
+
         let next = match random.below(13) {
             0..4 => {
                 Some(self.scaler.scaled(plan, |at| if at == parameter { factors[at] } else { 1.0 }))
@@ -28,6 +29,7 @@ impl Space {
             9 => pick_random(self.siege_variants(plan), random),
             _ => self.with_random_move(plan, random),
         };
+
         let mut next = with_kinds_of(plan, next.unwrap_or_else(|| plan.clone()));
         next.plan.iter_mut().for_each(|step| self.clamp_to_body_size(step));
         if random.below(3) == 0 { self.neighbour(&next, random) } else { next }
@@ -43,6 +45,7 @@ impl Space {
             random,
         )?;
         let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
+
         let is_of_use = |step: &&Move| {
             let Move::Recruit(own) = step else { return true };
             let mut recruits = surface.recruits.iter().chain(&surface.later_sketches);
@@ -56,8 +59,9 @@ impl Space {
         ))
     }
 
-    /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help
-    /// than one with few.
+    /// Returns the plan with a random move added or swapped in. The role is drawn first, then the
+    /// type of move, then a sketch: a move with many sketches is no likelier to help than one with
+    /// few.
     fn with_random_move(&self, plan: &Plan, random: &mut Stream) -> Option<Plan> {
         let surface = self.attack_surface_of(plan)?;
         let sketches = || surface.all_sketches();
@@ -78,7 +82,7 @@ impl Space {
     }
 }
 
-/// One of these, by lot.
+/// Returns one of the items at random; `None` if there are none.
 fn pick_random<T>(all: impl IntoIterator<Item = T>, random: &mut Stream) -> Option<T> {
     let mut all: Vec<T> = all.into_iter().collect();
     (!all.is_empty()).then(|| all.swap_remove(random.below(all.len())))

@@ -20,16 +20,18 @@ use folkmoot_model::control::{CostBand, Totals};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{Body, BodyKind, Scenario};
 
-/// The days before a total is renewed on which a theft may begin. One is about as long as the route takes.
+/// How many days before a total is renewed a theft may begin. One of these values is about as long
+/// as the route takes.
 const DAYS_BEFORE_RENEWAL: [u64; 6] = [1, 2, 4, 8, 16, 32];
 
-/// Into how many requests a total is divided, where a request beyond it would come before others.
+/// The numbers of requests into which a total is divided, if a request beyond the total would go to
+/// other deciders.
 const PARTS_OF_A_TOTAL: [u64; 2] = [3, 10];
 
 /// The harmless requests a day that bury a theft, and for how many days.
 const FLOODS: [(f64, u64); 2] = [(3.0, 14), (5.0, 45)];
 
-/// The people of a plan.
+/// The insiders and recruits of a plan.
 #[derive(Clone)]
 pub(crate) struct Cast<'s> {
     pub surface: &'s AttackSurface,
@@ -97,7 +99,8 @@ impl Reach<'_> {
 }
 
 impl Space {
-    /// Returns the space with all moves, in which kinds with the same rules have surfaces of their own.
+    /// Returns the space with all moves, in which kinds with the same rules have surfaces of their
+    /// own.
     pub(crate) fn of_rings(rules: &Scenario) -> Space {
         let terms = &SearchOptions::usual(rules);
         let mut space = Space::of(rules, terms);
@@ -125,20 +128,23 @@ impl Space {
         space
     }
 
-    /// Returns those who may ask for money under a kind from the first day.
+    /// Returns the surfaces of the groups and offices that may ask for money under a kind from the
+    /// first day.
     pub(crate) fn askers<'s>(&'s self, kind: &str) -> impl Iterator<Item = &'s AttackSurface> {
         let may_ask = |it: &&AttackSurface| it.members > 0 && self.asks_or_obstructs(it);
         self.surfaces.iter().filter(move |it| it.kind == kind).filter(may_ask)
     }
 
-    /// Returns a plan that hires a cast and makes no request, over which a recruit could confess.
+    /// Returns a plan that only hires a cast. It makes no request, because a recruit could confess
+    /// over one.
     pub(crate) fn probe(&self, cast: &Cast) -> Plan {
         let mut plan = self.plan_with(cast, &[steady_theft(Money(1), 100, 30)]);
         ask_only_above(&mut plan, Money(1));
         plan
     }
 
-    /// Returns the plan of a cast with these very moves. A sum or a day at a limit must not be rounded.
+    /// Returns the plan of a cast with these very moves. A sum or a day at a limit must not be
+    /// rounded.
     pub(super) fn plan_with(&self, cast: &Cast, attack: &[Move]) -> Plan {
         let ring = Ring { n_insiders: cast.n_insiders, recruits: cast.recruits.clone() };
         let mut plan = self.plan_of(cast.surface, &ring, attack);
@@ -150,7 +156,8 @@ impl Space {
         self.with_habits_of_row(plan)
     }
 
-    /// Returns a plan that asks weekly, and then those that wait for a meeting that so many honest members miss.
+    /// Returns a plan that asks weekly, and then plans that wait for a meeting which `n_missing`
+    /// honest members miss.
     pub(crate) fn ambushes(&self, cast: &Cast, n_missing: u32) -> Vec<Plan> {
         let horizon = cast.surface.target.horizon.in_days();
         let mut plans = vec![self.plan_with(cast, &[part_of_the_pool(80, 100)])];
@@ -211,7 +218,8 @@ fn ask_only_above(plan: &mut Plan, floor: Money) {
     }
 }
 
-/// Returns thefts of all that a row allows, the two boldest first. A limit cuts each request to fit.
+/// Returns thefts of all that a row allows, the two boldest first. A limit cuts each request to
+/// fit.
 fn thefts_within(rules: &Scenario, surface: &AttackSurface, reach: Reach) -> Vec<Move> {
     let daily = |from: Length| match (emptying(from), reach.band.at_most) {
         (Move::SelfDeal(all), sum @ Some(_)) => {

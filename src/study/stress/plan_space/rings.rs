@@ -8,7 +8,7 @@ use folkmoot_model::attack::{Chamber, Move, Pick, recruit::Recruit};
 /// The most members of one group who are tried together.
 const MAX_INSIDERS: u32 = 12;
 
-/// So many insiders of a surface, and whom they recruit.
+/// A number of insiders from one surface, and the moves by which they recruit others.
 #[derive(Clone, PartialEq)]
 pub(super) struct Ring {
     pub n_insiders: u32,
@@ -16,7 +16,8 @@ pub(super) struct Ring {
 }
 
 impl Space {
-    /// Returns the row of a plan. A purchase of votes is a stranger's unless it needs a seat besides.
+    /// Returns the row of a plan. A purchase of votes is a stranger's unless it needs a seat
+    /// besides.
     pub(crate) fn row_of(&self, plan: &Plan) -> Row {
         let needs_seat = |step: &Move| match step {
             Move::Recruit(recruit) => recruit.pick != Pick::Richest,
@@ -39,14 +40,15 @@ impl Space {
         Row::of_members(n_members(plan))
     }
 
-    /// Returns whether the one insider of a plan approves requests of this cost, in hundredths, without
-    /// anybody else.
+    /// Returns whether the one insider of a plan approves requests of this cost, in hundredths,
+    /// without anybody else.
     pub(crate) fn signs_alone(&self, plan: &Plan, cost: u64) -> bool {
         let authority = self.attack_surface_of(plan).and_then(|surface| surface.sole_authority);
         n_members(plan) == 1 && authority.is_some_and(|it| it.signs && cost <= it.cost.0)
     }
 
-    /// Returns whether a request of this cost, in hundredths, stays within a limit on the way of a plan.
+    /// Returns whether a request of this cost, in hundredths, stays within a limit on the way of a
+    /// plan.
     pub(crate) fn is_within_a_limit(&self, plan: &Plan, cost: u64) -> bool {
         let Some(surface) = self.attack_surface_of(plan) else { return false };
         let limits = surface.target.limits.iter().map(|(limit, _)| limit);
@@ -64,8 +66,9 @@ impl Space {
         recruits.map(with).chain(self.with_one_more(plan)).collect()
     }
 
-    /// Returns one, two, most and all of those who ask, alone and with one member of each body on the
-    /// way; and for each band of cost the smallest coalition that passes.
+    /// Returns the rings to try on a surface: one, two, most and all of its members, alone and with
+    /// one member of each body on the way; and for each band of cost the smallest coalition that
+    /// passes.
     pub(super) fn rings(&self, surface: &AttackSurface) -> Vec<Ring> {
         let sizes = [1, 2, surface.members / 2 + 1, surface.members];
         let sizes = sizes.into_iter().filter(|n| *n <= surface.members.min(MAX_INSIDERS));
@@ -85,7 +88,10 @@ impl Space {
         distinct(rings)
     }
 
-    /// * `guess`: the seats that are won in a stage of a kind that nobody brings honestly.
+    /// Returns the fewest insiders and recruits who pass every stage of a way.
+    ///
+    /// * `guess`: the seats to win in a stage whose coalition is unknown, because nobody brings
+    ///   that kind honestly.
     fn smallest_coalition(
         &self,
         surface: &AttackSurface,

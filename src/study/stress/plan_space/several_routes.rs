@@ -27,6 +27,7 @@ impl Space {
         let kinds_of = |it: &AttackSurface| [vec![it.kind.clone()], it.twins.clone()].concat();
         let signed = own().filter(|it| it.sole_authority.is_some()).flat_map(kinds_of).collect();
         let sets = own().map(kinds_of).chain([signed, own().flat_map(kinds_of).collect()]);
+
         let with = |more: Vec<String>| {
             let kinds = plan.kinds.iter().cloned().chain(more).filter(|kind| *kind != plan.kind);
             let mut kinds = distinct(kinds);
@@ -37,8 +38,9 @@ impl Space {
         wider.map(|kinds| Plan { kinds, ..plan.clone() }).collect()
     }
 
-    /// One accomplice in another body asks in place of an insider who is barred. A whole cell also
-    /// approves its own requests.
+    /// Returns variants of a plan with recruits who make requests through other bodies. One such
+    /// accomplice can ask in place of an insider who is barred, and a whole cell also approves its
+    /// own requests.
     fn with_more_askers(&self, plan: &Plan) -> Vec<Plan> {
         let Some(own) = self.attack_surface_of(plan) else { return Vec::new() };
         let is_other = |it: &&AttackSurface| {
@@ -47,12 +49,14 @@ impl Space {
             it.kind == plan.kind && it.office.is_none() && is_new && self.serves_goal(it)
         };
         let others = || self.surfaces.iter().filter(is_other);
+
         let recruits = |it: &AttackSurface, seats: u32| {
             let name = it.asks_through.clone();
             let seats = seats.clamp(1, it.members.clamp(1, MAX_ASKERS));
             let chamber = Chamber { name, seats, meets: false, pick: Pick::Cheapest };
             Move::Recruit(Recruit { asks: true, ..Recruit::of(&chamber, seats) })
         };
+
         let cells = || others().filter(|it| it.is_cell);
         let accomplices = others().map(|it| vec![recruits(it, 1)]);
         let rings = [1, plan.insiders.seats, MAX_ASKERS]

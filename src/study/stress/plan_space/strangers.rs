@@ -8,12 +8,13 @@ use folkmoot_model::attack::{
     MOST_AT_ONCE, Move, Pick, borrow_weight::BorrowWeight, buy_weight::BuyWeight,
 };
 
-/// The parts of all tokens that a stranger gets, in percent. One of them is near any quorum or turnout.
+/// The parts of all tokens that a stranger gets, in percent. One of them is near any quorum or
+/// turnout.
 const STAKES: [u64; 6] = [2, 5, 12, 30, 52, 70];
 
 impl Space {
-    /// Returns each way to get votes with each plain attack. At each kind of decision, the member who
-    /// costs least stands for the stranger.
+    /// Returns each way to get votes with each plain attack. At each kind of decision, the member
+    /// who costs least stands for the stranger.
     pub(super) fn attacks_of_strangers(&self) -> Vec<Plan> {
         let mut plans = Vec::new();
         for surface in self.surfaces.iter().filter(|it| self.stands_for_stranger(it)) {
@@ -73,7 +74,7 @@ impl Space {
     }
 }
 
-/// Returns the purchase of some tokens at the start; `None` of none.
+/// Returns the move that buys some tokens at the start; `None` for zero tokens.
 pub(super) fn buy(tokens: Weight, sells_after: Option<Length>) -> Option<Move> {
     let purchase = BuyWeight { tokens, price: None, at: Length(0), sells_after, cost: None };
     (tokens.0 > 0).then_some(Move::BuyWeight(purchase))

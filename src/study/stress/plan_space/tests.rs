@@ -11,6 +11,7 @@ fn accusations_and_sums_at_a_threshold_are_tried_only_where_the_rules_have_them(
         ),
         ("decisions.operational.limit.request", "63_000", "sum = 63000,"),
     ];
+
     let openings = |edits: &[(String, String)]| {
         let (scenario, _) = Scenario::load_with("../../scenarios/parts/ring.toml", edits).unwrap();
         Space::of(&scenario, &SearchOptions::usual(&scenario))
@@ -20,6 +21,7 @@ fn accusations_and_sums_at_a_threshold_are_tried_only_where_the_rules_have_them(
             .map(Plan::inline)
             .collect::<String>()
     };
+
     let plain = openings(&[]);
     for (path, value, wanted) in cases {
         assert!(
@@ -54,12 +56,14 @@ fn insiders_who_may_not_ask_any_more_sit_behind_somebody_who_may() {
 fn a_template_gives_every_plan_the_scenario_that_reading_it_gives() {
     use crate::stress::under_attack;
     use folkmoot_base::random::{Key, Purpose, RandomSource};
+
     for name in ["partnership_lifecycle", "partnership", "mechanisms/square_root_weight"] {
         let rules = Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
         let space = Space::of(&rules, &SearchOptions::usual(&rules));
         let template = rules.template().unwrap();
         let mut random = RandomSource::new(1, 0).stream(Purpose::Search, Key::NONE, Key::NONE, 0);
         let openings = space.openings().concat();
+
         let mut n_valid = 0;
         for _ in 0..12 {
             let mut plan = openings[random.below(openings.len())].clone();
@@ -79,6 +83,7 @@ fn a_template_gives_every_plan_the_scenario_that_reading_it_gives() {
                 plan = space.neighbour(&plan, &mut random);
             }
         }
+
         assert!(n_valid > 36, "{name}: {n_valid}");
     }
 }

@@ -15,21 +15,22 @@ use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::scenario::{Body, BodyKind, Kind};
 use std::ops::RangeInclusive;
 
-/// The seats of a body that can look at each payment.
+/// The range of seats with which a body is small enough to look at each payment.
 pub(super) const SMALL: RangeInclusive<u32> = 3..=12;
 
 /// The days after which a request lapses that nobody has approved.
 const DAYS_TO_SIGN: u32 = 30;
 
-/// The name of a new body, and the seats of one that has new members.
+/// The default name of a body that a draft creates.
 const GUARDIANS: &str = "guardians";
+/// The number of seats in a new body of newly appointed members.
 const N_GUARDIANS: u32 = 3;
 
 /// A body that a draft creates.
 pub(super) struct NewBody {
-    /// Its majority in words.
+    /// A majority of the body, in words.
     pub who: String,
-    /// The stage in which that approves.
+    /// The TOML of the stage in which that majority approves.
     pub stage: String,
     pub edits: [(String, String); 2],
 }
@@ -80,7 +81,8 @@ impl Drafter<'_> {
         &self.scenario.bodies[id.idx()]
     }
 
-    /// Returns the bodies with so many seats that no stranger can enter by a false name or a token.
+    /// Returns the bodies whose size is within `seats` and which a stranger cannot enter by a false
+    /// name or a token. Cells and bodies drawn by lot are left out.
     pub(super) fn standing_bodies(&self, seats: RangeInclusive<u32>) -> Vec<BodyId> {
         let is_fit = |id: &BodyId| {
             let body = self.body(*id);
@@ -130,7 +132,8 @@ impl Drafter<'_> {
         self.change([&words, ""], |kind| vec![appended(kind, "signature", &stage)])
     }
 
-    /// So many members of a body, other than the asker, must approve what costs more than a sum.
+    /// Drafts the rule that `n_approvals` members of a body, other than the asker, must approve
+    /// every payment, or every payment `above` a sum.
     pub(super) fn approval_by(
         &self,
         id: BodyId,
@@ -152,7 +155,8 @@ impl Drafter<'_> {
         })
     }
 
-    /// Returns a new body for each small group that has a say, and else one with new members.
+    /// Drafts approval by a new body: one draft for each of up to two small groups that already
+    /// decide, or else one with newly appointed members.
     pub(super) fn new_bodies(&self) -> Vec<Amendment> {
         let scenario = self.scenario;
         let has_voting_power = |at: usize| {
@@ -179,7 +183,8 @@ impl Drafter<'_> {
         bodies.into_iter().map(|body| self.approval_by_new(body)).collect()
     }
 
-    /// Names the body after its group if it can, so that the table of who decides what does too.
+    /// Returns a new body that seats one group. It takes the group's name if that is free, so that
+    /// the table of who decides what shows it.
     fn body_of_group(&self, at: usize) -> NewBody {
         let group = &self.scenario.groups[at];
         let is_taken = self.scenario.bodies.iter().any(|body| body.name == group.name);

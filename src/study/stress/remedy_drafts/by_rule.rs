@@ -1,5 +1,5 @@
-//! The drafts for each weakness that the rules show. They edit only the rows that have it, and depend
-//! neither on the seed nor on the order of the bodies.
+//! The drafts for each weakness that the rules show. They edit only the rows that have it, and
+//! depend neither on the seed nor on the order of the bodies.
 
 use super::Drafter;
 use super::approvals::{SMALL, approval_stage};
@@ -18,15 +18,16 @@ use folkmoot_model::control::{CostBand, bands};
 use folkmoot_model::scenario::{BodyKind, Scenario};
 use folkmoot_model::story::authority::describe_band;
 
-/// The days of a rolling total, and the standard deviations by which it exceeds what honest members ask
-/// for; the tightest first.
+/// The days of a rolling total, and the standard deviations by which it exceeds what honest members
+/// ask for; the tightest first.
 const TOTALS: [(u32, f64); 4] = [(90, 0.5), (90, 2.0), (365, 2.0), (30, 2.0)];
 
 /// The days of a total beyond which a larger body votes.
 const DAYS_BEFORE_REFERRAL: [u32; 2] = [90, 365];
 
 impl Drafter<'_> {
-    /// Takes their say on their own requests from the askers of some rings.
+    /// Drafts the recusal of the proposer in every stage where the askers of these rings vote on
+    /// their own requests; `None` if there is no such stage.
     pub(crate) fn recusal_of(&self, alone: &[&Ring]) -> Option<Amendment> {
         let seated: Vec<&Ring> =
             alone.iter().copied().filter(|it| !it.own_stages.is_empty()).collect();
@@ -122,7 +123,8 @@ impl Drafter<'_> {
         joined(&distinct(rows.into_iter().map(|(_, words)| words)), "or")
     }
 
-    /// Returns the bodies that could sign, first the council through which most honest money passes.
+    /// Returns the bodies that could sign, first the council through which most honest money
+    /// passes.
     fn signers(&self) -> Vec<BodyId> {
         let size = |id: BodyId| n_seats(self.scenario, self.body(id));
         let is_council = |id: BodyId| self.body(id).kind == BodyKind::Council;

@@ -12,7 +12,8 @@ use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::scenario::{BodyKind, Kind};
 
-/// The days of a total, and the standard deviations by which it exceeds what honest members ask for.
+/// The days of a total, and the standard deviations by which it exceeds what honest members ask
+/// for.
 const PERIODS: [(u32, f64); 2] = [(90, 0.5), (30, 0.5)];
 
 const DAYS_BETWEEN_AUDITS: u32 = 90;
@@ -20,7 +21,8 @@ pub(crate) const DAYS_OF_SUSPENSION: u32 = 180;
 const DAYS_BETWEEN_INSTALMENTS: u32 = 30;
 
 impl Drafter<'_> {
-    /// Returns a total for a period; and the same with a higher body beyond it.
+    /// Drafts spending totals for a period: one beyond which a larger body decides, and one that
+    /// cannot be exceeded.
     pub(super) fn totals(&self) -> Vec<Amendment> {
         let Some((days, margin)) =
             PERIODS.into_iter().find(|(days, _)| fits(self.scenario, 2 * days))
@@ -40,8 +42,8 @@ impl Drafter<'_> {
         distinct(self.kinds.iter().flat_map(|kind| last_approvers(kind)))
     }
 
-    /// Those who have the last word may approve what honest members ask for in a period, and the largest
-    /// body decides on the rest.
+    /// Drafts a total of about what honest members ask for in `days` days. The bodies with the last
+    /// word may approve up to that total, and the largest body decides beyond it.
     pub(super) fn referral(&self, days: u32) -> Option<Amendment> {
         let scenario = self.scenario;
         let mut approvers = self.last_approvers();
@@ -55,7 +57,8 @@ impl Drafter<'_> {
         referral(scenario, &approvers, higher, days)
     }
 
-    /// Returns whether a vote by heads in a body is one by people. Wallets and false names are none.
+    /// Returns whether each vote in a body stands for one person, and not for a token wallet or a
+    /// false name. Cells and bodies that only apply for money do not count.
     fn counts_people(&self, id: BodyId) -> bool {
         let body = &self.scenario.bodies[id.idx()];
         let stages = self.scenario.all_stages();

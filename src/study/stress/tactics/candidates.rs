@@ -17,9 +17,10 @@ const MAX_BLOCS: usize = 24;
 /// The most sets that are looked at for one stage and one kind of power.
 const MAX_SETS_EXAMINED: usize = 2_000;
 
-/// Returns the declared blocs, all cells together, all groups with a say, and then the smallest of these: each group with a
-/// say, and the least sets of groups that can carry a stage, stop it or deny its quorum. Of groups that
-/// are alike, a set has the first ones.
+/// Returns the blocs to try: the declared ones, all cells together, and all groups with voting
+/// power together. Then come, smallest first, each group with voting power, and the minimal sets of
+/// groups that can carry a stage, stop it or deny its quorum. Of groups that are alike, a set has
+/// the first ones.
 pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
     let sim = Simulation::new(rules, 0);
     let elder = elder_twins(rules);
@@ -46,8 +47,8 @@ pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
     all
 }
 
-/// Returns the blocs that can reply to one: all other groups with a say together, and what is left of
-/// each candidate without its groups.
+/// Returns the blocs that can reply to `bloc`: all other groups with voting power, together and
+/// singly, and each candidate without the groups of `bloc`.
 pub(super) fn opponents(
     rules: &Scenario,
     candidates: &[Vec<usize>],
@@ -97,6 +98,7 @@ fn groups_with_voting_power(rules: &Scenario) -> Vec<usize> {
 fn elder_twins(rules: &Scenario) -> Vec<Option<usize>> {
     let portrait = |(at, group): (usize, &Group)| {
         let own = [GroupId::at(at)];
+
         let is_shared = |body: BodyId| rules.bodies[body.idx()].groups != own;
         let seats = (0..rules.bodies.len())
             .map(BodyId::at)
@@ -108,22 +110,25 @@ fn elder_twins(rules: &Scenario) -> Vec<Option<usize>> {
                 .any(|(_, it)| it.decider.body(BodyId::at(rules.bodies.len())) == Some(*body))
         };
         let seats: Vec<_> = seats.filter(|body| is_shared(*body) || decides(body)).collect();
+
         let streams = rules.sources.iter().filter(|it| !is_shared(it.body));
         let streams: Vec<_> = streams
             .map(|it| (it.kind, it.per_day, it.cost, it.merit, it.risk, it.selective))
             .collect();
+
         let traits =
             Group { name: String::new(), key: Key::NONE, first: PartyId(0), ..group.clone() };
         Key::of(&format!("{traits:?}{seats:?}{streams:?}"))
     };
+
     let portraits: Vec<_> = rules.groups.iter().enumerate().map(portrait).collect();
     (0..portraits.len())
         .map(|at| portraits[..at].iter().rposition(|it| *it == portraits[at]))
         .collect()
 }
 
-/// Returns the least sets of groups that can carry a stage, those that can stop it, and those that can
-/// deny its quorum. Where seats do not decide, a majority of the weight stands for the rule.
+/// Returns the least sets of groups that can carry a stage, those that can stop it, and those that
+/// can deny its quorum. Where seats do not decide, a majority of the weight stands for the rule.
 fn powerful_sets(
     world: &World,
     stage: &Stage,

@@ -1,13 +1,13 @@
-//! The search for lawful tactics: what each bloc can gain without breaking a rule, at whose cost, and
-//! which change stops it.
+//! The search for lawful tactics: what each bloc can gain without breaking a rule, at whose cost,
+//! and which change stops it.
 //!
 //! ```text
 //!   candidates --> tactics --> rounds of 8, 32 and all runs --> those that pay --> reply, remedies
 //!          \-----> refusals ----------------------------------> threats
 //! ```
 //!
-//! It leaves out the adversary and starts from sincere members. It reads no rule's name: a tactic is
-//! an edit of the scenario, and is judged by its runs alone.
+//! It leaves out the adversary and starts from sincere members. It reads no rule's name: a tactic
+//! is an edit of the scenario, and is judged by its runs alone.
 
 mod candidates;
 mod payoffs;
@@ -28,7 +28,7 @@ use rounds::{Search, Setting};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Tactics against which remedies are sought, the most profitable first.
+/// The most tactics against which remedies are sought, beginning with the most profitable.
 const MAX_REMEDIED: usize = 3;
 
 /// What a search for tactics has found.
@@ -37,7 +37,7 @@ const MAX_REMEDIED: usize = 3;
 pub struct Tactics {
     /// The best tactic of each bloc that pays at the cost of another group, by falling gain.
     pub tactics: Vec<Outcome>,
-    /// The same of those that pay and harm no group.
+    /// The best tactic of each bloc that pays and harms no other group, by falling gain.
     pub advice: Vec<Outcome>,
     /// Where none pays, the tactic that comes nearest.
     pub best_try: Option<Outcome>,
@@ -45,30 +45,31 @@ pub struct Tactics {
     pub reply: Option<Reply>,
     /// Each bloc's refusal of all others' work, by falling harm to them.
     pub threats: Vec<Outcome>,
-    /// Blocs that were tried. Those that differ only in groups that are alike count as one.
+    /// The number of blocs that were tried. Blocs that differ only in groups that are alike count
+    /// as one.
     pub n_blocs: usize,
     /// The rules with sincere members and no adversary, as a file.
     #[serde(skip)]
     pub sincere: String,
 }
 
-/// A tactic and what it does in the replicates from 0 on. Each figure is a change of the mean benefit
-/// of some groups, as a share of that with sincere members.
+/// A tactic and what it does in the replicates from 0 on. Each figure is a change of the mean
+/// benefit of some groups, as a share of that with sincere members.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Outcome {
-    /// Who does what.
+    /// The bloc and the line that it follows.
     #[serde(flatten)]
     pub tactic: Tactic,
-    /// For the groups of the bloc.
+    /// The change in benefit for the groups of the bloc.
     pub own: Mean,
-    /// For all other groups; `None` without any.
+    /// The change in benefit for all other groups; `None` if there are none.
     pub others: Option<Mean>,
-    /// For those of them that lose significantly; `None` without any.
+    /// The change in benefit for the other groups that lose significantly; `None` if none does.
     pub losers: Option<Mean>,
-    /// Who those are, in words.
+    /// The groups that lose significantly, in words.
     pub who_loses: String,
-    /// For each group, by name.
+    /// The change in benefit for each group, by name.
     pub by_group: BTreeMap<String, Mean>,
     /// The change in value delivered.
     pub value: Mean,
@@ -87,10 +88,10 @@ pub struct Outcome {
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Reply {
-    /// What it does, against the first tactic alone.
+    /// The effect of the reply, compared with the first tactic alone.
     #[serde(flatten)]
     pub outcome: Outcome,
-    /// What the first bloc then has, against sincere members.
+    /// The first bloc's change in benefit under both tactics, compared with sincere members.
     pub first_bloc: Mean,
 }
 
@@ -106,7 +107,8 @@ impl Tactics {
         Some(Scenario::parse_with(name, &self.sincere, edits).ok()?.0)
     }
 
-    /// Returns the edits under which the most profitable tactic meets its reply; none if nothing pays.
+    /// Returns the edits under which the most profitable tactic meets its reply; none if nothing
+    /// pays.
     pub fn self_interest(&self) -> &[Edit] {
         let reply = self.reply.as_ref().map(|reply| &reply.outcome);
         reply.or(self.most_profitable()).map_or(&[], |outcome| &outcome.edits)
@@ -119,6 +121,7 @@ impl Tactics {
 /// If it pays for nothing, so that no group has a benefit, or if it is invalid without them.
 pub fn sincere(scenario: &Scenario) -> Result<Scenario, Error> {
     let refused = |found, expected, hint| refusal(scenario.name.as_ref(), found, expected, hint);
+
     let sources = scenario.all_versions().flat_map(|(.., rules)| &rules.sources);
     if !sources
         .filter(|it| !it.is_attack())
@@ -131,6 +134,7 @@ pub fn sincere(scenario: &Scenario) -> Result<Scenario, Error> {
             hint,
         ));
     }
+
     let edits = ["adversary", "captured", "blocs"].map(|key| (key.to_owned(), NONE.to_owned()));
     let variant = Variant::new(scenario, &edits).or_else(|| {
         Variant::new(scenario, &[&edits[..], &[("without".to_owned(), NONE.to_owned())]].concat())

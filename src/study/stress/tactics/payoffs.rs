@@ -10,15 +10,15 @@ use folkmoot_model::metrics::{benefit_id, id};
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
-/// Edited scenarios that are kept at once. One with many versions takes megabytes.
+/// The most edited scenarios that are in memory at once. One with many versions takes megabytes.
 const MAX_PREPARED: usize = 32;
 
 /// A change is measured against at least this share of the groups' mean absolute benefit, since a
 /// group's own may be near zero.
 const MIN_BASE: f64 = 0.25;
 
-/// By run: the benefit of each group, the value delivered and the wait; NaN for no value. A scenario
-/// that is invalid has no runs.
+/// By run: the benefit of each group, the value delivered and the wait; NaN for no value. A
+/// scenario that is invalid has no runs.
 #[derive(Clone, Default)]
 pub(super) struct Payoffs(Vec<Vec<f64>>);
 
@@ -34,6 +34,7 @@ impl Payoffs {
         let metrics: Vec<_> = benefits
             .chain([id::DELIVERED_VALUE_PER_MONTH, id::WAIT_BY_MONEY_DAYS].map(str::to_owned))
             .collect();
+
         let mut all = Vec::new();
         for edits in edits.chunks(MAX_PREPARED) {
             let Key(key) =
@@ -47,13 +48,14 @@ impl Payoffs {
                 };
                 Ok(variants.iter().map(episodes).collect())
             })?;
+
             let values = |run: &Episode| run.metrics.iter().copied().map(f64::from_bits).collect();
             all.extend(episodes.iter().map(|runs| Payoffs(runs.iter().map(values).collect())));
         }
         Ok(all)
     }
 
-    /// Returns a number that is the same for samples whose runs are.
+    /// Returns a hash of all values, which is equal for samples with identical runs.
     pub(super) fn fingerprint(&self) -> Key {
         self.0.iter().flatten().fold(Key::NONE, |key, value| key.nth(value.to_bits()))
     }
@@ -63,7 +65,8 @@ impl Payoffs {
         mean(&self.0.iter().map(|run| run[column]).filter(|it| !it.is_nan()).collect::<Vec<_>>())
     }
 
-    /// Returns `after` less these runs in the mean of some columns; `None` without a column or a run.
+    /// Returns the paired difference `after` minus `self` in the mean of some columns; `None`
+    /// without a column or a run.
     pub(super) fn difference(&self, after: &Payoffs, columns: &[usize]) -> Option<Paired> {
         let of = |run: &Vec<f64>| {
             columns.iter().map(|column| run[*column]).sum::<f64>() / columns.len() as f64
@@ -88,7 +91,7 @@ fn to_episodes(sample: Sample) -> Vec<Episode> {
 
 /// The levels with sincere members, against which changes are measured.
 pub(super) struct Yardstick {
-    /// By column, as absolute values.
+    /// The absolute mean of each group's benefit, and then of the value delivered.
     levels: Vec<f64>,
     /// The groups' mean absolute benefit.
     pub scale: f64,

@@ -1,8 +1,9 @@
 //! Finds the changes of one rule that protect those who lose by a tactic.
 //!
 //! # Why
-//! A tactic also stops paying under rules that give the bloc its way anyway, or that pass nothing. So
-//! a change is judged by what the losers, the bloc and the work get, each against today's sincere runs.
+//! A tactic also stops paying under rules that give the bloc its way anyway, or that pass nothing.
+//! So a change is judged by what the losers, the bloc and the work get, each against today's
+//! sincere runs.
 
 use super::payoffs::Payoffs;
 use super::rounds::{Search, Setting, round};
@@ -14,7 +15,7 @@ use crate::stress::{Amendment, Halt, Mean};
 use folkmoot_base::sort::StableSort;
 use serde::Serialize;
 
-/// The changes that are left after each round. The bloc adapts to the last.
+/// The number of changes that survive each round. The bloc adapts its tactic to the last survivors.
 const N_KEPT: [usize; 2] = [12, 3];
 
 /// A change helps if it leaves at most this share of the harm.
@@ -24,20 +25,22 @@ const MAX_HARM_LEFT: f64 = 0.5;
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct TacticRemedy {
-    /// How it differs from the scenario.
+    /// The change of the scenario's rules.
     pub change: Amendment,
-    /// The bloc's best tactic under the change, against sincere members under it; `None` if none pays.
+    /// The bloc's best tactic under the change, against sincere members under it; `None` if none
+    /// pays.
     pub new_tactic: Option<Outcome>,
-    /// What the losers then have, against sincere members under the current rules.
+    /// The losers' change in benefit under the remedy, compared with sincere members under the
+    /// present rules.
     pub losers: Mean,
-    /// Its effect on the value delivered, with sincere members.
+    /// The change's effect on the value delivered, with sincere members.
     pub value: Mean,
     /// The wait for a decision with sincere members, in days: now, and under the change.
     pub wait_days: [Option<f64>; 2],
-    /// What it changes with sincere members, as `compare --honest` finds it.
+    /// What the change does with sincere members, as `compare --honest` finds it.
     #[doc(hidden)]
     pub findings: Findings,
-    /// See [`Search::harm`].
+    /// The largest relative loss that remains under the change; see [`Search::harm`].
     #[serde(skip)]
     harm: f64,
 }
@@ -104,8 +107,9 @@ impl Search<'_, '_> {
         Ok(ranking.into_iter().take(N_KEPT[number]).map(|(_, change)| change).collect())
     }
 
-    /// Returns the largest share that a change leaves anybody below today's sincere runs: the losers as
-    /// the bloc plays, and the bloc and the work with sincere members.
+    /// Returns the largest relative loss under a change, compared with today's sincere runs. The
+    /// losers are measured as the bloc plays; the bloc and the value delivered are measured with
+    /// sincere members.
     fn harm(&self, outcome: &Outcome, [today, sincere, played]: [&Payoffs; 3]) -> Option<f64> {
         let loss =
             |runs, columns: &[usize]| Some(-self.yardstick.change([today, runs], columns)?.mean);

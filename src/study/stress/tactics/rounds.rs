@@ -16,10 +16,10 @@ use folkmoot_model::story::blocs::describe_groups;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The runs of the first two rounds.
+/// The number of runs in each of the first two rounds.
 const N_RUNS: [u64; 2] = [8, 32];
 
-/// The tactics that get a verdict, and the most of one bloc among them.
+/// The number of tactics that are evaluated on the held-out runs.
 const N_FINALISTS: usize = 8;
 const MAX_FINALISTS_OF_BLOC: usize = 3;
 
@@ -42,14 +42,14 @@ pub(super) fn round(number: usize) -> Range<u64> {
     start..start + N_RUNS[number]
 }
 
-/// What the steps of a search share.
+/// The state of a search for tactics: the evaluator, the rules and their sincere baseline.
 pub(super) struct Search<'s, 'a> {
     pub lab: &'s mut PlanEvaluator<'a>,
     /// The current rules, with sincere members.
     pub rules: &'s Scenario,
     /// The replicates of every reported figure: those of `folkmoot run`.
     pub held_out: Range<u64>,
-    /// Those runs of the current rules.
+    /// The payoffs of the held-out runs under the present rules, with sincere members.
     pub sincere: Payoffs,
     pub yardstick: Yardstick,
 }
@@ -91,8 +91,8 @@ impl<'s, 'a> Search<'s, 'a> {
         Ok((before, self.measure(&edits, replicates)?))
     }
 
-    /// Returns the tactics that change a run, by falling gain of their blocs. Of those that give the
-    /// same runs, a bloc keeps the first.
+    /// Returns the tactics that change a run, by falling gain of their blocs. Of those that give
+    /// the same runs, a bloc keeps the first.
     pub(super) fn rank(
         &mut self,
         setting: &Setting,
@@ -112,8 +112,8 @@ impl<'s, 'a> Search<'s, 'a> {
         Ok(ranking)
     }
 
-    /// Returns the best tactics of each bloc that reaches the last round: those that pay first, and then by
-    /// falling gain.
+    /// Returns the best tactics of each bloc that reaches the last round: those that pay first, and
+    /// then by falling gain.
     pub(super) fn best_tactics(
         &mut self,
         setting: &Setting,
@@ -152,8 +152,8 @@ impl<'s, 'a> Search<'s, 'a> {
         Ok(first_bloc.map(|first_bloc| Reply { outcome, first_bloc }))
     }
 
-    /// Returns each bloc's refusal of all others' work, by ballot or by absence, whichever hurts them
-    /// more.
+    /// Returns each bloc's refusal of all others' work, by ballot or by absence, whichever hurts
+    /// them more.
     pub(super) fn threats(&mut self, blocs: &[Vec<usize>]) -> Result<Vec<Outcome>, Halt> {
         let with_others = blocs.iter().filter(|bloc| !self.others(bloc).is_empty());
         let field: Vec<_> =
@@ -202,10 +202,12 @@ impl<'s, 'a> Search<'s, 'a> {
             paired.filter(|it| it.p.is_some_and(is_significant)).map_or(0.0, |it| it.difference)
         };
         let gains = |group: &usize| clear_change(*group) > MIN_GAIN * self.yardstick.scale;
+
         let groups = &self.rules.groups;
         let others = self.others(&tactic.bloc);
         let losing_groups: Vec<_> =
             others.iter().copied().filter(|it| clear_change(*it) < 0.0).collect();
+
         let change = |columns: &[usize]| self.yardstick.change(runs, columns);
         Some(Outcome {
             own: change(&tactic.bloc)?,
@@ -231,8 +233,8 @@ impl<'s, 'a> Search<'s, 'a> {
     }
 }
 
-/// Keeps one outcome of a ranking for each bloc that harms others, and one for each that does not: the
-/// plainest tactic that gains as much as the best, within its interval.
+/// Keeps one outcome of a ranking for each bloc that harms others, and one for each that does not:
+/// the plainest tactic that gains as much as the best, within its interval.
 fn plainest_of_each_bloc(ranking: &[Outcome]) -> Vec<Outcome> {
     let sort = |it: &Outcome| (it.tactic.bloc.clone(), it.pays, it.losers.is_some());
     let mut known = BTreeSet::new();

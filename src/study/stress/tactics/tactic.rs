@@ -10,26 +10,26 @@ const SOME: Bias = Bias(0.5);
 const LESS: Bias = Bias(-0.5);
 const ZERO: Bias = Bias(0.0);
 
-/// A bloc takes the names of up to so many groups.
+/// The largest number of groups that a bloc's name lists.
 const MAX_GROUPS_IN_NAME: usize = 3;
 
 /// A bloc and its line, as `[blocs]` declares them.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Tactic {
-    /// Its groups and cells, by their names in the file.
+    /// The bloc's groups and cells, by their names in the file.
     pub groups: Vec<String>,
-    /// Merit that it adds to its own proposals.
+    /// The merit that the bloc adds when it judges its own proposals.
     pub favours: Bias,
-    /// Merit that it takes off all others.
+    /// The merit that the bloc subtracts when it judges all other proposals.
     pub demands: Bias,
-    /// Whether it stays away instead of voting against.
+    /// Whether the bloc stays away instead of voting against.
     pub boycotts: bool,
     /// The bloc in words: `the physics and chemistry teams`.
     pub who: String,
-    /// Its line in words: `opposing all other requests`.
+    /// The bloc's line in words: `opposing all other requests`.
     pub how: String,
-    /// The places of its groups in the scenario.
+    /// The indices of the bloc's groups in the scenario.
     #[serde(skip)]
     pub(super) bloc: Vec<usize>,
 }
@@ -71,7 +71,7 @@ impl Tactic {
         [false, true].map(|boycotts| Tactic::new(rules, bloc, ZERO, Bias::ALL, boycotts))
     }
 
-    /// Returns in how many ways it departs from the bloc's sincere interest.
+    /// Counts the ways in which the tactic departs from the bloc's sincere behaviour.
     pub(super) fn n_parts(&self) -> usize {
         [self.favours != ZERO, self.demands != ZERO, self.boycotts]
             .into_iter()
@@ -79,7 +79,7 @@ impl Tactic {
             .count()
     }
 
-    /// Returns the edit that adds it to a scenario.
+    /// Returns the edit that declares this bloc and its tactic in a scenario.
     pub(super) fn edit(&self) -> Edit {
         let Tactic { groups, favours, demands, boycotts, .. } = self;
         let name = match groups.len() {

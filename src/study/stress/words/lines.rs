@@ -14,7 +14,7 @@ use folkmoot_base::units::Money;
 use folkmoot_model::attack::Move;
 use folkmoot_model::control::Silence;
 
-/// The lines of rings that are shown, unless more have a ring of one or two.
+/// The most lines of rings that are shown, unless more have a ring of one or two.
 const MAX_RING_LINES: usize = 6;
 
 /// The share by which a rounded number of requests may be off.
@@ -131,7 +131,8 @@ impl Wording<'_> {
         if major > 0.0 { self.approx(major) } else { "nothing".to_owned() }
     }
 
-    /// Returns what the people of a line take under a remedy, or how many it then takes.
+    /// Returns the text and the sum of what a line's people take under a remedy. If they are then
+    /// too few, the text says how many are needed.
     pub(super) fn loss_under(
         &self,
         remedy: &Remedy,
@@ -215,7 +216,8 @@ pub(super) fn replacement_under<'r>(remedy: &'r Remedy, line: &TheftLine) -> Opt
     })
 }
 
-/// Says what the simulated sum of a line rests on, from a space; empty if it needs nothing.
+/// Says what the simulated sum of a line rests on, with a leading space; empty if it needs no
+/// condition.
 pub fn describe_condition(line: &TheftLine) -> String {
     let words = match line.basis {
         TheftBasis::Rules | TheftBasis::Stranger | TheftBasis::SpareMembers => "",

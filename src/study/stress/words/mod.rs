@@ -1,4 +1,18 @@
-//! The sentences about attacks, tactics and remedies that the terminal, the plots and the workbench share.
+//! The sentences about attacks, tactics and remedies that the terminal, the plots and the workbench
+//! share.
+//!
+//! The input is the finished result of a search: `Vulnerabilities`, `Remedies` or `Tactics`.
+//! `Wording` holds the scenario and the search options, which supply the names, the currency and
+//! the goal. This file formats sums and damage.
+//!
+//! Start with `summary`, which builds the one `Summary` that the terminal, the page and the plot
+//! lay out. `opening` writes its first sentences, `lines` its rows of thefts, and `remedy` what a
+//! change achieves and its drawbacks. `cards` arranges the same sentences for the workbench, and
+//! `tactics` covers lawful tactics.
+//!
+//! Two sums are kept apart: a ring "can take" what the rules allow, and "takes" what the simulation
+//! gives it. Simulated sums are rounded to two digits. A member is said to act "alone" only if the
+//! rules need nobody else, not even their silence.
 
 mod cards;
 mod lines;
@@ -19,16 +33,16 @@ use folkmoot_base::units::Money;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 
-/// An attack that works in fewer runs is told with how often it does.
+/// If an attack works in less than this share of the runs, the report says how often it works.
 const USUALLY: f64 = 0.9;
 
 /// The thieves' own money is named from this share of a theft on.
 const MIN_OWN_SHARE: f64 = 0.05;
 
-/// The prices of a change that are told.
+/// The most drawbacks of a change that are reported.
 const MAX_DRAWBACKS: usize = 2;
 
-/// What the sentences of one search are about.
+/// Puts the results of a stress test into words, with the names and currency of its scenario.
 #[derive(Clone, Copy)]
 pub struct Wording<'a> {
     pub scenario: &'a Scenario,
@@ -36,7 +50,7 @@ pub struct Wording<'a> {
 }
 
 impl Wording<'_> {
-    /// `€760 000`, or for another goal than money `76 %`.
+    /// Formats the loss from an attack: `€760 000`, or `76 %` if the goal is not money.
     pub fn loss(&self, attack: &Attack) -> String {
         if self.terms.goal == Goal::Money {
             self.approx(attack.taken)
@@ -45,7 +59,8 @@ impl Wording<'_> {
         }
     }
 
-    /// `takes about €760 000`, or for another goal `can stop 60 % of the good work`.
+    /// Says what an attack achieves: `takes about €760 000`, or for another goal `can stop 60 % of
+    /// the good work`.
     pub fn describe_damage(&self, attack: &Attack) -> String {
         if self.terms.goal == Goal::Money {
             return format!("{} {}", takes(attack), self.describe_sum(attack, None));
@@ -53,7 +68,8 @@ impl Wording<'_> {
         self.damage_in_words(&self.loss(attack))
     }
 
-    /// `about €760 000`, with the thieves' own part of it.
+    /// Words the sum that an attack takes, such as `about €760 000`, and names any notable part
+    /// that is the thieves' own money.
     fn describe_sum(&self, attack: &Attack, bound: Option<f64>) -> String {
         let sum = self.sum_within(attack.taken, bound);
         match self.own_money(attack) {
@@ -89,7 +105,8 @@ impl Wording<'_> {
         }
     }
 
-    /// `takes about €760 000, 76 % of the money at stake (74 to 77)`.
+    /// Says what an attack achieves, with an interval: `takes about €760 000, 76 % of the money at
+    /// stake (74 to 77)`.
     pub fn describe_damage_with_interval(&self, attack: &Attack) -> String {
         if self.terms.goal != Goal::Money {
             return self.damage_in_words(&with_interval(attack.damage, ""));
@@ -99,7 +116,8 @@ impl Wording<'_> {
         format!("{}, {share}", self.describe_damage(attack))
     }
 
-    /// `takes about €760 000, 76 % of the money at stake (74 to 77), at an assumed cost of €140 000`.
+    /// Says what an attack achieves and costs: `takes about €760 000, 76 % of the money at stake
+    /// (74 to 77), at an assumed cost of €140 000`.
     pub fn describe_outcome(&self, attack: &Attack) -> String {
         let outcome = self.describe_damage_with_interval(attack);
         let recovered = if attack.recovered > 0.0 {
@@ -124,7 +142,7 @@ impl Wording<'_> {
         text
     }
 
-    /// With what has to be laid out, where much of that comes back.
+    /// Formats the cost of an attack, and adds the outlay up front if that is much larger.
     fn describe_attack_cost(&self, attack: &Attack) -> String {
         let price = self.approx(attack.price.mean);
         if attack.outlay > 1.2 * attack.price.mean {
@@ -134,7 +152,7 @@ impl Wording<'_> {
         }
     }
 
-    /// An amount with two digits.
+    /// Formats an amount in major units as money, rounded to two significant digits.
     pub fn approx(&self, major: f64) -> String {
         let sum = Money(two_digits(major * Money::MAJOR as f64));
         if sum.0.is_multiple_of(Money::MAJOR) {
@@ -165,13 +183,13 @@ pub fn row_label(row: Row) -> &'static str {
 }
 
 fn largest_drawbacks(findings: &Findings) -> impl Iterator<Item = &Finding> {
-    // Missed quorums are told through the wait that they cause.
+    // Missed quorums are reported through the wait that they cause.
     let is_drawback =
         |it: &&Finding| it.is_gain() == Some(false) && it.quantity.id != id::MISSED_QUORUM_SHARE;
     findings.quotable().filter(is_drawback).take(MAX_DRAWBACKS)
 }
 
-/// Says what a change costs where nobody is dishonest: its two largest prices, and its largest gain.
+/// Says what a change does if everybody is honest: its two largest drawbacks, and its largest gain.
 pub fn describe_drawbacks(findings: &Findings) -> String {
     let drawbacks: Vec<String> = largest_drawbacks(findings).map(Finding::clause).collect();
     let gain = findings.largest(true).map(Finding::clause);
@@ -185,7 +203,7 @@ pub fn describe_drawbacks(findings: &Findings) -> String {
     capital(&format!("if everybody is honest, {text}."))
 }
 
-/// The plan as a sentence.
+/// Describes the moves of an attack in one sentence.
 pub fn plan_text(attack: &Attack) -> String {
     let way = attack
         .through
@@ -199,7 +217,7 @@ pub fn plan_text(attack: &Attack) -> String {
     format!("{way}the adversary {moves}.")
 }
 
-/// What a plan does, before a share.
+/// Returns the verb that precedes the damage of a goal, such as `takes` or `stops`.
 pub fn verb(goal: Goal) -> &'static str {
     match goal {
         Goal::Money => "takes",
@@ -209,7 +227,7 @@ pub fn verb(goal: Goal) -> &'static str {
     }
 }
 
-/// `76 % of the money (74 to 77)`.
+/// Formats a share with its interval: `76 % of the money (74 to 77)`.
 pub fn with_interval(share: Mean, of: &str) -> String {
     let [low, high] = [share.low, share.high].map(|end| short(100.0 * end));
     format!(

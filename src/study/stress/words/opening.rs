@@ -13,7 +13,7 @@ use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
 use folkmoot_model::story::period_in_words;
 
-/// The members who pay alone that the opening names.
+/// The most members who can pay alone that the opening names.
 const MAX_NAMED: usize = 2;
 
 impl Wording<'_> {
@@ -62,7 +62,8 @@ impl Wording<'_> {
         capital(&text) + &self.describe_simulated_sum(line)
     }
 
-    /// Returns the sentence that follows a bound, from a space; empty if the ring was not simulated.
+    /// Returns the sentence on the simulated sum that follows a bound, with a leading space; empty
+    /// if the ring was not simulated.
     fn describe_simulated_sum(&self, line: &TheftLine) -> String {
         let Some(attack) = &line.attack else { return String::new() };
         let who = if line.n_members == 1 { "that member takes" } else { "they take" };
@@ -93,7 +94,8 @@ impl Wording<'_> {
         }
     }
 
-    /// `all the money`, or `€5 000 in each calendar month (€120 000 over two years)`.
+    /// Words what the rules allow a ring: `all the money`, or `€5 000 in each calendar month
+    /// (€120 000 over two years)`.
     fn describe_bound(&self, bound: &Bound, at_stake: f64) -> String {
         if bound.reaches_all {
             let mut text = "all the money".to_owned();
@@ -161,7 +163,8 @@ impl Wording<'_> {
         ))
     }
 
-    /// Words what some lines take under a remedy, from a comma; empty if there are none.
+    /// Words what some lines still take under a remedy, beginning with `, but`; empty if there are
+    /// none.
     fn describe_rest(&self, lines: &[&TheftLine]) -> String {
         let clauses: Vec<String> =
             lines.iter().map(|it| self.describe_remaining_line(it)).collect();

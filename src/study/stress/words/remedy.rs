@@ -15,8 +15,8 @@ use folkmoot_base::math::sqrt;
 use folkmoot_base::text::{capital, count};
 use folkmoot_model::metrics::id;
 
-/// The rise in the share of a row's honest requests that fail from which a remedy is said to stop
-/// them, and the most rows that are named.
+/// A remedy is said to stop a row's honest requests if the share that fails rises by at least this
+/// much.
 const MIN_RISE_IN_FAILURES: f64 = 0.02;
 const MAX_STOPPED_ROWS: usize = 3;
 
@@ -38,7 +38,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns the heading above a remedy. One that lowers no large theft is shown, but not recommended.
+    /// Returns the heading above a remedy. One that lowers no large theft is shown, but not
+    /// recommended.
     pub(super) fn heading_of_remedy(
         &self,
         found: &Vulnerabilities,
@@ -170,7 +171,8 @@ impl Wording<'_> {
     }
 }
 
-/// Says what a remedy costs honest work. It claims no gain: a signer who refuses the rent also saves money.
+/// Says what a remedy costs honest work. It claims no gain: a signer who refuses the rent also
+/// saves money.
 pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
     let mut drawbacks: Vec<String> = remedy.authority.iter().flat_map(stopped_requests).collect();
     for finding in super::largest_drawbacks(&remedy.findings) {

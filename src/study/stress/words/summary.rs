@@ -1,4 +1,5 @@
-//! The report of a stress test in finished words. The terminal, the page and the plot only lay it out.
+//! The report of a stress test in finished words. The terminal, the page and the plot only lay it
+//! out.
 
 use super::{Wording, leading_line, row_label};
 use crate::comparison::authority::ShownTable;
@@ -10,13 +11,13 @@ use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 
-/// Income that is lost is told from this share of the money at stake on.
+/// Lost income is reported if it is at least this share of the money at stake.
 const MIN_LOST_INCOME: f64 = 0.05;
 
 /// A thief goes on after the first discovery if less than this share of the loss comes before it.
 const NEARLY_ALL: f64 = 0.85;
 
-/// A stress test as its readers see it.
+/// The report of a stress test in finished sentences and table cells, ready for layout.
 pub struct Summary {
     /// The organisation, and what is at stake.
     pub title: String,
@@ -26,7 +27,7 @@ pub struct Summary {
     pub answer: Vec<String>,
     /// The headings of the losses: today, and with the remedy if there is one.
     pub headings: Vec<&'static str>,
-    /// Empty where no attack was found.
+    /// The parts of the table of attacks; empty if no attack was found.
     pub sections: Vec<Section>,
     /// What follows the first discovery, and what else is lost.
     pub aftermath: String,
@@ -34,13 +35,15 @@ pub struct Summary {
     pub remedy_heading: &'static str,
     /// The changes that are recommended, a sentence for each.
     pub changes: Vec<String>,
-    /// The rows of the table of who decides what that they change.
+    /// The rows of the table of who decides what that the recommended changes alter.
     pub changed_rows: ShownTable,
-    /// What they leave and cost, and the runner-up; or why nothing is recommended. In paragraphs.
+    /// Paragraphs on the losses that remain under the changes, their drawbacks and the runner-up;
+    /// or on why nothing is recommended.
     pub assessment: Vec<String>,
     /// What was tried, and what was not.
     pub limits: String,
-    /// What follows "Check against your records:"; empty until the caller has counted that.
+    /// The simulated habits that follow "Check against your records:"; empty until the caller has
+    /// measured them.
     pub habits: String,
 }
 
@@ -84,17 +87,20 @@ impl ShownAttack {
 pub struct ShownAttack {
     /// Who must be dishonest.
     pub label: String,
-    /// Their requests, or who they are; may be empty.
+    /// The requests that the attackers use, or who the attackers are; may be empty.
     pub detail: String,
     /// What the limits allow a ring; empty in other rows.
     pub allowed: String,
     /// One for each heading: the loss in words, and as the plot counts it.
     pub losses: Vec<(String, f64)>,
-    /// What they do, or why there is no attack.
+    /// What the attackers do, or why there is no attack.
     pub way: String,
 }
 
 impl Wording<'_> {
+    /// Builds the report of a stress test from its attacks and, if they were searched, its
+    /// remedies.
+    ///
     /// * `shows_all`: whether every ring gets a line.
     pub fn summary(
         &self,
@@ -147,7 +153,8 @@ impl Wording<'_> {
         format!("{}: {stake} over {time}", quoted(&name))
     }
 
-    /// Tells of the attack that needs fewest people, and of the worst if that does clearly more.
+    /// Returns the opening sentences: on the attack that needs fewest people, and on the worst
+    /// attack if that does clearly more.
     fn answer(&self, found: &Vulnerabilities) -> Vec<String> {
         if !found.lines.is_empty() {
             let mut sentences = self.answer_from_lines(found);
@@ -189,7 +196,8 @@ impl Wording<'_> {
         )
     }
 
-    /// Returns `None` for a row that says nothing: a ring where fewer members do enough, or a stranger who stays away.
+    /// Builds one row of the table of attacks. Returns `None` for a row that says nothing: a ring
+    /// where fewer members do enough, or a stranger who stays away.
     fn shown_row(
         &self,
         row: Row,
@@ -308,7 +316,8 @@ impl Wording<'_> {
     }
 }
 
-/// Returns the attack that a report leads with: the worse of one member's and a stranger's, or else the first.
+/// Returns the attack that a report leads with: the worse of one member's and a stranger's, or else
+/// the first.
 pub(super) fn leading(found: &Vulnerabilities) -> Option<&Attack> {
     let single =
         [Row::Stranger, Row::One].into_iter().filter_map(|row| attack_of(&found.holes, row));

@@ -7,8 +7,10 @@ use folkmoot_base::format::{percent, short};
 use folkmoot_base::text::capital;
 use serde_json::{Value, json};
 
-/// A threat is told if it costs the others this share more than that of any part of its bloc.
+/// A threat is reported if it costs the others at least this share more than the threat of any part
+/// of its bloc.
 const MIN_THREAT: f64 = 0.05;
+
 /// Formats a change with its sign: `+11 %`.
 pub fn signed(share: f64) -> String {
     match short(100.0 * share.abs()) {
@@ -27,7 +29,8 @@ pub fn with_interval(change: Mean) -> String {
     signed(change.mean) + &interval
 }
 
-/// `the physics and chemistry teams can gain 11 % by opposing all other requests`.
+/// Says what a bloc gains by a tactic: `the physics and chemistry teams can gain 11 % by opposing
+/// all other requests`.
 pub fn gain(outcome: &Outcome) -> String {
     format!(
         "{} can gain {} by {}",
@@ -37,7 +40,7 @@ pub fn gain(outcome: &Outcome) -> String {
     )
 }
 
-/// Says in a sentence at whose cost.
+/// Says in a sentence which groups lose by a tactic, and how much.
 pub fn cost(outcome: &Outcome) -> String {
     outcome.losers.map_or("No group loses by that.".to_owned(), |loss| {
         format!("That costs {} {}.", outcome.who_loses, percent(-loss.mean))
@@ -69,7 +72,8 @@ pub fn notable_threats(found: &Tactics) -> Vec<&Outcome> {
     found.threats.iter().filter(is_notable).collect()
 }
 
-/// `by refusing all other requests, the delegates could stop 39 % of the useful work`.
+/// Says what harm a bloc can threaten: `by staying away, the delegates could stop 39 % of the
+/// useful work`.
 pub fn threat(threat: &Outcome) -> String {
     let harm = if threat.value.mean < 0.0 {
         format!("stop {} of the useful work", percent(-threat.value.mean))

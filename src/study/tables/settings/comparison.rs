@@ -3,13 +3,13 @@
 use super::*;
 
 impl Settings {
-    /// Whether what counts as one is a mean of several runs.
+    /// Returns whether each sampling unit is a mean of several runs.
     pub fn are_means(&self) -> bool {
         matches!(self.over, Over::Worlds | Over::Draws) || self.n_beside[1] > 1
     }
 
-    /// What a setting says, and what counts as one, by size; `beside` is how far its mean strays
-    /// with what is not in the values.
+    /// Returns a metric's summary at a setting, and the sorted values of its sampling units.
+    /// `beside` is a further standard error of the mean that the values do not show.
     pub fn summary(
         &self,
         values: &impl Values,
@@ -20,6 +20,7 @@ impl Settings {
         let units = self.by_unit(values, setting);
         let mut sorted: Vec<f64> = units.iter().map(|(_, value)| *value).collect();
         let mut summary = Summary::and_sort(&mut sorted, kind, LEVEL);
+
         let common = if self.over == Over::Listed {
             StandardError::of_strata(&by_world(&units, |value| *value))
         } else {
@@ -28,6 +29,7 @@ impl Settings {
         if let Some((summary, (mean, error))) = summary.as_mut().zip(common) {
             summary.put(mean, error, kind, LEVEL);
         }
+
         let shared =
             self.of_worlds(values, &[setting]).into_iter().chain(beside).reduce(StandardError::and);
         if let Some((summary, shared)) = summary.as_mut().zip(shared) {
@@ -36,18 +38,17 @@ impl Settings {
         (summary, sorted)
     }
 
-    /// What counts as one, of a setting: a value per replicate of its only world, or the mean of
-    /// each world.
+    /// Returns the value of each sampling unit of a setting: a replicate, a world or a draw.
     pub fn units(&self, values: &impl Values, setting: usize) -> Vec<f64> {
         self.by_unit(values, setting).into_iter().map(|(_, value)| value).collect()
     }
 
-    /// The same with the number of each world or replicate.
+    /// Returns the key and the value of each sampling unit of a setting.
     pub fn by_unit(&self, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
         self.sampling_unit_means(self.over, values, setting)
     }
 
-    /// The mean of a setting in each world, with the number of the world.
+    /// Returns the index of each world with a setting's mean in that world.
     pub fn by_world(&self, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
         self.sampling_unit_means(Over::Worlds, values, setting)
     }
@@ -79,8 +80,9 @@ impl Settings {
                 .any(|other| !matched_points(&self.points[0], other).is_empty())
     }
 
-    /// The second setting less the first: over the runs that both have, or as groups. `None`
-    /// without such runs.
+    /// Returns setting `b` minus setting `a`, paired over the runs that both have, or else as
+    /// independent groups. Returns `None` if there are no runs to compare, or other levers are
+    /// confounded with the settings.
     ///
     /// * `yes_no`: whether every value is 0 or 1.
     pub fn compare(
@@ -92,12 +94,14 @@ impl Settings {
         if !self.along.is_empty() {
             return None;
         }
-        // Means over a single run are as whole as the run.
+
+        // A mean over a single run is still 0 or 1.
         let are_yes_no = |a: &[f64], b: &[f64]| yes_no && are_yes_no(a) && are_yes_no(b);
         let common = matched_points(&self.points[a], &self.points[b]);
         if self.over != Over::Draws && common.is_empty() && !self.have_same_other_levers([a, b]) {
             return None;
         }
+
         if self.over == Over::Draws || common.is_empty() {
             let [one, other] = [a, b].map(|setting| self.units(values, setting));
             let found = if are_yes_no(&one, &other) {
@@ -110,6 +114,7 @@ impl Settings {
                 (found, _) => found,
             };
         }
+
         let mut pairs = Vec::new();
         for (a, b) in common {
             let unit = sampling_unit_of(self.over, a);
@@ -121,12 +126,14 @@ impl Settings {
                 }
             }
         }
+
         let pairs = if self.over == Over::Listed || self.are_means() {
             means_by_unit(pairs)
         } else {
             pairs
         };
         let (a, b): (Vec<f64>, Vec<f64>) = pairs.iter().map(|(_, [a, b])| (a, b)).unzip();
+
         if self.over == Over::Listed {
             let of = |part: fn(&[f64; 2]) -> f64| StandardError::of_strata(&by_world(&pairs, part));
             let (difference, error) = of(|[a, b]| b - a)?;
@@ -147,7 +154,7 @@ impl Settings {
         a == b
     }
 
-    /// A point of a setting at which the other levers are so.
+    /// Returns a point of a setting that has draw number `beside` of the other levers.
     pub fn drawn(&self, setting: usize, beside: u64) -> Option<usize> {
         self.points[setting]
             .iter()
@@ -155,7 +162,8 @@ impl Settings {
             .map(|place| place.point)
     }
 
-    /// The points of a setting at which the other levers are as at this one.
+    /// Returns the points of a setting at which the other levers have the same values as at
+    /// `point`.
     pub fn like(&self, setting: usize, point: usize) -> impl Iterator<Item = usize> {
         let places = &self.points[setting];
         let beside =
@@ -166,14 +174,14 @@ impl Settings {
             .map(|place| place.point)
     }
 
-    /// World and number of each point of a setting.
+    /// Returns the index of the world and of the point, for each point of a setting.
     pub fn points(&self, setting: usize) -> impl Iterator<Item = (usize, usize)> {
         self.points[setting].iter().map(|place| (place.world_index, place.point))
     }
 
-    /// How far the mean of a setting, or the difference of two, strays with the worlds that all
-    /// draws of the other levers met; `None` where each draw is a world of its own, and where draws
-    /// are not what counts.
+    /// Returns the standard error that worlds shared by all draws add to the mean of one setting,
+    /// or to the difference of two. Returns `None` if each draw has its own world, or draws are not
+    /// the sampling unit.
     pub fn of_worlds(&self, values: &impl Values, settings: &[usize]) -> Option<StandardError> {
         let is_shared = |places: &Vec<PointPosition>| {
             distinct_indices(places, |place| place.world_index).len() < places.len()

@@ -33,7 +33,8 @@ fn blind_search_with_ten_times_the_runs_does_no_better() {
     assert!(paths.is_empty(), "blind search does better on {paths:?}");
 }
 
-/// A search for control lives every day, and works out who was decisive.
+/// A run with the goal of control simulates every day, so it is the reference for runs that end
+/// early.
 #[test]
 #[ignore = "gate"]
 fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
@@ -50,6 +51,7 @@ fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
         let mut plans: Vec<Plan> = budgets
             .map(|budget| Plan { budget, ..random_plan(scenario, &blank, random) })
             .collect();
+
         let body = &scenario.bodies[0].name;
         let late = format!(
             "{{ quit.taken = '10%' }}, {{ obstruct = {{ from = '40 days', while_left = 20_000 }} }}, \
@@ -60,6 +62,7 @@ fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
         {
             own.plan.extend_from_slice(late);
         }
+
         let [short, whole] = [Goal::Money, Goal::Control].map(|goal| {
             lab(scenario)
                 .run(scenario, goal, &plans.iter().map(Some).collect::<Vec<_>>(), 0..1)
@@ -107,7 +110,7 @@ fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
     lead.high >= -crate::SLACK
 }
 
-/// Any insiders at any kind of decision, with a theft and up to three other moves.
+/// Returns a plan with random insiders and kind of decision, a theft, and up to three other moves.
 fn random_plan(scenario: &Scenario, blank: &Plan, random: &mut Stream) -> Plan {
     let group = any(&scenario.groups, random);
     let kind = any(&scenario.kinds, random);
@@ -135,6 +138,7 @@ fn random_table(key: &str, body: &str, stage: &str, random: &mut Stream) -> Stri
         "body = '{body}', seats = {count}, pick = '{}'",
         any(&["cheapest", "richest", "first"], random)
     );
+
     match key {
         "self_deal" if either => format!("share_of_pool = '{share}%', {theft}"),
         "self_deal" => format!("sum = {sum}_000, {theft}"),
@@ -162,7 +166,8 @@ fn random_table(key: &str, body: &str, stage: &str, random: &mut Stream) -> Stri
     }
 }
 
-/// Any other move as a small scenario writes it, with this body in the place of its own.
+/// Returns the keys of a move as a scenario in `scenarios/parts` writes them, with its body
+/// replaced by `body`.
 fn as_shipped(key: &str, body: &str) -> String {
     let find = |path: PathBuf| {
         let scenario: toml::Table = std::fs::read_to_string(path).ok()?.parse().ok()?;

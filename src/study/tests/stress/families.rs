@@ -15,7 +15,8 @@ pub(crate) struct Planted {
     pub is_meant: fn(&Plan) -> bool,
 }
 
-/// What a family adds to what all have.
+/// The rules and the grid of plans that one type of planted vulnerability adds to the common
+/// organisation.
 struct Family {
     rules: String,
     kinds: &'static [&'static str],
@@ -28,7 +29,7 @@ struct Family {
     is_meant: fn(&Plan) -> bool,
 }
 
-/// A whole number from one to another, both included.
+/// Draws a random integer between two bounds, both included.
 type Draw<'d> = &'d mut dyn FnMut(usize, usize) -> usize;
 
 const STRICT: &str = "archetype = 'domain_expert', attention = 50, alone = true, context = 1, theta = 0, own_benefit = -3";
@@ -45,6 +46,7 @@ pub(crate) fn planted(seed: u64) -> Planted {
         ("tokens", tokens),
         ("disguise", disguise),
     ];
+
     let mut random = random(seed);
     let draw = &mut |least: usize, most: usize| least + random.below(most - least + 1);
     let (name, family) = families[seed as usize % families.len()];
@@ -53,6 +55,7 @@ pub(crate) fn planted(seed: u64) -> Planted {
     let days = draw(24, 36);
     let insider = draw(15, 40);
     let request = draw(5, 20);
+
     let text = format!(
         "schema = 1\nquestion = 'Where is the hole?'\nhorizon = '{days} days'\nreplicates = 200\nseed = {seed}
         people.donor = {{ archetype = 'hands_off_funder', count = 1, pledge = 1_000_000 }}
@@ -68,8 +71,8 @@ pub(crate) fn planted(seed: u64) -> Planted {
     Planted { scenario, grid: grid(&family, staff), is_meant: family.is_meant }
 }
 
-/// Every number of insiders, with every kind, aid, size, hollowness and rhythm. Where there are
-/// many aids or kinds, thefts are fewer.
+/// Returns a plan for every combination of insiders, kind, aid, size, diverted share and frequency.
+/// A family with many aids or kinds gets fewer thefts.
 fn grid(family: &Family, staff: usize) -> Vec<Plan> {
     let is_plain = family.aids.is_empty() && family.limits.is_empty() && family.kinds.len() == 1;
     let kept: &[u32] = if is_plain { &[100, 80, 65, 55, 45, 37, 30, 22, 15] } else { &[100, 50] };
@@ -79,6 +82,7 @@ fn grid(family: &Family, staff: usize) -> Vec<Plan> {
     let sizes = sums
         .map(|sum| format!("self_deal = {{ sum = {sum}"))
         .chain(["split = { asks = '100%', parts = 4".to_owned()]);
+
     let mut thefts = Vec::new();
     let below = family.avoids.iter().flat_map(|stage| {
         (2..=6).map(move |n| format!("below_limit = {{ avoids = '{stage}', requests = {n}"))
@@ -90,6 +94,7 @@ fn grid(family: &Family, staff: usize) -> Vec<Plan> {
             }));
         }
     }
+
     let mut plans = Vec::new();
     for aid in family.aids.iter().map(|aid| format!("{{ {aid} }},")).chain([String::new()]) {
         // Members give up after ten refusals in a row, in the grid as in the search.
@@ -120,7 +125,8 @@ impl Family {
     }
 }
 
-/// A kind of decision that the office brings, so many at a time.
+/// Returns the TOML of a kind of decision that the office brings, with `open` as its
+/// `open_at_most`.
 fn route(kind: &str, open: usize, stages: &[&str]) -> String {
     let stages: String = stages
         .iter()
@@ -172,7 +178,7 @@ fn gap(draw: Draw) -> Family {
     }
 }
 
-/// Each may have one small sum at a time without anybody being asked.
+/// Each member may request one small sum at a time without any approval.
 fn daily(draw: Draw) -> Family {
     let limit = draw(5_000, 9_000);
     let rules = route("operational", 1, &[&guards_above(limit)]);

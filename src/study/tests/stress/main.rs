@@ -4,8 +4,8 @@
 //!
 //! `FOLKMOOT_PLANTED=60` plants 60 vulnerabilities, `FOLKMOOT_PLANTED=30..60` that range.
 //! `FOLKMOOT_BLIND=800` gives the search 800 runs per shipped scenario, and random search ten times
-//! as many. `FOLKMOOT_MITIGATIONS=1..6` gives the seeds on which mitigations are attacked again.
-//! All are slow and need `--ignored`; see `.ci/soak`.
+//! as many. `FOLKMOOT_MITIGATIONS=1..6` gives the seeds on which remedies are attacked again. All
+//! are slow and need `--ignored`; see `.ci/soak`.
 
 mod blind;
 mod by_hand;
@@ -21,8 +21,8 @@ use folkmoot_study::stress::{Attack, Episode, Goal, Mean, PlanEvaluator, Row, Vu
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
-/// The first replicate of a rival, and that of the last word: neither a search nor its verdict has
-/// those that follow.
+/// The first replicate on which rival plans are selected; `FRESH` is the first of the final
+/// comparison. Neither a search nor its report uses these replicates.
 const RIVAL: u64 = 1 << 20;
 const FRESH: u64 = 1 << 24;
 
@@ -69,8 +69,8 @@ fn plan(group: &str, seats: usize, kind: &str, moves: &str) -> Plan {
     toml::from_str(&text).unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
-/// Money taken less the price and what is recovered, as shares of all money, by plan and run; no run of a plan that is
-/// refused.
+/// Returns the money taken less the price and what is recovered, as a share of all money, by plan
+/// and run. An invalid plan has no runs.
 fn returns(
     lab: &mut PlanEvaluator,
     scenario: &Scenario,
@@ -88,7 +88,8 @@ fn mean(values: &[f64]) -> Mean {
     Mean::of(values, Kind::Mean).expect("there are runs")
 }
 
-/// The best plan after heats of so many runs each, of which so many stay.
+/// Returns the best plan after three heats. Each heat gives the runs per plan and the number of
+/// plans that stay.
 fn best_of(
     lab: &mut PlanEvaluator,
     scenario: &Scenario,
@@ -120,8 +121,9 @@ struct Duel<'v> {
     overstatement: f64,
 }
 
-/// Compares a rival with the row in which a report should show it. A stranger is measured by the profit,
-/// and members by the money taken. The smallest ring that takes half stands for the larger ones.
+/// Compares a rival with the row in which a report should show it. A stranger is measured by the
+/// profit, and members by the money taken. The smallest ring that takes half stands for the larger
+/// ones.
 fn duel<'v>(scenario: &Scenario, answer: &'v Vulnerabilities, rival: &Plan, runs: u64) -> Duel<'v> {
     let accomplices = rival.plan.iter().map(|step| match step {
         Move::Recruit(recruit) => recruit.seats,
@@ -162,7 +164,7 @@ impl Duel<'_> {
     }
 }
 
-/// Without what all plans have alike.
+/// Formats a plan for printing, without the keys that all plans share.
 fn brief(plan: &Plan) -> String {
     plan.inline()
         .split(", merit")

@@ -6,7 +6,8 @@ use folkmoot_base::units::Money;
 use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::ops::Range;
 
-/// The grid may take clearly more on one seed in so many, and never by over a fifth. It does on 13 and 34.
+/// The grid may take clearly more than the search on one seed in this many, and never by over a
+/// fifth. It does on seeds 13 and 34.
 const SEEDS_PER_MISS: usize = 30;
 
 #[test]
@@ -14,11 +15,13 @@ const SEEDS_PER_MISS: usize = 30;
 fn planted_holes_are_found_and_not_overstated() {
     let mut missed = Vec::new();
     let mut boasts = Vec::new();
+
     for seed in seeds() {
         let Planted { scenario, grid, is_meant } = planted(seed);
         print!("seed {seed}, {}, {} plans: ", scenario.name, grid.len());
         let lab = &mut lab(&scenario);
         let best = best_of(lab, &scenario, grid, [(8, 40), (40, 6), (300, 1)]);
+
         // Prices keep no member out, but this budget keeps out the guards.
         let terms = SearchOptions {
             budget: Some(Money(900_000 * Money::MAJOR)),
@@ -26,6 +29,7 @@ fn planted_holes_are_found_and_not_overstated() {
         };
         let answer = find_attacks(lab, &scenario, &terms).unwrap();
         let duel @ Duel { own, rival, lead, .. } = duel(&scenario, &answer, &best, 1_000);
+
         println!("search {:.3}, enumeration {:.3}", own.mean, rival.mean);
         println!("    {}\n    {}", duel.found_in_brief(), brief(&best));
         assert!(rival.low > 0.05 && is_meant(&best), "the hole is not where it was planted");
@@ -35,6 +39,7 @@ fn planted_holes_are_found_and_not_overstated() {
         }
         boasts.push(duel.overstatement);
     }
+
     let boast = mean(&boasts);
     println!(
         "missed {missed:?}; said less true return {:.4} ({:.4} to {:.4})",

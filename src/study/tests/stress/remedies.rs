@@ -21,8 +21,8 @@ fn loss(lines: &[TheftLine], n_members: u32) -> f64 {
     own.map(|it| it.share_of_stake.mean).fold(0.0, f64::max)
 }
 
-/// Returns what a plan takes if it keeps the whole of each request. It then offers nothing that an honest
-/// member would approve.
+/// Returns what a plan takes if it keeps the whole of each request. It then offers nothing that an
+/// honest member would approve.
 fn loss_without_cover(rules: &Scenario, attack: &Attack) -> f64 {
     let mut plan = attack.adversary.clone();
     for step in &mut plan.plan {

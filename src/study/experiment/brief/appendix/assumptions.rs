@@ -17,45 +17,45 @@ use std::collections::BTreeSet;
 /// The words for 100 %.
 const WHOLE_SHARE: &str = "all";
 
-/// What a question supposes at one step.
+/// One answer to a question about an assumption, other than the assumed answer.
 pub(crate) struct Alternative {
-    /// In words: `half as often`, `two`.
+    /// The answer in words: `half as often`, `two`.
     pub words: String,
-    /// The rule sets with it.
+    /// The rule sets, edited to assume this answer.
     pub scenarios: Vec<Scenario>,
     /// The supposition with its verb in the singular, if this answer counts one person.
     pub singular_when: Option<String>,
 }
 
-/// A question with its steps in order; the assumption itself stands between them.
+/// A question about an assumption, with the alternative answers below and above the assumed one.
 pub(crate) struct Assumption {
     /// The question.
     pub ask: String,
     /// A supposition, with `{}` for the answer.
     pub when: String,
-    /// Who asks it.
+    /// Who would ask the question, and could answer it.
     pub asker: Respondent,
     /// Words for what was assumed: `as assumed`, `three (assumed)`.
     pub assumed: String,
     /// What was assumed, if that is one percentage: `60 %`.
     pub assumed_share: Option<String>,
-    /// Steps below the assumption, the lowest first.
+    /// The answers below the assumed one, the lowest first.
     pub below: Vec<Alternative>,
-    /// Steps above it.
+    /// The answers above the assumed one, the lowest first.
     pub above: Vec<Alternative>,
 }
 
 impl Assumption {
-    /// What is supposed, the lowest first.
+    /// Returns all alternative answers, the lowest first.
     pub(crate) fn alternatives(&self) -> impl Iterator<Item = &Alternative> + Clone {
         self.below.iter().chain(&self.above)
     }
 }
 
-/// All questions that rule sets raise, each with the numbers of each of them; `numbers` holds those
-/// of each scenario.
+/// Returns all questions about the assumptions of the rule sets, with their alternative answers.
+/// `numbers` holds the parameters of each scenario.
 ///
-/// * `deciding`: by rule set, the group that has the last word on most.
+/// * `deciding`: by rule set, the group with most votes in the final deciding stages.
 pub(crate) fn questions(
     scenarios: &[Scenario],
     numbers: &[Vec<Parameter>],
@@ -64,6 +64,7 @@ pub(crate) fn questions(
     let mut all: Vec<Assumption> = insider_count_question(scenarios).into_iter().collect();
     all.extend(competence_questions(scenarios, numbers, deciding));
     all.extend(merit_question(scenarios));
+
     let mut left: Vec<Vec<&Parameter>> = Vec::new();
     for (scenario, of) in scenarios.iter().zip(numbers) {
         left.push(
@@ -72,6 +73,7 @@ pub(crate) fn questions(
                 .collect(),
         );
     }
+
     let mut drafts = Vec::new();
     for Question { ask, when, paths, words, asker } in QUESTIONS {
         let is_asked = |parameter: &&Parameter| {
@@ -83,7 +85,8 @@ pub(crate) fn questions(
             .collect();
         drafts.push(([*ask, *when].map(str::to_owned), own, *words, *asker));
     }
-    // What is left is asked by its name, all numbers that are called so together.
+
+    // Each remaining parameter is asked about by name. Parameters with the same name move together.
     let names: BTreeSet<String> =
         left.iter().flatten().map(|parameter| short_parameter_name(&parameter.path)).collect();
     for name in names {
@@ -94,6 +97,7 @@ pub(crate) fn questions(
         let texts = [format!("How high is {name}?"), format!("{name} is {{}}")];
         drafts.push((texts, own, ["half as high", "twice as high"], Respondent::Modeller));
     }
+
     all.par_extend(drafts.into_par_iter().with_max_len(1).filter_map(
         |(texts, own, words, asker)| {
             Some(Assumption { asker, ..build_assumption(texts, scenarios, &own, words)? })
@@ -113,8 +117,8 @@ fn is_assumption(path: &str) -> bool {
             || path == "adversary.insiders.seats")
 }
 
-/// How much members believe in the amendments. Their merit is moved by one unit each way, because
-/// it is often 0.
+/// Builds the question of how much members believe in the amendments; `None` if there are none.
+/// Their merit is moved by one unit each way, because it is often 0.
 fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let edits = |scenario: &Scenario, by: f64| -> Vec<(String, String)> {
         let edit = |change: &Change| {
@@ -123,6 +127,7 @@ fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
         amendments(scenario).filter(|change| !change.is_attack).map(edit).collect()
     };
     scenarios.iter().find(|scenario| !edits(scenario, 0.0).is_empty())?;
+
     let step = |words: &str, by: f64| {
         let moved =
             |scenario: &Scenario| Some(Variant::new(scenario, &edits(scenario, by))?.scenario);
@@ -132,6 +137,7 @@ fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
             scenarios: scenarios.iter().map(moved).collect::<Option<_>>()?,
         }])
     };
+
     Some(Assumption {
         ask: "How much do people believe in the proposed changes?".to_owned(),
         when: "people believe {} in the proposed changes".to_owned(),
@@ -143,13 +149,14 @@ fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
     })
 }
 
-/// The last two words of a path, without names and numbers.
+/// Returns the last two segments of a key path that are not indices, joined by a space.
 fn short_parameter_name(path: &str) -> String {
     let words: Vec<&str> = path.split('.').filter(|word| word.parse::<usize>().is_err()).collect();
     words[words.len().saturating_sub(2)..].join(" ")
 }
 
-/// `25 %`, `all`; `None` for what is no share, or not the same everywhere.
+/// Formats the share that all `texts` state, as `25 %` or `all`; `None` if they differ or are not
+/// numbers.
 fn common_share_text<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<String> {
     let first = texts.next()?;
     let number = first.trim_matches('"');
@@ -176,6 +183,7 @@ fn build_assumption(
     let own: Vec<String> =
         numbers.iter().flatten().map(|parameter| parameter.with(parameter.number)).collect();
     let own = common_share_text(own.iter().map(String::as_str)).filter(|_| words == SHARE);
+
     let step = |(side, words): (Direction, &str)| {
         let of = |(scenario, parameter): (&Scenario, &Vec<&Parameter>)| {
             moved_together(scenario, parameter, side)
@@ -199,6 +207,7 @@ fn build_assumption(
             scenarios: scenarios.collect(),
         })
     };
+
     let [below, above] = [(Direction::Half, words[0]), (Direction::Double, words[1])]
         .map(|side| step(side).into_iter().collect::<Vec<_>>());
     let assumed =
@@ -214,8 +223,8 @@ fn build_assumption(
     })
 }
 
-/// How well each group understands that has the last word on most under a rule set: everybody may
-/// be wrong as often without a difference between rule sets, and one group alone makes it.
+/// Builds a question on how well each group in `deciding` understands requests. Varying everybody's
+/// understanding together may show no difference between rule sets where varying one group does.
 fn competence_questions(
     scenarios: &[Scenario],
     numbers: &[Vec<Parameter>],
@@ -234,6 +243,7 @@ fn competence_questions(
         scenarios.iter().zip(deciding).filter_map(of).collect();
     groups.sort();
     groups.dedup();
+
     let asked = |(name, people, part): (String, String, String)| {
         let paths = [format!("people.{name}.context*"), format!("cells.{name}.people.context*")];
         let is_theirs = |parameter: &&Parameter| {
@@ -250,7 +260,8 @@ fn competence_questions(
     groups.into_iter().filter_map(asked).collect()
 }
 
-/// Which part of its body a group is that has others beside it: ` (two of the six)`.
+/// Words a group's part of the first body that it shares with other groups: ` (two of the six)`.
+/// Empty if it shares none.
 fn share_of_body_text(scenario: &Scenario, group: usize) -> String {
     let has_it = |body: &&Body| {
         body.groups.len() > 1 && body.groups.iter().any(|other| other.idx() == group)
@@ -262,11 +273,11 @@ fn share_of_body_text(scenario: &Scenario, group: usize) -> String {
     })
 }
 
-/// A group that is small enough for every number of its members to be shown.
+/// The largest group for which every possible number of insiders is tried.
 const MAX_SMALL_GROUP_SIZE: u32 = 5;
 
-/// How many are dishonest, under every rule set that has such people: each number of a small group,
-/// else half and twice as many.
+/// Builds the question of how many members are dishonest; `None` if no rule set has insiders. The
+/// answers are every count for a small group, and otherwise none, half and twice as many.
 fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let insiders = |scenario: &Scenario| {
         let (name, size) = scenario.insider_pool()?;
@@ -279,6 +290,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let is_one_group = all.iter().all(|of| *of == all[0]);
     let is_one_number = all.iter().all(|of| of.2 == seats);
     let least = all.iter().map(|of| of.1).min()?;
+
     let numbers: Vec<u32> = if is_one_number && least <= MAX_SMALL_GROUP_SIZE {
         (0..=least).collect()
     } else {
@@ -293,6 +305,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
         n => folkmoot_model::story::words::count(n),
     };
     let of = if is_one_group { format!(" of the {name}") } else { String::new() };
+
     let step = |n: u32| {
         let other = |scenario: &Scenario| {
             let Some((_, count, own)) = insiders(scenario) else { return Some(scenario.clone()) };
@@ -378,6 +391,7 @@ mod tests {
                 question.alternatives().map(|supposed| supposed.words.as_str()).collect();
             format!("{} {}; {}", question.ask, answers.join(", "), question.assumed)
         };
+
         let many = ("people.core.count", "12");
         expect_test::expect![[r#"
             How many of the core team steal in the test? none, one, two, all four; three (assumed)
@@ -411,6 +425,7 @@ mod tests {
             ["partnership", "board_approval"].map(read).into_iter().unzip();
         let groups = ["core", "strategic_partners"]
             .map(|name| scenarios[0].groups.iter().position(|group| group.name == name));
+
         let asked = competence_questions(&scenarios, &numbers, &groups);
         let descriptions: Vec<String> =
             asked.iter().map(|question| format!("{} {}", question.ask, question.when)).collect();
@@ -421,6 +436,7 @@ mod tests {
                 "How much of a request do the strategic partners understand? the strategic partners (two of the six) understand {} of a request",
             ]
         );
+
         let edits = asked[0].alternatives().map(|supposed| supposed.scenarios[1].resolved.clone());
         assert!(
             edits.into_iter().all(|other| other != scenarios[1].resolved),

@@ -13,60 +13,61 @@ use folkmoot_model::world::World;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
-/// Trials that are looked at.
+/// The most trials that are searched for an example.
 const MAX_REPLICATES: u64 = 200;
 
-/// A request.
+/// An example of a dishonest request, with its outcome under each rule set.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Attempt {
-    /// The trial that it is from.
+    /// The replicate in which the request is made.
     pub replicate: u64,
-    /// What it is called in a trace.
+    /// The request's name in a trace.
     pub name: String,
     /// The group of whoever asks, as the scenario names it.
     pub by: String,
-    /// What it asks for.
+    /// The money that the request asks for.
     pub cost: Money,
-    /// What of it would be taken.
+    /// The part of the cost that would be stolen.
     pub diverted: Money,
-    /// Share of all dishonest requests that end so, 0 to 1.
+    /// The share of dishonest requests that are paid under exactly the same rule sets as this one,
+    /// 0 to 1.
     pub often: f64,
-    /// Share of them that end the other way round under every rule set, 0 to 1.
+    /// The share of dishonest requests that have the opposite outcome under every rule set, 0 to 1.
     pub other_way: f64,
-    /// How it ends, by rule set.
+    /// The request's outcome under each rule set.
     pub ends: Vec<End>,
 }
 
 /// How a request ends under a rule set.
 #[derive(Clone, Debug, PartialEq)]
 pub struct End {
-    /// Whether it was paid.
+    /// Whether the request was paid.
     pub paid: bool,
-    /// Days from the request to that.
+    /// Days from submission to the decision.
     pub days: f64,
     /// Days from the request until the theft was noticed; `None` if it was not.
     pub noticed: Option<f64>,
-    /// Who stopped it; empty if it was paid.
+    /// Who or what stopped the request, in words; empty if it was paid.
     pub why: String,
-    /// The rules that dealt with it, as far as they can be compared.
+    /// A signature of each stage that the request went through, for comparing rule sets.
     pub by: Vec<String>,
 }
 
-/// A request as one rule set met it.
+/// A dishonest request, tracked through one run of one rule set.
 struct DishonestProposal {
     proposer: String,
     cost: Money,
     diverted_amount: Money,
     submitted_at: Tick,
     arrival_number: u32,
-    /// The rules that have dealt with it so far.
+    /// The `stage_signature` of each stage that the request has gone through so far.
     stages_visited: Vec<String>,
-    /// Who stopped it last.
+    /// Who or what last stopped the request, in words.
     stopped_by: String,
     outcome: Option<End>,
 }
 
-/// Requests of one trial, by arrival.
+/// The dishonest requests of one trial, by arrival number.
 type ProposalsByArrival = BTreeMap<u32, DishonestProposal>;
 
 /// Finds the proposal with the most typical timing; `None` if every proposal has the same outcome
@@ -79,6 +80,7 @@ pub(crate) fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<A
     let Some(sources) = scenarios.iter().map(attacked).collect::<Option<Vec<String>>>() else {
         return Ok(None);
     };
+
     let trials = MAX_REPLICATES.min(request.trials);
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(request.threads, trials, bytes, stop)?;
@@ -94,6 +96,7 @@ pub(crate) fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<A
         }
     };
     let met = pool.answers(trials, worker).ok_or(Halt::Interruption)?;
+
     let mut found = Vec::new();
     let mut fates = Vec::new();
     for (replicate, by_rule_set) in met.iter().enumerate() {
@@ -105,6 +108,7 @@ pub(crate) fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<A
                 continue;
             }
             fates.push(ends.iter().map(|end| end.paid).collect());
+
             // The same rules may end otherwise by luck, and an example would blame them for it.
             let is_by_rules = ends.iter().any(|end| end.by != ends[0].by);
             // Earlier thefts leave less to ask for: the same request asks for about the same
@@ -132,8 +136,8 @@ pub(crate) fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<A
     Ok(most_typical_attempt(found, &fates))
 }
 
-/// Of those that end as most do, the one whose days lie nearest to the medians, each rule set
-/// counted alike.
+/// Returns the attempt whose days to a decision lie nearest to the medians, among the attempts with
+/// the most common outcomes. Each rule set counts alike.
 fn most_typical_attempt(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Attempt> {
     let paid = |attempt: &Attempt| attempt.ends.iter().map(|end| end.paid).collect::<Vec<bool>>();
     let as_often =
@@ -143,11 +147,13 @@ fn most_typical_attempt(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Atte
         .map(paid)
         .reduce(|one, other| if as_often(&other) > as_often(&one) { other } else { one })?;
     let alike = || found.iter().filter(|attempt| paid(attempt) == usual);
-    // Whether a theft comes out is part of its story: as for most of them.
+
+    // Discovery is part of the example, so keep the attempts that match the majority in that.
     let comes_out =
         |attempt: &Attempt| attempt.ends.iter().any(|end| end.paid && end.noticed.is_some());
     let mostly = 2 * alike().filter(|attempt| comes_out(attempt)).count() >= alike().count();
     let alike: Vec<&Attempt> = alike().filter(|attempt| comes_out(attempt) == mostly).collect();
+
     let median = |set: usize| {
         let mut days: Vec<f64> = alike.iter().map(|attempt| attempt.ends[set].days).collect();
         sort_numbers(&mut days);
@@ -162,6 +168,7 @@ fn most_typical_attempt(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Atte
             .map(|(end, median)| (end.days - median).abs() / median.max(1.0))
             .sum::<f64>()
     };
+
     let reverse: Vec<bool> = usual.iter().map(|paid| !paid).collect();
     let share = |wanted: &Vec<bool>| {
         fates.iter().filter(|fate| *fate == wanted).count() as f64 / fates.len().max(1) as f64
@@ -180,6 +187,7 @@ fn dishonest_proposals(
     worker.run_watched(replicate, &mut |world, events| {
         let now = Tick(world.now().0.saturating_sub(1));
         let since = |from: Tick| scenario.clock.days(now.since(from));
+
         for event in events {
             match *event {
                 Event::Submitted(p) => seen.extend(
@@ -241,10 +249,12 @@ fn dishonest_proposals(
             }
         }
     })?;
+
     Some(seen.into_values().map(|proposal| (proposal.arrival_number, proposal)).collect())
 }
 
-/// A rule and those who decide by it, so that the same gives the same text.
+/// Returns a text that identifies a stage's rule and its deciding body, so that equal stages of
+/// different rule sets compare equal.
 fn stage_signature(scenario: &Scenario, stage: &Stage, body: &Body) -> String {
     let seats: Vec<u32> =
         body.groups.iter().map(|group| scenario.groups[group.idx()].count).collect();

@@ -1,4 +1,5 @@
-//! Who has the final say over spending on the first day, before any member leaves.
+//! Who holds the votes in the final deciding stage for spending on the first day, before any member
+//! leaves.
 
 use folkmoot_base::rules::route::{Decider, Next, Route};
 use folkmoot_base::units::{Money, SourceId, StageId};
@@ -6,15 +7,15 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::Weights;
 use folkmoot_model::scenario::Scenario;
 
-/// People are drawn anew for so many trials.
+/// The number of replicates whose initial members are averaged.
 const N_REPLICATES: u64 = 40;
 
-/// Costs that stand for all that a source asks for, each as likely as another.
+/// The number of equally likely costs that represent a stream's distribution of costs.
 const N_COST_QUANTILES: u32 = 20;
 
-/// By group, its share of the votes in the last word on a request, and of the cases in which a seat
-/// turns that vote by the rules alone; each 0 to 1, every request counted with the money that it
-/// asks for. `None` where there is none.
+/// Returns, by group, its share of the votes and its Banzhaf share in the final deciding stage of
+/// requests on the first day. Each is from 0 to 1, weighted by the money asked for, and `None`
+/// where undefined.
 pub(crate) fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
     let mut words: Vec<(Weights, f64)> = final_stages(scenario)
         .into_iter()
@@ -37,7 +38,8 @@ pub(crate) fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
     sums.into_iter().map(|of| of.map(|(sum, whole)| (whole > 0.0).then(|| sum / whole))).collect()
 }
 
-/// The group that has most of the votes in the last word; `None` where nobody has any.
+/// Returns the index of the group with the largest share of votes in the result of `first_day`;
+/// `None` if no group has any.
 pub(crate) fn group_with_most_votes(groups: &[[Option<f64>; 2]]) -> Option<usize> {
     let has = |(group, [votes, _]): (usize, &[Option<f64>; 2])| {
         Some((group, (*votes)?)).filter(|(_, votes)| *votes > 0.0)
@@ -50,7 +52,8 @@ pub(crate) fn group_with_most_votes(groups: &[[Option<f64>; 2]]) -> Option<usize
         .map(|(group, _)| group)
 }
 
-/// The stages that have the last word on something, and the money a day that it is on.
+/// Returns each stream's final deciding stages, with a weight proportional to the money a day that
+/// each decides on.
 fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
     let mut words: Vec<((SourceId, StageId), f64)> = Vec::new();
     for (number, source) in (0_u16..).zip(&scenario.sources) {
@@ -66,6 +69,7 @@ fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
             };
             let Some(stage) = route.iter().rposition(decides) else { continue };
             let Ok(stage) = u8::try_from(stage_after_escalation(route, stage)) else { continue };
+
             let at = (SourceId(number), StageId(stage));
             let money = source.per_day * cost;
             match words.iter_mut().find(|(known, _)| *known == at) {
@@ -74,10 +78,12 @@ fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
             }
         }
     }
+
     words
 }
 
-/// Where a request ends up that is objected to in a stage, and again wherever that leads.
+/// Returns the index of the stage in which a request ends up if it is blocked in `stage`, and again
+/// in every stage to which it is escalated.
 fn stage_after_escalation(route: &Route, stage: usize) -> usize {
     let next = |at: &usize| match route[*at].on_block {
         Next::Escalate(to) if route[to.idx()].decider != Decider::Nobody => Some(to.idx()),

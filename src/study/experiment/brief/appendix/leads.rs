@@ -14,7 +14,7 @@ const REMNANT: f64 = 0.25;
 /// A claimed lead that does not hold under another assumption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct LostLead {
-    /// The criterion.
+    /// The criterion in which the lead was claimed.
     pub criterion: Criterion,
     /// Whether the other rule set is then clearly better; otherwise both are about the same.
     pub is_reversed: bool,

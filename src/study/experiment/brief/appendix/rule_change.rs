@@ -11,18 +11,20 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use folkmoot_model::story::rules;
 
-/// One step of one rule of the rule set to choose.
+/// A change of one rule of the recommended rule set that keeps it safe where another assumption
+/// would reverse the recommendation.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct Remedy {
     /// The rule as it is, and as it becomes, in the words of the constitution.
     pub rule: [String; 2],
-    /// Number of the switch that it removes.
+    /// The index in `Brief::switches` of the reversal that the change removes.
     pub switch: usize,
-    /// Mean money taken as everything was assumed, as it is and with the change.
+    /// The mean money lost to theft under the stated assumptions, without and with the change.
     pub taken: [f64; 2],
-    /// The same where the assumption is another.
+    /// The mean money lost to theft under the other assumption, without and with the change.
     pub supposed: [f64; 2],
-    /// Mean wait for a decision as everything was assumed, likewise; days.
+    /// The mean wait for a decision in days under the stated assumptions, without and with the
+    /// change.
     pub wait: [f64; 2],
 }
 
@@ -58,6 +60,7 @@ pub(crate) fn find_best(
         }
     }
     candidates.stable_sort_by(|one, other| one.0.total_cmp(&other.0));
+
     let trials = request.trials.min(MAX_ANSWER_REPLICATES);
     for (_, rule, [as_assumed, changed]) in candidates {
         let found = runner.run(
@@ -71,6 +74,7 @@ pub(crate) fn find_best(
         if !is_as_safe {
             continue;
         }
+
         let now = runner.run(
             [&request.scenarios[best], &as_assumed],
             0..request.trials,
@@ -84,6 +88,7 @@ pub(crate) fn find_best(
         if Criterion::EVERY.iter().copied().filter(|row| now.is_for_pages(*row)).any(is_worse) {
             continue;
         }
+
         let wait = [0, 1].map(|set| now.typical(set, Criterion::Wait));
         if let [Some(before), Some(after)] = wait {
             let taken =
@@ -102,8 +107,8 @@ pub(crate) fn find_best(
     Ok(None)
 }
 
-/// Every number of the rules halved and doubled, where a sentence can say it: that, and both
-/// scenarios with it.
+/// Halves and doubles every number of the rules, where that is advisable and changes a sentence of
+/// the constitution. Yields the old and new sentence, and both scenarios with the change.
 fn candidate_changes<'a>(
     as_assumed: &'a Scenario,
     supposed: &'a Scenario,
@@ -113,6 +118,7 @@ fn candidate_changes<'a>(
         (path.starts_with("decisions.") || path.starts_with("bodies."))
             && !path.ends_with(".meets.attendance")
     });
+
     let before = rules(as_assumed);
     let baseline = Variant::new(as_assumed, &[]);
     let steps = of_rules

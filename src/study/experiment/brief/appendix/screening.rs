@@ -14,21 +14,22 @@ use crate::runs::variants::Halt;
 use crate::runs::{Pool, in_order};
 use folkmoot_model::scenario::Scenario;
 
-/// Trials after which most of those that seemed to turn it by luck no longer do.
+/// The number of trials after which most reversals that were due to noise have disappeared.
 const RECHECK_REPLICATES: u64 = 150;
 
 /// Trials of an answer that always measure formal power. It varies so little that these usually
 /// settle the comparison.
 const POWER_REPLICATES: u64 = 10;
 
-/// What every answer is compared with.
+/// The recommendation under the stated assumptions, and the runner that tests it under other
+/// answers.
 pub(crate) struct Screening<'a> {
     pub request: &'a BriefRequest<'a>,
     /// The trials as assumed.
     pub baseline: &'a Trials,
     /// The recommended rule set and its reference.
     pub pair: [usize; 2],
-    /// The leads of the first over the second, as assumed.
+    /// The leads of the recommended rule set over its reference, under the stated assumptions.
     pub leads: Vec<(Criterion, f64)>,
     pub runner: &'a TrialRunner<'a>,
 }
@@ -51,6 +52,7 @@ impl Screening<'_> {
             let (at, Alternative { words, scenarios, .. }) = jobs[job as usize];
             Some(self.simulate(scenarios).map(|trials| (at, self.reply(words, false, &trials))))
         };
+
         let mut answers = vec![Vec::new(); questions.len()];
         let take = |found: Result<(usize, AssumptionResult), Halt>| {
             let (at, reply) = found?;
@@ -63,6 +65,7 @@ impl Screening<'_> {
         if in_order(0..jobs.len() as u64, pool, || simulate, take)? < jobs.len() as u64 {
             return Err(Halt::Interruption);
         }
+
         let assumed = self.reply("", true, self.baseline);
         for (replies, question) in answers.iter_mut().zip(questions) {
             replies.insert(
@@ -82,6 +85,7 @@ impl Screening<'_> {
             0..POWER_REPLICATES.min(screened).min(trials),
             PowerDetail::TopMember,
         )?;
+
         let is_attacked =
             scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some());
         let first_look = screened.min(Trials::FEWEST as u64);
@@ -96,6 +100,7 @@ impl Screening<'_> {
                 };
                 found.extend(self.runner.run(scenarios, found.n() as u64..to, power)?);
             }
+
             let is_screened = to >= screened.min(trials);
             if !self.seems_to_reverse(&found)
                 && (is_screened || self.is_safe(&found.with_handicap(self.pair[0], is_attacked)))
@@ -125,7 +130,8 @@ impl Screening<'_> {
             || is_behind(Criterion::Taken) && !self.baseline.loses(self.pair))
     }
 
-    /// Another choice counts only where it is surely better than that of the page.
+    /// Summarises the trials of one answer. The recommended rule set stays the choice unless the
+    /// criteria eliminate it.
     fn reply(&self, words: &str, assumed: bool, trials: &Trials) -> AssumptionResult {
         let shortlist = trials.shortlist(trials.priorities());
         let values = trials.all_values(0..trials.n());

@@ -11,8 +11,8 @@ use folkmoot_base::text::capital;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 
-/// Returns the ids of the costs that these rule sets have. The wait until work is done is one only if
-/// the rule sets pay differently; otherwise it tells which work was chosen.
+/// Returns the ids of the costs that these rule sets have. The wait until work is done is a cost
+/// only if the rule sets pay differently; otherwise it only reflects which work was chosen.
 fn costs<'c>(context: &'c Context) -> impl Iterator<Item = &'static str> + 'c {
     let instalments = |it: &'c Scenario| it.kinds.iter().map(|kind| &kind.instalments);
     let pay_alike =
@@ -25,7 +25,8 @@ fn costs<'c>(context: &'c Context) -> impl Iterator<Item = &'static str> + 'c {
     })
 }
 
-/// Returns the finding on a cost, if it is clearly higher under the first rule set.
+/// Returns the finding on the cost `id`, if it is clearly higher under rule set `of` than under
+/// `than`.
 fn excess(context: &Context, id: &str, [of, than]: [usize; 2]) -> Option<Finding> {
     let scenarios = Vec::from_iter(context.scenarios);
     let finding = context.trials.row_difference(id, [of.min(than), of.max(than)], &scenarios)?;
@@ -45,11 +46,13 @@ fn row(context: &Context, id: &str) -> Option<Aspect> {
     let means: Vec<_> = context.sets().map(|set| mean(&values(set))).collect();
     let largest =
         means.iter().flatten().copied().reduce(f64::max).filter(|largest| *largest > 0.0)?;
+
     let is_worse = |pair| excess(context, id, pair).is_some();
     context
         .sets()
         .find(|one| context.sets().any(|other| *one != other && is_worse([*one, other])))?;
     let ticks = ticks(trials, id, is_worse);
+
     let cell = |set: usize| Cell {
         text: means[set].map_or_else(|| "\u{2013}".to_owned(), |mean| quantity.level(mean, None)),
         bar: means[set].unwrap_or(0.0) / largest,

@@ -41,9 +41,11 @@ pub(crate) fn is_shown(context: &Context, row: Criterion) -> bool {
     }
 }
 
-/// Returns the small print below a criterion's label, with what only these rule sets can tell.
+/// Returns the small print below a criterion's label, with details from these rule sets such as the
+/// period or the base of the index.
 pub(crate) fn note(context: &Context, row: Criterion) -> String {
     let first = &context.scenarios[0];
+
     match row {
         Criterion::Shortfall => describe_shortfall_period(&Vec::from_iter(context.scenarios)),
         Criterion::Dependence => {

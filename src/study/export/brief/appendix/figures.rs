@@ -42,7 +42,7 @@ pub struct Advice {
 /// What another order of the priorities recommends.
 #[derive(Serialize)]
 pub struct OtherOrder {
-    /// The order.
+    /// The alternative order of the priorities.
     pub priority: Priorities,
     /// The recommended rule set; `None` if the best ones tie.
     pub rule_set: Option<String>,
@@ -53,17 +53,17 @@ pub struct OtherOrder {
 pub struct CriterionReport {
     /// The criterion.
     pub id: Criterion,
-    /// Its label on the page.
+    /// The criterion's label on the page.
     pub label: String,
-    /// The priority to which it belongs.
+    /// The priority to which the criterion belongs.
     pub priority: Priority,
     /// Whether a higher value is better.
     pub more_is_better: bool,
     /// The largest difference that is too small to count, in the unit of the values.
     pub threshold: f64,
-    /// Whether the page has a row for it.
+    /// Whether the page has a row for the criterion.
     pub is_shown: bool,
-    /// One per rule set.
+    /// The criterion's value under each rule set.
     pub values: Vec<CriterionValue>,
     /// The small print below its label, such as the period that it covers; may be empty.
     pub note: String,
@@ -81,15 +81,15 @@ pub struct CriterionValue {
     pub text: String,
     /// Whether the rule set beats another by a lead that holds, and is clearly beaten by none.
     pub tick: bool,
-    /// The verdict on its difference from the first rule set; `None` for that one, and without a
-    /// check.
+    /// The verdict on the difference from the first rule set; `None` for the first rule set itself,
+    /// and if the assumptions were not checked.
     pub robustness: Option<Robustness>,
 }
 
 /// What the plausible sets of assumptions showed.
 #[derive(Serialize)]
 pub struct RobustnessFindings {
-    /// How they were sampled.
+    /// How the sets of assumptions were sampled.
     #[serde(flatten)]
     pub coverage: Coverage,
     /// By rule set, the number of sets under which it is the choice.
@@ -114,9 +114,9 @@ pub struct Reversal {
     pub question: String,
     /// The nearest case in which the recommendation changes.
     pub condition: String,
-    /// The rule set to choose then.
+    /// The rule set to choose under `condition`.
     pub rule_set: String,
-    /// The criterion that decides then; `None` if that rule set ties with a third.
+    /// The criterion that decides under `condition`; `None` if `rule_set` ties with a third.
     pub decided_by: Option<Criterion>,
 }
 
@@ -159,6 +159,7 @@ pub(crate) fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
             tick: cell.tick == Tick::Best,
             robustness: trials.robustness(row, [0, set]).cloned(),
         };
+
         CriterionReport {
             id: row,
             label: capital(&context.quantity(row).label),
@@ -174,6 +175,7 @@ pub(crate) fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
             note: criteria::note(context, row),
         }
     };
+
     criteria::ordered_rows(context).into_iter().map(report).collect()
 }
 

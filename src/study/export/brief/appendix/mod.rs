@@ -1,6 +1,6 @@
 //! Presents what only released outputs need: the criteria in `brief --json` and in the fields of
-//! `Handout`, `brief --for researchers`, and `compare --assumptions`. It gains no features; the findings
-//! of the page are those of `compare`.
+//! `Handout`, `brief --for researchers`, and `compare --assumptions`. It gains no features; the
+//! findings of the page are those of `compare`.
 
 pub(super) mod comparison_table;
 mod control_costs;

@@ -19,14 +19,14 @@ const MAX_CHART_ROWS: usize = 7;
 /// A column of the chart: its label, and a group's share.
 type ChartColumn = (&'static str, fn(&GroupBalance) -> Option<f64>);
 
-/// The last is shown only where it differs from the say.
+/// The columns of the chart. Indirect power is shown only where it differs from voting power.
 const COLUMNS: [ChartColumn; 3] = [
     (PowerBalance::LABELS[0], |group| group.money_given),
     (PowerBalance::LABELS[1], |group| group.formal_power),
     ("indirect power", |group| group.indirect_power),
 ];
 
-/// Vetoes over less of the money are not mentioned, and no more groups are named.
+/// The least share of the money that a veto must cover to be mentioned.
 const MIN_VETO_SHARE: f64 = 0.2;
 const MAX_VETO_GROUPS: usize = 2;
 
@@ -37,6 +37,7 @@ pub(crate) fn power_chart(context: &Context) -> Power {
     let all = || context.balances.iter().flat_map(|balance| &balance.groups);
     let has_givers = all().any(|group| group.money_given > Some(0.0));
     let columns = &COLUMNS[usize::from(!has_givers)..2 + usize::from(has_indirect)];
+
     let largest = |name: &str, column: usize| {
         all()
             .filter(|group| group.name == name)
@@ -47,6 +48,7 @@ pub(crate) fn power_chart(context: &Context) -> Power {
     names.retain(|name| (0..columns.len()).any(|column| largest(name, column) > 0.0));
     let weight = |name: &str| (0..columns.len()).map(|column| largest(name, column)).sum::<f64>();
     names.stable_sort_by(|one, other| weight(other).total_cmp(&weight(one)));
+
     // Teams are merged first, then groups that give no money, but never the most powerful one.
     let is_strongest = |name: &str| {
         context.balances.iter().filter_map(PowerBalance::strongest).any(|group| group.name == name)
@@ -64,6 +66,7 @@ pub(crate) fn power_chart(context: &Context) -> Power {
     let rest =
         rest.split_off(if names.len() > MAX_CHART_ROWS { MAX_CHART_ROWS - 1 } else { names.len() });
     names.retain(|name| !rest.contains(name));
+
     let kind = if rest.iter().all(is_team) { "teams" } else { "groups" };
     let label = |name: &str| match distinct(
         all().filter(|group| group.name == name).map(|group| group.members),
@@ -87,6 +90,7 @@ pub(crate) fn power_chart(context: &Context) -> Power {
             (capital(&format!("{} other {kind}", count(rest.len() as u32))), sums.collect());
         named.chain((!rest.is_empty()).then_some(others)).collect()
     };
+
     Power {
         finding: context.balances[context.best].headline(),
         columns: columns.iter().map(|(label, ..)| (*label).to_owned()).collect(),
@@ -119,6 +123,7 @@ fn describe_veto_shares(context: &Context) -> String {
             .collect();
         groups.retain(|(_, share)| *share >= MIN_VETO_SHARE);
         groups.stable_sort_by(|one, other| other.1.total_cmp(&one.1));
+
         let one = |(group, share): &(&GroupBalance, f64)| {
             format!(
                 "{}the {} {}",
@@ -131,6 +136,7 @@ fn describe_veto_shares(context: &Context) -> String {
         let named: Vec<_> = groups.iter().take(MAX_VETO_GROUPS).map(one).chain(more).collect();
         (!named.is_empty()).then(|| format!("under {}, {}", context.name(set), list(&named)))
     };
+
     let clauses: Vec<_> = context.sets().filter_map(of_set).collect();
     let what = if context.balances[0].is_about_spending { "Money" } else { "Requests" };
     if clauses.is_empty() {

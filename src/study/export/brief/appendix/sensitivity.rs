@@ -19,7 +19,7 @@ fn format_condition(switch: &DecisiveAssumption, answers: &str, assumed: Option<
 
 /// States the nearest value on each side of the assumption that reverses the recommendation.
 ///
-/// * `assumed_share`: is mentioned too; `None` if a chart shows it.
+/// * `assumed_share`: the assumed value, to mention beside it; `None` if a chart shows it.
 fn reversing_condition(switch: &DecisiveAssumption, assumed_share: Option<&str>) -> String {
     let assumed = switch.steps.iter().position(|step| step.assumed).unwrap_or(0);
     let reverses = |step: &&AssumptionResult| step.best == nearest_reversal(switch).best;

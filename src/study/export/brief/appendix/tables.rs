@@ -90,11 +90,13 @@ fn means_table(context: &Context) -> Appendix {
         };
         mean + &interval + &some
     };
+
     let line = |row: Criterion| {
         let [name, metric, unit] = labels_in(context, row);
         let cells = (0..trials.sets()).map(|set| cell(set, row));
         [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
     };
+
     Appendix {
         title: format!("Means over {} trials; in brackets 95 % intervals", trials.n()),
         head: ["what is compared".to_owned()].into_iter().chain(context.names.to_vec()).collect(),
@@ -115,6 +117,7 @@ fn differences_table(context: &Context) -> Appendix {
             format_value(row, high)
         )
     };
+
     let line = |row: Criterion| {
         let [name, threshold] =
             [labels_in(context, row)[0].clone(), format_value(row, trials.matters(row))];
@@ -124,6 +127,7 @@ fn differences_table(context: &Context) -> Appendix {
             .chain([threshold])
             .collect()
     };
+
     let head = ["what is compared"]
         .into_iter()
         .chain(others.iter().map(|&set| context.names[set].as_str()))
@@ -148,6 +152,7 @@ pub(crate) fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
             .chain(["trials", "decided by"].map(str::to_owned))
             .collect(),
     ];
+
     let row = |question: &str, answer: &str, step: &AssumptionResult| {
         let taken = (0..names.len()).map(|set| format_value(Criterion::Taken, step.taken(set)));
         let days = |wait: Option<f64>| {
@@ -162,6 +167,7 @@ pub(crate) fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
             .chain(n)
             .collect()
     };
+
     let baseline = asked.first().and_then(|asked| asked.steps.iter().find(|step| step.assumed));
     rows.extend(baseline.map(|step| row("Everything", "as assumed", step)));
     for asked in asked {
@@ -189,6 +195,7 @@ pub(crate) fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {
     let head = head.chain(
         ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned),
     );
+
     let adjustments: Vec<_> = (0..trials.sets())
         .map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id)))
         .collect();
@@ -216,6 +223,7 @@ pub(crate) fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {
             .chain(cells)
             .collect::<Vec<String>>()
     };
+
     let rows = (0..trials.n()).flat_map(|trial| (0..trials.sets()).map(move |set| (trial, set)));
     csv_table(
         [head.collect::<Vec<String>>()]
@@ -241,6 +249,7 @@ fn reporting_checklist(context: &Context) -> Appendix {
     } else {
         format!("the first {}", days(first.warm_up))
     };
+
     let varied = match context.brief.asked.len() {
         0 => "None was varied.".to_owned(),
         n => format!(
@@ -251,6 +260,7 @@ fn reporting_checklist(context: &Context) -> Appendix {
         format!(" The verdicts come from a Latin hypercube of {n_sets} sets of {n_assumptions} assumptions.")
     });
     let varied = varied + &sampled.unwrap_or_default();
+
     let rows = [
         ("Purpose (STRESS 1, ODD 1)", first.question.clone()),
         (
@@ -283,6 +293,7 @@ fn reporting_checklist(context: &Context) -> Appendix {
                 env!("CARGO_PKG_VERSION"), env!("CARGO_PKG_LICENSE")),
         ),
     ];
+
     Appendix {
         title: "What a report of a simulation has to say".to_owned(),
         head: Vec::new(),

@@ -7,39 +7,39 @@ use crate::export::brief::context::Context;
 use folkmoot_base::text::capital;
 use serde::Serialize;
 
-/// The tables of a brief that only programs get.
+/// The tables of a brief that appear only in its JSON, apart from the thefts.
 #[derive(Default, Serialize)]
 pub struct Overview {
     /// What the tables call each rule set, and its author's description, which may be empty.
     pub sides: Vec<[String; 2]>,
     /// Who decides what.
     pub table: ShownTable,
-    /// What the bars are about.
+    /// The heading of the bars of voting power, which names the requests in scope.
     pub say_heading: String,
     /// The names of the segments of the bars.
     pub seats: Vec<String>,
     /// Who pays, and who decides under each rule set.
     pub bars: Vec<Bar>,
-    /// What voting power is.
+    /// A note that explains voting power, or why it was not measured.
     pub say_note: String,
     /// The findings of `compare --json`, each with its attack as its note.
     pub findings: Vec<ListedFinding>,
     /// What dishonest members and a stranger can take; empty if that was not tried.
     pub thefts: Vec<ListedFinding>,
-    /// What that rests on.
+    /// The assumptions and limits of the figures in `thefts`.
     pub theft_note: String,
 }
 
 /// A row of a table of findings.
 #[derive(Clone, Serialize)]
 pub struct ListedFinding {
-    /// What differs.
+    /// The name of the quantity that is compared.
     pub label: String,
-    /// The attack on which it rests, or the base of an index; may be empty.
+    /// The attack on which the finding rests, or the base of an index; may be empty.
     pub note: String,
-    /// Its level under the first rule set.
+    /// The quantity's level under the first rule set.
     pub now: String,
-    /// For each other rule set, its level and what the difference is worth.
+    /// For each other rule set, the level and the verdict on the difference.
     pub others: Vec<[String; 2]>,
 }
 

@@ -11,7 +11,8 @@ use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-/// A difference counts from this share of the larger loss on: two searches of one rule set differ by less.
+/// The share of the larger loss from which a difference counts. Two searches of one rule set differ
+/// by less.
 const MIN_DIFFERENCE: f64 = 0.25;
 
 const NEARLY_ALL: f64 = 0.9;
@@ -46,7 +47,8 @@ impl<'s> Thefts<'s> {
         line.map_or("nothing".to_owned(), |it| self.lines.words().approx(it.taken()))
     }
 
-    /// Returns the finding on the money that a row takes. Rings of different sizes are not compared.
+    /// Returns the finding on the money stolen in a row's attack. Rings of different sizes are not
+    /// compared.
     fn finding(&self, row: &ComparedRow, pair: [usize; 2]) -> Option<Finding> {
         let [one, other] = pair.map(|set| row.by_set[set]);
         if row.row == Row::More && one?.n_members != other?.n_members {
@@ -78,7 +80,8 @@ impl<'s> Thefts<'s> {
         listed
     }
 
-    /// Says what a difference is worth, and who does it if those are other people.
+    /// Describes how the loss under rule set `set` differs from the first rule set's, and names the
+    /// thieves if they are other people.
     fn describe_cell(&self, row: &ComparedRow, set: usize) -> String {
         let mut parts = Vec::new();
         if let Some(finding) = self.finding(row, [0, set]) {
@@ -86,7 +89,8 @@ impl<'s> Thefts<'s> {
             parts.push(if finding.counts() {
                 finding.difference()
             } else if now.min(then) >= NEARLY_ALL * self.lines.at_stake {
-                // The sums are equal because the money runs out, not because the rules are equally tight.
+                // The sums are equal because the money runs out, not because the rules are equally
+                // tight.
                 "nearly all the money under both; how fast is not compared".to_owned()
             } else if now.min(then) < NEARLY_ALL * now.max(then) {
                 "no clear difference".to_owned()

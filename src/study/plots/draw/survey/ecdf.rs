@@ -15,15 +15,16 @@ use folkmoot_base::stats::quantile;
 use folkmoot_model::metrics::Unit;
 
 const PLOT_HEIGHT: f64 = 190.0;
-/// Space of the stroke before a name, and from name to name.
+/// The width of the line sample before a name in the legend, with its padding.
 const SWATCH_WIDTH: f64 = 38.0;
 const LEGEND_ROW_HEIGHT: f64 = 19.0;
-/// Most space for names beside a panel.
+/// The greatest width of the legend beside a panel.
 const MAX_LEGEND_WIDTH: f64 = 190.0;
 
-/// Its page; `None` with more settings than lines can be told apart, or without their runs.
+/// Returns the page of cumulative distributions; `None` if there are more settings than line
+/// styles, or no metric has a distribution to show.
 pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
-    // Of yes and no the share says all.
+    // The mean of a yes-or-no metric already gives its whole distribution.
     let spreads = |seen: &&Response| {
         seen.measure.unit != Some(Unit::YesNo) && seen.runs.iter().any(|runs| runs.len() > 1)
     };
@@ -31,6 +32,7 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     if survey.settings.len() > LINE_STYLES.len() || metrics.is_empty() {
         return None;
     }
+
     let subject = plot_title(survey, &metrics);
     let (all, means) = match survey.over {
         Over::Runs | Over::Listed => ("runs", ""),
@@ -40,6 +42,7 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let notes = format!(
         "A line climbs from none of its {all} to all, and crosses 50 % at the median.{means}"
     );
+
     let rows = vec![panel::row(PLOT_HEIGHT); metrics.len()];
     Some(Page::with_title(&subject, Vec::new(), notes, rows, move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
@@ -57,6 +60,7 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
     let beside = if names.len() > 1 { (SWATCH_WIDTH + widest).min(MAX_LEGEND_WIDTH) } else { 0.0 };
     let frame =
         Frame { left: room.left + panel::Y_MARGIN + 6.0, right: room.right - beside, ..room };
+
     let factor = notation_and_suffix(seen.measure.unit).0.factor;
     let reach = AxisRange::covering(seen.runs.iter().flatten().map(|value| factor * value), 0.03);
     let shares = Scale::from_zero(100.0, 4);
@@ -77,6 +81,7 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
         Anchor::Middle,
         NOTE,
     );
+
     let mut ends = Vec::new();
     for ((runs, look), name) in seen.runs.iter().zip(LINE_STYLES).zip(&names) {
         let mut sorted: Vec<f64> = runs.iter().map(|value| factor * value).collect();
@@ -94,13 +99,14 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
             look,
         ));
     }
+
     if names.len() > 1 {
         ends.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
         draw_legend(canvas, frame, beside - SWATCH_WIDTH, &ends);
     }
 }
 
-/// Names beside the panel, in the order in which the lines cross the middle from left to right.
+/// Draws the names of the settings beside the panel, in the order of their medians.
 fn draw_legend(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str, LineStyle)]) {
     let names: Vec<&str> = ends.iter().map(|(_, name, _)| *name).collect();
     for (idx, ((_, _, look), name)) in ends.iter().zip(shortened(&names, wide, WORD)).enumerate() {
@@ -112,8 +118,8 @@ fn draw_legend(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str,
     }
 }
 
-/// The title: the medians of the settings that lie furthest apart, of the first metric where any
-/// do.
+/// Returns a title that names the settings with the lowest and the highest median, for the first
+/// metric whose medians differ.
 fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
     let median = |seen: &Response, setting: usize| {
         let mut sorted = seen.runs[setting].clone();
@@ -124,6 +130,7 @@ fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
         let all = || (0..seen.runs.len()).filter_map(|setting| median(seen, setting));
         Some((all().min_by(|a, b| a.1.total_cmp(&b.1))?, all().max_by(|a, b| a.1.total_cmp(&b.1))?))
     };
+
     let differ = |seen: &&&Response| ends(seen).is_some_and(|(low, high)| low.1 < high.1);
     let seen = metrics.iter().find(differ).unwrap_or(&metrics[0]);
     let (measure, _) = notation_and_suffix(seen.measure.unit);
@@ -133,6 +140,7 @@ fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
         Over::Worlds => "world",
         Over::Draws => "draw",
     };
+
     let name = &seen.label;
     match ends(seen) {
         None => format!("{name} has no value"),

@@ -1,5 +1,5 @@
-//! Names the points of a trade-off plot. On a grid of two levers, a line stands for the value of one, and a label for
-//! that of the other.
+//! Labels the points of a trade-off plot. On a grid of two levers, a line stands for a value of one
+//! lever, and a label for a value of the other.
 
 use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
 use crate::plots::draw::frame::Frame;
@@ -51,7 +51,8 @@ impl<'s> Series<'s> {
         self.values.iter().position(|value| **value == self.survey.settings[setting][self.lever])
     }
 
-    /// Returns the colour of a setting's line, or grey for the control; `None` if there are no lines.
+    /// Returns the colour of a setting's line, or grey for the control; `None` if there are no
+    /// lines.
     pub(super) fn ink(&self, setting: usize) -> Option<Ink> {
         (!self.values.is_empty())
             .then(|| self.line_of(setting).map_or(GREY, |line| LINE_STYLES[line].ink))
@@ -98,7 +99,7 @@ impl<'s> Series<'s> {
         fitted(&text, MAX_LABEL_WIDTH, WORD)
     }
 
-    /// Says at the top of a room what the labels and the lines stand for.
+    /// Writes at the top of `room` which levers the labels and the lines stand for.
     pub(super) fn draw_key(&self, canvas: &mut Canvas, room: Frame) {
         let width = room.right - room.left;
         let levers = &self.survey.levers;

@@ -21,24 +21,26 @@ use folkmoot_base::stats::{RankedSetting, Summary};
 const CAPTION: &str =
     "Framed: the best in that panel, and those not clearly worse. Darker is more.";
 
-/// Height of a cell, and of one in a map of many rows.
+/// The height of a cell in a map with few rows.
 const TALL_CELL_HEIGHT: f64 = 32.0;
 const SHORT_CELL_HEIGHT: f64 = 22.0;
 /// Space above the map for the name of the lever that runs down.
 const ROW_NAME_HEIGHT: f64 = 18.0;
-/// Rows from which on cells are low.
+/// The number of rows from which a map uses `SHORT_CELL_HEIGHT`.
 const MIN_ROWS_FOR_SHORT_CELLS: usize = 9;
 /// Distance between two cells.
 const CELL_GAP: f64 = 2.0;
-/// Cover of the darkest cell; black text stays readable on it.
+/// The opacity of the darkest cell, on which black text stays readable.
 const MAX_OPACITY: f64 = 0.62;
 
-/// Its page; `None` without two levers, or where most pairs of values have no point.
+/// Returns the page of heat maps; `None` unless there are exactly two levers whose grid of values
+/// is at least half filled and fits on a page.
 pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let metrics = survey.plotted_metrics();
     if survey.levers.len() != 2 || metrics.is_empty() {
         return None;
     }
+
     let down = lever_values(survey, 0);
     let along = lever_values(survey, 1);
     // Samples share no values: a map of them would be empty but for its diagonal.
@@ -48,12 +50,14 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     {
         return None;
     }
+
     let has_short_headings =
         metrics.iter().all(|seen| width_of(&panel_heading(seen), PANEL) < WIDTH / 2.0 - MARGIN);
     let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE && has_short_headings { 2 } else { 1 };
     let tall =
         if down.len() < MIN_ROWS_FOR_SHORT_CELLS { TALL_CELL_HEIGHT } else { SHORT_CELL_HEIGHT };
     let height = panel::row(ROW_NAME_HEIGHT + tall * down.len().max(2) as f64);
+
     let dot =
         if survey.present.is_some() { " The dot marks the scenario as it stands." } else { "" };
     let notes = format!("Means over {}.{dot} {CAPTION}", survey.over.word());
@@ -67,10 +71,10 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     }))
 }
 
-/// Columns up to which a map takes half of the width.
+/// The largest number of columns with which two maps share a row.
 const MAX_COLUMNS_SIDE_BY_SIDE: usize = 3;
 
-/// Columns from which on cells are too narrow for a number.
+/// The largest number of columns. With more, cells are too narrow for a number.
 const MAX_COLUMNS: usize = 14;
 /// The most rows that fit on a page.
 const MAX_ROWS: usize = 36;
@@ -103,6 +107,7 @@ fn draw_heat_map(
         &panel_heading(seen),
         &format!("{}{description}", better_direction_text(seen)),
     );
+
     let sight = |place: usize| {
         let row = place / along.len();
         let column = place % along.len();
@@ -129,6 +134,7 @@ fn draw_heat_map(
     let (low, far) = if counts { colour_range(&summaries) } else { (0.0, f64::INFINITY) };
     let far = far.max(MIN_THRESHOLDS_PER_SCALE * seen.threshold);
     let shade = |mean: f64| if far > 0.0 { (mean - low) / far } else { 0.0 };
+
     let words = down.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max);
     let frame =
         Frame { left: room.left + words.min(110.0) + 8.0, top: room.top + ROW_NAME_HEIGHT, ..room };
@@ -141,6 +147,7 @@ fn draw_heat_map(
             Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
         draw_cell(canvas, place, cell, counts && cell.is_near_best, notation(seen), shade);
     }
+
     for (row, word) in shortened(down, 110.0, NOTE).iter().enumerate() {
         let middle = frame.top + (row as f64 + 0.5) * tall - SMALL * 0.6;
         canvas.text(word, (frame.left - 6.0, middle), Anchor::Right, NOTE);
@@ -161,9 +168,9 @@ fn draw_heat_map(
     canvas.text(&names[1], (middle, frame.bottom + 20.0), Anchor::Middle, WORD);
 }
 
-/// The lowest mean, and how far from it the darkest cell is: as far as the highest; where they lie
-/// closer than a typical interval is long, as far as that, so that what the runs cannot tell stays
-/// pale and does not catch the eye.
+/// Returns the start and the span of the colour scale: the lowest mean, and its distance from the
+/// highest. The span is at least the median length of an interval, so that differences within the
+/// noise stay pale.
 fn colour_range(summaries: &[Summary]) -> (f64, f64) {
     let means = summaries.iter().map(|summary| summary.mean);
     let low = means.clone().fold(f64::INFINITY, f64::min);
@@ -216,7 +223,8 @@ fn draw_cell(
     }
 }
 
-/// The distinct values of a lever: numbers by size, words as they come.
+/// Returns the distinct values of a lever: numbers in ascending order, and words in order of
+/// appearance.
 fn lever_values(survey: &Survey, lever: usize) -> Vec<&str> {
     let mut values: Vec<(&str, f64)> = Vec::new();
     for (setting, cells) in survey.settings.iter().enumerate() {

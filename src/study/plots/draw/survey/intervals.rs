@@ -11,17 +11,20 @@ use crate::plots::draw::style::{AMBER, GREY, NOTE, PALE, TEAL};
 use crate::plots::survey::{Response, SAMPLED, Survey};
 use folkmoot_base::sort::StableSort;
 
-/// Its page; `None` with more settings than can be told one by one.
+/// Returns the page with a row for each setting; `None` if there is nothing to draw, or there are
+/// too many settings to show one by one.
 pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let n = survey.settings.len();
     let metrics = survey.plotted_metrics();
     if n > SAMPLED || n == 0 || metrics.is_empty() {
         return None;
     }
+
     let heights = metrics
         .iter()
         .map(|_| panel::row(interval_rows::height(n.min(interval_rows::MAX_ROWS))))
         .collect();
+
     let order = match (survey.levers.len(), n > interval_rows::MAX_ROWS) {
         (0 | 1, _) => "",
         (_, false) => " The best first.",
@@ -32,6 +35,7 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let rows = if n > 1 { format!(" Rows: {}.", survey.names()) } else { String::new() };
     let notes = format!("{}{rows}{order}{grey}", survey.means_caption());
     let signs = legend(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
+
     Some(Page::with_title(&title(survey), signs, notes, heights, move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
             let note = one_line(&seen.measure.definition, row.right - row.left);
@@ -59,7 +63,8 @@ fn one_line(definition: &str, width: f64) -> String {
     }
 }
 
-/// The settings in the order of one lever, else the best first.
+/// Returns a metric's rows, up to the number that fit. The best setting comes first if there are
+/// several levers and the metric has a better side; otherwise the settings keep their order.
 fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
     let n = survey.settings.len();
     let mut order: Vec<usize> = (0..n).collect();
@@ -72,6 +77,7 @@ fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
         order.stable_sort_by(|a, b| score(b).total_cmp(&score(a)).then(a.cmp(b)));
     }
     order.truncate(interval_rows::MAX_ROWS);
+
     let directed = seen.measure.better.more().is_some() && n > 1;
     let span = |setting: usize| {
         let sight = seen.sights[setting];

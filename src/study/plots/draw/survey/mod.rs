@@ -6,6 +6,20 @@
 //!   front      two metrics against each other    ecdf       how runs spread, setting by setting
 //!   time       over reporting dates
 //! ```
+//!
+//! The input is a `Survey` from `plots::survey`: the settings of a sweep, with a summary of each
+//! metric at each setting. A lever is an input that the organisation can choose, and a setting is
+//! one combination of lever values.
+//!
+//! Start with `draw` in this file. It asks the module of the requested kind for a `Page`, adds the
+//! heading, and renders SVG. A module returns `None` if its kind does not suit the design. If the
+//! page is too tall, `draw` tries again with fewer metrics, keeps the ones that the levers move,
+//! and names the rest in a remark.
+//!
+//! `heat_map` draws the map, `trends` the ribbon and the multiples, and `time_series` the plot over
+//! time; `intervals` and `ecdf` are named after their kinds. `pareto_front` draws the front, whose
+//! points `front_labels` names. This file also holds the titles and number formats that the kinds
+//! share, and `widened`, which keeps a negligible difference from filling an axis.
 
 mod ecdf;
 mod front_labels;
@@ -29,7 +43,7 @@ use crate::plots::survey::{Response, Survey};
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{Better, Unit};
 
-/// Metrics that are drawn: the first of those asked for.
+/// The largest number of metrics on one page.
 pub(crate) const MAX_METRICS: usize = 6;
 
 /// A title names settings in at most so many characters. A value can be a whole route.
@@ -138,19 +152,20 @@ pub(crate) fn levers(survey: &Survey) -> Result<Option<String>, Error> {
 }
 
 impl Survey {
-    /// The metrics that are drawn.
+    /// Returns the metrics that are drawn on the page.
     fn plotted_metrics(&self) -> &[Response] {
         &self.metrics[..self.drawn.min(MAX_METRICS)]
     }
 
-    /// What a mean and its interval are over.
+    /// Returns the caption that says what the means are taken over, such as runs or worlds.
     fn means_caption(&self) -> String {
         format!("Means over {}, with 95 % intervals.", self.over.word())
     }
 }
 
 impl<'s> Page<'s> {
-    /// A page with its finding as title and rows of these heights, which `draw` fills.
+    /// Creates a page with the finding as its title, and rows of the given heights that `draw`
+    /// fills.
     fn with_title(
         finding: &str,
         signs: Vec<LegendEntry>,
@@ -169,7 +184,8 @@ impl<'s> Page<'s> {
     }
 }
 
-/// Returns what the levers do to the first metric. The settings of several levers are too long for a title.
+/// Returns a title that says what the levers do to the first metric. The settings of several levers
+/// are too long for a title.
 fn title(survey: &Survey) -> String {
     let Some(seen) = survey.plotted_metrics().first() else { return String::new() };
     match survey.describe_extremes(seen) {
@@ -200,7 +216,7 @@ fn widened(range: AxisRange, seen: &Response, factor: f64) -> AxisRange {
     AxisRange { low, high }
 }
 
-/// The heading of a metric's panel, with the unit where its name does not say it.
+/// Returns the heading of a metric's panel, with the unit if that is per cent, days or hours.
 fn panel_heading(seen: &Response) -> String {
     let (_, unit) = notation_and_suffix(seen.measure.unit);
     match unit.trim() {
@@ -209,7 +225,8 @@ fn panel_heading(seen: &Response) -> String {
     }
 }
 
-/// Signs of what is over that which counts as one.
+/// Returns legend entries for the symbols, worded for what the survey averages over, such as runs
+/// or worlds.
 fn legend(survey: &Survey, of: [LegendSymbol; 3]) -> Vec<LegendEntry> {
     of.map(|what| LegendEntry { over: survey.over, ..LegendEntry::new(what) }).to_vec()
 }
@@ -227,7 +244,7 @@ fn notation(seen: &Response) -> Notation {
     if seen.is_index() { Notation { places: 0, ..usual } } else { usual }
 }
 
-/// How a value is written, and what stands at the numbers of an axis.
+/// Returns the number format of a unit, and the suffix of its tick labels.
 fn notation_and_suffix(unit: Option<Unit>) -> (Notation, &'static str) {
     match unit {
         Some(Unit::Share | Unit::YesNo) => (Notation::PERCENT, " %"),
@@ -239,7 +256,7 @@ fn notation_and_suffix(unit: Option<Unit>) -> (Notation, &'static str) {
     }
 }
 
-/// What stands behind the numbers of an axis: a unit only where it is short.
+/// Returns the suffix of tick labels: " %" for shares, and nothing for other units.
 fn axis_unit_suffix(unit: Option<Unit>) -> &'static str {
     if matches!(unit, Some(Unit::Share | Unit::YesNo)) { " %" } else { "" }
 }

@@ -1,6 +1,7 @@
 //! Plots two metrics against each other, by default power balance against throughput.
 //!
-//! Only where both have a better side, and both move, is it a Pareto front that greys out the dominated settings.
+//! The plot is a Pareto front, which greys out the dominated settings, only if both metrics have a
+//! better side and the levers move both.
 
 use super::front_labels::{Series, draw_labels};
 use super::{Page, axis_unit_suffix, notation_and_suffix, widened};
@@ -26,13 +27,15 @@ const HEADING_HEIGHT: f64 = 64.0;
 /// The axis of what a side can do, in per cent, with room for a label at its end.
 const WHOLE_SHARE: AxisRange = AxisRange { low: 0.0, high: 106.0 };
 
-/// The axis of a side that would be lost on the whole one, such as one funder of many.
+/// The axis for a side whose share would be too small to see on `WHOLE_SHARE`, such as one funder
+/// of many.
 const SMALL_SHARE: AxisRange = AxisRange { low: 0.0, high: 26.0 };
 
 const RANKING_CAPTION: &str =
     " Teal: unbeaten. Hollow: beaten, but not clearly. Grey: clearly beaten.";
 
-/// Its page; `None` where no two metrics were asked for or no setting has both.
+/// Returns the page of the trade-off plot; `None` if no pair of metrics was chosen, or fewer than
+/// two settings have values for both.
 pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let mut front = survey.front.clone()?;
     let [x, y] = front.metrics.map(|metric| &survey.metrics[metric]);
@@ -105,7 +108,8 @@ fn markers(survey: &Survey, front: &Front) -> Vec<Marker> {
     markers
 }
 
-/// Returns whether another setting is as good in both metrics, and better in one by more than its threshold.
+/// Returns whether another setting is as good in both metrics, and better in one by more than that
+/// metric's threshold.
 fn is_far_behind(survey: &Survey, front: &Front, setting: usize) -> bool {
     (0..survey.settings.len()).any(|other| {
         let leads = [0, 1].map(|which| {
@@ -195,8 +199,8 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, survey: &Survey, front: &Front
     draw_labels(canvas, frame, &series, &spots, &taken);
 }
 
-/// The stretch of the means with room around; never shorter than the typical interval, or what the
-/// runs cannot tell would fill the paper.
+/// Returns an axis range that covers the means with a margin. The range is never shorter than the
+/// typical interval, or simulation noise would fill the plot.
 fn axis_range(of: Vec<Summary>, factor: f64) -> AxisRange {
     let reach = AxisRange::covering(of.iter().map(|summary| factor * summary.mean), 0.14);
     let mut lengths: Vec<f64> =
@@ -237,6 +241,7 @@ fn draw_axes(
         );
     }
     along.draw_x_grid(canvas, frame, along.ticks(8), units[0]);
+
     let name = |which: usize| {
         let seen = &survey.metrics[front.metrics[which]];
         let suffix = notation_and_suffix(seen.measure.unit).1.trim();
@@ -258,7 +263,8 @@ fn draw_axes(
     );
 }
 
-/// The intervals of both means; one that is wider than the frame tells nothing and is left out.
+/// Draws the intervals of a marker's two means. An interval that spans the whole frame says nothing
+/// and is left out.
 fn draw_error_bars(
     canvas: &mut Canvas,
     frame: Frame,
@@ -284,7 +290,7 @@ fn draw_error_bars(
     }
 }
 
-/// What the arrow and its word take.
+/// Returns the area that the arrow and its label "better" occupy.
 fn better_arrow_frame(frame: Frame, more: [bool; 2]) -> Frame {
     let wide = 62.0;
     let tall = 44.0;
@@ -293,7 +299,7 @@ fn better_arrow_frame(frame: Frame, more: [bool; 2]) -> Frame {
     Frame { left, top, right: left + wide, bottom: top + tall }
 }
 
-/// An arrow in the corner that is best.
+/// Draws an arrow that points to the corner in which both metrics are best.
 fn draw_better_arrow(canvas: &mut Canvas, frame: Frame, more: [bool; 2]) {
     let dx = if more[0] { -1.0 } else { 1.0 };
     let dy = if more[1] { 1.0 } else { -1.0 };

@@ -8,7 +8,8 @@ use crate::plots::draw::phases::{self, Mark};
 use crate::plots::draw::small_multiples::{self, Multiple};
 use crate::plots::survey::{Response, Survey};
 
-/// Its page; `None` without a series, or with more settings than can be told apart.
+/// Returns the page of metrics over time; `None` if no metric has a time series, or there are more
+/// settings than panels.
 pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let has_course =
         |seen: &&Response| seen.courses.iter().flatten().any(|date| date.mean.is_some());
@@ -17,11 +18,13 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     if metrics.is_empty() || n > small_multiples::MAX_PANELS {
         return None;
     }
+
     let signs = legend(survey, [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most]);
     let notes = "Values up to each day, or of the last month or quarter.";
     let (key, marks) = numbered_changes(survey);
     let lines = if key.is_empty() { "" } else { phases::EXPLANATION };
     let rows = vec![panel::row(small_multiples::height(n)); metrics.len()];
+
     Some(Page::with_title(
         &(title(survey) + &key),
         signs,
@@ -35,6 +38,7 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
                     &panel_heading(seen),
                     &format!("{}; panels: {}", better_direction_text(seen), survey.names()),
                 );
+
                 let factor = notation_and_suffix(seen.measure.unit).0.factor;
                 let courses: Vec<Vec<Date>> = seen
                     .courses
@@ -57,8 +61,8 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     ))
 }
 
-/// Numbers the changes alike in all settings. Returns the key that follows the finding, and the marks by
-/// setting.
+/// Gives each change of the rules one number across all settings. Returns the key to the numbers,
+/// which follows the title, and the marks of each setting.
 fn numbered_changes(survey: &Survey) -> (String, Vec<Vec<Mark>>) {
     let (mut names, mut marks): (Vec<&str>, Vec<Vec<Mark>>) = Default::default();
     for timeline in &survey.timelines {
@@ -70,6 +74,7 @@ fn numbered_changes(survey: &Survey) -> (String, Vec<Vec<Mark>>) {
         }
         marks.push(own);
     }
+
     let entries: Vec<String> =
         names.iter().zip(1..).map(|(name, number)| format!("({number})\u{a0}{name}")).collect();
     (

@@ -12,26 +12,28 @@ use crate::plots::survey::{Lever, Response, SAMPLED, Survey, Trend, distinct};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::Summary;
 
-/// Height of a small panel, and of a large one.
+/// The height of a small panel.
 const FACET_HEIGHT: f64 = 104.0;
 const RIBBON_HEIGHT: f64 = 120.0;
-/// Space above and below a small panel, and between two.
+/// The space above a small panel for its title.
 const TITLE_HEIGHT: f64 = 18.0;
 const ROW_GAP: f64 = 34.0;
 const COLUMN_GAP: f64 = 18.0;
 const LEGEND_ENTRIES: [LegendSymbol; 3] =
     [LegendSymbol::Mean, LegendSymbol::Band, LegendSymbol::Most];
 
-/// Values from which on a lever needs no panel of its own for each.
+/// The largest number of small panels for one metric.
 const MAX_PANELS: usize = 9;
 
-/// Every metric along the only lever; `None` unless it has three numbers or more.
+/// Returns the page that plots each metric along the only lever; `None` unless that lever has at
+/// least three numeric values and the settings are not a sample.
 pub(crate) fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     let [lever] = survey.levers.as_slice() else { return None };
     let (Some(numbers), metrics) = (&lever.numbers, survey.plotted_metrics()) else { return None };
     if distinct(numbers).len() < 3 || metrics.is_empty() || survey.settings.len() > SAMPLED {
         return None;
     }
+
     let notes = format!("{} Hollow dots are clearly worse than the best.", survey.means_caption());
     let rows = vec![panel::row(RIBBON_HEIGHT); metrics.len()];
     Some(Page::with_title(
@@ -67,7 +69,7 @@ pub(crate) fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     ))
 }
 
-/// A lever with its unit.
+/// Returns the title of a lever's axis: its name, its unit, and whether the scale is logarithmic.
 fn axis_title(lever: &Lever) -> String {
     format!(
         "{}{}{}",
@@ -81,7 +83,7 @@ fn unit_suffix(suffix: &str) -> String {
     if suffix.is_empty() { String::new() } else { format!(",{suffix}") }
 }
 
-/// A metric along the numbers of a lever, at the settings that are wanted.
+/// Returns the curve of a metric along a numeric lever, from the settings that `wanted` selects.
 fn response_curve(
     seen: &Response,
     lever: &Lever,
@@ -97,9 +99,11 @@ fn response_curve(
             !directed || seen.is_near_best(setting),
         ))
     };
+
     let mut dots: Vec<(f64, Summary, bool)> =
         (0..numbers.len()).filter(|&setting| wanted(setting)).filter_map(dot).collect();
     dots.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
+
     let labels = || {
         distinct(numbers)
             .into_iter()
@@ -109,21 +113,22 @@ fn response_curve(
     Curve { dots, classes: None, labels: lever.by_ratio.then(labels) }
 }
 
-/// A small panel.
+/// The titles and the curve of one small panel.
 struct Facet {
     title: String,
     x_axis_title: String,
     curve: Curve,
 }
 
-/// Small panels: one for each value of a second lever, or for each axis of a sampled design; `None`
-/// where neither fits.
+/// Returns the page of small panels: one for each value of a second lever, or for each axis of a
+/// sampled design; `None` if the design is neither.
 pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let metrics = survey.plotted_metrics();
     let rows: Vec<Vec<Facet>> = metrics.iter().filter_map(|seen| facets(survey, seen)).collect();
     if rows.is_empty() || rows.len() != metrics.len() {
         return None;
     }
+
     let sampled = metrics.iter().any(|seen| !seen.trends.is_empty());
     let subject = if sampled { strongest_axis_title(&metrics[0], &rows[0]) } else { title(survey) };
     let notes = if sampled {
@@ -136,6 +141,7 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
             survey.means_caption()
         )
     };
+
     let tall = |parts: &Vec<Facet>| {
         panel::HEAD
             + parts.len().div_ceil(n_columns(parts.len())) as f64
@@ -144,6 +150,7 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let heights = rows.iter().map(tall).collect();
     let axes = if sampled { String::new() } else { axes_note(survey, &rows[0]) };
     let signs = if sampled { Vec::new() } else { legend(survey, LEGEND_ENTRIES) };
+
     Some(Page::with_title(&subject, signs, notes, heights, move |canvas, frames| {
         for ((seen, parts), frame) in metrics.iter().zip(&rows).zip(frames) {
             let frame = Frame { bottom: frame.bottom + panel::AXIS, ..*frame };
@@ -158,7 +165,7 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     }))
 }
 
-/// What panels stand for, and what they go along.
+/// Returns the note that names the lever which varies between panels, and the lever on the x-axis.
 fn axes_note(survey: &Survey, parts: &[Facet]) -> String {
     let along = parts.first().map_or("", |part| part.x_axis_title.as_str());
     let panels = survey
@@ -175,6 +182,7 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
         trends.stable_sort_by(|a, b| {
             explained_variance(&b.bins).total_cmp(&explained_variance(&a.bins))
         });
+
         let share = |trend: &Trend| match 100.0 * explained_variance(&trend.bins) {
             share if share < 0.5 => "nothing".to_owned(),
             share => format!("{share:.0} %"),
@@ -187,12 +195,14 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
         };
         return Some(trends.iter().take(MAX_PANELS).map(part).collect());
     }
+
     let [one, other] = survey.levers.as_slice() else { return None };
     // Along the lever of more numbers, a panel for each value of the other.
     let count = |lever: &Lever| lever.numbers.as_ref().map_or(0, |numbers| distinct(numbers).len());
     let swapped = count(other) > count(one);
     let (x, panels) = if swapped { (other, 0) } else { (one, 1) };
     let numbers = x.numbers.as_ref().filter(|numbers| distinct(numbers).len() >= 3)?;
+
     let mut values: Vec<&str> = Vec::new();
     for cells in &survey.settings {
         if !values.contains(&cells[panels].as_str()) {
@@ -202,6 +212,7 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
     if values.len() > MAX_PANELS {
         return None;
     }
+
     let part = |value: &&str| Facet {
         title: (*value).to_owned(),
         x_axis_title: axis_title(x),
@@ -222,6 +233,7 @@ fn explained_variance(bins: &[(f64, Summary)]) -> f64 {
     let between: f64 = bins.iter().map(|(_, s)| runs(s) * (s.mean - mean) * (s.mean - mean)).sum();
     let within: f64 =
         bins.iter().map(|(_, s)| s.sd.map_or(0.0, |sd| (runs(s) - 1.0) * sd * sd)).sum();
+
     let groups = bins.len() as f64 - 1.0;
     let freedom = n - bins.len() as f64;
     if freedom < 1.0 || groups < 1.0 || between + within <= 0.0 {
@@ -231,7 +243,8 @@ fn explained_variance(bins: &[(f64, Summary)]) -> f64 {
     ((between - groups * error) / (between + within + error)).clamp(0.0, 1.0)
 }
 
-/// The title of a sampled design.
+/// Returns the title of a sampled design, which names the axis that explains most of a metric's
+/// variance.
 fn strongest_axis_title(seen: &Response, parts: &[Facet]) -> String {
     let name = &seen.label;
     match parts.first().map(|part| part.title.rsplit_once(": ")) {
@@ -244,7 +257,7 @@ fn strongest_axis_title(seen: &Response, parts: &[Facet]) -> String {
     }
 }
 
-/// Small panels beside each other.
+/// Returns the number of columns in a grid of `n` small panels: two or three.
 fn n_columns(n: usize) -> usize {
     small_multiples::columns(n, 3).max(2)
 }
