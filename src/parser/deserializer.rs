@@ -17,7 +17,7 @@ pub(crate) fn from_node<T: DeserializeOwned>(node: &Node) -> Result<T, Error> {
     T::deserialize(NodeDeserializer(node))
 }
 
-/// What is wrong, and the innermost place that is known.
+/// A deserialisation error, with the span of the innermost node that is known.
 #[derive(Debug, thiserror::Error)]
 #[error("{message}")]
 pub(crate) struct Error {
@@ -139,7 +139,7 @@ fn integer(number: &toml::de::DeInteger) -> Result<Integer, Error> {
         .map_err(|_| Error::custom("integer number overflowed"))
 }
 
-/// `None` for a number that is too large; infinity must be written as `inf`.
+/// Parses a float; `None` if it overflows. Infinity must be written as `inf`.
 fn float(text: &str) -> Option<f64> {
     text.parse().ok().filter(|number: &f64| !number.is_infinite() || text.contains("inf"))
 }
@@ -300,6 +300,7 @@ mod tests {
             "{ names = [], date = 2026-01-31 }",
             "{ names = [], one = 1, other = 2 }",
         ];
+
         let wrapped = forms.iter().flat_map(|form| values.map(|it| format!("{{ {form} = {it} }}")));
         // `toml` also takes a table with the keys `0` and `1` for a tuple.
         let is_compared = |text: &String| !text.starts_with("{ tuple = { ");

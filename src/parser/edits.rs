@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// Top-level tables whose keys are names given by the author.
 pub const SECTIONS: [&str; 6] = ["people", "bodies", "cells", "proposals", "decisions", "changes"];
 
-/// A set of changes.
+/// A set of a scenario's changes, with one bit for each `ChangeId`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChangeSet(#[doc(hidden)] pub u64);
 
@@ -44,7 +44,7 @@ pub struct Edits(
 );
 
 impl Edits {
-    /// Returns whether there are none.
+    /// Returns whether there are no edits.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

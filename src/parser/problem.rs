@@ -27,16 +27,16 @@ pub enum Severity {
     Note,
 }
 
-/// One thing that is wrong.
+/// An error, warning or note about an input file, with its place and a hint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// How bad it is.
+    /// Whether the problem is an error, a warning or a note.
     pub severity: Severity,
-    /// Its kind, where it is a drafting error.
+    /// The kind of drafting flaw, if the problem is one.
     pub flaw: Option<Flaw>,
     /// What was expected and what was found: lower case, no full stop.
     pub message: String,
-    /// One way out.
+    /// A suggested fix.
     pub hint: Option<String>,
     /// The file, as the user named it; `command line` for an edit by `--set`.
     pub file: String,
@@ -47,7 +47,7 @@ pub struct Problem {
 }
 
 impl Problem {
-    /// An error about a file as a whole.
+    /// Creates an error about a file as a whole.
     pub fn of_file(file: &str, message: impl Into<String>) -> Problem {
         Problem {
             severity: Severity::Error,
@@ -60,14 +60,14 @@ impl Problem {
         }
     }
 
-    /// The same with a way out.
+    /// Adds a suggested fix to the problem.
     #[must_use]
     pub fn hint(mut self, hint: impl Into<String>) -> Problem {
         self.hint = Some(hint.into());
         self
     }
 
-    /// The same, as a warning.
+    /// Turns the problem into a warning.
     #[must_use]
     pub fn warning(mut self) -> Problem {
         self.severity = Severity::Warning;
@@ -81,7 +81,8 @@ impl Problem {
         self
     }
 
-    /// `file:line:column`, both from 1, the column in characters; the file alone without a span.
+    /// Returns the place as `file:line:column`, or only the file if there is no span. Lines and
+    /// columns count from 1, and columns in characters.
     pub fn place(&self) -> String {
         let Some(span) = self.span_on_char_boundaries() else { return self.file.clone() };
         let before = &self.text[..span.start];
@@ -90,13 +91,14 @@ impl Problem {
         format!("{}:{line}:{}", self.file, before[line_start..].chars().count() + 1)
     }
 
-    /// The problem as a terminal shows it, ending in a newline.
+    /// Renders the problem for a terminal, ending in a newline.
     pub fn render(&self, colour: bool) -> String {
         let level = match self.severity {
             Severity::Error => Level::ERROR,
             Severity::Warning => Level::WARNING,
             Severity::Note => Level::NOTE,
         };
+
         let message = message_line(&self.message);
         let file = visible(&self.file);
         let title = level.primary_title(message.as_str());
@@ -104,6 +106,7 @@ impl Problem {
             Some(excerpt) => title.element(excerpt.path(file.as_ref())),
             None => title.element(Origin::path(file.as_ref())),
         };
+
         let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
         let picture = renderer.render(&[group]);
         let hint = message_line(self.hint_or_default());
@@ -119,14 +122,14 @@ impl Problem {
             .any(|it| it.message == self.message && (&it.span, &it.file, &it.text) == place)
     }
 
-    /// The hint; whoever gets none can still look at how others write it.
+    /// Returns the hint, or else a pointer to the commands that write example files.
     fn hint_or_default(&self) -> &str {
         self.hint
             .as_deref()
             .unwrap_or("`folkmoot new partnership` writes an example, `folkmoot new --experiment` one of an experiment")
     }
 
-    /// The span, grown to whole letters of the text.
+    /// Returns the span, widened to whole characters of the text.
     fn span_on_char_boundaries(&self) -> Option<Range<usize>> {
         let span = self.span.as_ref()?;
         let is_letter = |at: &usize| self.text.is_char_boundary(*at);
@@ -135,8 +138,8 @@ impl Problem {
         Some(start..end)
     }
 
-    /// The line on which the span begins, as it may be shown, and the part of the span on it: a
-    /// table may go on for pages.
+    /// Returns the line on which the span begins, safe to print and with the span marked. Only that
+    /// line is shown, because a table may go on for pages.
     fn source_excerpt(&self) -> Option<Snippet<'_, Annotation<'_>>> {
         let span = self.span_on_char_boundaries()?;
         let before = &self.text[..span.start];
@@ -153,7 +156,8 @@ impl Problem {
         )
     }
 
-    /// The problem as a program reads it.
+    /// Returns the problem as JSON, with `place`, `found`, `expected` and `hint`, and for a warning
+    /// `kind`.
     pub fn json(&self) -> Value {
         let parts =
             self.message.strip_prefix("expected ").and_then(|rest| rest.split_once(", found "));
@@ -173,13 +177,13 @@ impl Problem {
 pub struct Problems(pub Vec<Problem>);
 
 impl Problems {
-    /// The problems as a terminal shows them, with a blank line between two.
+    /// Renders the distinct problems for a terminal, separated by blank lines.
     pub fn render(&self, colour: bool) -> String {
         self.distinct().map(|problem| problem.render(colour)).collect::<Vec<_>>().join("\n")
     }
 
-    /// `{"error": {place, found, expected, hint}}` with the first; all of them under `errors` if
-    /// there are several.
+    /// Returns JSON with the first problem as `{"error": {place, found, expected, hint}}`. If there
+    /// are several, `errors` lists them all.
     pub fn json(&self) -> Value {
         let all: Vec<Value> = self.distinct().map(Problem::json).collect();
         match all.as_slice() {

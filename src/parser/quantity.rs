@@ -6,7 +6,7 @@ use folkmoot_base::units::DAY_MS;
 use folkmoot_base::written::{Length, Rate, ratio_of};
 use std::collections::BTreeMap;
 
-/// What a number counts.
+/// The unit of a parsed quantity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scale {
     /// A number without unit.
@@ -20,7 +20,7 @@ pub enum Scale {
 }
 
 impl Scale {
-    /// The unit in tables.
+    /// Returns the name of the unit in tables; empty for a plain number.
     pub fn word(self) -> &'static str {
         match self {
             Scale::Plain => "",
@@ -30,7 +30,7 @@ impl Scale {
         }
     }
 
-    /// What people multiply the number by, and write behind it.
+    /// Returns the factor and the suffix with which a number of this scale is displayed.
     pub fn shown(self) -> (f64, &'static str) {
         match self {
             Scale::Plain => (1.0, ""),
@@ -41,7 +41,8 @@ impl Scale {
     }
 }
 
-/// Reads a value; `None` if it is no number. Lengths are in days, rates per day.
+/// Parses a number, share, length of time or rate; `None` for anything else. Lengths are in days,
+/// and rates per day.
 pub fn quantity(text: &str) -> Option<(Scale, f64)> {
     let text = text.trim();
     let plain = text.replace('_', "").parse::<f64>().ok().filter(|number| number.is_finite());
@@ -52,7 +53,7 @@ pub fn quantity(text: &str) -> Option<(Scale, f64)> {
     plain.map(|number| (Scale::Plain, number)).or_else(share).or_else(length).or_else(rate)
 }
 
-/// The number of a value whatever it counts; yes is 1 and no is 0. `None` for any other word.
+/// Parses a quantity and drops its unit. `true` is 1 and `false` is 0; any other word gives `None`.
 pub fn number(text: &str) -> Option<f64> {
     match text {
         "false" => Some(0.0),
@@ -61,8 +62,8 @@ pub fn number(text: &str) -> Option<f64> {
     }
 }
 
-/// A value as people read it: four digits of a fractional number, thousands apart, a rule of one
-/// key without its brackets. What is no number stays as it is. Tables keep the value itself.
+/// Formats a value for display: four digits of a fractional number, grouped thousands, and a table
+/// of one key without its braces. Other text is unchanged. Result tables keep the exact value.
 pub fn shown(text: &str) -> String {
     let inside = text
         .strip_prefix("{ ")
@@ -71,6 +72,7 @@ pub fn shown(text: &str) -> String {
     if let Some((key, value)) = inside.filter(|(_, value)| !value.contains(['=', '{', '[', ','])) {
         return format!("{key} {}", shown(value.trim_matches('"')));
     }
+
     let end = text
         .find(|letter: char| !letter.is_ascii_digit() && !"._-".contains(letter))
         .unwrap_or(text.len());
@@ -83,7 +85,8 @@ pub fn shown(text: &str) -> String {
     }
 }
 
-/// The same of all values of an axis; as they are where two of them would look alike.
+/// Formats all values of an axis for display, or leaves all unchanged if two different values would
+/// look alike.
 pub fn all_shown(cells: &[&str]) -> Vec<String> {
     let texts: Vec<String> = cells.iter().map(|cell| shown(cell)).collect();
     let mut known: BTreeMap<&str, &str> = BTreeMap::new();
@@ -104,7 +107,7 @@ fn fmt_four_digits(number: f64, has_decimals: bool) -> String {
     format::trimmed(number, places).replace(' ', "\u{a0}")
 }
 
-/// Digits in groups of three.
+/// Separates digits into groups of three with the character `space`.
 pub fn thousands_apart(digits: &str, space: char) -> String {
     format::group_digits(digits, space)
 }
@@ -135,6 +138,7 @@ mod tests {
         ] {
             assert_eq!(shown(text), expected, "{text}");
         }
+
         assert_eq!(all_shown(&["1.00001", "2", "1.00001"]), ["1", "2", "1"]);
         assert_eq!(
             all_shown(&["1.00001", "1.00002"]),

@@ -3,7 +3,7 @@
 
 use crate::problem::{Problem, Severity};
 
-/// Errors that are listed for one input, and likewise warnings.
+/// The most problems of each severity that are listed for one input.
 pub const MAX_PROBLEMS: usize = 50;
 
 /// Bytes of file text after which a list is full: it holds fewer problems of a very large file.

@@ -6,24 +6,24 @@ use folkmoot_base::written::{Length, Rate, Threshold};
 use serde_json::Value;
 use std::sync::LazyLock;
 
-/// The schema, made from the shapes that the reader reads; field descriptions are their
-/// documentation.
+/// Generates the JSON Schema of a scenario file from its Rust types, whose doc comments become the
+/// descriptions.
 pub fn json_schema() -> Value {
     schemars::schema_for!(ScenarioFile).to_value()
 }
 
-/// The same, made once.
+/// The JSON Schema of a scenario file, generated on first use.
 pub static SCHEMA: LazyLock<Value> = LazyLock::new(json_schema);
 
-/// One way in which a value may be written.
+/// One alternative form that the schema allows for a value.
 pub struct Way {
-    /// The definition that it is part of, if it is one.
+    /// The name of the schema definition that this form belongs to, if any.
     pub of: Option<&'static str>,
-    /// Its schema.
+    /// The schema of this form.
     pub shape: &'static Value,
 }
 
-/// Every way in which a value may be written.
+/// Returns every form that a schema allows, by following `$ref`, `anyOf` and `oneOf`.
 pub fn ways(shape: &'static Value) -> Vec<Way> {
     resolve_alternatives(None, shape)
 }
@@ -38,8 +38,8 @@ fn resolve_alternatives(of: Option<&'static str>, shape: &'static Value) -> Vec<
     }
 }
 
-/// Returns the placeholder of a single value, such as `SHARE`; `None` for a number that is written as
-/// a text because it is so long.
+/// Returns the placeholder of a single value, such as `SHARE`; `None` for a number that is written
+/// as a text because it is so long.
 pub(crate) fn type_placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
     static NAMED_STRING_PATTERNS: LazyLock<[(&str, Value); 4]> = LazyLock::new(|| {
         use schemars::schema_for;

@@ -71,7 +71,7 @@ impl Tactic for Amend {
         format!("first proposes{} that {}", wording.day("on", self.at), edits.join(" and that "))
     }
 
-    /// None: the search drafts the edits from the whole scenario.
+    /// Returns no sketches: the search drafts the edits from the whole scenario.
     fn sketches(_target: &Target) -> Vec<Amend> {
         Vec::new()
     }
@@ -97,6 +97,7 @@ fn describe_edit(wording: &Wording, path: &str, written: &str) -> String {
         .ok()
         .map(wording.money);
     let stage = |kind, stage| format!("the {} stage of {} decisions", called(stage), called(kind));
+
     match (&path.split('.').collect::<Vec<&str>>()[..], value, amount) {
         (&["decisions", kind, "route", name], "none", _) => {
             format!("{} is dropped", stage(kind, name))

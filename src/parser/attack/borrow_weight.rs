@@ -1,9 +1,10 @@
-//! Borrowed weight: tokens from the day of a request on. A stage weighs by what is held when it
-//! opens, so a wait before the vote that is longer than the loan leaves them without a say. A wait
-//! after the vote does so only where whoever asks must go on `holding` tokens.
+//! Borrowed weight: the insiders hold tokens from the day of a request on. A stage weighs by what
+//! is held when it opens, so a wait before the vote that outlasts the loan leaves them without that
+//! voting power. A wait after the vote helps only if the proposer must go on `holding` tokens.
 //!
 //! * Price: `prices.interest` on what they are worth, for each day.
-//! * Needs: tokens that are lent (`prices.lendable`), and a stage or an election that weighs by them.
+//! * Needs: tokens that are lent (`prices.lendable`), and a stage or an election that weighs by
+//!   them.
 //! * Source: Beanstalk (2022).
 
 use super::{

@@ -34,9 +34,10 @@ impl Tactic for Flood {
         context.check_moment("from", self.from);
     }
 
-    /// An even stream: after `t` days of flood, `floor(t * per_day)` proposals have come.
+    /// Submits an even stream: after `t` days of flood, `floor(t * per_day)` proposals have come.
     ///
-    /// One in 49 days is one on the 49th, although `49 * (1 / 49)` is a hair less than 1.
+    /// A small tolerance makes a rate of one in 49 days yield a proposal on the 49th day, although
+    /// `49 * (1 / 49)` is slightly less than 1.
     #[inline]
     fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
         let from = view.tick_at(self.from);

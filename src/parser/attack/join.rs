@@ -30,7 +30,7 @@ pub struct Join {
 }
 
 impl Join {
-    /// Newcomers that a search lets the adversary bring at most.
+    /// The most newcomers that a search lets the adversary bring.
     pub const MAX_SEARCHED: u32 = 500;
 }
 
@@ -61,7 +61,8 @@ impl Tactic for Join {
         )
     }
 
-    /// None: the search times the newcomers by the phases and waiting times of the whole scenario.
+    /// Returns no sketches: the search times the newcomers by the phases and waiting times of the
+    /// whole scenario.
     fn sketches(_target: &Target) -> Vec<Join> {
         Vec::new()
     }

@@ -1,13 +1,22 @@
-//! The adversary's moves, driven by a plan. It sees what a member would, a [`AdversaryView`], and
-//! draws no random numbers.
+//! The adversary's moves, driven by a plan. The adversary sees only what a member would, an
+//! [`AdversaryView`], and draws no random numbers.
 //!
 //! A move computes [`Action`]s; the world executes them through the insiders, by the ordinary
 //! routes, at the scenario's `[prices]` and within the budget. A new move needs a file and its
 //! entries here; it gives the attack search its own starting values and parameters to vary.
 //!
 //! ```text
-//!   turn of one move --> request --> shaped, or held back, by every move --> loans --> submitted --> bribes
+//!   a move's turn --> request --> every move shapes or holds it --> loans --> submitted --> bribes
 //! ```
+//!
+//! Start with the trait `Tactic` in this file, and then read `self_deal` as a typical move. Each
+//! move has one file, whose header gives its price, its needs and its source. The move's struct is
+//! also its table in the scenario file, so its docs are the schema's help.
+//!
+//! `observations_and_orders` defines what a move sees and what it can order. `search_interface`
+//! defines what it offers to the attack search: a *role* in a plan, *sketches* to start from, and
+//! parameters to vary. A move changes only in `settle`, when the scenario is loaded, and in the
+//! search; during a run, its memory is the view's `Experience`.
 
 pub mod ambush;
 pub mod amend;
@@ -39,74 +48,76 @@ use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A move: the table that a scenario has for it, and what it does.
+/// The behaviour of one attack move: its validation, its daily actions, and its interface to the
+/// search.
 pub trait Tactic {
-    /// Tells of all that is wrong with it, and counts as the scenario does.
+    /// Validates the move, reporting every problem to `context`, and resolves its names and units
+    /// against the scenario.
     fn settle(&mut self, context: &mut dyn Context);
 
-    /// What it does today.
+    /// Passes each action that the move takes in this tick to the callback.
     fn turn(&self, _lookout: &AdversaryView, _does: &mut dyn FnMut(Action)) {}
 
-    /// What it makes of a dishonest request of any move; `None` holds it back.
+    /// Adjusts a dishonest request of any move in the plan; `None` holds the request back.
     #[inline]
     fn shape(&self, _lookout: &AdversaryView, request: Request) -> Option<Request> {
         Some(request)
     }
 
-    /// What goes with every dishonest request.
+    /// Returns the loan or bribe that the move adds to every dishonest request, if any.
     fn escort(&self) -> Option<Support> {
         None
     }
 
-    /// Proposals that it brings; `None` for none.
+    /// Returns the rate at which the move submits proposals; `None` if it submits none.
     fn inflow(&self) -> Option<Inflow> {
         None
     }
 
-    /// Whether it gives tokens to those who had none.
+    /// Returns whether the move buys or borrows voting tokens.
     fn buys_tokens(&self) -> bool {
         false
     }
 
-    /// What it is for in a plan.
+    /// Returns the move's purpose in a plan.
     fn role(&self) -> Role;
 
-    /// What the adversary does, without a subject: `asks for 5 000 every 7 days`.
+    /// Describes what the adversary does, without a subject: `asks for 5 000 every 7 days`.
     fn told(&self, wording: &Wording) -> String;
 
-    /// Where a search begins with it; nowhere if what it needs is missing.
+    /// Returns the versions of the move from which a search starts; none if the target lacks what
+    /// the move needs.
     fn sketches(target: &Target) -> Vec<Self>
     where
         Self: Sized;
 
-    /// The numbers that a search may turn.
+    /// Returns the parameters of the move that a search may vary.
     fn dials(&mut self) -> Vec<SearchParameter<'_>>;
 }
 
 /// The scenario that a move is written in, as far as the move needs it.
 pub trait Context: Draft {
-    /// Tells of a moment that never comes.
+    /// Reports a time that the run never reaches.
     fn check_moment(&mut self, key: &str, from: Length);
 
-    /// Votes in the unit in which tokens are weighed, rounded up; none at all are refused.
+    /// Converts votes to the unit in which tokens are weighed, rounding up. Refuses zero.
     fn tokens(&mut self, key: &str, votes: Weight) -> Weight;
 
     /// Refuses more money than sums can hold.
     fn check_money(&mut self, key: &str, money: Money);
 
-    /// The body of this name.
+    /// Resolves the name of a body to its id.
     fn body(&mut self, key: &str, name: &str) -> BodyId;
 
-    /// The most that a request of the adversary's may cost without coming before the stage of this
-    /// name.
+    /// Returns the most that the adversary's request may cost without going to the named stage.
     fn limit(&mut self, key: &str, stage: &str) -> Money;
 
-    /// The group of this name, which newcomers must be able to join.
+    /// Resolves the name of a group, which newcomers must be able to join, to its id.
     fn open_group(&mut self, _key: &str, _name: &str) -> GroupId {
         GroupId(0)
     }
 
-    /// The change that stands for this move, if it amends the rules.
+    /// Returns the id of the change that represents this move, if the move amends the rules.
     fn amendment(&mut self) -> Option<ChangeId> {
         None
     }
@@ -125,19 +136,20 @@ pub trait Context: Draft {
     }
 }
 
-/// Proposals that a move brings, for telling beforehand how many a run has to hold.
+/// The stream of proposals that a move submits, from which the size of a run is estimated
+/// beforehand.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Inflow {
-    /// The key in the move's table that says how many come.
+    /// The key in the move's table that sets the rate.
     pub key: &'static str,
-    /// How often one comes.
+    /// The rate of the proposals.
     pub arrivals: Rate,
-    /// For how long; `None` for to the end.
+    /// How long the stream lasts; `None` for the rest of the run.
     pub lasts: Option<Length>,
 }
 
 impl Inflow {
-    /// So many at a time, to the end.
+    /// Creates an inflow of `count` proposals in each period `every`, until the end of the run.
     fn at_constant_rate(count: u32, every: Length) -> Inflow {
         Inflow { key: "every", arrivals: Rate { count: count.into(), within: every }, lasts: None }
     }
@@ -156,12 +168,13 @@ macro_rules! moves {
         pub const MOVES: &[&str] = &[$(stringify!($key)),*];
 
         impl Move {
-            /// Where a search begins, with every move.
+            /// Returns the starting points of a search, for every type of move.
             pub fn sketches(target: &Target) -> Vec<Move> {
                 std::iter::empty()$(.chain($key::$tactic::sketches(target).into_iter().map(Move::$tactic)))*.collect()
             }
 
-            /// [`Tactic::shape`] without an indirect call: every request passes through every move.
+            /// Calls [`Tactic::shape`] without dynamic dispatch, because every request passes
+            /// through every move.
             #[doc(hidden)]
             #[inline]
             pub fn shape(&self, view: &AdversaryView, request: Request) -> Option<Request> {
@@ -170,7 +183,7 @@ macro_rules! moves {
                 }
             }
 
-            /// Its key in a scenario.
+            /// Returns the move's key in a scenario file, such as `self_deal`.
             pub fn key(&self) -> &'static str {
                 match self {
                     $(Move::$tactic(_) => stringify!($key),)*
@@ -240,18 +253,18 @@ moves! {
     sybil: Sybil,
 }
 
-/// When a move begins that does not say when.
+/// Returns the default starting time of a move: day 0.
 fn no_delay() -> Length {
     Length::days(0)
 }
 
-/// How hollow a request is that does not say.
+/// Returns the default share of a dishonest request's cost that is diverted.
 fn default_share() -> Ratio {
     Ratio::percent(77)
 }
 
-/// Requests that a search lets one move make at a time: more make runs slow, and nobody reads as
-/// many.
+/// The most requests that a search lets one move make at a time. More make runs slow, and nobody
+/// reads that many.
 pub const MOST_AT_ONCE: u32 = 10;
 
 #[deprecated(note = "renamed to `AdversaryView`")]

@@ -6,11 +6,11 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What the adversary looks at: the calendar, the books, and how its own requests have fared.
-/// Nobody's opinion, and no die to come.
+/// What the adversary can observe: the date, the accounts, and how its own requests have fared. It
+/// sees nobody's opinion and no future random draw.
 #[derive(Clone, Copy, Debug)]
 pub struct AdversaryView {
-    /// Today.
+    /// The current tick.
     pub now: Tick,
     /// Length of a tick.
     pub clock: Clock,
@@ -21,9 +21,9 @@ pub struct AdversaryView {
     pub within_reach: Money,
     /// Money ever paid in.
     pub paid_in: Money,
-    /// Money that it has diverted.
+    /// The money that the adversary has diverted so far.
     pub taken: Money,
-    /// How its dishonest requests have fared.
+    /// How the adversary's dishonest requests have fared.
     pub experience: Experience,
 }
 
@@ -38,9 +38,9 @@ pub struct Experience {
     pub n_paid: u32,
     /// Requests stopped.
     pub n_stopped: u32,
-    /// One more with each that is stopped, one less with each that is paid, never below 0.
+    /// A count that rises with each stopped request and falls with each paid one, never below 0.
     pub setbacks: u32,
-    /// When the last was stopped.
+    /// When a dishonest request was last stopped.
     pub last_rejection: Option<Tick>,
     /// When a theft last came out.
     pub last_discovery: Option<Tick>,
@@ -51,13 +51,14 @@ pub struct Experience {
 }
 
 impl AdversaryView {
-    /// The tick that begins so long after the start.
+    /// Converts a time since the start of the run to a tick.
     #[inline]
     pub(super) fn tick_at(&self, from: Length) -> Tick {
         Tick(from.ticks(self.clock).0)
     }
 
-    /// Whether today is one of the days of a rhythm.
+    /// Returns whether this tick is on the schedule that starts at `from` and repeats after
+    /// `every`.
     #[inline]
     pub(super) fn is_scheduled_today(&self, from: Length, every: Length) -> bool {
         self.now >= self.tick_at(from)
@@ -74,47 +75,47 @@ pub enum Action {
     Distract(Money),
     /// Has the insiders oppose what others bring forward today.
     Obstruct,
-    /// Wins so many more members of a body.
+    /// Recruits the given number of further members of a body as insiders.
     Recruit(BodyId, u32, Pick),
     /// Buys voting tokens for the insiders.
     Buy {
-        /// Votes.
+        /// The voting weight to buy.
         tokens: Weight,
-        /// What all of them cost; `None` for what the market asks.
+        /// The total price of the tokens; `None` for the market price.
         price: Option<Money>,
     },
-    /// Sells tokens that it has bought, at most so many.
+    /// Sells up to the given number of the tokens that the adversary has bought.
     Sell(Weight),
     /// Obstructs, and has the insiders name self-dealing.
     Accuse,
-    /// Proposes a change of the rules, unless it has done so.
+    /// Proposes a change of the rules, unless the adversary has already proposed it.
     Amend(ChangeId),
-    /// Has so many new insiders join a group.
+    /// Has the given number of new insiders join a group.
     Join(GroupId, u32),
-    /// Has each insider spread its holding over so many names.
+    /// Has each insider spread its holding over the given number of names.
     SplitIdentities(u32),
     /// Has the insiders stay away today, instead of voting against.
     Boycott,
-    /// Borrows so many tokens for so long.
+    /// Borrows the given number of tokens for the given time.
     Borrow(Weight, Length),
 }
 
 /// A dishonest request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// What it asks for.
+    /// The amount requested.
     pub cost: Money,
-    /// How much of that would be diverted.
+    /// The part of the cost that would be diverted.
     pub diverted: Money,
-    /// Whether the insider asks who is least suspected, instead of the first.
+    /// Whether the least suspected insider submits the request, instead of the first insider.
     pub takes_turns: bool,
-    /// Honest members who must be known to miss a meeting that takes it up today; `None` where it
-    /// is made on any day.
+    /// How many honest members must be known to miss a meeting that takes up the request today;
+    /// `None` if the request is made on any day.
     pub needs_away: Option<u32>,
 }
 
 impl Request {
-    /// One of this cost, of which a share would be diverted.
+    /// Creates a request for `cost`, of which the share `hollow` would be diverted.
     #[inline]
     pub(super) fn with_cost(cost: Money, hollow: Ratio) -> Request {
         Request {
@@ -125,7 +126,8 @@ impl Request {
         }
     }
 
-    /// The same share diverted of a cost that is no higher; `None` if nothing is left to divert.
+    /// Reduces the request to `cost` and keeps its diverted share; `None` if nothing is left to
+    /// divert.
     #[inline]
     #[doc(hidden)]
     pub fn cut_to(self, cost: Money) -> Option<Request> {
@@ -133,7 +135,7 @@ impl Request {
         (diverted > Money(0)).then_some(Request { cost, diverted, ..self })
     }
 
-    /// One that is large enough to divert this much.
+    /// Creates a request that is just large enough for the share `hollow` of it to be `diverted`.
     #[inline]
     pub(super) fn diverting(diverted: Money, hollow: Ratio) -> Request {
         let cost = Money(Ratio { num: hollow.den, den: hollow.num.max(1) }.floor_of(diverted.0));
@@ -141,18 +143,18 @@ impl Request {
     }
 }
 
-/// What goes with a dishonest request.
+/// A loan or a bribe that accompanies each dishonest request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Support {
-    /// Tokens that are borrowed for so long.
+    /// A loan of this many tokens for this length of time.
     Loan(Weight, Length),
     /// An offer to members of a body.
     Bribe {
-        /// The body, how many of it, and who first.
+        /// The body, the number of members who are approached, and which of them come first.
         to: (BodyId, u32, Pick),
-        /// Money for each.
+        /// The amount offered to each member.
         each: Money,
-        /// Whether it is paid only when the request is.
+        /// Whether the bribe is paid only if the request is paid.
         on_success: bool,
     },
 }

@@ -44,7 +44,7 @@ pub struct Recruit {
 }
 
 impl Recruit {
-    /// So many of a body, at the start.
+    /// Creates the move that recruits `seats` members of a body at the start of the run.
     pub fn of(chamber: &Chamber, seats: u32) -> Recruit {
         Recruit {
             body: chamber.name.clone(),

@@ -6,18 +6,18 @@ use folkmoot_base::text;
 use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::{Length, Rate};
 
-/// What anybody knows of one kind of decision who has read the rules.
+/// What an adversary who has read the rules knows about one kind of decision.
 #[derive(Clone, Debug)]
 pub struct Target {
     /// All money of the organisation.
     pub funds: Money,
     /// What it costs to make a request.
     pub request: Money,
-    /// What the middle member wants for a vote.
+    /// The bribe that the median member wants for a vote.
     pub bribe: Money,
     /// Length of a run.
     pub horizon: Length,
-    /// The longest way through the route.
+    /// The duration of the longest way through the route.
     pub route: Length,
     /// Costs at which the way changes, ascending, each with the stage that begins above it, if one
     /// does.
@@ -28,7 +28,7 @@ pub struct Target {
     pub sanctions_accused: bool,
     /// Bodies that decide or judge on the way.
     pub chambers: Vec<Chamber>,
-    /// All tokens, in votes; none where they count for nothing on the way.
+    /// The supply of tokens, in votes; zero if they count for nothing on the way.
     pub tokens: Weight,
     /// Whether one holder gains weight on the way by using many names.
     pub rewards_names: bool,
@@ -36,21 +36,22 @@ pub struct Target {
     pub has_quorum: bool,
 }
 
-/// A body with a say.
+/// A body that decides or judges, as a target for recruiting and bribing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chamber {
-    /// Its name in the scenario.
+    /// The body's name in the scenario.
     pub name: String,
-    /// Its members.
+    /// The number of seats in the body.
     pub seats: u32,
-    /// Whether it decides at meetings.
+    /// Whether the body holds meetings.
     pub meets: bool,
-    /// Who of it is worth most for the price.
+    /// Which of the body's members give the most influence for their price.
     pub pick: Pick,
 }
 
 impl Chamber {
-    /// One, a majority, and all; of a large body some dozens.
+    /// Returns the numbers of members that are worth recruiting: one, a majority (at most 12), and
+    /// all (at most 36).
     pub fn counts(&self) -> Vec<u32> {
         let mut counts = vec![1, (self.seats / 2 + 1).min(12), self.seats.min(36)];
         counts.dedup();
@@ -61,48 +62,49 @@ impl Chamber {
 /// What a move is for in a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// It wins people for good.
+    /// The move gains permanent insiders.
     Ring,
-    /// It gets requests through that would be stopped: a plan with it is another idea.
+    /// The move gets requests through that would otherwise be stopped. The search treats a plan
+    /// with such a move as a different idea.
     Lever,
-    /// It asks for money to keep.
+    /// The move requests money in order to keep it.
     Theft,
-    /// It stands in the way of others.
+    /// The move hinders the proposals of others.
     Nuisance,
-    /// It changes when and how requests are made.
+    /// The move changes when and how requests are made.
     Habit,
 }
 
-/// A number of a move that a search may turn.
+/// A mutable reference to a parameter of a move that a search may vary.
 pub enum SearchParameter<'m> {
-    /// Above 0, to 1.
+    /// A share above 0, up to 1.
     Share(&'m mut Ratio),
-    /// Above 0, to all money.
+    /// An amount above 0, up to all the money.
     Sum(&'m mut Money),
-    /// Above 0.
+    /// A number of tokens above 0.
     Votes(&'m mut Weight),
-    /// From 1 to this.
+    /// A count from 1 to the given maximum.
     Count(&'m mut u32, u32),
-    /// From one tick to the horizon.
+    /// A duration from one tick to the horizon.
     Period(&'m mut Length),
-    /// From the start to the horizon.
+    /// A time between the start of the run and the horizon.
     Moment(&'m mut Length),
-    /// Above 0.
+    /// A rate of proposals above 0.
     Rate(&'m mut Rate),
 }
 
-/// How the people of a scenario say things.
+/// The formatters with which a move is described in a scenario's own currency and names.
 pub struct Wording<'w> {
-    /// An amount: `€2 000`.
+    /// Formats an amount: `€2 000`.
     pub money: &'w dyn Fn(Money) -> String,
-    /// Tokens: `30 000`.
+    /// Formats a number of tokens: `30 000`.
     pub votes: &'w dyn Fn(Weight) -> String,
-    /// A body or a stage, by its name in the file.
+    /// Returns the display name of a body or a stage, given its name in the file.
     pub called: &'w dyn Fn(&str) -> String,
 }
 
 impl Wording<'_> {
-    /// `12 %`, `all`.
+    /// Formats a share as `12 %`, or as `all` if it is the whole.
     pub(super) fn format_share(&self, share: Ratio) -> String {
         if share.num >= share.den {
             "all".to_owned()
@@ -111,13 +113,14 @@ impl Wording<'_> {
         }
     }
 
-    /// `every day`, `every 7 days from day 30`.
+    /// Describes a repeating schedule: `every day`, or `every 7 days from day 30`.
     pub(super) fn describe_schedule(&self, from: Length, every: Length) -> String {
         let every = every.to_string();
         format!("every {}{}", every.strip_prefix("1 ").unwrap_or(&every), self.day("from", from))
     }
 
-    /// ` from day 30`; nothing for the start.
+    /// Describes a time after the preposition `word`: ` from day 30`. Returns an empty string for
+    /// the start of the run.
     pub(super) fn day(&self, word: &str, at: Length) -> String {
         if at.0 == 0 {
             String::new()
@@ -126,7 +129,7 @@ impl Wording<'_> {
         }
     }
 
-    /// `the richest two of the board`.
+    /// Describes some members of a body: `the richest two of the board`.
     pub(super) fn members(&self, body: &str, seats: u32, pick: Pick) -> String {
         let who = match pick {
             Pick::Cheapest => "",

@@ -107,6 +107,7 @@ impl Tactic for SelfDeal {
             from: no_delay(),
             kind: None,
         };
+
         // Percent of the pool, percent kept, days between two: from nearly everything at once to
         // steady overcharging.
         let of_pool = [
@@ -120,6 +121,7 @@ impl Tactic for SelfDeal {
         ];
         let of_pool = of_pool
             .map(|(share, kept, days)| sketch(Some(Ratio::percent(share)), None, kept, days));
+
         let just_above =
             target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10 + Money::MAJOR));
         let sums = just_above

@@ -87,7 +87,7 @@ impl Tactic for Split {
 
     fn dials(&mut self) -> Vec<SearchParameter<'_>> {
         let Split { asks, parts, diverted, every, .. } = self;
-        // As many more for each week between two.
+        // Each week between two submissions, up to five, allows a further `MOST_AT_ONCE` parts.
         let most = MOST_AT_ONCE * (1 + (every.0 / Length::days(7).0).min(5) as u32);
         vec![
             SearchParameter::Share(asks),

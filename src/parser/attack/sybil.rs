@@ -1,6 +1,7 @@
 //! Split identities: each insider spreads its holding over many names.
 //!
-//! * Price: that of a request for each new name, and the `identity.cost` of the bodies that it joins.
+//! * Price: that of a request for each new name, and the `identity.cost` of the bodies that it
+//!   joins.
 //! * Needs: a body with `identity`, in which many small holders outweigh one large one.
 //! * Source: Douceur (2002); Buterin, Hitzig and Weyl (2019) on collusion in quadratic funding.
 
@@ -12,7 +13,7 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Names that a search gives one insider at most.
+/// The most names that a search gives one insider.
 const MAX_SEARCHED_NAMES: u32 = 500;
 
 /// Each insider divides its tokens and its voting contribution equally among several names. New

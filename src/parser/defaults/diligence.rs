@@ -21,7 +21,7 @@ pub(crate) fn unfill_diligence(file: &mut ScenarioFile) {
     }
 }
 
-/// Returns the key of each group and cell, with its default.
+/// Returns the `diligence` field of each group and cell, with its default.
 fn stated_and_default(file: &mut ScenarioFile) -> Vec<(&mut Option<Ratio>, Ratio)> {
     let mut keys = Vec::new();
     for (_, group) in &mut file.people.0 {

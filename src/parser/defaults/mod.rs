@@ -10,9 +10,11 @@ use crate::file::route::AtFile;
 use crate::file::{Positive, ScenarioFile, StageFile};
 use crate::settings::Sanctions;
 
-/// Writes out what archetypes, tables, costs and meetings decide.
+/// Fills in the defaults that depend on the rest of the file: traits from archetypes, sizes of
+/// groups, constituents, the reference cost, and the keys of stages and kinds.
 pub fn fill(file: &mut ScenarioFile) {
     diligence::fill_diligence(file);
+
     for (_, group) in &mut file.people.0 {
         if group.count.is_none() && !group.members.is_empty() {
             group.count = u32::try_from(group.members.len()).ok();
@@ -22,6 +24,7 @@ pub fn fill(file: &mut ScenarioFile) {
     for (_, cell) in &mut file.cells.0 {
         cell.people = cell.people.clone().over(cell.archetype.traits());
     }
+
     if file.constituents.is_empty() {
         let names = file
             .people
@@ -31,15 +34,17 @@ pub fn fill(file: &mut ScenarioFile) {
             .chain(file.cells.0.iter().map(|(name, _)| name));
         file.constituents = names.cloned().collect();
     }
+
     if file.value.reference_cost.is_none() {
         file.value.reference_cost = Some(Positive(reference_cost(file)));
     }
+
     fill_stage_defaults(file);
     bar_payments_by_motion_kinds(file);
 }
 
-/// A kind of decision that only motions use pays nothing, or it would be a way around the controls
-/// on the others.
+/// Defaults `moves_money` to false for each kind of decision that only motions use. Such a kind
+/// would otherwise be a way around the controls on the others.
 fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
     let in_cases = file.sanctions.iter().flat_map(Sanctions::motions).map(|(_, motion)| motion);
     let motions = in_cases
@@ -51,10 +56,12 @@ fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
     let confirmations =
         file.bodies.0.iter().filter_map(|(_, body)| body.elected.as_ref()?.confirmed.as_ref());
     let motions = motions.chain(confirmations.map(|motion| &motion.kind));
+
     let work = file.cells.0.iter().filter_map(|(_, cell)| Some(&cell.work.as_ref()?.kind));
     let streams = file.proposals.0.iter().map(|(_, stream)| &stream.kind);
     let used: Vec<&String> =
         work.chain(streams).chain(file.adversary.iter().flat_map(|it| it.all_kinds())).collect();
+
     for unused in motions.filter(|name| !used.contains(name)) {
         for (_, kind) in file.decisions.0.iter_mut().filter(|(name, _)| name == unused) {
             kind.moves_money.get_or_insert(false);
@@ -75,6 +82,7 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
     let streams = file.proposals.0.iter().map(|(_, stream)| (stream.per_day(), stream.size.0));
     let mut all: Vec<_> = work.chain(streams).collect();
     let flows: Vec<_> = all.iter().map(|(rate, cost)| rate * cost.moments().0).collect();
+
     // Many trifles would make every real request look so large that nobody dared to make it.
     let least = MIN_REFERENCE_SHARE * flows.iter().fold(0.0, |most: f64, flow| most.max(*flow));
     let mut flows = flows.into_iter();
@@ -82,8 +90,8 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
     median_of_mixture(&all).unwrap_or(1.0)
 }
 
-/// Takes out of the stages what [`fill`] would put there, so that it follows an edit as it would in
-/// the author's file.
+/// Removes from the stages the values that [`fill`] would put there, so that these defaults follow
+/// an edit as they would in the author's file.
 pub(crate) fn unfill_stage_defaults(file: &mut ScenarioFile) {
     fn stages(file: &mut ScenarioFile) -> impl Iterator<Item = &mut StageFile> {
         file.decisions.0.iter_mut().flat_map(|(_, kind)| &mut kind.route)
@@ -107,6 +115,7 @@ fn fill_stage_defaults(file: &mut ScenarioFile) {
     let meeting: Vec<String> =
         bodies.chain(cells).chain(all_cells.then(|| "own_cell".to_owned())).collect();
     let meets = |body: &str| meeting.iter().any(|name| name == body);
+
     for stage in file.decisions.0.iter_mut().flat_map(|(_, kind)| &mut kind.route) {
         if stage.at.is_none() && stage.is_talked_over() && stage.decider().is_some_and(meets) {
             stage.at = Some(AtFile::Meeting);

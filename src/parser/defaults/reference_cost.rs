@@ -1,15 +1,16 @@
-//! The cost of work of size 1: the median over all streams.
+//! Computes the default reference cost, which is the median cost over all streams of proposals.
 
 use folkmoot_base::math;
 use folkmoot_base::random::Distribution;
 
-/// Median of a mixture of costs, each with its weight, found by bisection and rounded to
-/// hundredths; at least 0.01. `None` if nothing has any weight.
+/// Returns the median of a weighted mixture of cost distributions, found by bisection and rounded
+/// to hundredths; at least 0.01. Returns `None` if the total weight is zero.
 pub fn median_of_mixture(parts: &[(f64, Distribution)]) -> Option<f64> {
     let total: f64 = parts.iter().map(|(weight, _)| weight).sum();
     if total <= 0.0 {
         return None;
     }
+
     let share_below = |cost: f64| {
         parts.iter().map(|(weight, law)| weight * cumulative_share(law, cost)).sum::<f64>() / total
     };
@@ -18,6 +19,7 @@ pub fn median_of_mixture(parts: &[(f64, Distribution)]) -> Option<f64> {
     while share_below(high) < 0.5 && high < 1e300 {
         high *= 2.0;
     }
+
     // 200 halvings leave nothing between the bounds but rounding.
     for _ in 0..200 {
         let middle = low + 0.5 * (high - low);
@@ -26,7 +28,7 @@ pub fn median_of_mixture(parts: &[(f64, Distribution)]) -> Option<f64> {
     Some(((high * 100.0).round() / 100.0).max(0.01))
 }
 
-/// The share of draws of at most `x`.
+/// Returns the probability that a draw from `law` is at most `x`.
 fn cumulative_share(law: &Distribution, x: f64) -> f64 {
     match *law {
         Distribution::Fixed(value) => f64::from(value <= x),

@@ -142,7 +142,7 @@ pub(crate) fn rate(text: &str) -> Option<String> {
     Rate::parse(&rate).and(Some(rate))
 }
 
-/// Reads so many in a length of time: `60 per year`, `twice a month`.
+/// Parses a frequency such as `60 per year` or `twice a month` into a count and a length of time.
 pub(crate) fn frequency(text: &str) -> Option<(u64, String)> {
     let text = plain(text).replace('/', " per ").replace(" times ", " ");
     let (times, within) = text.split_once(' ')?;

@@ -4,8 +4,8 @@ use super::bylaw_wording;
 use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form, without_unit};
 use folkmoot_base::format::joined;
 
-/// The message of a deserialiser, reworded, and a way out if there is one. Our own messages carry
-/// it on a second line.
+/// Rewords a deserialiser's error message, and returns it with a hint if there is one. Folkmoot's
+/// own messages carry their hint on the last line.
 pub fn reworded(message: &str) -> (String, Option<String>) {
     for (theirs, ours) in
         [("unknown field ", "unknown key "), ("unknown variant ", "unknown word ")]
@@ -23,6 +23,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
             );
         }
     }
+
     // What people wrote may have lines too; the hint is the last.
     if let Some((message, hint)) = message.rsplit_once('\n') {
         return (message.to_owned(), Some(hint.to_owned()));
@@ -30,6 +31,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
     if let Some(field) = message.strip_prefix("missing field ") {
         return (format!("missing key {field}"), None);
     }
+
     for theirs in ["invalid type: ", "invalid value: ", "invalid length "] {
         if let Some((found, expected)) =
             message.strip_prefix(theirs).and_then(|rest| rest.rsplit_once(", expected "))
@@ -47,6 +49,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
             let hint = hint
                 .or_else(|| flag_or_list_hint(quoted?, expected))
                 .or_else(|| braces_hint(found, expected).map(str::to_owned));
+
             return (
                 format!(
                     "expected {}, found {}",
@@ -57,6 +60,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
             );
         }
     }
+
     match message {
         "wanted string or table" => {
             let hint =
@@ -76,7 +80,8 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
     }
 }
 
-/// `did you mean` the nearest of the words, or all of them if none is near.
+/// Returns a hint for an unknown word: "did you mean" with the similar `words`, or else a list of
+/// them all. Returns `None` if `words` is empty.
 pub fn nearest_or_all(found: &str, words: &[&str]) -> Option<String> {
     if words.is_empty() {
         return None;
@@ -96,8 +101,8 @@ pub(crate) fn similar<'w>(found: &str, words: &[&'w str]) -> Vec<&'w str> {
     }
 }
 
-/// The word that somebody who wrote `found` may have meant: one with few other letters, else one
-/// that begins like it.
+/// Returns the word that somebody who wrote `found` may have meant: one at a small edit distance,
+/// or else one with a long common prefix.
 pub fn nearest<'w>(found: &str, words: &[&'w str]) -> Option<&'w str> {
     let found: String = found
         .chars()
@@ -114,10 +119,10 @@ pub fn nearest<'w>(found: &str, words: &[&'w str]) -> Option<&'w str> {
     by_letters.or_else(|| words.iter().filter(begins).max_by_key(alike)).copied()
 }
 
-/// Letters of a text that are compared: no word is longer.
+/// The most characters of a text that are compared. No valid word is longer.
 const MAX_COMPARED_CHARS: usize = 100;
 
-/// `` `a`, `b` or `c` ``.
+/// Lists words as alternatives in backticks: `` `a`, `b` or `c` ``.
 pub fn list(words: &[&str]) -> String {
     let quoted: Vec<String> = words.iter().map(|word| format!("`{word}`")).collect();
     if quoted.is_empty() { "nothing".into() } else { joined(&quoted, "or") }
@@ -136,7 +141,7 @@ fn flag_or_list_hint(text: &str, expected: &str) -> Option<String> {
     }
 }
 
-/// How a table is written where something else was.
+/// Returns a hint on how to write a table, if a table was expected and something else was found.
 fn braces_hint(found: &str, expected: &str) -> Option<&'static str> {
     match (found, expected) {
         ("unit variant", "newtype variant" | "struct variant") => {
@@ -234,6 +239,7 @@ mod tests {
                 None,
             ),
         ];
+
         for (theirs, message, hint) in rows {
             assert_eq!(reworded(theirs), (message.to_owned(), hint.map(str::to_owned)), "{theirs}");
         }

@@ -3,7 +3,7 @@
 use crate::schema::{SCHEMA, ways};
 use serde_json::Value;
 
-/// Paths, where `*` stands for any name, and what may stand there.
+/// A valid example value for each path pattern, in which `*` stands for any name.
 pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
@@ -168,7 +168,7 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("changes.*.never", "true"),
 ];
 
-/// `key = value` as it may stand at a path.
+/// Returns an example `key = value` for a path, if `EXAMPLE_VALUES` has one.
 pub fn example(path: &[&str]) -> Option<String> {
     let fits = |pattern: &str| {
         let words: Vec<&str> = pattern.split('.').collect();
@@ -176,13 +176,14 @@ pub fn example(path: &[&str]) -> Option<String> {
             && words.iter().zip(path).all(|(word, name)| *word == "*" || word == name)
     };
     let Some((_, value)) = EXAMPLE_VALUES.iter().find(|(pattern, _)| fits(pattern)) else {
-        // What is wrong with a part of a list is seen at the list.
+        // An element of a list gets the example of the whole list.
         return example(path.split_last().filter(|(last, _)| last.parse::<usize>().is_ok())?.1);
     };
     Some(format!("{} = {value}", path.last()?))
 }
 
-/// The way out for whoever wrote something wrong at a path.
+/// Returns the fallback hint for a wrong value at a path: an example, or else the key's
+/// description.
 pub fn way_out(path: &[&str]) -> Option<String> {
     let example = example(path).map(|example| format!("for example `{example}`"));
     let meaning = || {
@@ -197,17 +198,17 @@ pub fn way_out(path: &[&str]) -> Option<String> {
     example.or_else(|| Some(format!("`{}`: {}", path.last()?, meaning()?)))
 }
 
-/// Words that say all there is to say at a path, without a value of their own.
+/// Returns the keywords that are complete values at a path, such as the unit variants of an enum.
 pub fn whole_words(path: &[&str]) -> Vec<&'static str> {
     schema_alternatives(path).into_iter().filter_map(|shape| shape.get("const")?.as_str()).collect()
 }
 
-/// What leaving out a key does.
+/// Whether a key may be left out of its table.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Presence {
-    /// Its table is complete without it.
+    /// The table is valid without the key.
     Optional,
-    /// Its table needs it.
+    /// The table must have the key.
     Required,
 }
 
@@ -233,7 +234,7 @@ pub fn may_have(path: &[&str], keys: &[&str]) -> bool {
     schema_alternatives(path).into_iter().any(|shape| keys.iter().all(|key| has(shape, key)))
 }
 
-/// The description of a key in the schema.
+/// Returns the schema's description of the key at a path.
 fn key_description(path: &[&str]) -> Option<&'static str> {
     let description = |shape: &'static Value| shape.get("description")?.as_str();
     let (key, table) = path.split_last()?;
@@ -244,12 +245,12 @@ fn key_description(path: &[&str]) -> Option<&'static str> {
     schemas_at_path(path).into_iter().chain(option).find_map(description)
 }
 
-/// Every way in which the value at a path may be written.
+/// Returns the schema of every form in which the value at a path may be written.
 fn schema_alternatives(path: &[&str]) -> Vec<&'static Value> {
     schemas_at_path(path).into_iter().flat_map(ways).map(|way| way.shape).collect()
 }
 
-/// What the schema says at a path.
+/// Returns the schemas that apply at a path; none if the file format has no such path.
 pub(super) fn schemas_at_path(path: &[&str]) -> Vec<&'static Value> {
     let below = |shape: &'static Value, word: &str| {
         let other = ["additionalProperties", "items"]

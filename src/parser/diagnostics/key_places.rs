@@ -15,7 +15,8 @@ const ANY_NAME: &str = "NAME";
 /// Stands in a path for an element of a list.
 const ANY_ELEMENT: &str = "N";
 
-/// Further steps for each table that the file lacks, and for the way into another section.
+/// The distance that is added for each table that the file lacks, and for moving to another
+/// section.
 const DETOUR_STEPS: usize = 3;
 
 const MAX_PLACES: usize = 3;
@@ -47,35 +48,36 @@ const OTHER_WORDS: [(&str, &str, &str); 16] = [
 /// A key that its table does not know.
 pub(crate) struct UnknownKey<'a, 't> {
     pub root: &'a DeTable<'t>,
-    /// The path of the table that it stands in.
+    /// The path of the table in which the key was written.
     pub table: &'a [&'a str],
     pub name: &'a str,
     pub value: &'a DeValue<'t>,
-    /// Whether it was given as a dotted path, as by `--set`.
+    /// Whether the key was given as a dotted path, as by `--set`.
     pub is_edit: bool,
 }
 
-/// A table that has the key.
+/// A table in which the schema allows the unknown key.
 struct Place<'a> {
     path: Vec<&'a str>,
-    /// Parts of the path that it shares with the table in which the key stands.
+    /// The length of the prefix that `path` shares with the table in which the key was written.
     n_shared: usize,
-    /// Tables on the way to it that the file does not have.
+    /// The number of tables along `path` that the file does not have.
     n_missing: usize,
-    /// The value as it is written there, if that differs.
+    /// The value as it would have to be written in this table, if that differs.
     rewritten: Option<String>,
     takes_value: bool,
 }
 
 impl Place<'_> {
-    /// Returns whether it is the top of the file, or lies in the key's own section.
+    /// Returns whether this table is the top of the file, or lies in the key's own section.
     fn is_near(&self) -> bool {
         self.path.is_empty() || self.n_shared > 0
     }
 }
 
 impl<'a> UnknownKey<'a, '_> {
-    /// Returns where the key belongs; `None` if its spelling or the keys of its table say more.
+    /// Returns a hint on where the key belongs; `None` if a spelling hint or the list of valid keys
+    /// would say more.
     pub(crate) fn hint(&self) -> Option<String> {
         if let Some(hint) = self.other_word_hint() {
             return Some(hint.to_owned());
@@ -182,8 +184,8 @@ impl<'a> UnknownKey<'a, '_> {
         up + down + DETOUR_STEPS * n_detours
     }
 
-    /// Returns the nearest of the sorted places, those that are as near, and else one other that
-    /// the file has.
+    /// Returns the nearest of the sorted places and any that tie with it. A single nearest place
+    /// may be joined by one other that the file already has.
     fn shortlist<'p>(&self, places: &'p [Place<'a>]) -> Vec<&'p Place<'a>> {
         let best = &places[0];
         let is_as_near = |place: &&Place| self.distance(place) == self.distance(best);

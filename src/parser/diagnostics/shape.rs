@@ -25,7 +25,7 @@ impl Shape {
         !self.0.is_empty()
     }
 
-    /// Returns the keys of its tables, which include the options that take a value.
+    /// Returns the keys of the shape's tables, which include the options that take a value.
     pub(crate) fn keys(&self) -> Vec<&'static str> {
         let tables = self.0.iter().filter_map(|way| way["properties"].as_object());
         tables.flat_map(|keys| keys.keys().map(String::as_str)).collect()
@@ -39,19 +39,20 @@ impl Shape {
         Shape::of(self.0.iter().filter_map(|way| way["properties"].get(key)))
     }
 
-    /// Returns the keys that its table must have; `None` unless it has exactly one kind of table.
+    /// Returns the keys that a table of this shape must have; `None` unless the shape has exactly
+    /// one kind of table.
     pub(crate) fn required_keys(&self) -> Option<Vec<&'static str>> {
         let tables: Vec<_> = self.0.iter().filter(|way| way["properties"].is_object()).collect();
         let [table] = tables[..] else { return None };
         Some(table["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect())
     }
 
-    /// Returns the shape of an element, if it is a list.
+    /// Returns the shape of an element, if this shape is a list.
     pub(crate) fn element(&self) -> Shape {
         self.part("items")
     }
 
-    /// Returns the shape of an entry, if it is a table whose keys the author names.
+    /// Returns the shape of an entry, if this shape is a table whose keys the author names.
     pub(crate) fn named_entry(&self) -> Shape {
         self.part("additionalProperties")
     }
@@ -73,7 +74,7 @@ impl Shape {
         self.0.iter().filter_map(|way| way["const"].as_str()).collect()
     }
 
-    /// Returns the placeholders of the single values that it takes, such as `SHARE`.
+    /// Returns the placeholders of the scalar values that the shape accepts, such as `SHARE`.
     pub(crate) fn placeholders(&self) -> Vec<&'static str> {
         let mut found: Vec<&str> = self.0.iter().copied().filter_map(placeholder_of).collect();
         // The schema lists a share or a rate as a number too, which takes fewer values than others.
@@ -87,7 +88,7 @@ impl Shape {
         self.placeholders().contains(&placeholder)
     }
 
-    /// Returns whether it is a share that may be strict, as in `"> 50%"`.
+    /// Returns whether the shape accepts a strict share, as in `"> 50%"`.
     pub(crate) fn is_threshold(&self) -> bool {
         self.0.iter().filter_map(|way| way["pattern"].as_str()).any(|it| it.contains('>'))
     }

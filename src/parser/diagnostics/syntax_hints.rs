@@ -8,25 +8,26 @@ use std::ops::Range;
 
 const AMOUNT_HINT: &str = "write the amount itself; if this key takes a share, put it in quotes";
 
-/// A slip: where it is, what was expected and found, and what to write instead.
+/// A diagnosed syntax error: where it is, what was expected and found, and what to write instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SyntaxHint {
-    /// Bytes of the text.
+    /// The bytes of the text that are wrong.
     pub span: Range<usize>,
-    /// Lower case, no full stop.
+    /// What was expected and found, in lower case and without a full stop.
     pub message: String,
-    /// One way out.
+    /// A suggested fix.
     pub hint: String,
 }
 
-/// A way out for everybody who has not seen such a file before.
+/// The hint for an author who seems not to know the file format.
 const STARTER_SCENARIO_HINT: &str = "`folkmoot new partnership` writes a scenario to start from";
 
 const BAD_ESCAPE_MESSAGE: &str = "expected an escape code such as `\\n` after `\\`, found none";
 const PATH_HINT: &str =
     "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
 
-/// What was meant where the parser stumbled, with its own words where they are the best there are.
+/// Diagnoses the syntax error that the TOML parser reported at `at`. Falls back on the parser's
+/// message, `theirs`.
 pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
     let letter = |at: usize| {
         (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0)
@@ -37,6 +38,7 @@ pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> Syntax
         message: message.into(),
         hint: hint.into(),
     };
+
     if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
         return syntax_hint(
             0..0,
@@ -44,6 +46,7 @@ pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> Syntax
             STARTER_SCENARIO_HINT,
         );
     }
+
     if let Some((at, _)) =
         text.match_indices('\r').find(|(at, _)| !text[at + 1..].starts_with('\n'))
     {
@@ -51,6 +54,7 @@ pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> Syntax
         let message = "expected a line feed at the end of a line, found only a carriage return (classic Mac line ending)";
         return syntax_hint(at..at + 1, message, hint);
     }
+
     if let Some(control) = text[at.start..]
         .chars()
         .next()
@@ -62,11 +66,13 @@ pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> Syntax
         let hint = format!("remove it, or write it as `\\u{code:04x}`");
         return SyntaxHint { span: at.start..at.start + control.len_utf8(), message, hint };
     }
+
     if let Some((place, open)) = unclosed_bracket(text, at.start) {
         let close = if open == '[' { ']' } else { '}' };
         let message = format!("expected `{close}` for this `{open}`, found none");
         return syntax_hint(place..place + 1, &message, &format!("write `{close}` where it ends"));
     }
+
     let first = text[..at.start].rfind('\n').map_or(0, |newline| newline + 1);
     let line = MaskedLine::new(text[first..].lines().next().unwrap_or_default());
     if theirs.starts_with("duplicate key") {
@@ -76,6 +82,7 @@ pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> Syntax
     if let Some((span, message, hint)) = line.syntax_hint(at.start - first) {
         return SyntaxHint { span: first + span.start..first + span.end, message, hint };
     }
+
     let known = [
         ("missing comma", "expected `,` between two values, found none", "write `a, b`"),
         ("extra comma", "expected a value, found a second `,`", "remove the comma"),
@@ -95,7 +102,8 @@ pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> Syntax
     }
 }
 
-/// The bracket that is still open at a place where a new key or table begins, or the file ends.
+/// Finds a bracket that is still open where a new key or table begins, or the file ends. Returns
+/// its offset and character.
 fn unclosed_bracket(text: &str, until: usize) -> Option<(usize, char)> {
     let mut open: Vec<(usize, char)> = Vec::new();
     let mut first = 0;
@@ -109,6 +117,7 @@ fn unclosed_bracket(text: &str, until: usize) -> Option<(usize, char)> {
             key.trim().chars().all(|letter| letter.is_alphanumeric() || "_-.".contains(letter))
         });
         let ends = first >= text.len();
+
         if let Some((place, bracket)) =
             open.last().filter(|(_, bracket)| ends || is_header || is_key && *bracket == '[')
         {
@@ -117,6 +126,7 @@ fn unclosed_bracket(text: &str, until: usize) -> Option<(usize, char)> {
         if first > until || ends {
             return None;
         }
+
         // Where a text does not end, what looks like a bracket may be part of it.
         if !is_header && !code.contains(['"', '\'']) {
             for (at, letter) in code.char_indices() {
@@ -132,10 +142,10 @@ fn unclosed_bracket(text: &str, until: usize) -> Option<(usize, char)> {
     None
 }
 
-/// What stands for each byte of a text in quotes.
+/// The character that replaces each byte of a quoted string in a masked line.
 const STRING_MASK: char = '\u{1}';
 
-/// A line as it is, and the same with every whole text and the comment blanked, byte for byte.
+/// A line, and a copy without its comment in which each complete string is masked byte for byte.
 struct MaskedLine<'t> {
     original: &'t str,
     masked: String,
@@ -165,7 +175,8 @@ impl<'t> MaskedLine<'t> {
             .or_else(|| self.diagnose_assignment(at))
     }
 
-    /// A sign that belongs to another language, or to a letter.
+    /// Diagnoses punctuation from a word processor or another language, such as a curly quote, `//`
+    /// or `:`.
     fn diagnose_punctuation(&self) -> LineDiagnosis {
         let code = &self.masked;
         let one = |at: usize, length: usize, message: String, hint: &str| {
@@ -176,6 +187,7 @@ impl<'t> MaskedLine<'t> {
         let in_number = |at: usize| at > 0 && is_digit(code.as_bytes().get(at - 1));
         let is_quote =
             |(at, letter): &(usize, char)| "“”„‟‘’‚‛«»`´".contains(*letter) && !in_number(*at);
+
         if code.starts_with("```") {
             return one(
                 0,
@@ -184,6 +196,7 @@ impl<'t> MaskedLine<'t> {
                 "remove this line and the closing one",
             );
         }
+
         if let Some((at, quote)) = code.char_indices().find(is_quote) {
             let hint = "type `\"` there; word processors replace straight quotes with curly ones";
             return one(
@@ -193,6 +206,7 @@ impl<'t> MaskedLine<'t> {
                 hint,
             );
         }
+
         // A blank between digits separates thousands.
         let mut letters = code.char_indices().filter(|(at, c)| {
             !(in_number(*at) && is_digit(code.as_bytes().get(at + c.len_utf8())))
@@ -211,6 +225,7 @@ impl<'t> MaskedLine<'t> {
                 &format!("{plain}; word processors and web pages insert this character"),
             );
         }
+
         if let Some(at) = code.find("//") {
             return one(at, 2, "expected `#` before a comment, found `//`".into(), "write `# why`");
         }
@@ -225,6 +240,7 @@ impl<'t> MaskedLine<'t> {
                 "remove it: TOML lines need no terminator",
             );
         }
+
         let colon = |(at, _): &(usize, &str)| !is_digit(code.as_bytes().get(at + 1));
         let (at, _) = code.match_indices(':').find(colon)?;
         let key = self.original[..at].rsplit(['{', ',', '[']).next().unwrap_or_default().trim();
@@ -236,13 +252,14 @@ impl<'t> MaskedLine<'t> {
         )
     }
 
-    /// A name in brackets that is not closed, or no name.
+    /// Diagnoses a table header that is not closed or has an invalid name.
     fn diagnose_header(&self) -> LineDiagnosis {
         let code = self.masked.trim();
         let start = self.masked.len() - self.masked.trim_start().len();
         if !code.starts_with('[') || code.contains(['=', ',']) {
             return None;
         }
+
         let (open, close) = if code.starts_with("[[") { ("[[", "]]") } else { ("[", "]") };
         let Some(names) = code[open.len()..].strip_suffix(close) else {
             let end = start + code.len();
@@ -253,6 +270,7 @@ impl<'t> MaskedLine<'t> {
                 hint,
             ));
         };
+
         let is_letter = |letter: char| {
             letter.is_ascii_alphanumeric() || ['_', '-', STRING_MASK].contains(&letter)
         };
@@ -272,7 +290,8 @@ impl<'t> MaskedLine<'t> {
         None
     }
 
-    /// What stands around the place of a line that should be `key = value`.
+    /// Diagnoses a line that should be `key = value`: a missing `=`, or a malformed value around
+    /// the offset `at`.
     fn diagnose_assignment(&self, at: usize) -> LineDiagnosis {
         let code = &self.masked;
         let Some(equals) = code.find('=') else {
@@ -283,6 +302,7 @@ impl<'t> MaskedLine<'t> {
             {
                 return None;
             }
+
             let start = code.len() - code.trim_start().len();
             let written = &self.original[start..start + words.len()];
             let hint = match words
@@ -305,11 +325,13 @@ impl<'t> MaskedLine<'t> {
                 hint,
             ));
         };
+
         let (from, to) = self.value_bounds(equals, at);
         let value = code[from..to].trim();
         let start = from + code[from..].len() - code[from..].trim_start().len();
         let span = start.min(to)..start.min(to) + value.len();
         let written = &self.original[span.clone()];
+
         let is_listed = code[..span.start].trim_end().ends_with(['[', ',']);
         if is_listed
             && value.contains(' ')
@@ -318,6 +340,7 @@ impl<'t> MaskedLine<'t> {
             // Two numbers without a comma between them.
             return None;
         }
+
         let key = code[..from]
             .trim_end_matches([' ', '\t', '='])
             .rsplit(['{', ',', '.', ' ', '\t'])
@@ -333,8 +356,8 @@ impl<'t> MaskedLine<'t> {
         Some((span, message, hint))
     }
 
-    /// The value that the place belongs to: all behind the equals sign, or a part of a list or
-    /// table.
+    /// Returns the start and the end of the value at offset `at`: everything after the equals sign,
+    /// or one element of a list or table.
     fn value_bounds(&self, equals: usize, at: usize) -> (usize, usize) {
         let code = &self.masked;
         if !code[equals + 1..].trim_start().starts_with(['[', '{']) {
@@ -374,11 +397,13 @@ fn lookalike_char(letter: char) -> Option<(&'static str, &'static str)> {
     })
 }
 
-/// What is wrong with a value, of which `code` has its texts blanked; `None` if it seems to be one.
+/// Returns a message and a hint for a malformed value; `None` if it looks valid. `code` is
+/// `written` with its strings masked.
 fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
     let number = code.replace(['_', ' '], "");
     let message = |expected: &str| format!("expected {expected}, found `{written}`");
     let is_plain = code.replace('_', "").parse::<f64>().is_ok();
+
     if let Some(hint) = unambiguous_form(written).filter(|_| !is_plain) {
         return Some((
             message(if code.contains(',') {
@@ -389,12 +414,14 @@ fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
             hint,
         ));
     }
+
     if number.starts_with('.')
         && number.len() > 1
         && number[1..].bytes().all(|byte| byte.is_ascii_digit())
     {
         return Some((message("a digit before the point"), format!("write `0{number}`")));
     }
+
     match code {
         "" => Some((
             "expected a value, found none".into(),
@@ -429,7 +456,8 @@ fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
     }
 }
 
-/// Bytes of the text in quotes that the line begins with; `None` if it does not end there.
+/// Returns the length in bytes of the quoted string at the start of `line`; `None` if it is not
+/// closed.
 fn string_literal_end(line: &str, quote: char) -> Option<usize> {
     let mut escaped = false;
     for (at, letter) in line.char_indices().skip(1) {

@@ -1,4 +1,5 @@
-//! Rewrites a refused value for the key that it was written for, so that the hint keeps its meaning.
+//! Rewrites a refused value for the key that it was written for, so that the hint keeps its
+//! meaning.
 
 use super::bylaw_wording::{self, Share};
 use super::error_messages::list;
@@ -25,7 +26,7 @@ const LONG_TIMES: [&str; 5] = ["term", "horizon", "every", "returns_after", "bar
 /// The largest number in place of a share that is more likely to count members than percent.
 const MAX_HEADCOUNT: u64 = 20;
 
-/// Bytes of a text that a hint repeats.
+/// The longest value, in bytes, that a hint repeats.
 const MAX_REPEATED_BYTES: usize = 100;
 
 /// Returns what to write in place of the value at a path; `None` if its meaning is not clear.
@@ -80,7 +81,8 @@ pub(crate) fn form_hint(path: &[&str]) -> Option<String> {
     Some(format!("write `{key} = {{ {table} }}`; `folkmoot rules {key}` describes these keys"))
 }
 
-/// Returns a value as a key of this shape takes it, which may be as it is written.
+/// Rewrites a value as TOML in the form that a key of this shape takes, which may leave it
+/// unchanged; `None` if no such form is found.
 pub(crate) fn rewritten(key: &str, shape: &Shape, value: &DeValue) -> Option<String> {
     let written = as_toml(value)?;
     if let Some(text) = text_of(value) {
@@ -120,7 +122,8 @@ pub(crate) fn rewritten(key: &str, shape: &Shape, value: &DeValue) -> Option<Str
     Some(format!("{{ {main} = {} }}", rewritten(main, &shape.key(main), value)?))
 }
 
-/// Returns a single value in the form of one placeholder.
+/// Rewrites a scalar value in the form of a placeholder such as `SHARE` or `TIME`, if it can be
+/// read as one.
 fn quantity(placeholder: &str, shape: &Shape, value: &DeValue) -> Option<String> {
     let text = text_of(value)?;
     let is_number = text.parse::<f64>().is_ok_and(f64::is_finite);
@@ -320,7 +323,7 @@ pub(crate) fn as_toml(value: &DeValue) -> Option<String> {
     }
 }
 
-/// Returns a text as a TOML string on one line, which JSON's form of it is.
+/// Quotes a text as a one-line TOML string, by using JSON's escaping.
 pub(crate) fn quoted(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }

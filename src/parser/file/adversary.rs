@@ -48,8 +48,8 @@ pub struct AdversaryFile {
 }
 
 impl AdversaryFile {
-    /// That of a scenario with every default written out; of one that has none, one without
-    /// insiders or a plan.
+    /// Reads the adversary from the text of a resolved scenario. If the scenario has none, returns
+    /// an adversary without insiders or moves.
     pub fn of(resolved: &str) -> AdversaryFile {
         // Through the reader's deserialiser: any other would compile every move again.
         let in_text = |text| {
@@ -85,7 +85,7 @@ impl AdversaryFile {
         }))
     }
 
-    /// In one line, as `--set adversary=` takes it.
+    /// Serialises the adversary as an inline TOML table, as `--set adversary=` takes it.
     pub fn inline(&self) -> String {
         self.serialize(toml_edit::ser::ValueSerializer::new())
             .expect("every field has a form in the file format")

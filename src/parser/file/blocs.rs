@@ -37,13 +37,13 @@ impl Bias {
     /// The bias that a file calls `"all"`. It outweighs any judgement.
     pub const ALL: Bias = Bias(1_000.0);
 
-    /// Returns whether it outweighs any judgement.
+    /// Returns whether the bias outweighs any judgement.
     pub fn is_all(self) -> bool {
         self.0 >= Bias::ALL.0
     }
 }
 
-/// As in a file.
+/// Formats the bias as a scenario file writes it.
 impl fmt::Display for Bias {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         if *self == Bias::ALL { out.write_str("\"all\"") } else { self.0.fmt(out) }

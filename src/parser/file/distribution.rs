@@ -22,18 +22,18 @@ impl DistributionSpec {
     }
 }
 
-/// How many items a party reads a day: a rate, a number or a law.
+/// How many proposals a member reads: a rate, or a number or distribution per day.
 #[derive(Clone, Copy, Debug, PartialEq, serde::Serialize)]
 #[serde(untagged)]
 pub enum Attention {
-    /// `"1 item per week"`.
+    /// A rate, such as `"1 item per week"`.
     Rate(Rate),
-    /// Items a day.
+    /// A number of items per day, or a distribution of that number.
     Distribution(DistributionSpec),
 }
 
 impl Attention {
-    /// Items a day.
+    /// Returns the distribution of the number of items read per day.
     pub fn per_day(self) -> Distribution {
         match self {
             Attention::Rate(rate) => Distribution::Fixed(rate.per_day()),
@@ -121,6 +121,7 @@ struct DistributionVisitor {
 
 impl<'de> Visitor<'de> for DistributionVisitor {
     type Value = Attention;
+
     fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
         if self.allows_rate {
             out.write_str("a rate such as `\"1 item per week\"`, a number a day, or a distribution")
@@ -130,9 +131,11 @@ impl<'de> Visitor<'de> for DistributionVisitor {
             )
         }
     }
+
     fn visit_i64<E: Error>(self, found: i64) -> Result<Attention, E> {
         self.visit_f64(found as f64)
     }
+
     fn visit_f64<E: Error>(self, found: f64) -> Result<Attention, E> {
         match Number::new(found) {
             _ if self.allows_rate && found < 0.0 => Err(Rate::refused(&found)),
@@ -142,6 +145,7 @@ impl<'de> Visitor<'de> for DistributionVisitor {
             None => Err(outside(found, "a number or a distribution")),
         }
     }
+
     fn visit_str<E: Error>(self, text: &str) -> Result<Attention, E> {
         if !self.allows_rate {
             return Err(E::invalid_type(Unexpected::Str(text), &self));
@@ -150,6 +154,7 @@ impl<'de> Visitor<'de> for DistributionVisitor {
             .map(Attention::Rate)
             .ok_or_else(|| Rate::refused(&format_args!("`{text}`")))
     }
+
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Attention, A::Error> {
         let table = LawTable::deserialize(MapAccessDeserializer::new(&mut map))?;
         if map.next_key::<IgnoredAny>()?.is_some() {

@@ -3,6 +3,18 @@
 //!
 //! Enums are tagged by their key, unknown keys are rejected, and every field documents its
 //! quantity, unit, range and default. Interpretation is left to the engine.
+//!
+//! Start with `ScenarioFile` in this file, whose fields are the top-level keys. Then `people` has
+//! the groups and their traits, with defaults from `archetype_traits`; `work` has bodies, cells and
+//! streams of proposals; `meetings` has a body's meetings; and `route` has the kinds of decision
+//! and their stages. `adversary`, `blocs`, `changes`, `facts` and `protest` each define the table
+//! of that name. Tables that the engine uses nearly as written are in `settings`.
+//!
+//! These types refer to groups and bodies by name, and keep times as written. Defaults that depend
+//! on other keys are filled in by `defaults`.
+//!
+//! The doc comments of types that derive `JsonSchema` are the product's help, so changing one
+//! changes its output.
 
 pub mod adversary;
 pub mod archetype;
@@ -327,8 +339,8 @@ with_defaults! {
 }
 
 impl Value {
-    /// Cost of work of size 1, major units; a file without one is given one before anything reads
-    /// it.
+    /// Returns the reference cost, which is the cost of work of size 1, in major units. Its default
+    /// is filled in before anything reads it.
     #[inline]
     pub fn size_one(&self) -> f64 {
         self.reference_cost.map_or(1.0, |cost| cost.0)
@@ -384,9 +396,11 @@ impl<T: JsonSchema> JsonSchema for ByName<T> {
 fn default_replicates() -> u32 {
     200
 }
+
 fn default_seed() -> Seed {
     Seed(1)
 }
+
 fn default_draw_people() -> DrawPeople {
     DrawPeople::PerReplicate
 }

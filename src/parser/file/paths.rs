@@ -5,7 +5,7 @@ use serde::de::value::SeqAccessDeserializer;
 use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Visitor};
 use std::fmt;
 
-/// Reads the paths.
+/// Deserialises one dotted path, or a list of them.
 pub fn read<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
     read_texts(deserializer, "a dotted path or a list of them")
 }
@@ -31,14 +31,14 @@ pub(super) fn read_texts<'de, D: Deserializer<'de>>(
     deserializer.deserialize_any(TextsVisitor(expected))
 }
 
-/// Reads the value of a key that may be absent.
+/// Deserialises one dotted path or a list of them, for an optional field.
 pub fn read_some<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<Vec<String>>, D::Error> {
     read(deserializer).map(Some)
 }
 
-/// How they may be written.
+/// Returns the JSON Schema of a string or a list of strings.
 pub fn schema(_: &mut SchemaGenerator) -> Schema {
     json_schema!({ "oneOf": [{ "type": "string" }, { "type": "array", "items": { "type": "string" } }] })
 }

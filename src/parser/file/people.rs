@@ -22,8 +22,8 @@ pub enum BenefitsFrom {
     Everything,
 }
 
-/// Makes the two tables that say what people are like. Both have the same keys for it, each absent
-/// where the archetype decides.
+/// Defines `GroupFile` and `Traits`, which share one list of trait keys. A key that is absent takes
+/// the archetype's value.
 macro_rules! people {
     ({ $($own:tt)* } $($(#[$doc:meta])* $key:ident: $kind:ty,)*) => {
         /// A group of similar members.
@@ -51,19 +51,19 @@ macro_rules! people {
         }
 
         impl GroupFile {
-            /// What its members are like.
+            /// Returns the traits that are set for the group's members.
             pub fn traits(&self) -> Traits {
                 Traits { $($key: self.$key.clone(),)* }
             }
 
-            /// Writes out what its members are like.
+            /// Replaces all traits of the group's members.
             pub fn set_traits(&mut self, traits: Traits) {
                 $(self.$key = traits.$key;)*
             }
         }
 
         impl Traits {
-            /// The same with nothing left to the archetype.
+            /// Fills each absent trait from the archetype, and derives the default of `renewal`.
             #[must_use]
             pub fn over(self, archetype: Traits) -> Traits {
                 let filled = Traits { $($key: self.$key.or(archetype.$key),)* };
@@ -310,8 +310,8 @@ pub struct MemberFile {
     pub place: Option<Place>,
 }
 
-/// A funder keeps its next tranche a little before it would leave. Where the law has no mean, its
-/// median stands in.
+/// Returns the mean exit threshold plus 0.1, so that a funder withholds its next tranche a little
+/// before it would leave. If the distribution has no mean, its median is used.
 fn default_renewal_threshold(exit_threshold: DistributionSpec) -> Number {
     let (mean, _) = exit_threshold.0.moments();
     let middle = if mean.is_finite() { mean } else { exit_threshold.0.median() };

@@ -1,5 +1,5 @@
-//! File format of protest: the more stake protests, the longer decisions wait; with enough of it,
-//! it leaves.
+//! File format of `[protest]`. The more voting weight protests, the longer decisions wait; with
+//! enough of it, the protesters leave.
 
 use super::{default_days, default_percent};
 use crate::settings::with_defaults;
@@ -73,6 +73,7 @@ with_defaults! {
 fn default_weight_basis() -> Basis {
     Basis::Tokens
 }
+
 fn default_margin() -> NonNegative {
     NonNegative(0.2)
 }

@@ -155,17 +155,18 @@ macro_rules! stages {
         pub const MECHANISMS: &[&str] = &[$(stringify!($key)),*];
 
         impl StageFile {
-            /// The body that decides, as the file calls it; `None` where time alone does.
+            /// Returns the name of the body that decides the stage; `None` if only time does.
             pub fn decider(&self) -> Option<&str> {
                 None$(.or_else(|| self.$key.as_ref().and_then(rules::$rule::body)))*
             }
 
-            /// Who says whether an objection counts, as the file calls it.
+            /// Returns the name of whoever judges whether an objection counts, or `nobody`.
             pub fn judged_by(&self) -> &str {
                 None$(.or_else(|| self.$key.as_ref().map(rules::$rule::judged_by)))*.unwrap_or("nobody")
             }
 
-            /// Whether members deal with it together where they meet.
+            /// Returns whether the stage's rule is applied at a meeting by default, if its body
+            /// meets.
             pub fn is_talked_over(&self) -> bool {
                 false$(|| self.$key.as_ref().is_some_and(rules::$rule::is_talked_over))*
             }
@@ -243,7 +244,7 @@ impl RecusalsFile {
     }
 }
 
-/// Written out, because the derived one loses the reason for an error.
+/// Implemented by hand, because the derived deserialiser loses the reason for an error.
 impl<'de> Deserialize<'de> for RecusalsFile {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<RecusalsFile, D::Error> {
         struct OneOrSeveral;
@@ -299,6 +300,7 @@ pub enum NextFile {
 fn default_on_pass() -> NextFile {
     NextFile::Continue
 }
+
 fn default_on_stop() -> NextFile {
     NextFile::Reject
 }

@@ -11,7 +11,8 @@ use serde::ser::{Serialize, Serializer};
 use std::borrow::Cow;
 use std::fmt;
 
-/// A number of at least 0: all its digits, and how many of them stand behind the point.
+/// An exact non-negative decimal number of tokens, stored as its digits and its number of decimal
+/// places.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TokenAmount {
     digits: BigUint,
@@ -19,13 +20,14 @@ pub struct TokenAmount {
 }
 
 impl TokenAmount {
-    /// What is expected where one stands.
+    /// What an error message says was expected in place of an invalid amount.
     pub const EXPECTED: &'static str = "a number of at least 0";
 
-    /// Digits of the longest: more than anybody has needed.
+    /// The most digits that an amount may have.
     const MAX_DIGITS: usize = 60;
 
-    /// Reads plain digits, perhaps with a point among them.
+    /// Parses digits with an optional decimal point and underscores; `None` for anything else, or
+    /// too many digits.
     pub fn parse(text: &str) -> Option<TokenAmount> {
         let text = text.replace('_', "");
         let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
@@ -38,7 +40,7 @@ impl TokenAmount {
         Some(TokenAmount { digits, places: u32::try_from(fraction.len()).ok()? })
     }
 
-    /// The number in units of which one has `places` digits behind the point, rounded down.
+    /// Returns the amount times 10 to the power of `places`, rounded down.
     pub fn in_parts(&self, places: u32) -> BigUint {
         let ten = BigUint::from(10_u8);
         match places.checked_sub(self.places) {
@@ -47,7 +49,8 @@ impl TokenAmount {
         }
     }
 
-    /// The inverse of [`TokenAmount::in_parts`].
+    /// Creates the amount `digits` divided by 10 to the power of `places`; the inverse of
+    /// [`TokenAmount::in_parts`].
     pub fn from_parts(mut digits: BigUint, mut places: u32) -> TokenAmount {
         while places > 0 && &digits % 10_u8 == BigUint::ZERO {
             (digits, places) = (digits / 10_u8, places - 1);
@@ -68,7 +71,7 @@ impl TokenAmount {
         self.places
     }
 
-    /// Whether nothing stands behind the point.
+    /// Returns whether the amount is a whole number.
     pub fn is_whole(&self) -> bool {
         self.places == 0
     }
@@ -93,25 +96,31 @@ impl<'de> Deserialize<'de> for TokenAmount {
         struct TokenAmountVisitor;
         impl Visitor<'_> for TokenAmountVisitor {
             type Value = TokenAmount;
+
             fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
                 out.write_str(TokenAmount::EXPECTED)
             }
+
             fn visit_i64<E: Error>(self, number: i64) -> Result<TokenAmount, E> {
                 parse_amount(&number.to_string())
             }
+
             fn visit_u64<E: Error>(self, number: u64) -> Result<TokenAmount, E> {
                 parse_amount(&number.to_string())
             }
-            /// The file format ends at 64 bits.
+
+            /// Refuses the number, because TOML integers end at 64 bits.
             fn visit_i128<E: Error>(self, number: i128) -> Result<TokenAmount, E> {
                 let hint = format!("write so long a number as a text: `\"{number}\"`");
                 Err(E::custom(format!(
                     "expected a number of at most 18 digits, found {number}\n{hint}"
                 )))
             }
+
             fn visit_f64<E: Error>(self, number: f64) -> Result<TokenAmount, E> {
                 parse_amount(&number.to_string())
             }
+
             fn visit_str<E: Error>(self, text: &str) -> Result<TokenAmount, E> {
                 match unambiguous_form(text) {
                     Some(hint) if has_two_meanings(text) || TokenAmount::parse(text).is_none() => {
@@ -124,12 +133,13 @@ impl<'de> Deserialize<'de> for TokenAmount {
                 }
             }
         }
+
         deserializer.deserialize_any(TokenAmountVisitor)
     }
 }
 
 impl Serialize for TokenAmount {
-    /// As a number where the file format has it, else as a text.
+    /// Serialises the amount as a number if TOML holds it exactly, and otherwise as a string.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let text = self.to_string();
         if let Ok(whole) = text.parse() {

@@ -10,8 +10,8 @@ use std::path::Path;
 /// Bytes at the start of a file that show whether it is a workbook, which has a limit of its own.
 const SIGNATURE_BYTES: u64 = 4;
 
-/// Tables of a TOML file, inline ones included. Each takes up to 2 kB once it is parsed, however
-/// short its text.
+/// Most tables in a TOML file, inline ones included. Each takes up to 2 kB once it is parsed,
+/// however short its text.
 const MAX_TOML_TABLES: usize = 100_000;
 
 impl Limit {
@@ -38,12 +38,14 @@ impl Limit {
         let file = File::open(path)?;
         let size = file.metadata()?.len();
         self.check_size(size).map_err(too_large)?;
+
         let mut bytes = Vec::new();
         let mut file = file.take(max + 1);
         file.by_ref().take(SIGNATURE_BYTES).read_to_end(&mut bytes)?;
         if is_workbook(&bytes) {
             check_workbook_size(size).map_err(too_large)?;
         }
+
         bytes.reserve_exact((size as usize).saturating_sub(bytes.len()));
         file.read_to_end(&mut bytes)?;
         if bytes.len() as u64 > max {
@@ -71,6 +73,7 @@ pub fn read_toml(path: &Path) -> io::Result<String> {
     let limit = Limit::of_toml(path);
     let bytes = interrupted::read_whole(&[path], || limit.read(path))??;
     let (text, _) = decode(bytes).map_err(|found| io::Error::new(ErrorKind::InvalidData, found))?;
+
     // A stored scenario has a table for each member.
     let max =
         MAX_TOML_TABLES + if limit.megabytes == Limit::STORED.megabytes { MAX_ROWS } else { 0 };
@@ -102,7 +105,7 @@ fn estimate_table_count(text: &str) -> usize {
         + headers.map(|line| 1 + dots(line)).sum::<usize>()
 }
 
-/// The problem of a file that cannot be read.
+/// Converts an error of reading the file `shown` into a problem, with a hint for the usual causes.
 pub fn unreadable(shown: &str, error: &io::Error) -> Problem {
     if let Some(too_large) = TooLarge::of(error) {
         return too_large.problem(shown);

@@ -15,47 +15,48 @@ use std::time::{Duration, SystemTime};
 /// The file that a writer locks, in the folder that it writes into.
 pub const LOCK: &str = ".folkmoot.lock.tmp";
 
-/// The folder beside it, with the journal, the new files until they are placed, and the old ones
-/// until all are.
+/// The writer's working folder, beside the lock file. It holds the journal, each new file until it
+/// is in place, and the old files until all new ones are.
 pub const STAGING: &str = ".folkmoot.tmp";
 
 /// The list of [`Change`]s in [`STAGING`], as JSON.
 const JOURNAL: &str = "journal.json";
 
-/// Time between two looks at a journal.
+/// Time between two checks of a journal.
 const PAUSE: Duration = Duration::from_millis(20);
 
-/// Pauses for a writer that is alive: 30 seconds.
+/// Most pauses that a reader waits for a running writer: 30 seconds in all.
 const MAX_PAUSES: u32 = 1500;
 
-/// Looks in a row that must find no writer. A single one may fall between two writers.
+/// Consecutive checks that must find no writer before a write counts as interrupted. A single check
+/// may fall between two writers.
 const LOOKS_WITHOUT_WRITER: u32 = 10;
 
-/// Attempts to read files that change all the time.
+/// Most attempts to read files that keep changing.
 const MAX_ATTEMPTS: u32 = 100;
 
 /// What a writer does to one file.
 #[derive(Serialize, Deserialize)]
 pub struct Change {
-    /// Its path within the folder.
+    /// Path of the file within the folder.
     pub name: PathBuf,
     /// SHA-256 of the new file; `None` if there is none.
     pub hash: Option<String>,
-    /// What becomes of the old one.
+    /// What happens to the file that was at this path before.
     pub old: OldFile,
 }
 
-/// What becomes of the file that has a name before the write.
+/// What a write does with the file that is already at a path.
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OldFile {
-    /// There is none.
+    /// No file was at the path.
     Absent,
-    /// It goes before any new file comes.
+    /// The old file is removed before any new file is placed.
     Removed,
-    /// It stays until the new file takes its place, so the name is never missing.
+    /// The old file stays until the new file takes its place, so the name is never missing.
     Overwritten,
-    /// It gets this path within the folder.
+    /// The old file is moved to this path within the folder.
     SetAside(PathBuf),
 }
 
@@ -104,6 +105,7 @@ pub fn read_whole<T>(paths: &[impl AsRef<Path>], read: impl Fn() -> T) -> io::Re
         paths.iter().try_for_each(|path| wait_for_writer(path.as_ref()))?;
         Ok(paths.iter().map(|path| Stamp::of(path.as_ref())).collect::<Vec<_>>())
     };
+
     for _ in 0..MAX_ATTEMPTS {
         let before = settled_stamps()?;
         let result = read();
@@ -114,13 +116,14 @@ pub fn read_whole<T>(paths: &[impl AsRef<Path>], read: impl Fn() -> T) -> io::Re
     Err(io::Error::other(Interrupted))
 }
 
-/// Waits until no writer is taking a file away or bringing it.
+/// Waits until no writer is removing or adding the file at `path`.
 ///
 /// # Errors
 /// As [`read_whole`].
 pub fn wait_for_writer(path: &Path) -> io::Result<()> {
     let (Some(folder), Some(name)) = (path.parent(), path.file_name()) else { return Ok(()) };
     let is_affected = |change: &Change| change.name == name && change.old != OldFile::Overwritten;
+
     let mut n_without_writer = 0;
     for _ in 0..MAX_PAUSES {
         if !read_journal(folder).unwrap_or_default().iter().any(is_affected) {
@@ -141,7 +144,7 @@ fn is_locked(path: &Path) -> bool {
             .is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
 }
 
-/// What differs once a file was replaced, or moved away and back.
+/// File metadata that changes when the file is replaced, or moved away and back.
 #[derive(PartialEq)]
 struct Stamp {
     length: u64,
@@ -153,7 +156,7 @@ struct Stamp {
 }
 
 impl Stamp {
-    /// A pipe has none, since it cannot be read twice.
+    /// Returns the stamp of a regular file. A pipe has none, since it cannot be read twice.
     fn of(path: &Path) -> Option<Stamp> {
         #[cfg(unix)]
         use std::os::unix::fs::MetadataExt;

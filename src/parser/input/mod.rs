@@ -24,14 +24,14 @@ pub(crate) const XLS_SIGNATURE: &[u8] = &[0xD0, 0xCF, 0x11, 0xE0];
 pub(crate) const LARGE_WORKBOOK_HINT: &str =
     "remove the sheets, rows and pictures that are not needed, or save the table as `CSV UTF-8`";
 
-/// Rows of a table of members or seats, not counting blank rows. All tables of one scenario share
-/// this limit.
+/// Most rows in a table of members or seats, not counting blank rows. All tables of one scenario
+/// share this limit.
 pub const MAX_ROWS: usize = 500_000;
 
-/// Cells of a table: rows times columns.
+/// Most cells in a table: rows times columns.
 pub const MAX_CELLS: usize = 3_000_000;
 
-/// Bytes of one cell of a table. A spreadsheet holds 32 767 characters.
+/// Most bytes in one cell of a table. A spreadsheet's cell holds 32 767 characters.
 pub const MAX_CELL_BYTES: usize = 200_000;
 
 /// The size limit of one kind of file.
@@ -101,11 +101,11 @@ pub(crate) fn check_workbook_size(size: u64) -> Result<(), TooLarge> {
     Err(TooLarge { expected, found: format!("{size} bytes"), hint: LARGE_WORKBOOK_HINT })
 }
 
-/// Decodes UTF-8, UTF-16 or Windows-1252, without a byte order mark. Also returns whether it took
-/// Windows-1252, which is a guess.
+/// Decodes UTF-8, UTF-16 or Windows-1252, and drops any byte order mark. The flag says whether the
+/// bytes were read as Windows-1252, which is a guess.
 ///
 /// # Errors
-/// What was found instead of text.
+/// When the bytes are not text. The error describes what was found instead.
 pub fn decode(bytes: Vec<u8>) -> Result<(String, bool), String> {
     let unmarked = match bytes[..] {
         [1..=255, 0, ..] => Some((UTF_16LE, 0)),
@@ -117,10 +117,12 @@ pub fn decode(bytes: Vec<u8>) -> Result<(String, bool), String> {
         let text = text.ok_or_else(|| format!("damaged {}", encoding.name()))?;
         return Ok((text.trim_start_matches('\u{FEFF}').to_owned(), false));
     }
+
     let error = match String::from_utf8(bytes) {
         Ok(text) => return Ok((text, false)),
         Err(error) => error,
     };
+
     let bytes = error.as_bytes();
     let chunks = || bytes.utf8_chunks();
     let letters: usize =
@@ -151,7 +153,7 @@ pub struct TooLarge {
 }
 
 impl TooLarge {
-    /// Returns the problem of the file that messages call `shown`.
+    /// Converts the error into a problem of the file that messages call `shown`.
     pub(crate) fn problem(&self, shown: &str) -> Problem {
         Problem::of_file(shown, self.to_string()).hint(self.hint)
     }

@@ -17,7 +17,8 @@ pub fn with_text<T>(
     read_whole(&[path], || load(&read_toml(path).map_err(problem)?)).map_err(problem)?
 }
 
-/// Asks something of a file as its author wrote it, after the edits.
+/// Calls `ask` with the document of a file as its author wrote it, after the edits `sets` and
+/// without defaults.
 pub fn with_authored_document<T>(
     path: &Path,
     sets: &[(String, String)],

@@ -17,12 +17,12 @@ use crate::syntax::document::Document;
 use crate::syntax::{ambiguity, counts, read, retired, set};
 use std::cell::LazyCell;
 
-/// Where the tables of members are that a scenario names.
+/// Where to find the tables of members that a scenario names.
 #[derive(Clone, Copy)]
 pub enum MemberTables<'m> {
     /// Nowhere: the scenario must list its members.
     None,
-    /// The content of each, by its name in the scenario.
+    /// In memory: the content of each table, by its name in the scenario.
     Bytes(&'m [(&'m str, &'m [u8])]),
     /// In the scenario's folder.
     #[cfg(feature = "files")]
@@ -30,8 +30,8 @@ pub enum MemberTables<'m> {
 }
 
 impl MemberTables<'_> {
-    /// Returns the content of the table `name`, and what messages call it. `missing` makes a
-    /// problem of a message and a hint.
+    /// Returns the content of the table `name`, and its name for messages. `missing` builds the
+    /// problem, from a message and a hint, if there is no such table.
     fn read(
         self,
         name: &str,
@@ -48,6 +48,7 @@ impl MemberTables<'_> {
                 let (_, bytes) = found.ok_or_else(|| {
                     missing(format!("there is no table `{name}`"), "pass it under this name")
                 })?;
+
                 Limit::TABLE.check_size(bytes.len() as u64).map_err(|error| error.problem(name))?;
                 Ok((bytes.to_vec(), name.to_owned()))
             }
@@ -62,14 +63,15 @@ impl MemberTables<'_> {
                     )
                     .into());
                 }
+
                 Ok((crate::input::read_table(&path, &shown)?, shown))
             }
         }
     }
 }
 
-/// Returns the document after the given edits, what it says as far as it can be read, and what is
-/// wrong with the rest.
+/// Parses a scenario, applies the edits `sets`, and loads its tables of members. Returns the edited
+/// document, as much of the scenario as could be read, and the problems found.
 pub fn read_scenario<'t>(
     shown: &'t str,
     text: &'t str,
@@ -87,12 +89,14 @@ pub fn read_scenario<'t>(
             .chain(ambiguity::ambiguity_warnings(&document))
             .chain(counts::warnings(&document)),
     );
+
     let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
     let has_tables = file.people.0.iter().any(|(_, group)| group.table.is_some());
     let unedited = if has_tables { before.as_ref() } else { None };
     load_member_tables(tables, &document, unedited, &mut file, &mut problems);
-    // With a rule that an edit took out there is nothing to compare; one that never was there is a
-    // slip.
+
+    // Drop the entries of `without` whose rule an edit removed, as there is nothing to compare. An
+    // entry whose rule never existed is a mistake, and is kept.
     let was_there = |path: &str| before.as_ref().is_some_and(|before| before.says(path));
     let is_off = |path: &str| {
         file.changes
@@ -101,6 +105,7 @@ pub fn read_scenario<'t>(
             .any(|(name, change)| change.never && path.strip_prefix("changes.") == Some(name))
     };
     file.without.retain(|path| (document.says(path) || !was_there(path)) && !is_off(path));
+
     // Likewise, the display name of a stage goes with the stage.
     file.names.retain(|name, _| {
         has_part(&document, name) || !before.as_ref().is_some_and(|before| has_part(before, name))
@@ -108,8 +113,8 @@ pub fn read_scenario<'t>(
     Ok((document, file, problems))
 }
 
-/// Whether a document has a group, body, cell, stream, kind of decision, change or stage of this
-/// name.
+/// Returns whether a document has a group, body, cell, stream, kind of decision, change or stage of
+/// this name.
 fn has_part(document: &Document, name: &str) -> bool {
     let is_entry = |section: &&str| document.names(section).iter().any(|entry| entry == name);
     let is_stage = |kind: &String| document.says(&format!("decisions.\"{kind}\".route.\"{name}\""));
@@ -133,11 +138,13 @@ fn load_member_tables(
             check_no_table_keys(name, group, document, problems);
             continue;
         };
+
         let place = format!("people.{name}.table");
         let wrong = |message: String, hint: &str| document.at(&place, message).hint(hint);
         if n_rows > MAX_ROWS || report::is_full(problems, Severity::Error) {
             return;
         }
+
         let table = if group.members.is_empty() {
             tables.read(csv, &wrong)
         } else {
@@ -147,6 +154,7 @@ fn load_member_tables(
             )
             .into())
         };
+
         let usage = Usage {
             syntax: Syntax::Scenario,
             group: Some(table_usage::group_facts(name, group, document, unedited)),
@@ -154,6 +162,7 @@ fn load_member_tables(
         };
         let columns = group.columns.take().unwrap_or_default();
         let decode = |(bytes, shown): (_, String)| members::decode(bytes, &shown, &columns, usage);
+
         let found = match table.map_err(|problems| problems.0).and_then(decode) {
             Ok(MemberList { members, .. }) if n_rows + members.len() > MAX_ROWS => {
                 n_rows += members.len();

@@ -1,4 +1,4 @@
-//! What a scenario says of the tables of members: whose tokens count, and who brings money.
+//! Finds out how a scenario uses its tables of members: whose tokens count, and who brings money.
 //!
 //! It looks at documents rather than at parsed rules, because changes hold their rules as edits and
 //! because the text before any `--set` counts too.

@@ -11,11 +11,11 @@ use serde_json::Value;
 use std::sync::LazyLock;
 use toml::de::DeValue;
 
-/// A whole file; its settings are the keys and tables at the top.
+/// The root of the catalogue. It stands for a whole file, so its settings are the top-level keys
+/// and tables.
 pub static CATALOGUE: LazyLock<Term> = LazyLock::new(|| Term::from_schema("", "", &SCHEMA, false));
 
-/// What stands for a value in [`Term::forms`], a value that may take its place, and what else there
-/// is to know.
+/// The placeholders used in [`Term::forms`], each with an example value and a note for the user.
 pub const PLACEHOLDERS: [(&str, &str, &str); 8] = [
     ("TEXT", "\"board\"", "a name or other text, in quotes"),
     ("COUNT", "3", "a whole number"),
@@ -38,27 +38,27 @@ pub const PLACEHOLDERS: [(&str, &str, &str); 8] = [
 /// A key of a scenario file, or one of the options that a key has.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Term {
-    /// The word itself.
+    /// The key or option as it is written in a file.
     pub name: String,
-    /// Dotted path; `*` stands for a name of the author's, or for a place in a list.
+    /// Dotted path; `*` stands for a name that the author chooses, or for a position in a list.
     pub path: String,
-    /// What it means, with unit and range.
+    /// Description of the key or option, with unit and range.
     pub meaning: String,
-    /// What else is said of its value; may be empty.
+    /// Further description of the value; may be empty.
     pub details: String,
-    /// Whether its table must have it.
+    /// Whether the key must be present in its table.
     pub required: bool,
-    /// What holds where it is left out, as a sentence that begins with `Default:` or `Absent:`; may
-    /// be empty.
+    /// What applies if the key is omitted, as a sentence that begins with `Default:` or `Absent:`;
+    /// may be empty.
     pub default: String,
-    /// Ways to write its value in TOML, with [`PLACEHOLDERS`]; of a table, the keys that it must
-    /// have.
+    /// Ways to write the value in TOML, with [`PLACEHOLDERS`]. The form of a table shows only its
+    /// required keys.
     pub forms: Vec<String>,
-    /// What its value is chosen from.
+    /// The options from which the value is chosen.
     pub options: Vec<Term>,
-    /// Keys of its table, those that it must have first.
+    /// The keys inside the value, if it is a table. Required keys come first.
     pub settings: Vec<Term>,
-    /// Its name in a form, in everyday words.
+    /// Label of the key in a form, in everyday words.
     pub label: String,
     /// Sensible values for a slider, in ascending order, as `--set` takes them; may be empty.
     pub stops: &'static [&'static str],
@@ -68,7 +68,7 @@ pub struct Term {
     #[doc(hidden)]
     #[serde(skip)]
     pub is_money: bool,
-    /// Whether it has no value where it is left out, and something else holds instead.
+    /// Whether an omitted key has no default value, so that `default` begins with `Absent:`.
     #[doc(hidden)]
     #[serde(skip)]
     pub is_absent_by_default: bool,
@@ -79,12 +79,12 @@ pub struct Term {
 }
 
 impl Term {
-    /// Its options and settings.
+    /// Returns the term's options, followed by its settings.
     pub fn parts(&self) -> impl Iterator<Item = &Term> {
         self.options.iter().chain(&self.settings)
     }
 
-    /// Everything below it, what is nearest first.
+    /// Returns all terms below this one, breadth first.
     pub fn descendants(&self) -> Vec<&Term> {
         let mut all: Vec<&Term> = self.parts().collect();
         let mut done = 0;
@@ -95,7 +95,7 @@ impl Term {
         all
     }
 
-    /// What stands at a path, in which anything may take the place of a `*`.
+    /// Looks up the term at a dotted path. A `*` in the term's path matches any segment.
     pub fn at(path: &str) -> Option<&'static Term> {
         let begins = |term: &&Term| {
             let mut words = path.split('.');
@@ -108,7 +108,8 @@ impl Term {
         way.find(|term| term.path.split('.').count() == path.split('.').count())
     }
 
-    /// Whether its options are the laws of chance, which are the same everywhere.
+    /// Returns whether the value can be a probability distribution. All such keys have the same
+    /// options.
     pub fn is_random(&self) -> bool {
         self.forms.iter().any(|form| form == "DISTRIBUTION")
     }
@@ -122,7 +123,8 @@ impl Term {
         let mut term =
             Term { name, path: path.clone(), meaning, default, required, ..Term::default() };
         term.is_money = shape["x-unit"] == "money";
-        // The documentation of a key marks its default with these words. Only this place reads them.
+        // The documentation of a key marks its default with these words. Only this place reads
+        // them.
         term.is_absent_by_default = term.default.starts_with("Absent:");
         term.is_assumed = term.default.contains("assumed");
 
@@ -135,7 +137,8 @@ impl Term {
         term
     }
 
-    /// Notes the options and settings of a value, and gives its forms.
+    /// Adds the options and settings of the schema `shape` to this term, and returns the forms in
+    /// which the value can be written.
     fn collect_syntax_forms(&mut self, path: &str, shape: &'static Value) -> Vec<String> {
         let mut forms = Vec::new();
         for way in ways(shape) {
@@ -145,6 +148,7 @@ impl Term {
             let mut each = |key: &str| {
                 self.collect_syntax_forms(&format!("{path}.*"), &way.shape[key]).into_iter()
             };
+
             match kind {
                 "null" => {}
                 "string" | "object" if is_option => forms.extend(self.add_option(path, &way)),
@@ -173,6 +177,7 @@ impl Term {
                 _ => forms.extend(type_placeholder(kind, way.shape).map(str::to_owned)),
             }
         }
+
         if forms.iter().any(|form| form == "SHARE" || form == "RATE") {
             forms.retain(|form| form != "NUMBER");
         }
@@ -185,6 +190,7 @@ impl Term {
         let word = way.shape["const"].as_str().unwrap_or_default();
         let (name, shape) =
             entry.map_or((word, &Value::Null), |(key, value)| (key.as_str(), value));
+
         let mut option = Term::from_schema(path, name, shape, false);
         option.meaning = description(way.shape);
         option.forms = match entry {
@@ -196,11 +202,13 @@ impl Term {
         if way.of == Some("Archetype") {
             option.details = archetype_defaults_text(&way.shape["const"]).unwrap_or_default();
         }
+
         let forms = if way.of == Some("LawTable") {
             vec!["DISTRIBUTION".to_owned()]
         } else {
             option.forms.clone()
         };
+
         // A key that takes one option or a list of them has each only once.
         if self.options.iter().all(|known| known.name != option.name) {
             self.options.push(option);
@@ -219,6 +227,7 @@ impl Term {
         }
         self.settings.stable_sort_by_key(|setting| place(&setting.name).unwrap_or(usize::MAX));
         self.details = description(shape);
+
         let required = self.settings.iter().filter(|setting| setting.required);
         inline_table(
             required
@@ -230,8 +239,8 @@ impl Term {
     }
 }
 
-/// A value of a TOML text in one line, with its keys in the order and its numbers in the spelling
-/// of that text.
+/// Formats a value of the TOML document `text` on one line, keeping the order of its keys and the
+/// spelling of its numbers.
 pub fn inline(node: &Node, text: &str) -> String {
     match node.get_ref() {
         DeValue::Table(_) => inline_table(
@@ -260,7 +269,7 @@ fn description(shape: &Value) -> String {
         .join(" ")
 }
 
-/// The numbers that an archetype fills in.
+/// Returns a sentence that lists the trait values that the archetype `name` fills in.
 fn archetype_defaults_text(name: &Value) -> Option<String> {
     let traits = toml_edit::ser::to_document(&Archetype::deserialize(name).ok()?.traits()).ok()?;
     let is_its_own = |key: &str| {
@@ -282,15 +291,16 @@ mod tests {
         ["members", "at_least"].iter().all(|name| term.settings.iter().any(|it| it.name == *name))
     }
 
-    /// Values of a term in which each form of it, and of all below it, stands once.
+    /// Returns example values of a term that cover each of its forms and those of all terms below
+    /// it.
     fn values(term: &Term, forms: &[String]) -> Vec<toml::Value> {
         let read = |form: &String| {
             // These texts are parsed as they are read.
             let form = match term.name.as_str() {
                 "year_starts" => form.replace("TEXT", "\"6 April\""),
                 "demands" | "favours" => form.replace("TEXT", "\"all\""),
-                // Its keys are checked together as they are read: `members` stands alone, and the others
-                // need a `share`.
+                // Its keys are checked together as they are read: `members` stands alone, and the
+                // others need a `share`.
                 _ if is_quorum(term) => form.replace("{ }", "{ share = \"50%\" }"),
                 _ => form.clone(),
             };
@@ -298,6 +308,7 @@ mod tests {
                 PLACEHOLDERS.iter().fold(form, |form, (name, value, _)| form.replace(name, value));
             filled.parse::<toml::Value>().unwrap_or_else(|error| panic!("{}: {error}", term.path))
         };
+
         assert!(!forms.is_empty() && !term.meaning.is_empty(), "{}", term.path);
         let mut all: Vec<toml::Value> = forms.iter().map(read).collect();
         for setting in &term.settings {
@@ -312,6 +323,7 @@ mod tests {
                     named if named.get("NAME").is_some() => &mut named["NAME"],
                     table => table,
                 };
+
                 let table = table.as_table_mut().expect("settings are a table's");
                 if is_quorum(term) && setting.name == "members" {
                     table.clear();

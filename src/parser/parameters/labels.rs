@@ -196,6 +196,7 @@ pub(crate) fn presentation(path: &str, form: &str) -> (String, Stops, Option<boo
     if let Some((_, label, stops, is_common)) = ROWS.iter().find(|(end, ..)| has_end(end)) {
         return ((*label).to_owned(), stops, Some(*is_common));
     }
+
     let stops = match form {
         "TIME" => WEEKS,
         "SHARE" => SHARES,

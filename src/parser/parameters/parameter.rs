@@ -12,9 +12,9 @@ use toml::de::DeValue;
 pub struct Parameter {
     /// Dotted path into the resolved scenario.
     pub path: String,
-    /// Its digits: percent for a share that is written so.
+    /// The value in `unit`: a percentage for a share that is written as text.
     pub number: f64,
-    /// What stands behind the digits: a unit, `%`, or nothing.
+    /// The text after the digits: a unit, `%`, or nothing.
     pub unit: String,
     /// Whether the author wrote it, rather than leaving it to a default.
     pub by_author: bool,
@@ -64,9 +64,9 @@ impl Parameter {
         Term::at(&self.path).is_some_and(|term| term.is_money)
     }
 
-    /// Another number in its place, as the scenario would say it.
+    /// Formats `number` as a TOML value with this parameter's unit.
     pub fn with(&self, number: f64) -> String {
-        // Twelve digits: halves of what people write read as people would write them.
+        // Round to twelve decimals, so that a scaled value shows no floating-point noise.
         let number = format!("{number:.12}").parse::<f64>().unwrap_or(number) + 0.0;
         if self.unit.is_empty() {
             format!("{number}")
@@ -75,13 +75,14 @@ impl Parameter {
         }
     }
 
-    /// The number as the scenario says it, without quotes.
+    /// Returns the value with its unit, without quotes.
     pub fn shown(&self) -> String {
         self.with(self.number).trim_matches('"').to_owned()
     }
 }
 
-/// What says how long and how exactly to look, and nothing of the organisation.
+/// Top-level keys that control how a scenario is run and analysed, and do not describe the
+/// organisation.
 pub(super) const RUN_CONTROL_KEYS: [&str; 9] = [
     "schema",
     "horizon",
@@ -138,6 +139,7 @@ fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<
             let by_author = author.says(path)
                 || path.starts_with("people.")
                     && matches!(path.split('.').nth(2), Some("members" | "count"));
+
             let said = number_and_unit(value).map(|(number, unit)| Parameter {
                 path: path.to_owned(),
                 number,
@@ -150,7 +152,7 @@ fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<
     }
 }
 
-/// The digits of a value and what stands behind them; `None` for a word.
+/// Splits a value into its number and its unit. Returns `None` if it is not a quantity.
 fn number_and_unit(value: &DeValue) -> Option<(f64, String)> {
     let digits = |text: &str| text.replace('_', "").parse::<f64>().ok();
     match value {
@@ -160,6 +162,7 @@ fn number_and_unit(value: &DeValue) -> Option<(f64, String)> {
             if let Some(ratio) = ratio_of(text) {
                 return Some((100.0 * ratio.num as f64 / ratio.den as f64, "%".to_owned()));
             }
+
             let (number, unit) = text.split_once(' ')?;
             let is_one = Length::parse(text).is_some() || Rate::parse(text).is_some();
             is_one.then(|| digits(number).map(|number| (number, format!(" {unit}")))).flatten()

@@ -14,27 +14,27 @@ use toml::de::DeValue;
 pub struct SourcedValue {
     /// Dotted path, as in `--set`.
     pub path: String,
-    /// As in TOML; of a table of members, how many rows it has.
+    /// The value as TOML, or the number of rows for a table of members.
     pub value: String,
-    /// What it means, with unit and range.
+    /// Description of the key, with unit and range.
     pub meaning: &'static str,
-    /// Why it has this value.
+    /// Where the value comes from.
     pub warrant: Basis,
     /// Published figures that bear on the default; empty for none.
     pub evidence: &'static str,
-    /// `false` where the scenario lacks what it acts on. That others move a result is for a
-    /// sensitivity analysis to show.
+    /// Whether the scenario has anything for the key to act on. Only a sensitivity analysis can
+    /// show whether a value that applies also changes a result.
     pub applies: bool,
     /// Its key in the catalogue.
     #[serde(skip)]
     pub term: &'static Term,
 }
 
-/// Why a value is what it is.
+/// The origin of a value: the author, or one of three kinds of default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Basis {
-    /// The scenario says it.
+    /// The scenario sets the value.
     Author,
     /// A default that claims nothing of the world: no quorum, no pledge.
     Convention,
@@ -44,7 +44,8 @@ pub enum Basis {
     Literature,
 }
 
-/// What says how things are called and asked, and nothing of the organisation.
+/// Top-level keys that only affect how the scenario is presented, and do not describe the
+/// organisation.
 const LABEL_KEYS: [&str; 6] = ["question", "title", "summary", "currency", "without", "names"];
 
 impl Term {
@@ -55,18 +56,20 @@ impl Term {
 }
 
 impl SourcedValue {
-    /// Those of one key and warrant together, in the order in which they first come.
+    /// Groups values that have the same key and basis, in order of first appearance.
     pub fn by_key<'p>(all: impl Iterator<Item = &'p SourcedValue>) -> Vec<Vec<&'p SourcedValue>> {
         group_alike(all, |one, other| one.has_same_key(other) && one.warrant == other.warrant)
     }
 
-    /// The path of some that have one key, with `*` where they differ.
+    /// Returns the path to show for a group from `by_key`: the full path of a single value, or else
+    /// the catalogue's path with `*` for names.
     pub fn key<'p>(alike: &[&'p SourcedValue]) -> &'p str {
         if alike.len() == 1 { &alike[0].path } else { &alike[0].term.path }
     }
 
-    /// Their values, and whose each is unless `all` with that key have the same: `` `0.3` (board,
-    /// staff); `0.5` (members) ``.
+    /// Lists the distinct values in the group `alike`, each with its owners:
+    /// `` `0.3` (board, staff); `0.5` (members) ``.
+    /// The owners are omitted if every entry of `all` with that key has the same value.
     pub fn values(alike: &[&SourcedValue], all: &[SourcedValue]) -> String {
         SourcedValue::format_values_with(alike, all, |value| format!("`{value}`"), str::to_owned)
     }
@@ -89,6 +92,7 @@ impl SourcedValue {
                 .filter(|(_, word)| *word == "*");
             names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
         };
+
         let describe = |same: &Vec<&SourcedValue>| {
             if alike.len() == 1 || same.len() == n_with_key {
                 value(&same[0].value)
@@ -100,6 +104,7 @@ impl SourcedValue {
                 )
             }
         };
+
         group_alike(alike.iter().copied(), |one, other| one.value == other.value)
             .iter()
             .map(describe)
@@ -107,7 +112,8 @@ impl SourcedValue {
             .join("; ")
     }
 
-    /// The members of a cell have the keys of any group.
+    /// Returns whether two values have the same key. A trait of a cell's members counts as the same
+    /// key as that trait of a group.
     fn has_same_key(&self, other: &SourcedValue) -> bool {
         let [own, others] = [self, other].map(|stipulation| stipulation.term.path.as_str());
         let of_people = |path: &'static str| {
@@ -131,9 +137,9 @@ fn group_alike<'p>(
     groups
 }
 
-/// What only the engine can say about the values of a scenario.
+/// A resolved scenario, with the facts about its values that only the engine can supply.
 pub struct ResolvedScenario<'s> {
-    /// Its name, for messages.
+    /// Name of the scenario, for messages.
     pub name: &'s str,
     /// The whole file with every default written out.
     pub text: &'s str,
@@ -158,6 +164,7 @@ impl ResolvedScenario<'_> {
             text += &format!("\n[prices]\n{prices}");
         }
         let resolved = Document::parse(self.name, &text)?;
+
         let mut found = Vec::new();
         let is_of_the_model =
             |key: &str| !RUN_CONTROL_KEYS.contains(&key) && !LABEL_KEYS.contains(&key);
@@ -166,6 +173,7 @@ impl ResolvedScenario<'_> {
         {
             add_leaves(key.get_ref().to_string(), node, &mut found);
         }
+
         let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
             let rows = node.get_ref().as_array().filter(|_| term.name == "members");
             let is_edited = author.says("under") && (self.is_set_by_a_change)(&path);
@@ -187,12 +195,13 @@ impl ResolvedScenario<'_> {
                 term,
             }
         };
+
         Ok(found.into_iter().map(stipulation).collect())
     }
 }
 
-/// Values that are told as a whole: those in which nothing can be left to a default, and tables of
-/// members.
+/// Adds the values under `node` that are reported as a whole to `found`: values that contain no key
+/// with a default, and tables of members.
 fn add_leaves<'n, 't>(
     path: String,
     node: &'n Node<'t>,
@@ -201,6 +210,7 @@ fn add_leaves<'n, 't>(
     let is_whole = |term: &Term| {
         term.name == "members" || term.descendants().iter().all(|part| part.default.is_empty())
     };
+
     match (Term::at(&path), node.get_ref()) {
         (Some(term), _) if term.name == "name" => {}
         (Some(term), value) if is_whole(term) || value.is_str() => found.push((path, term, node)),
@@ -221,8 +231,8 @@ fn add_leaves<'n, 't>(
     }
 }
 
-/// What the documentation of a default rests it on: evidence is a sentence of its own, or a clause
-/// that ends in its source.
+/// Reads the basis of a default, and the evidence for it, from the key's documentation. Evidence is
+/// a sentence of its own, or a clause that ends in its source.
 fn basis_of(term: &'static Term) -> (Basis, &'static str) {
     let default = term.default.as_str();
     let cited = default.split_once("; ").filter(|(_, clause)| clause.ends_with(")."));

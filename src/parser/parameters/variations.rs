@@ -10,10 +10,10 @@ use crate::schema::{SCHEMA, Way, ways};
 use folkmoot_base::units::Ratio;
 use serde_json::{Map, Value};
 
-/// Where the walk begins: the shape of a whole file.
+/// Name of the schema definition of a whole file, where the traversal begins.
 const ROOT_DEFINITION: &str = "ScenarioFile";
 
-/// Keys of a file that no run is told: the format, and how many runs there are.
+/// Keys that do not affect a single run: the format's version and the number of runs.
 pub const METADATA_KEYS: [&str; 2] = ["schema", "replicates"];
 
 /// One parameter of a scenario, and other values to try.
@@ -21,22 +21,23 @@ pub const METADATA_KEYS: [&str; 2] = ["schema", "replicates"];
 pub struct Variation {
     /// Dotted path, as in `--set`.
     pub path: String,
-    /// What stands there, as in TOML; empty if nothing does.
+    /// The current value as TOML; empty if the key is absent.
     pub found: String,
-    /// What else to try, as in TOML; the scenario may refuse it.
+    /// Alternative values as TOML. The scenario may refuse some of them.
     pub others: Vec<String>,
-    /// Places of the schema that it lies in, such as `Vote.quorum`, the outermost first.
+    /// Schema paths that contain the parameter, such as `Vote.quorum`, the outermost first.
     pub places: Vec<String>,
 }
 
-/// Every parameter that a resolved scenario says, in the order of the schema's names; with
-/// `absent`, those too that it leaves out and that one value can fill.
+/// Returns a variation for every parameter of a resolved scenario, in the order of the schema's
+/// names. With `absent`, it includes omitted keys that a single value can fill.
 pub fn knobs(resolved: &str, absent: bool) -> Vec<Variation> {
     let mut said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
     if let Some(keys) = said.as_object_mut() {
         keys.remove("ranges");
         keys.remove("facts");
     }
+
     let mut walk = VariationCollector { includes_absent_keys: absent, variations: Vec::new() };
     walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), schema_paths: Vec::new() });
     walk.variations
@@ -44,7 +45,7 @@ pub fn knobs(resolved: &str, absent: bool) -> Vec<Variation> {
     walk.variations
 }
 
-/// Every place of the schema where something other than a text may stand.
+/// Returns every schema path that accepts something other than free text, sorted.
 pub fn places() -> Vec<String> {
     let mut places = Vec::new();
     collect_schema_paths(ROOT_DEFINITION, &SCHEMA, &mut places);
@@ -56,7 +57,7 @@ pub fn places() -> Vec<String> {
     places
 }
 
-/// Places in the tables of a definition.
+/// Adds the paths of the keys in the definition `owner` to `places`, except keys of free text.
 fn collect_schema_paths(owner: &str, shape: &'static Value, places: &mut Vec<String>) {
     for way in ways(shape).iter().filter(|way| way.of.is_none()) {
         for (key, shape) in way.shape["properties"].as_object().into_iter().flatten() {
@@ -69,7 +70,8 @@ fn collect_schema_paths(owner: &str, shape: &'static Value, places: &mut Vec<Str
     }
 }
 
-/// `depth` ends the search in shapes that contain themselves.
+/// Returns whether a shape accepts anything other than free text. `depth` ends the search in shapes
+/// that contain themselves.
 fn has_non_text_values(shape: &'static Value, depth: u8) -> bool {
     let within = |shape| has_non_text_values(shape, depth + 1);
     depth < 8
@@ -89,10 +91,10 @@ fn has_non_text_values(shape: &'static Value, depth: u8) -> bool {
         })
 }
 
-/// Where the walk is.
+/// The current position of the traversal, in the scenario and in the schema.
 struct Location {
     path: String,
-    /// Places of the schema, the innermost last.
+    /// The enclosing schema paths, the innermost last.
     schema_paths: Vec<String>,
 }
 
@@ -106,7 +108,8 @@ impl Location {
         Location { path, schema_paths: self.schema_paths.clone() }
     }
 
-    /// The entry of a table under a key that the schema knows.
+    /// Returns the location of `key`, a field that the schema declares. `of` names the definition
+    /// of its table, if that has one.
     fn field(&self, of: Option<&str>, key: &str) -> Location {
         let mut field = self.child(key);
         let owner = of.or(self.schema_paths.last().map(String::as_str)).unwrap_or(ROOT_DEFINITION);
@@ -148,12 +151,14 @@ impl VariationCollector {
                 && (way.shape["additionalProperties"].is_object() || table.keys().all(known))
         };
         let Some(way) = all.iter().find(fits) else { return };
+
         self.add_knob(
             at,
             &Value::Object(table.clone()),
             all_enum_values(all).iter().map(|word| toml_string(word)).collect(),
         );
         self.add_share_shifts(way, table, at);
+
         let fields = way.shape["properties"].as_object();
         for (key, value) in table {
             match fields.and_then(|fields| fields.get(key)) {
@@ -161,6 +166,7 @@ impl VariationCollector {
                 None => self.visit_value(&way.shape["additionalProperties"], value, &at.child(key)),
             }
         }
+
         if self.includes_absent_keys {
             for (key, shape) in
                 fields.into_iter().flatten().filter(|(key, _)| !table.contains_key(*key))
@@ -171,9 +177,9 @@ impl VariationCollector {
         }
     }
 
-    /// In a table of nothing but shares: half of each goes to the next, and the sum stays. What is
-    /// a number and cannot be written as a fraction, such as the mean of a distribution, is no
-    /// share.
+    /// Adds variations of a table that holds only shares: each moves half of one share to the next,
+    /// so the sum is unchanged. A number that cannot be written as a fraction, such as the mean of
+    /// a distribution, is not a share.
     fn add_share_shifts(&mut self, way: &Way, table: &Map<String, Value>, at: &Location) {
         let shape = |key: &String| {
             way.shape["properties"].get(key).unwrap_or(&way.shape["additionalProperties"])
@@ -185,6 +191,7 @@ impl VariationCollector {
             .map(|(key, value)| parse_share(value).filter(|_| is_text_too(key)))
             .collect();
         let Some(shares) = shares.filter(|shares| shares.len() > 1) else { return };
+
         let keys: Vec<&String> = table.keys().collect();
         for from in 0..shares.len() {
             let to = (from + 1) % shares.len();
@@ -192,6 +199,7 @@ impl VariationCollector {
             let mut entries = table.clone();
             entries.insert(keys[from].clone(), Value::from(kept));
             entries.insert(keys[to].clone(), Value::from(grown));
+
             let mut schema_paths = at.schema_paths.clone();
             let named = [from, to]
                 .into_iter()
@@ -211,10 +219,12 @@ impl VariationCollector {
         let Some(way) = all.iter().find(|way| schema_keyword(way.shape, "type") == "array") else {
             return;
         };
+
         let items = ways(&way.shape["items"]);
         let is_number = items.iter().any(|item| schema_keyword(item.shape, "type") == "number");
         let whole = Value::Array(list.to_vec());
         let words = all_enum_values(&items);
+
         if list.is_empty() && is_number {
             self.add_knob(at, &whole, vec!["[1]".into()]);
         } else if !words.is_empty() {
@@ -255,7 +265,7 @@ fn schema_keyword<'v>(shape: &'v Value, key: &str) -> &'v str {
     shape[key].as_str().or(shape[key][0].as_str()).unwrap_or_default()
 }
 
-/// The words that may stand in one way of writing.
+/// Returns the words that a shape allows through `const` or `enum`.
 fn enum_values(shape: &Value) -> Vec<&str> {
     let listed = shape["enum"].as_array().into_iter().flatten();
     shape.get("const").into_iter().chain(listed).filter_map(Value::as_str).collect()
@@ -265,7 +275,8 @@ fn all_enum_values(all: &[Way]) -> Vec<&'static str> {
     all.iter().flat_map(|way| enum_values(way.shape)).collect()
 }
 
-/// Other options, the next one first; or the quantity twice and half as large; nothing for a text.
+/// Returns alternatives to a string: for an option the other options, the next one first; for a
+/// quantity its double and half; for free text none.
 fn string_variations(all: &[Way], text: &str) -> Vec<String> {
     let words = all_enum_values(all);
     if let Some(here) = words.iter().position(|word| *word == text) {
@@ -276,11 +287,13 @@ fn string_variations(all: &[Way], text: &str) -> Vec<String> {
     if !all.iter().any(|way| way.shape.get("pattern").is_some()) {
         return Vec::new();
     }
+
     let (sign, text) = text.strip_prefix("> ").map_or(("", text), |share| ("> ", share));
     let end =
         text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != '_').unwrap_or(text.len());
     let (number, unit) = text.split_at(end);
     let Ok(number) = number.replace('_', "").parse::<f64>() else { return Vec::new() };
+
     let mut others = doubled_and_halved(number, false);
     let whole = doubled_and_halved(number, true)
         .into_iter()
@@ -289,7 +302,7 @@ fn string_variations(all: &[Way], text: &str) -> Vec<String> {
     others.iter().map(|number| toml_string(&format!("{sign}{number}{unit}"))).collect()
 }
 
-/// Twice and half as much; of nothing, a little.
+/// Returns the double and the half of a number, or two small values if it is zero.
 fn doubled_and_halved(number: f64, whole: bool) -> Vec<String> {
     match (number.abs() < f64::MIN_POSITIVE, whole) {
         (true, true) => vec!["1".into(), "2".into()],
@@ -299,7 +312,7 @@ fn doubled_and_halved(number: f64, whole: bool) -> Vec<String> {
     }
 }
 
-/// A share as a resolved scenario writes it; a length of time is none.
+/// Parses a share from 0 to 1 as a resolved scenario writes it. Returns `None` for anything else.
 fn parse_share(value: &Value) -> Option<Ratio> {
     let ratio = match value {
         Value::String(text) => ratio_of(text),
@@ -309,8 +322,7 @@ fn parse_share(value: &Value) -> Option<Ratio> {
     ratio.filter(|ratio| ratio.num <= ratio.den)
 }
 
-/// Two shares after half of the first went to the second; `None` where the fractions outgrow their
-/// integers.
+/// Returns two shares, as fractions, after moving half of `from` to `to`; `None` on overflow.
 fn shift_half_share(from: Ratio, to: Ratio) -> Option<[String; 2]> {
     let halved = from.den.checked_mul(2)?;
     let whole = halved.checked_mul(to.den)?;
@@ -318,8 +330,8 @@ fn shift_half_share(from: Ratio, to: Ratio) -> Option<[String; 2]> {
     Some([format!("{}/{halved}", from.num), format!("{grown}/{whole}")])
 }
 
-/// What may stand where nothing does; a quantity is tried in every unit, and the scenario refuses
-/// the wrong ones.
+/// Returns values to try for an omitted key. A quantity is tried in every unit, and the scenario
+/// refuses the wrong ones.
 fn values_for_absent_key(all: &[Way]) -> Vec<String> {
     let filling = |way: &Way| match schema_keyword(way.shape, "type") {
         "boolean" => vec!["true".to_owned(), "false".to_owned()],
@@ -335,7 +347,7 @@ fn values_for_absent_key(all: &[Way]) -> Vec<String> {
     all.iter().flat_map(filling).collect()
 }
 
-/// A value as TOML writes it in one line.
+/// Formats a value as TOML on one line.
 fn inline_toml(value: &Value) -> String {
     match value {
         Value::String(text) => toml_string(text),

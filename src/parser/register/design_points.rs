@@ -37,7 +37,7 @@ pub struct PointTable {
 }
 
 impl PointTable {
-    /// Reads a CSV file or a workbook of at most so many rows and columns.
+    /// Reads a CSV file or a workbook of at most `max_rows` rows and `max_columns` columns.
     ///
     /// # Errors
     /// When it cannot be read, or has no rows, a column that is no path, an empty cell or an
@@ -52,10 +52,12 @@ impl PointTable {
             &score,
             Size { rows: max_rows, columns: max_columns },
         )?);
+
         let (columns, paths): (Vec<usize>, Vec<Spanned>) =
             register.path_columns().into_iter().unzip();
         register.number_cols.clone_from(&columns);
         register.check_rows(&columns);
+
         let counted: Vec<bool> = paths
             .iter()
             .map(|(path, _)| path.split('.').any(|key| is_counted(key) || key == "count"))
@@ -69,6 +71,7 @@ impl PointTable {
                 .collect()
         };
         let rows: Vec<Vec<Spanned>> = (0..n_rows).map(&mut row).collect();
+
         let mut problems = register.problems();
         if rows.is_empty() || paths.is_empty() && problems.is_empty() {
             let hint = "write the paths in the first row, such as `people.core.count`, and one setting in each other row";
@@ -77,6 +80,7 @@ impl PointTable {
                     .hint(hint),
             );
         }
+
         let (errors, warnings): (Vec<Problem>, Vec<Problem>) =
             problems.into_iter().partition(|problem| problem.severity == Severity::Error);
         if errors.is_empty() {
@@ -104,12 +108,14 @@ impl Register {
     /// Returns the columns that are paths, and reports the others.
     fn path_columns(&mut self) -> Vec<(usize, Spanned)> {
         self.handle_index_column();
+
         let mut paths: Vec<(usize, Spanned)> = Vec::new();
         for at in 0..self.names.len() {
             let heading = self.heading(at);
             let place = self.heading_location(at);
             let is_numbered =
                 || (0..self.n_rows()).all(|row| self.text(row, at).parse::<u64>().is_ok());
+
             let (severity, message, hint) = match heading_as_path(heading) {
                 _ if heading.is_empty() || self.is_column_ignored(at) => continue,
                 Some(path) if paths.iter().all(|(_, (other, _))| *other != path) => {
@@ -163,6 +169,7 @@ impl Register {
         let truth = BOOLEAN_SPELLINGS
             .iter()
             .find(|(_, words)| words.split(' ').any(|word| word.eq_ignore_ascii_case(&cell)));
+
         if let Some((message, hint)) = find_ambiguity_in_text("", &cell) {
             self.add_problem(
                 Some("doubt"),
@@ -172,6 +179,7 @@ impl Register {
                 &hint,
             );
         }
+
         let percent = cell.strip_suffix('%').and_then(parse_decimal);
         let value = match Figure::read(&cell) {
             _ if cell.is_empty() => {

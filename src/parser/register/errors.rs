@@ -6,25 +6,25 @@ use crate::report;
 use crate::table::Place;
 use std::collections::BTreeMap;
 
-/// Something that is wrong in one place.
+/// A problem at one place in a table.
 pub(crate) struct Fault {
-    /// What it has in common with those of other rows; `None` for one of the table as a whole.
+    /// Key that groups the same fault across rows; `None` for a fault that is never grouped.
     pub kind: Option<&'static str>,
-    /// Where it is.
+    /// The cell or row at fault.
     pub place: Place,
     /// What was expected and what was found.
     pub message: String,
-    /// One way out.
+    /// A suggested fix.
     pub hint: String,
-    /// How bad it is.
+    /// Whether the fault is an error, a warning or a note.
     pub severity: Severity,
 }
 
-/// A row with more or fewer cells than there are columns: where all have them, the file was saved
-/// in another way.
+/// The kind of fault of a row with more or fewer cells than there are columns. If every row has it,
+/// the file was saved in another format, and the fault is reported once.
 pub(crate) const WIDTH: &str = "cells";
 
-/// Faults of a kind that are told one by one.
+/// Most faults of one kind that are listed separately. More are merged into one message.
 const MAX_REPORTED_PER_KIND: usize = 3;
 
 /// The faults of a table. Of each kind only those that can be listed are kept; the others are
@@ -73,8 +73,8 @@ impl Faults {
     }
 }
 
-/// A message about one row that stands for others too: each has the whole text with it, and there
-/// may be a million.
+/// Extends a message about one row by the number of `others` with the same fault. They get no
+/// problems of their own, because each problem carries the whole text and there may be a million.
 pub fn and_alike(message: String, others: usize) -> String {
     match others {
         0 => message,

@@ -163,7 +163,8 @@ impl Register {
         }
     }
 
-    /// Finds the candidates for each of the `open` keys but `name`, and leaves out keys without any.
+    /// Finds the candidates for each of the `open` keys but `name`, and leaves out keys without
+    /// any.
     fn find_number_columns<'w>(
         &mut self,
         known: &[&str],
@@ -178,6 +179,7 @@ impl Register {
                 found.push((word, columns));
             }
         }
+
         if self.is_declined("pledge") {
             // Money that the user has declined must not turn into tokens.
             let tokens = found.iter().position(|(word, columns)| {
@@ -230,7 +232,8 @@ impl Register {
         Vec::new()
     }
 
-    /// Gives the first of some columns a known name, and describes that for a note.
+    /// Marks `columns` as read and gives the first the known name `word`. Returns a phrase that
+    /// says so, for a note.
     fn read_as(&mut self, word: &str, columns: &[usize]) -> String {
         self.names[columns[0]] = word.to_owned();
         self.read_columns.extend(columns);
@@ -253,12 +256,13 @@ impl Register {
         self.report_error(self.heading_location(other), message, &hint);
     }
 
-    /// Writes how the user chooses a column for a key.
+    /// Returns what the user would write to read `column` as `key`, for a hint.
     pub(super) fn choice(&self, key: &str, column: usize) -> String {
         self.usage.syntax.choice(key, &[self.heading(column)])
     }
 
-    /// Returns an example of a choice: that of the pledges if a scenario has any, else the `usual`.
+    /// Returns an example of choosing a column: the column `pledges` if a scenario's table has one,
+    /// else `usual`.
     fn example(&self, usual: &str, pledges: Option<usize>) -> String {
         match pledges {
             Some(column) if self.usage.syntax == Syntax::Scenario => self.choice("pledge", column),
@@ -286,6 +290,7 @@ impl Register {
             self.ignored_columns.extend(self.column(word));
         }
         self.ignored_columns.iter().for_each(|at| self.names[*at].clear());
+
         for (word, name) in chosen.columns {
             if *name == "none" {
                 self.declined_keys.push((*word).to_owned());
@@ -304,6 +309,7 @@ impl Register {
                 self.report_error(self.heading_location(0), message, &hint);
                 continue;
             };
+
             if *word == "pledge" && is_scaled(name) {
                 let message = format!(
                     "`{name}` is read as whole sums, although its heading names another unit"
@@ -316,6 +322,7 @@ impl Register {
                     SCALED_HINT,
                 );
             }
+
             if *word == "name" && self.column("name").is_some() {
                 self.name_parts.push(at);
             } else {
@@ -342,7 +349,8 @@ impl Register {
         self.ignored_columns.contains(&column)
     }
 
-    /// Returns the `free` key that an unread column may stand for. Money beside pledges is no tokens.
+    /// Returns the `free` key that an unread column may stand for. A column of money beside the
+    /// pledges is not taken for tokens.
     fn guess_unread_column<'w>(&self, column: usize, free: &[&'w str]) -> Option<&'w str> {
         let word = guess_column(self.heading(column), free)?;
         if word == "tokens" && self.column("pledge").is_some() && self.has_money_cells(column) {
@@ -351,8 +359,8 @@ impl Register {
         Some(word)
     }
 
-    /// Warns of columns that are not read. One without which the table has no numbers is rejected
-    /// if it looks like a known one.
+    /// Warns of columns that are not read. A column that resembles a known one is an error instead,
+    /// if the table would otherwise have no numbers.
     pub fn check_unread(&mut self, known: &[&str]) {
         let free: Vec<&str> =
             known.iter().copied().filter(|word| self.column(word).is_none()).collect();
@@ -369,6 +377,7 @@ impl Register {
             .filter(is_unread)
             .map(|at| (at, self.guess_unread_column(at, &free)))
             .collect();
+
         let numbers_lost = self.number_cols.is_empty()
             && columns.iter().any(|(_, word)| word.is_some_and(|word| word != "name"));
         for (at, word) in columns.iter().filter_map(|(at, word)| Some((*at, (*word)?))) {
@@ -384,6 +393,7 @@ impl Register {
             );
             self.add_problem(None, severity, place, message, &hint);
         }
+
         // The other columns of an export are no surprise.
         let others: Vec<usize> = columns
             .iter()
@@ -393,6 +403,7 @@ impl Register {
         let mut names: Vec<String> =
             others.iter().map(|at| format!("`{}`", self.heading(*at))).collect();
         let Some(last) = names.pop() else { return };
+
         let message = if names.is_empty() {
             format!("{last} is not read")
         } else {
@@ -409,14 +420,15 @@ impl Register {
         self.add_problem(None, Severity::Warning, self.heading_location(others[0]), message, &hint);
     }
 
-    /// A column that seems to be meant as `word`, as the table calls it.
+    /// Returns the heading of the first column that seems to be meant as `word`.
     pub fn meant_as(&self, word: &str) -> Option<&str> {
         (0..self.names.len())
             .map(|at| self.heading(at))
             .find(|heading| guess_column(heading, &[word]).is_some())
     }
 
-    /// Returns the option that chooses the likeliest column of votes, in a table without a known one.
+    /// Returns the option that chooses the likeliest column of votes, in a table without a known
+    /// one.
     #[doc(hidden)]
     pub fn votes_choice(&self) -> String {
         let speaks_of_votes = |heading: &str| {

@@ -19,16 +19,16 @@ pub(crate) struct Size {
 pub(crate) struct Layout {
     pub source: Arc<Source>,
     pub grid: Grid,
-    /// Without cells in an empty file.
+    /// The header row. It has no cells if the file is empty.
     pub header: Row,
-    /// Whether any cell of the header has a score.
+    /// Whether any cell of the header looks like a known heading.
     pub is_recognised: bool,
     /// The rows below the header.
     pub rows: Vec<Row>,
     pub separator: u8,
     /// Whether it comes from a workbook, which stores no blank cells at the end of a row.
     pub is_workbook: bool,
-    /// What was assumed in order to read it.
+    /// Notes on what was assumed in order to read the table.
     pub notes: Vec<Problem>,
 }
 
@@ -55,11 +55,13 @@ impl Layout {
         let problem = |unreadable| unreadable_problem(unreadable, &source);
         let mut unread = Rows::find(Scanner::new(&source.text, separator, max.columns), score)
             .map_err(problem)?;
+
         let mut grid = Grid::default();
         let mut rows = Vec::new();
         let mut cells = Cells::default();
         let header = grid.push_row(&unread.header, &source.text);
         let mut n_cells = 0;
+
         while unread.read_row(&mut cells).map_err(problem)? {
             rows.push(grid.push_row(&cells, &source.text));
             n_cells += cells.texts().len().max(unread.header.filled().len());
@@ -69,6 +71,7 @@ impl Layout {
                 return Err(problem(Unreadable::TooMany(MAX_CELLS, "cells")).into());
             }
         }
+
         let is_recognised = unread.is_recognised;
         Ok(Layout { source, grid, header, is_recognised, rows, separator, is_workbook, notes })
     }

@@ -14,15 +14,15 @@ use folkmoot_base::written::ratio_of;
 /// Columns that a table may have.
 const COLUMNS: [&str; 6] = ["name", "attention", "context", "theta", "pledge", "tokens"];
 
-/// What a pledge is.
+/// Describes a valid pledge in error messages.
 pub(super) const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
 
-/// Where a cell may say nothing.
+/// The hint for an invalid value in a cell that may also be left empty.
 const EMPTY_CELL_HINT: &str = "an empty cell uses the group's value";
 
 const REFUND_HINT: &str = "if it is a refund, subtract it from the payment and delete this row";
 
-/// A table that has been read.
+/// The members read from a table, with its warnings.
 pub(crate) struct MemberList {
     pub members: Vec<MemberFile>,
     /// Warnings and notes.
@@ -63,6 +63,7 @@ fn read_members(
     let amounts: Vec<usize> =
         ["tokens", "pledge"].into_iter().filter_map(|name| register.column(name)).collect();
     register.check_holders(&amounts);
+
     let columns: Vec<(usize, &str)> =
         COLUMNS[1..].iter().filter_map(|name| Some((register.column(name)?, *name))).collect();
     let members: Vec<MemberFile> =
@@ -84,6 +85,7 @@ fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -
         place: Some(register.place_of_row(row)),
         ..MemberFile::default()
     };
+
     for &(column, name) in columns {
         let at = (row, column);
         match name {
@@ -144,7 +146,7 @@ fn add_pledges(one: NonNegative, other: NonNegative) -> Option<NonNegative> {
     NonNegative::new(sum.to_string().parse().ok()?)
 }
 
-/// Reads what is never counted in thousands, so that a comma comes before decimals.
+/// Reads a value that never reaches the thousands, so a comma in it is a decimal mark.
 fn read_ungrouped_number<T>(
     register: &mut Register,
     at: (usize, usize),
@@ -186,8 +188,7 @@ fn parse_share(cell: &str) -> Option<Ratio> {
 mod tests {
     use super::*;
 
-    /// Names and tokens as the table gives them, or the first thing that is wrong with it, with its
-    /// place.
+    /// Returns the names and tokens that a table lists, or its first problem with the place.
     fn said(text: &str) -> Result<Vec<(String, String)>, String> {
         let members = Register::parse(text.to_owned(), "m.csv", &COLUMNS)
             .map_err(|problems| problems.0)
@@ -332,6 +333,7 @@ mod tests {
                 "{text:?}"
             );
         }
+
         for text in ["name,tokens\nTotal Energies,30\nSummer,20\n", "name\nMax\nMedia\n"] {
             assert!(said(text).is_ok(), "{text:?}");
         }

@@ -2,12 +2,26 @@
 //! `power --table`, and the points of a sweep.
 //!
 //! ```text
-//!   rows -> cells with their places (layout, grid) -> columns (headers) -> members (totals, names) or points -> numbers
+//! rows -> cells with their places (layout, grid) -> columns (headers)
+//!      -> members (total_rows, names) or points (design_points) -> numbers
 //! ```
 //!
-//! What has one meaning is read, whatever a spreadsheet made of it. What is assumed or left out is
-//! reported. What has two meanings, or none, is an error, and is listed once if the whole file has
-//! the same fault.
+//! A cell with one possible meaning is accepted, however a spreadsheet has formatted it. Every
+//! assumption and every omitted row is reported. A cell with two meanings, or none, is an error,
+//! which is listed only once if the whole file has the same fault.
+//!
+//! Start with `Register` in this file: a table in memory, with the problems found so far. Most
+//! other files add methods to it, which record a problem and carry on, so callers must look at
+//! `Register::problems` at the end.
+//!
+//! - `layout` finds the header, and `grid` stores the cells.
+//! - `headers`, `name_columns` and `money` decide what each column is read as. `usage` says how the
+//!   caller will use the table, which affects those decisions and the hints.
+//! - `total_rows` finds rows that are sums, not members.
+//! - `names`, `namesakes` and `repeats` handle rows that share a name.
+//! - `qualifiers` checks unread columns that change what a row means.
+//! - `numbers` reads amounts, and `errors` groups recurring faults.
+//! - `members` and `design_points` produce the results for scenarios and sweeps.
 
 #[cfg(feature = "files")]
 mod design_points;
@@ -53,7 +67,7 @@ use usage::Usage;
 /// The largest table of members.
 const MAX_MEMBER_TABLE_SIZE: Size = Size { rows: MAX_ROWS, columns: MAX_COLUMNS };
 
-/// What to do about a name that two have.
+/// The hint for two members with the same name.
 pub const NAMED_TWICE: &str =
     "give each member a unique name; if they act as one, merge the rows and add up their values";
 
@@ -75,7 +89,7 @@ pub struct Register {
     read_columns: Vec<usize>,
     /// Keys for which the user has chosen `none`.
     declined_keys: Vec<String>,
-    /// Columns that are read besides names.
+    /// The columns that are read as values rather than as names.
     number_cols: Vec<usize>,
     /// Columns that may hold a member's name, the best first.
     name_columns: Vec<usize>,
@@ -93,10 +107,10 @@ pub struct Register {
     /// The column of Open Collective's profiles, and the rows that share a name but not a profile.
     profile_column: Option<usize>,
     same_name_rows: Vec<usize>,
-    /// Whether its columns have another program's names.
+    /// Whether the headings are those of another program's export.
     has_export_headings: bool,
     decimal_mark: DecimalMark,
-    /// By column.
+    /// How each column writes its numbers, by column index.
     column_numbers: Vec<ColumnNumbers>,
     notes: Vec<Problem>,
     faults: Faults,
@@ -166,6 +180,7 @@ impl Register {
     fn new(layout: Layout) -> Register {
         let Layout { source, grid, header, rows, separator, is_workbook, notes, .. } = layout;
         let names = grid.texts(&header).take(grid.filled(&header)).map(str::to_lowercase).collect();
+
         Register {
             source,
             grid,
@@ -204,6 +219,7 @@ impl Register {
         let layout = if layout.is_recognised { layout } else { with_loose_header(layout) };
         let is_recognised = layout.is_recognised;
         let mut register = Register { usage, ..Register::new(layout) };
+
         if !is_recognised && !register.names.is_empty() && chosen.columns.is_empty() {
             let message = format!(
                 "expected columns such as `name` and `tokens`, found `{}`",
@@ -222,6 +238,7 @@ impl Register {
             );
             return Err(register.row_location(&register.header).problem(message).hint(hint).into());
         }
+
         register.recognise_columns(known, chosen);
         let read: Vec<usize> = (0..register.names.len())
             .filter(|at| known.contains(&register.names[*at].as_str()))
@@ -230,6 +247,7 @@ impl Register {
             read.iter().copied().filter(|at| register.names[*at] != "name").collect();
         register.name_columns =
             register.column("name").into_iter().chain(register.address_column()).collect();
+
         for name in known {
             if let Some(second) =
                 (0..register.names.len()).filter(|at| register.names[*at] == *name).nth(1)
@@ -256,6 +274,7 @@ impl Register {
         amounts.iter().for_each(|column| self.check_split_amounts(*column));
         self.check_members(name, amounts);
         self.check_detached_last_row(name);
+
         let total = (0..self.names.len())
             .find(|at| headers::normalise_heading(self.heading(*at)) == "totalamountdonated");
         match (name, self.column("profile").zip(total)) {
@@ -274,11 +293,12 @@ impl Register {
                 name.into_iter().for_each(|name| self.check_addresses(name));
             }
         }
+
         self.check_currencies();
         self.check_qualifiers();
     }
 
-    /// The columns by name, each with its place.
+    /// Returns the name that each column is read as, with the place of its heading.
     pub fn columns(&self) -> Vec<(String, Place)> {
         self.names
             .iter()
@@ -292,29 +312,29 @@ impl Register {
         self.names.iter().position(|column| column == name)
     }
 
-    /// How many rows say something.
+    /// Returns the number of data rows, without blank rows and rows that were removed.
     pub fn n_rows(&self) -> usize {
         self.rows.len()
     }
 
-    /// What a row says in a column.
+    /// Returns the text of a cell.
     pub fn text(&self, row: usize, column: usize) -> &str {
         self.grid.text(&self.rows[row], column)
     }
 
-    /// The name that stands there, on one line.
+    /// Returns the text of a cell as a name, with each run of whitespace reduced to one space.
     pub fn name(&self, row: usize, column: usize) -> String {
         let cell = self.text(row, column);
         let name = if self.is_workbook { crate::table::as_name(cell) } else { cell };
         name.split_whitespace().collect::<Vec<_>>().join(" ")
     }
 
-    /// Where it says so.
+    /// Returns the place of a cell in the file.
     pub fn place(&self, row: usize, column: usize) -> Place {
         Place { source: Arc::clone(&self.source), span: self.grid.span(&self.rows[row], column) }
     }
 
-    /// Where a row stands.
+    /// Returns the place of a whole row in the file.
     pub fn place_of_row(&self, row: usize) -> Place {
         self.row_location(&self.rows[row])
     }
@@ -340,13 +360,13 @@ impl Register {
         1 + self.source.text[..self.place(row, 0).span.start].matches('\n').count()
     }
 
-    /// Notes that a cell is not what is expected there.
+    /// Records the error that a cell does not hold what was `expected`.
     pub fn fault(&mut self, (row, column): (usize, usize), expected: &'static str, hint: &str) {
         let message = format!("expected {expected}, found `{}`", self.text(row, column));
         self.add_problem(Some(expected), Severity::Error, self.place(row, column), message, hint);
     }
 
-    /// Records a problem. `kind` is what it has in common with those of other rows.
+    /// Records a problem. Problems of the same `kind` in many rows are reported as one.
     fn add_problem(
         &mut self,
         kind: Option<&'static str>,
@@ -358,7 +378,7 @@ impl Register {
         self.faults.push(Fault { kind, place, message, hint: hint.to_owned(), severity });
     }
 
-    /// Everything that was noted; what many rows have in common is said once.
+    /// Returns all recorded problems. A fault that many rows share is listed once.
     pub fn problems(&self) -> Vec<Problem> {
         self.notes.iter().cloned().chain(self.faults.problems(self.rows.len())).collect()
     }
@@ -398,6 +418,7 @@ impl Register {
             "is a footnote",
             "if it belongs to the table, move it up",
         );
+
         let width = self.names.len();
         let needed = required.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1);
         for row in 0..self.n_rows() {
@@ -418,6 +439,7 @@ impl Register {
                 );
             }
         }
+
         let unnamed =
             (0..width).filter(|at| self.names[*at].is_empty() && !self.is_column_ignored(*at));
         let mut cells = unnamed.flat_map(|column| (0..self.n_rows()).map(move |row| (row, column)));
@@ -430,6 +452,7 @@ impl Register {
             );
             self.report_error(self.place(row, column), message, "name the column, or remove it");
         }
+
         self.infer_decimal_mark();
     }
 }

@@ -17,12 +17,12 @@ use crate::table::currency::Currency;
 const PLEDGE_WORDS: &str = "pledge pledges pledged contribution contributions contributed donation \
                             donations donated";
 
-/// Words that mean so in a table of funders.
+/// Words of a heading that mean money given to the organisation only in a table of funders.
 const MONEY_WORDS: &str = "amount amounts value sum total money grant grants granted gift gifts \
                            funding commitment committed investment invested capital sponsorship \
                            paid payment payments fee fees dues subscription";
 
-/// Words that may accompany those in the heading of a pledge.
+/// Words that may accompany a word for money in the heading of a pledge.
 const FILLER_WORDS: &str = "in of one off time";
 
 /// Words of a heading or a cell that say that a payment recurs.
@@ -39,7 +39,7 @@ const SUMMED_WORDS: &str = "total lifetime";
 const SCALE_WORDS: &str = "000 000s k m mn bn thousand thousands million millions keur kusd kgbp \
                            teur meur musd cents pence percent percentage";
 
-/// Words of the heading of names that say who is listed.
+/// Words in the heading of the names which show that the table lists funders.
 pub(super) const FUNDER_WORDS: &str = "funder funders donor donors sponsor sponsors patron patrons \
                                        backer backers supporter supporters grantor";
 const HOLDER_WORDS: &str = "holder holders shareholder shareholders tokenholder voter delegate";
@@ -107,7 +107,7 @@ pub(super) fn speaks_of_money(heading: &str) -> bool {
 
 /// Returns whether a heading without blanks ends in a word for money, as `donorpledge` does.
 fn ends_in_money(heading: &str) -> bool {
-    // Shorter words end too many others.
+    // Shorter words would match the endings of too many unrelated headings.
     const MIN_LETTERS: usize = 6;
 
     let heading = normalise_heading(heading);

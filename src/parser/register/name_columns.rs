@@ -24,7 +24,7 @@ const LEADING_HEADINGS: &str = "company firm institution entity country househol
 /// Cells that answer a question, and so are no names.
 const ANSWERS: [&str; 4] = ["yes", "no", "true", "false"];
 
-/// Rows that show what kind of cells a column has.
+/// Most filled cells that are examined to tell what a column holds.
 const SAMPLE_ROWS: usize = 1_000;
 
 /// Returns whether a heading, as [`normalise_heading`] writes it, usually stands above names.
@@ -99,8 +99,8 @@ impl Register {
         funders.or(leading).or(address).into_iter().collect()
     }
 
-    /// Returns whether a column's cells repeat, as those of `Role` do, and nothing says that they are
-    /// names. Such a column is not read, and gets a warning.
+    /// Returns whether a column's cells repeat, as those of `Role` do, and nothing says that they
+    /// are names. Such a column is not read, and gets a warning.
     fn may_be_category(&self, column: usize) -> bool {
         let cells: Vec<&str> = (0..self.n_rows()).map(|row| self.text(row, column)).collect();
         self.usage.repeats.is_none()

@@ -8,12 +8,12 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;
 
-/// What is expected of a row.
+/// Describes a valid row in error messages.
 pub(super) const EXPECTED_MEMBER: &str = "a member in every row";
 
-/// Pairs of places with the same name: the first, and each later one. Names that differ only in
-/// blanks, letter case, Unicode form or the prefix of an address are the same. An empty name equals
-/// no other.
+/// Finds repeated names. Returns pairs of indices: a name's first occurrence, and each later one.
+/// Names that differ only in blanks, letter case, Unicode form or the prefix of an address are the
+/// same. An empty name equals no other.
 pub fn repeated(names: &[&str]) -> Vec<(usize, usize)> {
     let mut keys: Vec<(String, usize)> = names
         .iter()
@@ -68,8 +68,8 @@ impl Register {
         self.check_addresses(column);
     }
 
-    /// Rejects an address that two members have, and warns of burn addresses. `column`: that of the
-    /// names.
+    /// Rejects an address that two members have, and warns of burn addresses. `column` is the
+    /// column of names.
     pub(super) fn check_addresses(&mut self, column: usize) {
         // An `address` beside the names may be a postal one, which members can share.
         let addresses = self.address_column().filter(|at| *at != column);
@@ -142,8 +142,8 @@ impl Register {
             .find(|at| is_in_word_list(ADDRESS_HEADINGS, &normalise_heading(self.heading(*at))))
     }
 
-    /// Returns the name of a row's member: its `name`, else its address. Members whose profiles
-    /// differ are told apart by them.
+    /// Returns the name of a row's member: its `name`, else its address. Members who share a name
+    /// are told apart by a number or by their profile.
     pub fn member_name(&self, row: usize) -> String {
         if let Some(name) = self.numbered_names.get(&row) {
             return name.clone();
@@ -184,9 +184,9 @@ impl Register {
         name
     }
 
-    /// Open Collective lists a profile once for each of its roles and tiers, and calls many donors
-    /// `Guest`. Keeps the row of each profile with the largest total, and finds the namesakes among
-    /// the rest.
+    /// Keeps only the row with the largest total for each profile, and notes which remaining rows
+    /// share a name. Open Collective lists a profile once for each of its roles and tiers, and
+    /// calls many donors `Guest`.
     pub(super) fn merge_profiles(&mut self, name: usize, profile: usize, total: usize) {
         let amount = |row: usize| {
             self.plain_digits(self.text(row, total))
@@ -200,6 +200,7 @@ impl Register {
                 *best = row;
             }
         }
+
         let again: Vec<usize> = (0..self.n_rows())
             .filter(|row| {
                 !self.text(*row, profile).is_empty() && kept[self.text(*row, profile)] != *row
@@ -207,6 +208,7 @@ impl Register {
             .collect();
         let hint = "if a profile has several rows, the one with the largest total is used";
         self.drop_rows_and_warn(&again, "repeats the profile of another row", hint);
+
         let names: Vec<&str> = (0..self.n_rows()).map(|row| self.text(row, name)).collect();
         let mut namesakes: Vec<usize> =
             repeated(&names).into_iter().flat_map(<[usize; 2]>::from).collect();
@@ -223,10 +225,12 @@ impl Register {
         let nameless: Vec<bool> = rows().map(|row| self.is_nameless(row, name)).collect();
         let [few_bare, few_nameless] = [&bare, &nameless]
             .map(|rows| 2 * rows.iter().filter(|row| **row).count() <= rows.len());
+
         for row in (0..bare.len()).filter(|row| bare[*row] || nameless[*row]) {
             let column = self.label_column(row, name);
             let place = self.place(row, column);
             let text = self.text(row, column);
+
             if bare[row] && (nameless[row] || (name.is_none() && !self.number_cols.is_empty())) {
                 let message = format!("expected {EXPECTED_MEMBER}, found only `{text}`");
                 let hint = "remove the row if it is a note; otherwise name the member";
@@ -253,6 +257,7 @@ impl Register {
         let between = &self.source.text[start..end];
         let is_apart =
             between.matches('\n').count() > 1 && !between.contains(char::is_alphanumeric);
+
         if is_apart && self.line_number(last - 1) - self.line_number(0) == last - 1 {
             let column = self.label_column(last, name);
             let message = format!(
@@ -277,7 +282,7 @@ impl Register {
         names.chain(others).find(|at| !self.text(row, *at).is_empty()).unwrap_or(0)
     }
 
-    /// Whether the table has a column of names and this row leaves every such column empty.
+    /// Returns whether the table has a column of names and this row leaves every such column empty.
     pub(super) fn is_nameless(&self, row: usize, name: Option<usize>) -> bool {
         name.is_some_and(|name| {
             let mut columns = self.name_columns.iter().chain(&self.name_parts).chain([&name]);

@@ -51,8 +51,8 @@ impl Register {
         }
     }
 
-    /// The number in a cell, in plain digits: `1234.5`. `None`, and a fault, if it is none or has
-    /// two meanings.
+    /// Returns the number in a cell in plain digits, such as `1234.5`. Records a fault and returns
+    /// `None` if the cell is not a number or is ambiguous.
     pub fn number(
         &mut self,
         (row, column): (usize, usize),
@@ -65,6 +65,7 @@ impl Register {
         let shown = self.column_numbers.get(column).copied().unwrap_or_default();
         let number =
             figure.clone().and_then(|figure| self.decimal_mark.digits(figure, cell, &shown));
+
         match (figure, &number) {
             (Some(Figure::Two(whole, _, behind)), None) => {
                 let hint = format!(
@@ -103,6 +104,7 @@ impl Register {
         }
         self.decimal_mark = DecimalMark::of(&columns);
         self.column_numbers = columns;
+
         if let Some((row, column)) = self.decimal_mark.assumed_from {
             let cell = self.text(row, column);
             let message =
@@ -128,6 +130,7 @@ impl Register {
             .iter()
             .position(|name| name == "currency" && !is_converted)
             .filter(|_| self.column("pledge").is_some());
+
         for column in self.number_cols.clone().into_iter().chain(named) {
             let read = if Some(column) == named { Currency::parse } else { Figure::currency };
             let mut found =
@@ -136,6 +139,7 @@ impl Register {
             let Some((row, other)) = found.find(|(_, other)| !other.may_be(currency)) else {
                 continue;
             };
+
             let found = self.text(row, column);
             let above = self.text(first, column);
             let message =

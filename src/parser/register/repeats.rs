@@ -105,7 +105,7 @@ impl Register {
         rows.into_iter().flatten().collect()
     }
 
-    /// Returns the ways out for a name that two rows have.
+    /// Returns the hint for a name that two rows have: how to merge them, or tell them apart.
     pub(super) fn repeated_name_hint(&self, column: usize) -> String {
         let syntax = self.usage.syntax;
         let parts = std::iter::once(&column).chain(&self.name_parts);

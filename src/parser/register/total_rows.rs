@@ -6,7 +6,7 @@ use super::names::EXPECTED_MEMBER;
 use crate::problem::Severity;
 use crate::table::RowLabel;
 
-/// The amounts of one column, with their running sums.
+/// The amounts of one column, by row.
 struct Amounts {
     values: Vec<f64>,
     /// The error that rounding to the displayed decimals can add for each row.
@@ -35,6 +35,7 @@ impl Amounts {
                 [(0.0, 0), all]
             };
         }
+
         let mut found = vec![false; n];
         let mut starts = vec![(0.0, 0)];
         let mut so_far = (0.0, 0);
@@ -46,6 +47,7 @@ impl Amounts {
             let mut above = starts[nearest.saturating_sub(1)..starts.len().min(nearest + 1)]
                 .iter()
                 .map(|start| (so_far.0 - start.0, so_far.1 - start.1));
+
             found[row] = match label {
                 RowLabel::Member | RowLabel::Statistic => false,
                 RowLabel::Name => row + 1 == n && matches(so_far),
@@ -53,6 +55,7 @@ impl Amounts {
                     above.any(matches) || below[row].into_iter().any(matches)
                 }
             };
+
             if found[row] {
                 starts.push(so_far);
             } else if !matches!(label, RowLabel::Sum | RowLabel::Statistic) {
@@ -87,7 +90,7 @@ impl Amounts {
 impl Register {
     /// Leaves out the rows that sum up others, and reports those that may be sums or notes.
     ///
-    /// * `name`, `amounts`: columns.
+    /// `name` is the column of names, and `amounts` are the columns that a total would add up.
     pub fn check_members(&mut self, name: Option<usize>, amounts: &[usize]) {
         let rows = 0..self.n_rows();
         let is_nameless = |row: usize| self.is_nameless(row, name);
@@ -98,6 +101,7 @@ impl Register {
                 label => label,
             };
         let labels: Vec<RowLabel> = rows.clone().map(label).collect();
+
         // A program that writes a workbook may store a formula without its value.
         let is_formula =
             |row| amounts.iter().any(|column| self.text(row, *column).starts_with("=SUM("));
@@ -113,6 +117,8 @@ impl Register {
                 .zip(column.find_labelled_sums(&labels))
                 .for_each(|(is_sum, found)| *is_sum |= found);
         }
+
+        // Look for subtotals without a label, above or below their blocks.
         let is_derived = |row: usize| matches!(labels[row], RowLabel::Sum | RowLabel::Statistic);
         let mut members: Vec<usize> =
             rows.clone().filter(|row| !is_sum[*row] && !is_derived(*row)).collect();
@@ -124,6 +130,7 @@ impl Register {
                 if first.is_empty() { column.leading_subtotal_rows(&members) } else { first };
             members.reverse();
             let sum = heads.iter().map(|row| column.values[*row]).sum();
+
             // A grand total that counts every block once confirms them.
             match rows
                 .clone()
@@ -134,9 +141,11 @@ impl Register {
                 None => {}
             }
         }
+
         (1..rows.end)
             .for_each(|row| is_sum[row] |= labels[row] == RowLabel::Statistic && is_sum[row - 1]);
         self.report_suspect_rows(name, &labels, &is_sum, suspects);
+
         let sums: Vec<usize> = rows.clone().filter(|row| is_sum[*row]).collect();
         let rejected: Vec<usize> = rows.filter(|row| is_sum[*row] || is_derived(*row)).collect();
         self.warn_dropped_rows(
@@ -167,8 +176,8 @@ impl Register {
         }
     }
 
-    /// Reports the rows of which only the label, only the number or only the place suggests that
-    /// they are no members.
+    /// Reports rows that may not be members, where only one sign suggests so: the label, the number
+    /// or the position.
     fn report_suspect_rows(
         &mut self,
         name: Option<usize>,
@@ -187,6 +196,7 @@ impl Register {
                     hint,
                 );
             };
+
         for row in (0..labels.len()).filter(|row| {
             !is_sum[*row] && matches!(labels[*row], RowLabel::Sum | RowLabel::Statistic)
         }) {
@@ -204,12 +214,14 @@ impl Register {
                 hint,
             );
         }
+
         for row in suspects {
             let message = |label: &str| {
                 format!("`{label}` equals the sum of the rows next to it, and counts as a member")
             };
             report(row, "sum", Severity::Warning, &message, "remove the row if it is their sum");
         }
+
         let after_total = is_sum
             .iter()
             .rposition(|is_sum| *is_sum)

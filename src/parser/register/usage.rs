@@ -7,7 +7,7 @@ use crate::file::people::Repeats;
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Usage {
     pub syntax: Syntax,
-    /// The group whose members it lists; `None` outside a scenario.
+    /// The group whose members the table lists; `None` outside a scenario.
     pub group: Option<GroupFacts>,
     pub repeats: Option<Repeats>,
 }

@@ -32,9 +32,9 @@ pub struct Sanctions<P = SourceId> {
 /// lifts it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct SuspensionProcedure<P = SourceId> {
-    /// The motion that must pass first.
+    /// The motion that must pass before a suspension begins.
     pub proposed: Option<P>,
-    /// The most suspensions that begin within any period of a length.
+    /// The most suspensions that may begin within any period of the rate's length.
     pub at_most: Option<Rate>,
     /// The motion that ends a suspension early.
     pub reinstate: Option<P>,
@@ -55,7 +55,7 @@ pub enum CaseMotion {
 }
 
 impl CaseMotion {
-    /// Returns the path of the key that says who brings and decides it.
+    /// Returns the path of the key that says who brings and decides the motion.
     pub fn path(self) -> &'static str {
         match self {
             CaseMotion::Dismissal => "sanctions.dismiss.proposed",
@@ -64,7 +64,7 @@ impl CaseMotion {
         }
     }
 
-    /// Returns its name, which is also that of its stream.
+    /// Returns the name of the motion, which is also the name of its proposal stream.
     pub fn noun(self) -> &'static str {
         match self {
             CaseMotion::Dismissal => "dismissal",

@@ -152,7 +152,7 @@ impl Calendar {
 pub struct Dates {
     #[doc(hidden)]
     pub calendar: Calendar,
-    /// From 0, in order; at least one.
+    /// The months that have a span, counted from 0 and in order; at least one.
     months: Vec<usize>,
     /// The start and the end of each span, in milliseconds of the year. The end is excluded, and
     /// may lie in the next year.
@@ -160,7 +160,8 @@ pub struct Dates {
 }
 
 impl Dates {
-    /// The last moment of one day in each month, or of the month's last day if it is shorter.
+    /// Creates a span at the last millisecond of `day` in each of `months`. A shorter month uses
+    /// its last day.
     #[doc(hidden)]
     pub fn days(calendar: Calendar, months: Vec<usize>, day: u32) -> Dates {
         let end = |month: &usize| {
@@ -173,7 +174,8 @@ impl Dates {
         }
     }
 
-    /// A window from the start of each month, for so many milliseconds or else to its end.
+    /// Creates a window from the start of each of `months`. It lasts `lasts_ms` milliseconds, or
+    /// else the whole month.
     #[doc(hidden)]
     pub fn windows(calendar: Calendar, months: Vec<usize>, lasts_ms: Option<u64>) -> Dates {
         let span = |month: &usize| {
@@ -186,7 +188,7 @@ impl Dates {
         Dates { calendar, spans: months.iter().map(span).collect(), months }
     }
 
-    /// Returns the first start of a span from this moment on; both are in milliseconds from the
+    /// Returns the first start of a span at or after `from_ms`. Both are in milliseconds from the
     /// start of the run.
     #[inline]
     #[doc(hidden)]
@@ -240,7 +242,7 @@ impl Dates {
         self.in_ticks(YEAR_MS / self.spans.len() as u64)
     }
 
-    /// Returns the ticks after which the dates fall on the same ticks again.
+    /// Returns the number of ticks after which the pattern of dates repeats.
     #[doc(hidden)]
     pub fn cycle(&self) -> u64 {
         YEAR_MS / gcd(YEAR_MS, self.calendar.tick_ms)

@@ -63,7 +63,7 @@ pub struct Convening {
     /// The rest of the quorum, besides its share.
     #[doc(hidden)]
     pub quorum_terms: QuorumTerms,
-    /// `None` unless members can send their votes to these meetings.
+    /// How members send their votes to these meetings by proxy; `None` if they cannot.
     #[doc(hidden)]
     pub proxies: Option<Proxies>,
     /// Whether any quorum of these meetings, those of stages included, is a share of weight.
@@ -71,8 +71,8 @@ pub struct Convening {
     pub is_quorum_weighted: bool,
 }
 
-/// The proxies at a body's meetings: the delegates for the first kind of decision on which a meeting
-/// counts delegated votes.
+/// The proxies at a body's meetings: the delegates for the first kind of decision on which a
+/// meeting counts delegated votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct Proxies {
@@ -90,7 +90,7 @@ pub enum Schedule {
     #[default]
     Periodic,
     Calendar(Dates),
-    /// There are none.
+    /// The body holds no regular meetings.
     OnDemand,
 }
 
@@ -100,23 +100,24 @@ pub enum Schedule {
 pub struct SpecialMeetings {
     pub share: Option<Ratio>,
     pub members: Option<u32>,
-    /// Each by a majority of its members.
+    /// Bodies that can call a special meeting, each by a majority of its members.
     pub bodies: Vec<BodyId>,
     pub notice: Ticks,
-    /// None is called for an item that a regular meeting takes up within this time.
+    /// No special meeting is called for an item that a regular meeting takes up within this time.
     pub unless_within: Ticks,
-    /// Share of the waiting proposals for which anybody canvasses.
+    /// Share of the waiting proposals for which somebody tries to call a special meeting.
     pub called: Ratio,
 }
 
 impl SpecialMeetings {
-    /// Returns whether a meeting is called for everything that waits.
+    /// Returns whether a special meeting is held for every waiting item, without anybody having to
+    /// call it.
     #[inline]
     pub fn is_automatic(&self) -> bool {
         !self.can_members_call() && self.bodies.is_empty()
     }
 
-    /// Returns whether a share or a number of the body's own members can call one.
+    /// Returns whether a share or a number of the body's own members can call a special meeting.
     #[inline]
     pub fn can_members_call(&self) -> bool {
         self.share.is_some() || self.members.is_some()
@@ -157,7 +158,8 @@ impl Meetings {
         self.convening.reconvene.map_or(self.first_quorum(), |reconvene| reconvene.quorum)
     }
 
-    /// Returns whether some meeting, a reconvened one included, can decide a stage with those present.
+    /// Returns whether some meeting, a reconvened one included, can decide a stage with those
+    /// present.
     #[doc(hidden)]
     pub fn can_decide(&self, stage: &Stage, presence: Presence) -> bool {
         let is_met = |quorum: Option<MeetingQuorum>| quorum.is_none_or(|it| it.is_met(presence));
@@ -167,7 +169,8 @@ impl Meetings {
         }
     }
 
-    /// Returns the quorum that a first meeting needs for a stage; `None` if whoever comes is enough.
+    /// Returns the quorum that a first meeting needs for a stage; `None` if whoever comes is
+    /// enough.
     #[doc(hidden)]
     pub fn first_quorum_for(&self, stage: &Stage) -> Option<MeetingQuorum> {
         stage.own_quorum().or(self.first_quorum()).filter(|quorum| !quorum.is_nominal())
@@ -224,8 +227,9 @@ impl Meetings {
         }
     }
 
-    /// Returns the longest wait for a special meeting that somebody wants: the notice of one that
-    /// was called just before, then its own, or the wait for a regular one that is near enough.
+    /// Returns the longest wait for a special meeting that somebody wants. An item may first wait
+    /// out the notice of a meeting that was just called. It then waits for its own meeting's
+    /// notice, or for a regular meeting within `unless_within`.
     #[doc(hidden)]
     pub fn longest_special_wait(&self) -> Option<Ticks> {
         self.convening

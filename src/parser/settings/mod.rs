@@ -1,5 +1,19 @@
 //! The settings that a run reads in the same form as the file has them, with names replaced by ids.
 //!
+//! A table belongs here if one type can serve both the file and the run. Tables that the engine has
+//! to convert are in `file`. A type that refers to a body, group or cell is generic over the
+//! reference: the file has `Instalments<String>`, and a run has `Instalments<BodyId>`, which is the
+//! default. The docs of types that derive `JsonSchema` are the help that users see.
+//!
+//! The files are divided by subject. Start with `organisation`, which has the assumptions about how
+//! members behave.
+//!
+//! - Money: `spending`, `dues`, and the adversary's `prices`.
+//! - Bodies: `meetings` and `eligibility`, with yearly dates from `calendar`.
+//! - Reactions to events: `accountability` (sanctions, audits, instalments) and `changes`.
+//! - Reading and writing: `optional_keys` supplies defaults. `recurring` and `sanctions_file` hold
+//!   private types for the settings whose written form differs from their public fields.
+//!
 //! This crate is optimised less than the engine, so the methods that a tick calls are `#[inline]`.
 
 mod accountability;

@@ -25,12 +25,12 @@ macro_rules! with_defaults {
 }
 pub(crate) use with_defaults;
 
-/// So many days, for defaults.
+/// Returns `N` days, for use in `#[serde(default = ...)]`.
 pub(crate) fn default_days<const N: u64>() -> Length {
     Length::days(N)
 }
 
-/// So many percent, for defaults.
+/// Returns `N` percent, for use in `#[serde(default = ...)]`.
 pub(crate) fn default_percent<const N: u64>() -> Ratio {
     Ratio::percent(N)
 }

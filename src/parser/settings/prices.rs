@@ -20,7 +20,8 @@ pub enum Price {
 }
 
 impl Price {
-    /// What it comes to where there is so much money; nothing only if the price is 0.
+    /// Returns the price in an organisation with these `funds`. A share is rounded down, but gives
+    /// 0 only if the share itself is 0.
     #[inline]
     pub fn of(self, funds: Money) -> Money {
         match self {

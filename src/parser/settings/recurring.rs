@@ -1,7 +1,8 @@
 //! Reads and writes the settings whose period keeps its unit.
 //!
 //! Their public fields hold a `Length`, which cannot tell `"1 month"` from `"30 days"`. So each is
-//! read and written through a twin that holds an [`Interval`]; the schema comes from the public struct.
+//! read and written through a twin that holds an [`Interval`]; the schema comes from the public
+//! struct.
 
 use super::{Budget, Costs, DayOfYear, Dues, Income, Limit, PerCalendar, Wallet};
 use folkmoot_base::units::Money;

@@ -76,7 +76,8 @@ struct SuspensionTable<P> {
     reinstate: Option<P>,
 }
 
-/// Unlike that of an untagged enum, its errors say what is wrong inside the form that was chosen.
+/// Reads `suspend` as a length or a table. Unlike serde's untagged enums, it reports what is wrong
+/// inside the form that was chosen.
 struct SuspensionVisitor<P>(PhantomData<P>);
 
 impl<'de, P: Deserialize<'de>> Visitor<'de> for SuspensionVisitor<P> {
@@ -144,10 +145,12 @@ impl<P: Serialize> Serialize for Sanctions<P> {
                 })
             }
         });
+
         let dismiss = dismiss.as_ref().map(|dismissal| match dismissal {
             Dismissal::AtOnce => Dismissal::AtOnce,
             Dismissal::Proposed(motion) => Dismissal::Proposed(motion),
         });
+
         let file = SanctionsFile {
             on: on.clone(),
             suspend,

@@ -60,7 +60,7 @@ pub struct Limit<S = ()> {
 #[doc(hidden)]
 pub enum Period {
     Fixed(Interval),
-    /// With the first day of the year.
+    /// A calendar period, with the first day of the financial year.
     Calendar(PerCalendar, DayOfYear),
     Rolling(Interval),
 }
@@ -86,7 +86,8 @@ impl Limit<String> {
 }
 
 impl Limit {
-    /// Returns `None` for a limit on single proposals only.
+    /// Returns the period over which commitments are added up; `None` for a limit on single
+    /// proposals only.
     #[doc(hidden)]
     #[inline]
     pub fn period(self) -> Option<Period> {

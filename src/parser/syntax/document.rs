@@ -22,25 +22,26 @@ use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-/// Stages that a route may have.
+/// Most stages that a route may have.
 pub const MOST_STAGES: usize = 100;
 
-/// A value and its place.
+/// A TOML value with its span in the text.
 pub type Node<'t> = Spanned<DeValue<'t>>;
 
-/// A scenario's text, read but not understood.
+/// A scenario's text, parsed as TOML but not yet checked against the file format.
 #[derive(Clone)]
 pub struct Document<'t> {
     file_name: &'t str,
     text: &'t str,
-    /// Further texts: where their spans begin, their file, and the text.
+    /// The texts of edits and of referenced files, each as the offset of its spans, its file name,
+    /// and the text.
     override_sources: Vec<(usize, String, String)>,
     /// The top-level table.
     pub root: DeTable<'t>,
 }
 
 impl<'t> Document<'t> {
-    /// Reads the text; the edits are still to come.
+    /// Parses the text and names its unnamed stages. No edits are applied yet.
     pub fn parse(file: &'t str, text: &'t str) -> Result<Document<'t>, Problems> {
         let (root, errors) = DeTable::parse_recoverable(text);
         let mut document = Document {
@@ -49,7 +50,8 @@ impl<'t> Document<'t> {
             override_sources: Vec::new(),
             root: root.into_inner(),
         };
-        // Behind the first slip the parser only guesses.
+
+        // Report only the first error: after it, the parser only guesses.
         if let Some(error) =
             errors.iter().min_by_key(|error| error.span().map_or(0, |span| span.start))
         {
@@ -64,11 +66,12 @@ impl<'t> Document<'t> {
                 .hint(hint)
                 .into());
         }
+
         name_stages(&mut document.root);
         Ok(document)
     }
 
-    /// Adds the text of an edit and says where its spans begin.
+    /// Adds the text of an edit, and returns the offset of its spans.
     pub fn add_set(&mut self, text: String) -> usize {
         self.add_file("command line", text)
     }
@@ -84,7 +87,7 @@ impl<'t> Document<'t> {
         start
     }
 
-    /// A problem at a span of this document.
+    /// Creates a problem at a span of this document, or of the whole file if there is no span.
     pub fn problem(&self, span: Option<Range<usize>>, message: impl Into<String>) -> Problem {
         let Some(span) = span else { return Problem::of_file(self.file_name, message) };
         let (file, start, text) =
@@ -96,12 +99,12 @@ impl<'t> Document<'t> {
         Problem { text: text.to_owned(), span: Some(span), ..Problem::of_file(file, message) }
     }
 
-    /// A problem at a dotted path, or at the nearest that is written of it.
+    /// Creates a problem at a dotted path, or at its nearest ancestor that the document has.
     pub fn at(&self, path: &str, message: impl Into<String>) -> Problem {
         self.problem(self.locate_path(path).0, message)
     }
 
-    /// A drafting error as a warning at its place.
+    /// Converts a drafting error into a warning at its place in the document.
     pub fn warning(&self, defect: Defect) -> Problem {
         Problem {
             flaw: Some(defect.flaw),
@@ -109,12 +112,13 @@ impl<'t> Document<'t> {
         }
     }
 
-    /// Whether the path is written in the file, rather than left to a default.
+    /// Returns whether the path is written in the file or an edit, rather than left to a default.
     pub fn says(&self, path: &str) -> bool {
         self.locate_path(path).1
     }
 
-    /// A deserialiser's error as a problem; one without a span gets the given one.
+    /// Converts a deserialiser's error into a problem. An error without a span is placed at
+    /// `otherwise`.
     pub fn worded(&self, error: &toml::de::Error, otherwise: Option<Range<usize>>) -> Problem {
         self.reword(error.message(), error.span().or(otherwise))
     }
@@ -134,8 +138,9 @@ impl<'t> Document<'t> {
             message.strip_prefix("missing key ").map(|key| key.trim_matches('`').to_owned()),
         );
         let path: Vec<&str> = path.iter().map(String::as_str).collect();
-        // How a value is written in general says less than one in its place, and so does a list of
-        // words of which some take a value.
+
+        // Unless the hint is a definite fix, prefer an example for this key. It says more than the
+        // general form of a value, or a list of words of which some take a value.
         let sure = |hint: &String| {
             ["did you", "leave", "write `"].iter().any(|start| hint.starts_with(start))
                 || original.contains('\n')
@@ -144,6 +149,7 @@ impl<'t> Document<'t> {
             message.starts_with("unknown word")
                 && example.split_once(" = ").is_some_and(|(_, value)| value.starts_with('"'))
         };
+
         let shown = example(&path)
             .filter(|example| !is_word(example))
             .map(|example| format!("for example `{example}`"));
@@ -156,13 +162,15 @@ impl<'t> Document<'t> {
                 format!("write {}, or {shown}", error_messages::list(&words))
             }
         });
+
         let hint = if hint.as_ref().is_some_and(sure) {
             hint
         } else {
             shown.or(hint).or_else(|| way_out(&path))
         };
+
         let mut problem = Problem { hint, ..self.problem(span, message) };
-        // The format has dates, and its reader takes them for tables.
+        // TOML has dates, which its deserialiser presents as tables.
         let begins =
             problem.span.as_ref().and_then(|span| problem.text.get(span.start..)?.chars().next());
         if begins.is_some_and(|first| first.is_ascii_digit())
@@ -178,14 +186,14 @@ impl<'t> Document<'t> {
         span.start > self.text.len()
     }
 
-    /// Keys of a top-level table, in the order of the file.
+    /// Returns the keys of a top-level table, in the order of the file.
     pub fn names(&self, section: &str) -> Vec<String> {
         self.root.get(section).map_or_else(Vec::new, |node| {
             entries(node).map(|(key, _)| key.get_ref().to_string()).collect()
         })
     }
 
-    /// Whether an edit wrote what stands at the path.
+    /// Returns whether the value at the path comes from an edit.
     pub fn is_edited(&self, path: &str) -> bool {
         let (span, said) = self.locate_path(path);
         said && span.is_some_and(|span| self.is_in_edit(&span))
@@ -260,7 +268,7 @@ pub(super) fn way_to<'n, 't>(
     way
 }
 
-/// The entry of a table that the span lies in.
+/// Returns the entry of a table whose key or value contains the span.
 pub fn entry_around<'n, 't>(
     table: &'n DeTable<'t>,
     span: &Range<usize>,
@@ -277,7 +285,8 @@ fn contains_span(outer: &Range<usize>, span: &Range<usize>) -> bool {
     outer.start <= span.start && span.end <= outer.end
 }
 
-/// Whether the span lies in a value. A table under a header may spread: its parts are asked too.
+/// Returns whether the span lies in a value. The entries of a table under a header can lie outside
+/// its own span, so they are checked too.
 fn value_contains_span(node: &Node, span: &Range<usize>) -> bool {
     contains_span(&node.span(), span)
         || match node.get_ref() {
@@ -287,14 +296,14 @@ fn value_contains_span(node: &Node, span: &Range<usize>) -> bool {
         }
 }
 
-/// The entries of a table, in the order of the file; none of anything else.
+/// Returns the entries of a node in the order of the file; none if it is not a table.
 pub fn entries<'n, 't>(
     node: &'n Node<'t>,
 ) -> impl Iterator<Item = (&'n Spanned<Cow<'t, str>>, &'n Node<'t>)> {
     node.get_ref().as_table().into_iter().flat_map(in_order)
 }
 
-/// The entries of a table, in the order of the file.
+/// Returns the entries of a table, in the order of the file.
 pub fn in_order<'n, 't>(
     table: &'n DeTable<'t>,
 ) -> impl Iterator<Item = (&'n Spanned<Cow<'t, str>>, &'n Node<'t>)> {
@@ -303,7 +312,8 @@ pub fn in_order<'n, 't>(
     entries.into_iter()
 }
 
-/// The value under a key; in an array the element of that name, else of that number.
+/// Returns the child that a path segment selects: a table's value by key, or an array's element by
+/// name or else by index.
 pub fn child<'n, 't>(node: &'n Node<'t>, segment: &str) -> Option<&'n Node<'t>> {
     match node.get_ref() {
         DeValue::Table(table) => table.get(segment),
@@ -312,22 +322,25 @@ pub fn child<'n, 't>(node: &'n Node<'t>, segment: &str) -> Option<&'n Node<'t>> 
     }
 }
 
-/// Where in an array the element of that name stands, else that of that number.
+/// Returns the index of the element named `segment`, or else `segment` itself if it is a valid
+/// index.
 pub fn position(elements: &[Node], segment: &str) -> Option<usize> {
     let named = elements.iter().position(|element| name_of(element) == Some(segment));
     named.or_else(|| segment.parse().ok().filter(|number| *number < elements.len()))
 }
 
-/// The name of an element of an array.
+/// Returns the `name` of an array's element, if it is a table that has one.
 pub fn name_of<'n>(node: &'n Node) -> Option<&'n str> {
     node.get_ref().as_table()?.get("name")?.get_ref().as_str()
 }
 
-/// Gives every stage without a name that of its mechanism, numbered from the second of a kind on.
+/// Names every unnamed stage after its mechanism, with a number if the name is taken: `vote`,
+/// `vote_2`.
 pub fn name_stages(root: &mut DeTable) {
     let Some(DeValue::Table(kinds)) = root.get_mut("decisions").map(Spanned::get_mut) else {
         return;
     };
+
     for (_, kind) in kinds.iter_mut() {
         let DeValue::Table(kind) = kind.get_mut() else { continue };
         let Some(DeValue::Array(route)) = kind.get_mut("route").map(Spanned::get_mut) else {
@@ -337,6 +350,7 @@ pub fn name_stages(root: &mut DeTable) {
         if route.len() > MOST_STAGES {
             continue;
         }
+
         let mut taken: Vec<String> = route.iter().filter_map(name_of).map(str::to_owned).collect();
         for stage in route.iter_mut() {
             let span = stage.span();
@@ -347,6 +361,7 @@ pub fn name_stages(root: &mut DeTable) {
             if table.contains_key("name") {
                 continue;
             }
+
             let name =
                 (1..).map(|n| if n == 1 { (*word).to_owned() } else { format!("{word}_{n}") });
             let name =

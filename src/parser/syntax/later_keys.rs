@@ -46,7 +46,8 @@ pub fn identifying_text(resolved: &str) -> Cow<'_, str> {
     stripped.map_or(Cow::Borrowed(resolved), Cow::Owned)
 }
 
-/// Writes the [`identifying_text`] of a filled scenario, without the detour through its resolved text.
+/// Writes the [`identifying_text`] of a filled scenario, without the detour through its resolved
+/// text.
 #[doc(hidden)]
 pub fn write_identifying_text(file: ScenarioFile) -> String {
     write_without_defaults(file, &KEYS_ADDED_LATER)
@@ -85,6 +86,7 @@ fn remove_if_default(table: &mut dyn TableLike, path: &[&str], key: &DefaultedKe
         }
         return;
     };
+
     let children = table.iter_mut().filter(|(name, _)| *first == "*" || name.get() == *first);
     children
         .filter_map(|(_, item)| item.as_value_mut())

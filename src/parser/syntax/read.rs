@@ -22,19 +22,20 @@ const SCHEMA_VERSION: u64 = 1;
 /// Stands in for required keys that could not be read, so that the rest is still looked at.
 const PLACEHOLDER_TOML: &str = "schema = 1\nquestion = \"-\"\nhorizon = \"1 day\"";
 
-/// Names that a section may have, stages in a route too: beyond them every column of a table has
-/// thousands of others beside it.
+/// The most names that a section may have. With more, a table of results would have thousands of
+/// columns.
 const MAX_NAMES_PER_SECTION: usize = 1000;
 
-/// Entries of any list but `members`, and keys of any table but `[names]`. Some checks compare
-/// every pair of entries, and a table is read again after each error.
+/// The most entries of any list but `members`, and the most keys of any table but `[names]`. Some
+/// checks compare every pair of entries, and a table is read again after each error.
 const MAX_ENTRIES: usize = 2 * MAX_NAMES_PER_SECTION;
 
-/// What the document says as far as it can be read, and what is wrong with the rest. A file of
-/// another format is not looked at any further, nor one that lists more than anybody can mean.
+/// Deserialises as much of a scenario as can be read, and returns it with the problems of the rest.
+/// Fails at once if the file has another schema version or a list that is too long.
 pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problems> {
     check_schema_version(document)?;
     check_list_lengths(document)?;
+
     let mut reader = SectionReader { document, problems: Vec::new() };
     let mut file = reader.read_top_level();
     // Whatever refers to a name in a section that is not known would be blamed for it.
@@ -46,6 +47,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     if lost && !reader.problems.is_empty() {
         return Err(Problems(reader.problems));
     }
+
     file.people = reader.read_section("people");
     file.bodies = reader.read_section("bodies");
     file.cells = reader.read_section("cells");
@@ -53,6 +55,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.decisions = reader.read_decisions();
     file.changes = reader.read_section("changes");
     file.blocs = reader.read_section("blocs");
+
     file.space = reader.read_settings("space").unwrap_or_default();
     file.value = reader.read_settings("value").unwrap_or_default();
     file.hours = reader.read_settings("hours").unwrap_or_default();
@@ -74,6 +77,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     }
     file.reputation = reader.read_settings("reputation");
     file.protest = reader.read_settings("protest");
+
     if reader.is_error_list_full() {
         Err(Problems(reader.problems))
     } else {
@@ -92,11 +96,13 @@ fn check_schema_version(document: &Document) -> Result<(), Problems> {
             .hint(format!("put `schema = {SCHEMA_VERSION}` at the top of the file"))
             .into());
     };
+
     let number =
         schema.get_ref().as_integer().and_then(|number| number.as_str().parse::<u64>().ok());
     if number == Some(SCHEMA_VERSION) {
         return Ok(());
     }
+
     let found =
         number.map_or_else(|| schema.get_ref().type_str().to_owned(), |number| number.to_string());
     let problem = document.at("schema", format!("expected schema {SCHEMA_VERSION}, found {found}"));
@@ -111,9 +117,11 @@ fn check_list_lengths(document: &Document) -> Result<(), Problems> {
             || document.at(path, format!("expected at most {most} {what}, found {found}"));
         if found > most { Err(problem().hint("merge similar entries").into()) } else { Ok(()) }
     };
+
     for section in SECTIONS {
         too_many(section, "names", MAX_NAMES_PER_SECTION, document.names(section).len())?;
     }
+
     for (name, kind) in document.root.get("decisions").into_iter().flat_map(entries) {
         let route =
             kind.get_ref().as_table().and_then(|kind| kind.get("route")?.get_ref().as_array());
@@ -124,6 +132,7 @@ fn check_list_lengths(document: &Document) -> Result<(), Problems> {
             route.map_or(0, |route| route.len()),
         )?;
     }
+
     let too_long = oversized_list_error("", &(0..0), document.root.len(), "keys");
     match too_long.or_else(|| {
         document.root.iter().find_map(|(key, node)| find_oversized_list(key.get_ref(), node))
@@ -175,7 +184,8 @@ impl<'d, 't> SectionReader<'d, 't> {
         report::add(&mut self.problems, problem);
     }
 
-    /// The keys at the top of the file.
+    /// Reads the keys at the top of the file. Each required key that is missing is reported and
+    /// replaced by a placeholder.
     fn read_top_level(&mut self) -> ScenarioFile {
         let keys =
             self.document.root.iter().filter(|(key, _)| !is_section_or_settings(key.get_ref()));
@@ -184,7 +194,7 @@ impl<'d, 't> SectionReader<'d, 't> {
         for (key, value) in stand_in.clone() {
             if !table.contains_key(key.get_ref().as_ref()) {
                 if table.keys().any(|other| nearest(other.get_ref(), &[key.get_ref()]).is_some()) {
-                    // It is there, and told of as a key that nobody knows.
+                    // The key is only misspelt, and will be reported as unknown.
                     table.insert(key, value);
                     continue;
                 }
@@ -197,6 +207,7 @@ impl<'d, 't> SectionReader<'d, 't> {
                 table.insert(key, value);
             }
         }
+
         let file = self.collect_errors(Spanned::new(0..0, DeValue::Table(table)), &stand_in);
         // The stand-ins replace every required key, so reading fails only where it stopped at too
         // many errors.
@@ -232,6 +243,7 @@ impl<'d, 't> SectionReader<'d, 't> {
                 );
                 continue;
             };
+
             let stages = table.get("route").and_then(|route| route.get_ref().as_array());
             let mut without_stages = table.clone();
             if stages.is_some() {
@@ -242,21 +254,24 @@ impl<'d, 't> SectionReader<'d, 't> {
                 Spanned::new(node.span(), DeValue::Table(without_stages)),
                 &DeTable::new(),
             );
+
             let stages: Vec<Option<StageFile>> = stages
                 .into_iter()
                 .flat_map(|stages| stages.iter())
                 .map(|stage| self.collect_errors(stage.clone(), &DeTable::new()))
                 .collect();
+
             // A route is understood as a whole or not at all: stages refer to each other by their
             // place.
             if let (Some(kind), Some(route)) = (kind, stages.into_iter().collect()) {
                 kinds.push((name, DecisionFile { route, ..kind }));
             }
         }
+
         ByName(kinds)
     }
 
-    /// The entries of a section with their names.
+    /// Returns the entries of a section with their names, and reports the names that are invalid.
     fn named_entries(&mut self, section: &str) -> Vec<(String, &'d Node<'t>)> {
         let document = self.document;
         let Some(node) = document.root.get(section) else { return Vec::new() };
@@ -278,10 +293,11 @@ impl<'d, 't> SectionReader<'d, 't> {
         entries(node).map(|(key, node)| (key.get_ref().to_string(), node)).collect()
     }
 
-    /// Reads a table again and again, each time without the key that was wrong, until all its
-    /// errors are known. A key that is needed is replaced from `stand_in` where that has it. `None`
-    /// after an error, unless everything needed stands in; but an unknown key says nothing, and
-    /// without it the table counts.
+    /// Deserialises a table and reports all its errors, by reading it again without each key that
+    /// was wrong. A removed key is replaced from `stand_in`, if that has the key.
+    ///
+    /// Returns `None` after an error, unless the only errors were unknown keys or `stand_in`
+    /// supplies every required key.
     fn collect_errors<T: DeserializeOwned>(
         &mut self,
         node: Node<'t>,
@@ -291,6 +307,7 @@ impl<'d, 't> SectionReader<'d, 't> {
         let mut rest = node;
         let mut removed: Vec<String> = Vec::new();
         let mut lost = false;
+
         while !self.is_error_list_full() {
             let error = match from_node(&rest) {
                 Ok(read) => return (!lost || !stand_in.is_empty()).then_some(read),
@@ -299,9 +316,11 @@ impl<'d, 't> SectionReader<'d, 't> {
             if removed.iter().any(|key| error.message == format!("missing field `{key}`")) {
                 return None;
             }
+
             let at = error.span.as_ref().unwrap_or(&span);
             let problem = scenario_errors::reworded(self.document, &error.message, at);
             self.add_problem(self.with_missing_key_hint(problem));
+
             let around = error.span.filter(|error| *error != span);
             let (key, _) = around
                 .as_ref()
@@ -311,6 +330,7 @@ impl<'d, 't> SectionReader<'d, 't> {
                 .get_key_value(key.as_str())
                 .is_some_and(|(key, _)| Some(key.span()) == around);
             lost |= !(unknown && error.message.starts_with("unknown field"));
+
             table.remove(key.as_str());
             if let Some((needed, value)) = stand_in.get_key_value(key.as_str()) {
                 table.insert(needed.clone(), value.clone());
@@ -320,7 +340,7 @@ impl<'d, 't> SectionReader<'d, 't> {
         None
     }
 
-    /// Adds what may stand at a missing key, where the document knows.
+    /// Adds a hint that lists the bodies and cells, if the problem is a missing `body` key.
     fn with_missing_key_hint(&self, problem: Problem) -> Problem {
         if problem.message != "missing key `body`" {
             return problem;

@@ -1,4 +1,5 @@
-//! Words the errors of a scenario with the key in mind: where it belongs, and how it takes the value.
+//! Rewords the errors of a scenario for the key concerned: where the key belongs, and which form of
+//! value it takes.
 
 use super::counts::fact_hint;
 use super::document::{Document, Node, child, entries};
@@ -69,8 +70,8 @@ fn several_costs(document: &Document, path: &[&str]) -> Option<Problem> {
     Some(document.problem(Some(costs.span()), message).hint(hint))
 }
 
-/// Returns the problem of a list that stands where a table must. The deserialiser takes the elements
-/// for the table's values, so its own message would be about one of those.
+/// Returns the problem of a list that stands where a table must. The deserialiser takes the
+/// elements for the table's values, so its own message would be about an element.
 fn list_for_table(document: &Document, path: &[&str], node: &Node) -> Option<Problem> {
     if !node.get_ref().is_array() {
         return None;
@@ -102,7 +103,8 @@ fn header_of(problem: &Problem, has_wrong_brackets: bool) -> Option<&str> {
     (has_wrong_brackets && line.starts_with('[') && is_name).then_some(name)
 }
 
-/// Improves the hint for a value without quotes, which quotes alone would not make valid for its key.
+/// Improves the hint for a value without quotes, which quotes alone would not make valid for its
+/// key.
 pub(super) fn with_key_in_mind(text: &str, slip: SyntaxHint) -> SyntaxHint {
     let Some(word) = text.get(slip.span.clone()) else { return slip };
     if !word.starts_with(char::is_alphanumeric) || word.contains(['"', '\'']) {

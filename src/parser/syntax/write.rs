@@ -6,7 +6,7 @@ use crate::syntax::set::SETTINGS;
 use serde::Serialize;
 use toml_edit::{Array, ArrayOfTables, DocumentMut, Item, Table, Value};
 
-/// The whole scenario with every default written out.
+/// Returns the TOML text of a filled scenario, with every default written out.
 pub fn write(mut file: ScenarioFile) -> String {
     // As a document tree, a member would take a kilobyte. One stays to keep the place of the list,
     // which is written directly.
@@ -30,7 +30,7 @@ pub fn write(mut file: ScenarioFile) -> String {
     laid_out(document)
 }
 
-/// The scenario as a document whose tables are all inline.
+/// Serialises the scenario as a document whose tables are all inline.
 pub fn inline(file: &ScenarioFile) -> DocumentMut {
     let mut document =
         toml_edit::ser::to_document(file).expect("every field has a form in the file format");
@@ -41,27 +41,31 @@ pub fn inline(file: &ScenarioFile) -> DocumentMut {
     document
 }
 
-/// The text of an [`inline`] document, with a header for each group, body, cell and stage.
+/// Returns the text of an [`inline`] document, with a header for each group, body, cell and stage.
 pub fn laid_out(mut document: DocumentMut) -> String {
     for section in ["people", "bodies", "proposals", "blocs", "facts"] {
         expand_section(&mut document, section, |_| {});
     }
+
     expand_section(&mut document, "cells", |cell| {
         for part in ["people", "work", "motivation"] {
             let part = cell.remove(part).map(|item| (part, Item::Table(into_table(item))));
             cell.extend(part);
         }
     });
+
     expand_section(&mut document, "decisions", |kind| {
         if let Some(Item::Value(Value::Array(route))) = kind.remove("route") {
             kind.set_implicit(!route.is_empty() && kind.is_empty());
             kind.insert("route", route_as_tables(route));
         }
     });
+
     expand_section(&mut document, "changes", |change| {
         let edits = change.remove("set").map(|edits| ("set", Item::Table(into_table(edits))));
         change.extend(edits);
     });
+
     for settings in SETTINGS {
         let item =
             document.remove(settings).map(into_table).filter(|settings| !settings.is_empty());
@@ -99,14 +103,16 @@ fn into_table(item: Item) -> Table {
     item.into_table().unwrap_or_default()
 }
 
-/// The author's text with every table of people written out, so that it stands alone; `resolved` is
-/// what it means.
+/// Returns the scenario `text` with each reference to a table of members replaced by the members
+/// themselves, so that it needs no other file. They are taken from `resolved`, the resolved text of
+/// the same scenario.
 pub fn portable(text: &str, resolved: &str) -> String {
     let parsed = text.parse::<DocumentMut>().ok().zip(resolved.parse::<DocumentMut>().ok());
     let Some((mut document, resolved)) = parsed else { return text.to_owned() };
     let Some(people) = document.get_mut("people").and_then(Item::as_table_like_mut) else {
         return text.to_owned();
     };
+
     for (name, group) in people.iter_mut() {
         let Some(group) = group.as_table_like_mut() else { continue };
         let members =
@@ -124,10 +130,11 @@ pub fn portable(text: &str, resolved: &str) -> String {
             group.insert("members", members);
         }
     }
+
     document.to_string()
 }
 
-/// Keeps a number such as `1.559` from being taken for thousands.
+/// Appends a zero to a number such as `1.559`, so that it is not taken for thousands.
 fn add_fourth_decimal(value: &mut Value) {
     let digits = value.as_float().map(|number| number.to_string());
     if let Some(Ok(mut padded)) = digits

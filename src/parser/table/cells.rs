@@ -12,7 +12,7 @@ use std::ops::Range;
 /// next row.
 #[derive(Clone, Default)]
 pub struct Cells {
-    /// Empty beyond the row's last cell.
+    /// The text of each cell. The strings beyond the row's last cell are empty.
     texts: Vec<String>,
     spans: Vec<Range<usize>>,
     n_filled: usize,
@@ -74,15 +74,15 @@ pub enum Unreadable {
     OpenQuote {
         /// The quote and the text up to the next separator.
         span: Range<usize>,
-        /// Its line.
+        /// The line of the opening quote.
         line: usize,
     },
     /// A cell exceeds [`MAX_CELL_BYTES`].
     CellTooLong {
-        /// The line on which it starts.
+        /// The line on which the cell starts.
         line: usize,
     },
-    /// The table has more than so many rows, columns or cells.
+    /// The table exceeds a limit. Holds the limit and what it counts: rows, columns or cells.
     TooMany(usize, &'static str),
 }
 
@@ -106,7 +106,7 @@ impl Unreadable {
     }
 }
 
-/// A position in a text with plain line feeds.
+/// A cursor that reads rows of cells from delimited text whose lines end in plain line feeds.
 #[derive(Clone)]
 pub struct Scanner<'t> {
     text: &'t str,
@@ -132,7 +132,8 @@ impl<'t> Scanner<'t> {
         }
     }
 
-    /// Returns a scanner that stops where a later one of the same text is.
+    /// Returns a copy of this scanner that stops at the position of `end`, a later scanner of the
+    /// same text.
     pub fn until(&self, end: &Scanner) -> Scanner<'t> {
         Scanner { text: &self.text[..end.at], ..self.clone() }
     }
@@ -194,6 +195,7 @@ impl<'t> Scanner<'t> {
             cells.push(text, start..end);
             return Ok(end);
         }
+
         let open_quote = Unreadable::OpenQuote { span: start..end, line: self.line };
         let is_unescaped = self.unescaped_column == Some(cells.spans.len());
         let close = if is_unescaped {
@@ -202,6 +204,7 @@ impl<'t> Scanner<'t> {
             self.closing_quote(start)
         };
         let Some(close) = close else { return Err(open_quote) };
+
         let end = self.end_of_cell(close);
         let inner = &self.text[start + 1..close];
         let after = self.text[close..end].trim_start_matches('"');
@@ -210,6 +213,7 @@ impl<'t> Scanner<'t> {
         if n_breaks > 0 && !trimmed(after).is_empty() {
             return Err(open_quote);
         }
+
         self.check_length(inner.len() + after.len())?;
         self.line += n_breaks;
         if after.is_empty() && !inner.contains('"') {
@@ -255,6 +259,7 @@ impl<'t> Scanner<'t> {
         let mut start = open + 1;
         let mut n_quotes = 1;
         let mut close = None;
+
         for line in self.text[start..].split('\n') {
             let has_all_cells = start > open + 1 && line.matches(separator).count() >= column;
             let has_address = start > open + 1 && line.starts_with("0x");
@@ -263,6 +268,7 @@ impl<'t> Scanner<'t> {
             } else if has_all_cells && has_address {
                 return Some(start - 1);
             }
+
             n_quotes += line.matches('"').count();
             if let Some(inner) =
                 line.trim_end_matches(|c| c == separator || is_blank(c)).strip_suffix('"')

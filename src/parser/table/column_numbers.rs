@@ -30,7 +30,7 @@ fn is_money(cell: &str) -> bool {
     Figure::currency(cell).is_some_and(Currency::has_two_decimals)
 }
 
-/// What the numbers with one meaning show of a column's decimals.
+/// Whether the unambiguous numbers of a column have decimals, and whether any has exactly three.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 enum Decimals {
     #[default]
@@ -39,7 +39,7 @@ enum Decimals {
     Three,
 }
 
-/// What the cells of a column show of its format.
+/// The evidence that the cells of a column give about its number format.
 #[derive(Clone, Copy, Default)]
 pub struct ColumnNumbers {
     has_decimal_point: bool,
@@ -48,12 +48,12 @@ pub struct ColumnNumbers {
     /// The row and mark of the first cell such as `1,500`, which ends in a zero.
     first_round: Option<(usize, char)>,
     has_small: bool,
-    /// Whether it has a cell such as `2500`.
+    /// Whether the column has a number such as `2500`, whose thousands are not grouped.
     has_ungrouped: bool,
 }
 
 impl ColumnNumbers {
-    /// Takes in a cell, and returns whether it is a number.
+    /// Records what a cell shows of the number format, and returns whether the cell is a number.
     pub fn add(&mut self, row: usize, cell: &str) -> bool {
         match Figure::read(cell) {
             Some(Figure::One(number, mark)) => {
@@ -78,7 +78,7 @@ impl ColumnNumbers {
         true
     }
 
-    /// Returns whether the cells so far have decimals, and give each other one meaning.
+    /// Returns whether the cells so far show a single decimal mark and leave no number ambiguous.
     pub fn is_settled(&self) -> bool {
         self.has_decimal_point != self.has_decimal_comma
             && (self.decimals == Decimals::Three || self.first_round.is_none())
@@ -95,7 +95,7 @@ impl ColumnNumbers {
 /// The mark before the decimals of a table's numbers.
 #[derive(Clone, Copy, Default)]
 pub struct DecimalMark {
-    /// `None` where the numbers show none, or both.
+    /// The point or comma; `None` if the numbers show neither, or both.
     pub mark: Option<char>,
     /// The row and column of a cell that was taken for thousands, if no number shows the mark
     /// itself.

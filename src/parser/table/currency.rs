@@ -37,7 +37,7 @@ const THREE_DECIMAL_CODES: &str = "BTC ETH DAI USDC USDT SOL DOT ATOM BHD JOD KW
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Currency {
     codes: &'static str,
-    /// Whether it was written as a sign.
+    /// Whether the currency was written as a sign, such as `€`, and not as a code.
     pub is_sign: bool,
 }
 
@@ -59,7 +59,7 @@ impl Currency {
         sign.map(|(_, codes)| Currency { codes, is_sign: true }).or_else(code)
     }
 
-    /// Returns whether both can be the same currency.
+    /// Returns whether `self` and `other` can be the same currency, like `$` and `USD`.
     pub fn may_be(self, other: Currency) -> bool {
         self.codes.split(' ').any(|code| other.codes.contains(code))
     }

@@ -42,7 +42,7 @@ pub(crate) enum RowLabel {
     Name,
     /// Blank, or with a word for a sum among others: `North Total`, `Total Energies`.
     Possible,
-    /// `Total`, `Sub-total (EUR)`.
+    /// Certainly a sum, such as `Total` or `Sub-total (EUR)`.
     Sum,
     Statistic,
 }
@@ -56,10 +56,12 @@ impl RowLabel {
             .unwrap_or_default();
         let words: Vec<&str> =
             main.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).collect();
+
         let is_in = |list: &str, word: &str| {
             word.len() > 2 && list.contains(word) && list.split(' ').any(|listed| listed == word)
         };
         let has = |list: &str| words.iter().any(|word| is_in(list, word));
+
         match words[..] {
             _ if has(TOTAL_WORDS)
                 && words

@@ -1,11 +1,22 @@
-//! The one reader of tables: members and seats, the points of a sweep, and voting records.
+//! Reads every table that users supply, as delimited text or as a workbook: members and seats, the
+//! points of a sweep, and voting records.
 //!
 //! ```text
-//!   file -> workbook or text (text) -> cells -> a header and rows -> totals and notes (labels), numbers by their column
+//!   file -> delimited text -> cells -> a header and rows -> totals, notes and numbers
 //! ```
 //!
-//! Rows are read one at a time. Tables of members and points keep them all, to report every fault
-//! with its place; voting records keep none.
+//! Start with `text`, which picks the sheet, the encoding and the separator. `workbook` turns
+//! spreadsheets into CSV text, so every later step sees one format. `cells` splits the text, and
+//! `rows` finds the header. The caller guides these choices with a *score*: a function that rates a
+//! cell as the name of an expected column. `headings` lists the names that callers share.
+//!
+//! `labels` recognises totals and footnotes. `number_formats` reads one number, helped by
+//! `currency`. A cell such as `1,500` has two meanings; `column_numbers` decides between them from
+//! the other numbers of the table, or leaves the cell ambiguous.
+//!
+//! Rows are read one at a time, and each cell keeps its byte range for messages (`place`). Readers
+//! of members and points keep all rows, to report every fault with its place; readers of voting
+//! records keep none.
 
 mod cells;
 mod column_numbers;
@@ -33,10 +44,10 @@ pub(crate) use place::Source;
 pub use rows::{Rows, width_hint};
 pub use text::{TableText, as_name};
 
-/// Cells in a row: as many as a spreadsheet has.
+/// The most cells that a row may have: as many as in a spreadsheet.
 pub const MAX_COLUMNS: usize = 16_384;
 
-/// Rows among which the header is looked for: titles and dates may come before it.
+/// The number of rows in which the header is looked for. Titles and dates may come before it.
 const HEADER_SEARCH_ROWS: usize = 20;
 
 /// Rates a cell as the name of a column: 0 if it is none that the caller expects.

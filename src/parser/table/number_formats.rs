@@ -1,8 +1,8 @@
-//! Numbers as people and spreadsheets write them: `1,234.50`, `1.234,50`, `1 234,5`, `1'234`,
-//! `CHF 30`, `50k`, `2e-5`.
+//! Parses numbers as people and spreadsheets write them: `1,234.50`, `1.234,50`, `1 234,5`,
+//! `1'234`, `CHF 30`, `50k`, `2e-5`.
 //!
-//! Most of them have one meaning. `1,234` and `1.234` have two, a thousand times apart: which one
-//! holds is known from the other numbers of the table, or nobody guesses.
+//! Most numbers have one meaning. `1,234` and `1.234` have two, a thousand times apart. The other
+//! numbers of the table must show which is meant.
 
 use super::currency::Currency;
 use super::is_blank;
@@ -10,9 +10,10 @@ use super::is_blank;
 /// What a cell with a number may mean, in plain digits: `1234.5`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Figure {
-    /// One meaning, and the mark before the fraction if it shows which that is.
+    /// An unambiguous number in plain digits, and the decimal mark if the cell shows which that is.
     One(String, Option<char>),
-    /// Two: digits before the only mark, the mark, and three digits behind it.
+    /// An ambiguous number such as `1,234`: the digits before its only mark, the mark, and the
+    /// three digits after the mark.
     Two(String, char, String),
 }
 
@@ -42,6 +43,7 @@ impl<'c> Numeral<'c> {
                 power: 0,
             });
         };
+
         let end = cell.rfind(|c: char| c.is_ascii_digit())? + 1;
         // The point of `.5` belongs to the number, that of `Fr.5` does not.
         let first = first
@@ -50,11 +52,13 @@ impl<'c> Numeral<'c> {
                     .strip_suffix(['.', ','])
                     .is_some_and(|rest| !rest.ends_with(char::is_alphabetic)),
             );
+
         let before = trim(&cell[..first]);
         let signs = ['-', '−', '+'];
         let unsigned =
             trim(before.strip_prefix(signs).or(before.strip_suffix(signs)).unwrap_or(before));
         let ahead = if unsigned.is_empty() { None } else { Some(Currency::parse(unsigned)?) };
+
         // `50.-` has no cents.
         let after = [".--", ".-", ",-", ".–", ",–", ".", ","]
             .iter()
@@ -73,6 +77,7 @@ impl<'c> Numeral<'c> {
             ))
         };
         let (power, behind) = [("", 0)].into_iter().chain(SCALE_SUFFIXES).find_map(scaled)?;
+
         Some(Numeral {
             is_negative: before.contains(['-', '−']),
             currency: ahead.or(behind),
@@ -111,10 +116,12 @@ impl Figure {
         } else if let Some((number, power)) = cell.split_once(['e', 'E']) {
             return parse_scientific(number, power).map(|number| Figure::One(number, None));
         }
+
         let plain = cell.replace('_', "");
         let between_thousands = |c: char| is_blank(c) || "'’".contains(c);
         let grouped = plain.contains(between_thousands);
         let plain = if grouped { strip_grouping(&plain, between_thousands)? } else { plain };
+
         let marks: Vec<char> = plain.chars().filter(|c| !c.is_ascii_digit()).collect();
         match marks.as_slice() {
             [] => Some(Figure::One(join_decimal_parts(&plain, "")?, None)),
@@ -146,8 +153,8 @@ impl Figure {
         }
     }
 
-    /// The number in plain digits, where `mark` stands before fractions; `None` if it has two
-    /// meanings and no mark is known.
+    /// Returns the number in plain digits, taking `mark` as the decimal mark; `None` if the number
+    /// is ambiguous and no mark is known.
     pub fn under(self, mark: Option<char>) -> Option<String> {
         match (self, mark) {
             (Figure::One(number, _), _) => Some(number),
@@ -175,7 +182,7 @@ fn strip_grouping(text: &str, is_mark: impl Fn(char) -> bool) -> Option<String> 
     (ends_in_three && (is_grouped(3) || is_grouped(2))).then(|| groups.concat())
 }
 
-/// `whole.fraction` in plain digits; `None` without any.
+/// Returns `whole.fraction` in plain digits; `None` if both parts are empty.
 fn join_decimal_parts(whole: &str, fraction: &str) -> Option<String> {
     match (whole, fraction) {
         ("", "") => None,

@@ -9,21 +9,21 @@ use std::sync::Arc;
 pub struct Source {
     /// The file, as the user named it.
     pub file: String,
-    /// All of it.
+    /// The whole text of the table.
     pub text: String,
 }
 
-/// Where something stands in a table.
+/// A location in the text of a table, for messages.
 #[derive(Clone, Debug)]
 pub struct Place {
-    /// The table.
+    /// The table's file name and text.
     pub source: Arc<Source>,
-    /// Bytes of its text.
+    /// The byte range in the table's text.
     pub span: Range<usize>,
 }
 
 impl Place {
-    /// A problem here.
+    /// Returns a problem that points at this place.
     pub fn problem(&self, message: impl Into<String>) -> Problem {
         let Source { file, text } = &*self.source;
         Problem {

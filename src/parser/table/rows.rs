@@ -5,9 +5,9 @@ use super::{Cells, HEADER_SEARCH_ROWS, Scanner, Score, Unreadable};
 /// A header and the rows below it that have not been read.
 #[derive(Clone)]
 pub struct Rows<'t> {
-    /// Without cells in an empty file.
+    /// The row that names the columns. It has no cells if the file is empty.
     pub header: Cells,
-    /// Whether any cell of the header has a score.
+    /// Whether any cell of the header names a column that the caller expects.
     pub is_recognised: bool,
     /// Where the next row starts.
     pub scanner: Scanner<'t>,
@@ -18,8 +18,8 @@ impl<'t> Rows<'t> {
     /// above it.
     ///
     /// # Errors
-    /// When no known header comes before a row that cannot be read. One below it is reported when
-    /// it is reached.
+    /// When a row cannot be read before a known header is found. An unreadable row below the header
+    /// is reported when it is reached.
     pub fn find(mut scanner: Scanner<'t>, score: Score) -> Result<Rows<'t>, Unreadable> {
         let mut best =
             Rows { header: Cells::default(), is_recognised: false, scanner: scanner.clone() };

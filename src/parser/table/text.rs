@@ -1,4 +1,4 @@
-//! From a file to delimited text: the sheet, the encoding and the separator.
+//! Decodes a file into delimited text, choosing the sheet, the encoding and the separator.
 
 use super::{Figure, HEADER_SEARCH_ROWS, Score, is_blank};
 use crate::input::{decode, is_workbook};
@@ -9,18 +9,18 @@ const SEPARATORS: [u8; 4] = *b",;\t|";
 
 /// A CSV file, or one sheet of a workbook, as delimited text with plain line feeds.
 pub struct TableText {
-    /// The text.
+    /// The decoded text of the whole table.
     pub text: String,
-    /// What separates its cells.
+    /// The byte that separates cells.
     pub separator: u8,
-    /// Whether it comes from a workbook, which stores no blank cells at the end of a row.
+    /// Whether the text comes from a workbook, which stores no blank cells at the end of a row.
     pub is_workbook: bool,
-    /// What was assumed in order to read it.
+    /// Notes for the user on what was assumed, such as the encoding or the sheet.
     pub notes: Vec<Problem>,
 }
 
 impl TableText {
-    /// Takes a text with plain line feeds.
+    /// Wraps a text with plain line feeds, and detects its separator.
     pub(crate) fn of_text(text: String, score: Score) -> TableText {
         TableText {
             separator: detect_separator(&text, score),

@@ -3,13 +3,14 @@
 use crate::attack::Move;
 use crate::file::{AmendmentFile, ChangeFile, Number, ScenarioFile};
 
-/// Changes that a scenario may have, the adversary's included: one bit each.
+/// The most changes that a scenario may have, the adversary's included. Each takes one bit of a
+/// `ChangeSet`.
 pub const MAX_CHANGES: usize = 64;
 
 /// A change as it is written: under `[changes]`, or as an `amend` move.
 pub struct Declared {
     pub name: String,
-    /// Where it is written.
+    /// The dotted path at which the scenario declares the change.
     pub path: String,
     pub file: ChangeFile,
     pub is_attack: bool,
@@ -23,6 +24,7 @@ pub fn declared_changes(file: &ScenarioFile) -> Vec<Declared> {
         file: change.clone(),
         is_attack: false,
     });
+
     let plan = file.adversary.iter().flat_map(|adversary| adversary.plan.iter().enumerate());
     let amendments =
         plan.filter_map(
@@ -46,5 +48,6 @@ pub fn declared_changes(file: &ScenarioFile) -> Vec<Declared> {
             is_attack: true,
         }
     });
+
     own.chain(attacks).take(MAX_CHANGES + 1).collect()
 }

@@ -10,8 +10,9 @@ use crate::syntax::document::Document;
 use crate::syntax::set::NONE;
 use folkmoot_base::units::ChangeId;
 
-/// Returns the file with the edits and the newcomers of these changes and their prerequisites, and
-/// with every change switched off. Its question says so, since reports quote that.
+/// Returns the file with the named changes and their prerequisites in force from day 0: their edits
+/// are applied, their newcomers are present, and every change is switched off. The file's question
+/// says so, since reports quote the question.
 ///
 /// * `names`: each may list several, with commas; `none` stands for no change.
 ///
@@ -24,6 +25,7 @@ pub fn freeze(
 ) -> Result<ScenarioFile, Vec<Problem>> {
     let changes = declared_changes(file);
     let editor = Editor::new(document, file, &changes)?;
+
     let mut set = ChangeSet::default();
     for name in names
         .iter()
@@ -41,6 +43,7 @@ pub fn freeze(
         };
         set.0 |= editor.order.prerequisites[at].with(ChangeId::at(at), true).0;
     }
+
     let mut frozen = ScenarioFile {
         under: None,
         ..with_rules_of(file.clone(), &editor.file_under(&editor.parse()?, set)?)
@@ -58,8 +61,10 @@ pub fn freeze(
             | Effect::Trains(_) => {}
         }
     }
+
     frozen.changes.0.iter_mut().for_each(|(_, change)| change.never = true);
     frozen.without.retain(|path| !path.starts_with("changes"));
+
     let in_force: Vec<&str> =
         set.iter().map(|change| changes[change.idx()].name.as_str()).collect();
     let version = if in_force.is_empty() {
@@ -76,6 +81,7 @@ fn add_members(file: &mut ScenarioFile, name: &str, joining: Option<u32>) {
         let present = if std::mem::take(later) { 0 } else { *count };
         *count = present.saturating_add(joining.unwrap_or(*count));
     };
+
     for (_, group) in file.people.0.iter_mut().filter(|(group, _)| group == name) {
         let count = group.count.get_or_insert(0);
         add(&mut group.later, count);
@@ -90,6 +96,7 @@ fn add_members(file: &mut ScenarioFile, name: &str, joining: Option<u32>) {
                 .for_each(|(at, row)| row.name = format!("{name} {}", at + 1));
         }
     }
+
     file.cells
         .0
         .iter_mut()

@@ -32,14 +32,17 @@ struct Editor<'e> {
 }
 
 impl VersionFiles {
+    /// Builds the file of every version of the rules that the changes of `file` can bring about.
+    ///
     /// # Errors
     /// What is wrong with the order of the changes, or with an edit.
     pub fn of(document: &Document, file: &ScenarioFile) -> Result<VersionFiles, Vec<Problem>> {
         VersionFiles::default().with_attacks_of(document, file)
     }
 
-    /// As [`VersionFiles::of`], for a file that differs from that of these versions only in its
-    /// adversary. The versions in which none of its amendments is in force are copied.
+    /// Builds the versions like [`VersionFiles::of`], for a file that differs from the source of
+    /// `self` only in its adversary. Versions without an amendment by the adversary are copied from
+    /// `self`.
     ///
     /// # Errors
     /// As [`VersionFiles::of`].
@@ -52,15 +55,18 @@ impl VersionFiles {
         if changes.is_empty() {
             return Ok(VersionFiles::default());
         }
+
         let editor = Editor::new(document, file, &changes)?;
         let sets = editor.order.versions(document)?;
         let parsed = editor.parse()?;
+
         let mut files: Vec<(ChangeSet, ScenarioFile)> = Vec::new();
         for set in sets {
             if let Some(known) = self.0.iter().find(|(own, _)| *own == set) {
                 files.push(known.clone());
                 continue;
             }
+
             // An attack fails quietly in a later version, in which the key that it edits is gone.
             let honest = set
                 .iter()
@@ -173,17 +179,20 @@ pub fn at_change(
             (document.at(&path, "").span, format!("{}.set.\"{path}\"", change.path))
         })
     });
+
     let covering = edits.filter_map(|(span, place)| {
         let edited = span?;
         let wrong = problem.span.as_ref()?;
         (edited.start <= wrong.start && wrong.end <= edited.end).then_some((edited.len(), place))
     });
+
     let last = || {
         set.iter()
             .last()
             .map_or_else(String::new, |change| format!("{}.set", changes[change.idx()].path))
     };
     let path = covering.min().map_or_else(last, |(_, place)| place);
+
     let Problem { severity, flaw, hint, message, .. } = problem;
     Problem {
         severity,
@@ -193,7 +202,7 @@ pub fn at_change(
     }
 }
 
-/// Returns a whole file with the editable parts of another.
+/// Returns `whole` with the parts that a change may edit replaced by those of `edited`.
 pub fn with_rules_of(mut whole: ScenarioFile, edited: &ScenarioFile) -> ScenarioFile {
     for ((_, group), (_, edited)) in whole.people.0.iter_mut().zip(&edited.people.0) {
         group.seats.clone_from(&edited.seats);

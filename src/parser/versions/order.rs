@@ -8,19 +8,21 @@ use crate::versions::declared::{Declared, MAX_CHANGES};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::ChangeId;
 
-/// Versions that a scenario may have.
+/// The most versions of the rules that a scenario may have.
 const MAX_VERSIONS: usize = 256;
 
 /// The dependencies among changes. Names that lead nowhere are left to the resolver.
 pub(crate) struct ChangeOrder<'d> {
     pub changes: &'d [Declared],
-    /// By change: all that must have begun before it.
+    /// For each change, the changes that must have begun before it.
     pub prerequisites: Vec<ChangeSet>,
-    /// By change: all whose edits are applied before its own.
+    /// For each change, the changes whose edits are applied before its own.
     earlier: Vec<ChangeSet>,
 }
 
 impl<'d> ChangeOrder<'d> {
+    /// Works out the order of the changes from their `after` and `overrides` keys.
+    ///
     /// # Errors
     /// Too many changes, a cycle, or two changes that edit the same key in no defined order.
     pub(crate) fn of(
@@ -34,6 +36,7 @@ impl<'d> ChangeOrder<'d> {
                 problem.hint("merge changes that begin together; `again_after` repeats one"),
             ]);
         }
+
         let follows =
             |at: usize, other: usize| changes[at].file.after.contains(&changes[other].name);
         let names = |at: usize, other: usize| {
@@ -41,6 +44,7 @@ impl<'d> ChangeOrder<'d> {
         };
         let prerequisites = closure(changes.len(), follows);
         let named = closure(changes.len(), names);
+
         // An attack overrides the lasting rules. Temporary powers, and whatever is applied after
         // them, override the attack.
         let is_temporary =
@@ -54,6 +58,7 @@ impl<'d> ChangeOrder<'d> {
                 _ => names(at, other),
             }
         });
+
         let order = ChangeOrder { changes, prerequisites, earlier };
         let problems = order
             .find_cycle(document)
@@ -72,7 +77,7 @@ impl<'d> ChangeOrder<'d> {
     /// smallest first.
     ///
     /// # Errors
-    /// There are too many.
+    /// There are more than `MAX_VERSIONS` versions.
     pub(crate) fn versions(&self, document: &Document) -> Result<Vec<ChangeSet>, Vec<Problem>> {
         let file = |change: ChangeId| &self.changes[change.idx()].file;
         let mut sets = vec![ChangeSet::default()];
@@ -83,6 +88,7 @@ impl<'d> ChangeOrder<'d> {
             {
                 continue;
             }
+
             let lasting = || {
                 before
                     .iter()
@@ -94,6 +100,7 @@ impl<'d> ChangeOrder<'d> {
                 .filter(|set| lasting().all(|other| set.contains(other)))
                 .collect();
             sets.extend(allowing.iter().map(|set| set.with(change, true)));
+
             if sets.len() > MAX_VERSIONS {
                 let message = format!(
                     "expected at most {MAX_VERSIONS} versions of the rules, found {} with this change",
@@ -105,6 +112,7 @@ impl<'d> ChangeOrder<'d> {
                 ]);
             }
         }
+
         sets.stable_sort_by_key(|set| set.iter().count());
         Ok(sets.split_off(1))
     }
@@ -141,6 +149,7 @@ impl<'d> ChangeOrder<'d> {
         let overlap = |one: &str, other: &str| {
             split_path(one).zip(split_path(other)).all(|(one, other)| one.1 == other.1)
         };
+
         let conflict = |(later, first): (ChangeId, ChangeId)| {
             let is_ordered = self.earlier[later.idx()].contains(first)
                 || self.earlier[first.idx()].contains(later);
@@ -153,6 +162,7 @@ impl<'d> ChangeOrder<'d> {
                 .iter()
                 .find(clashes)
                 .filter(|_| !is_ordered && !change.is_attack)?;
+
             let message = format!(
                 "`{}` and `{}` can be in force together, and both edit `{path}`",
                 other.name, change.name
@@ -163,6 +173,7 @@ impl<'d> ChangeOrder<'d> {
             );
             Some(document.at(&format!("{}.set.\"{path}\"", change.path), message).hint(hint))
         };
+
         let pairs = self
             .all()
             .iter()
@@ -171,7 +182,8 @@ impl<'d> ChangeOrder<'d> {
     }
 }
 
-/// Returns, by change, all that it reaches through a relation in any number of steps.
+/// Computes the transitive closure of `leads_to`: for each change, the changes that it reaches in
+/// any number of steps.
 fn closure(n_changes: usize, leads_to: impl Fn(usize, usize) -> bool) -> Vec<ChangeSet> {
     let direct = |at| {
         (0..n_changes).fold(ChangeSet::default(), |set, other| {

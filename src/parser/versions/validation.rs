@@ -1,4 +1,4 @@
-//! What a change may edit.
+//! Checks that changes edit only the rules that can change during a run.
 
 use super::Declared;
 use crate::problem::Problem;
@@ -34,10 +34,12 @@ pub(crate) fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec
                  `forum`, `facilitator`, `liaison`, `dues` and `arrivals`"
             }
         };
+
         let message =
             format!("expected the path of a rule that can change during a run, found `{path}`");
         Some(document.at(&format!("{}.set.\"{path}\"", change.path), message).hint(hint))
     };
+
     let of_change = |change| -> Vec<Problem> {
         Declared::edited_paths(change).filter_map(|path| problem(change, &path)).collect()
     };

@@ -2,12 +2,19 @@
 //! the row of the same number.
 //!
 //! ```text
-//!   file -> parts (package) -> cells (xlsx, ods, xls, xlsb) -> their text (values) -> a table without stray cells (sheets)
+//!   file -> parts -> cells -> their text -> a table without stray cells
 //! ```
+//!
+//! Start with `read_sheets` below, which picks the reader: `xlsx`, `ods` or `xls`. `xlsx` hands
+//! binary parts on to `xlsb`. `package` unpacks the *parts*, the files inside a zipped workbook,
+//! and `binary` reads the fields of binary records. `values` writes numbers and dates as
+//! unambiguous text. `sheets` collects the cells and drops the *strays*: lone cells far outside the
+//! table. Hidden sheets are listed but not read.
 //!
 //! A few bytes of a workbook can stand for gigabytes: by compression, by counts of repeats, and by
 //! references to a shared text. So every reader hands its cells to `sheets`, which counts before it
-//! stores. Libraries expand a sheet first.
+//! stores, whereas spreadsheet libraries expand a sheet first. A damaged file or an exceeded limit
+//! ends in a `Refusal`.
 
 mod binary;
 mod ods;
@@ -24,13 +31,13 @@ use crate::table::MAX_COLUMNS;
 use package::Package;
 use sheets::Sheets;
 
-/// Bytes of all parts, unpacked.
+/// The limit on the unpacked size of all parts together.
 const MAX_UNPACKED_BYTES: u64 = 200_000_000;
 
-/// Bytes of the text of all sheets.
+/// The limit on the text of all sheets together.
 const MAX_TEXT_BYTES: usize = 64_000_000;
 
-/// Cells of all sheets: the rows that are not blank, times the columns.
+/// The limit on the cells of all sheets, counted as the rows that are not blank times the columns.
 const MAX_WORKBOOK_CELLS: usize = 5_000_000;
 
 const MAX_SHEETS: usize = 1_000;
@@ -43,7 +50,7 @@ struct Position {
 }
 
 impl std::fmt::Display for Position {
-    /// Writes it as a spreadsheet does: `AB12`.
+    /// Writes the position as a spreadsheet does: `AB12`.
     fn fmt(&self, out: &mut std::fmt::Formatter) -> std::fmt::Result {
         let quotients =
             std::iter::successors(Some(self.column), |column| (column / 26).checked_sub(1));
@@ -63,7 +70,8 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// Returns the note on its stray cells, if it has any. `shown` is the file as messages call it.
+    /// Returns a note on the sheet's stray cells, if it has any. `shown` is the file's name in
+    /// messages.
     pub fn stray_note(&self, shown: &str) -> Option<Problem> {
         let places: Vec<String> = self.strays.iter().map(Position::to_string).collect();
         let cells = if places.len() == 1 { "cell" } else { "cells" };
@@ -103,6 +111,7 @@ impl Refusal {
         let problem = |expected: &str, found: &str| {
             Problem::of_file(shown, format!("expected {expected}, found {found}"))
         };
+
         let limit = match self {
             Refusal::Damaged => {
                 return problem(
@@ -122,6 +131,7 @@ impl Refusal {
             Refusal::Columns => format!("{MAX_COLUMNS} columns"),
             Refusal::Sheets => format!("{MAX_SHEETS} sheets"),
         };
+
         problem(&format!("a workbook of at most {limit}"), "more").hint(LARGE_WORKBOOK_HINT)
     }
 }

@@ -24,8 +24,9 @@ pub(super) fn read(
 #[derive(Default)]
 struct Reader {
     is_spreadsheet: bool,
-    /// The latest style, and those that hide a sheet.
+    /// The name of the style that was opened last.
     style: String,
+    /// The names of the styles that hide a sheet.
     hiding_styles: BTreeSet<String>,
     /// Open elements that are skipped.
     n_skipped: usize,
@@ -39,7 +40,7 @@ struct Reader {
 #[derive(Default)]
 struct Cell {
     repeats: u32,
-    /// Whether an attribute has its value. Its paragraphs then only show it.
+    /// Whether an attribute gives the cell's value, so that its paragraphs are only for display.
     has_value: bool,
     formula: Option<String>,
     is_in_paragraph: bool,
@@ -92,6 +93,7 @@ impl Reader {
         let mut cell = Cell { repeats: 1, ..Cell::default() };
         let mut is_error = false;
         self.text.clear();
+
         for (name, value) in tag.attributes() {
             match name {
                 "number-columns-repeated" => cell.repeats = parse_count(&value)?,
@@ -112,6 +114,7 @@ impl Reader {
             }
             cell.has_value |= name == "value" || name.ends_with("-value");
         }
+
         if is_error {
             self.text.clear();
             cell.has_value = false;

@@ -1,4 +1,4 @@
-//! The parts of a zipped workbook, unpacked no further than they say that they are long.
+//! Unpacks the parts (files) of a zipped workbook, never beyond their declared lengths.
 
 use super::{MAX_UNPACKED_BYTES, Refusal};
 use quick_xml::escape::{resolve_predefined_entity, unescape};
@@ -11,19 +11,19 @@ use zip::ZipArchive;
 /// Levels of XML elements beyond which a file is damaged.
 const MAX_DEPTH: usize = 100;
 
-/// A part, by its position in the archive.
+/// A file inside the zipped workbook, identified by its position in the archive.
 #[derive(Clone, Copy)]
 pub(super) struct Part(usize);
 
 pub(super) struct Package<'b> {
     archive: ZipArchive<Cursor<&'b [u8]>>,
-    /// By [`plain_path`].
+    /// The parts, keyed by their [`plain_path`].
     parts: BTreeMap<String, Part>,
     /// Bytes unpacked so far. Many sheets may name the same part.
     n_bytes: u64,
 }
 
-/// A step through an XML part. Names are without their prefix.
+/// An opening tag, a text or a closing tag of an XML part. Names lack their namespace prefix.
 pub(super) enum Node<'n> {
     Open(&'n str, Tag<'n>),
     Text(&'n str),
@@ -134,6 +134,7 @@ impl<'b> Package<'b> {
                 quick_xml::Reader::from_reader(BufReader::with_capacity(1 << 16, file));
             let mut buffer = Vec::new();
             let mut depth = 0_usize;
+
             while depth <= MAX_DEPTH {
                 buffer.clear();
                 match reader.read_event_into(&mut buffer).map_err(damaged)? {

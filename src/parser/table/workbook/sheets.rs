@@ -24,7 +24,7 @@ const MAX_NAME_CHARS: usize = 100;
 #[derive(Clone)]
 struct Cell {
     position: Position,
-    /// Its bytes in [`Sheets::texts`].
+    /// The byte range of the cell's text in [`Sheets::texts`].
     text: Range<u32>,
 }
 
@@ -75,11 +75,12 @@ impl Sheets {
         Ok(())
     }
 
-    /// Copies the latest cells, as far as they are in `row`, to so many rows below it.
+    /// Copies the cells of `row`, which must be the latest added, to the next `copies` rows.
     pub(crate) fn copy_row(&mut self, row: u32, copies: u32) -> Result<(), Refusal> {
         if copies == 0 {
             return Ok(());
         }
+
         let first = self
             .cells
             .iter()
@@ -89,11 +90,13 @@ impl Sheets {
         if original.is_empty() {
             return Ok(());
         }
+
         let n_bytes: usize = self.cells[first..].iter().map(|cell| cell.text.len()).sum();
         self.admit(
             original.len().saturating_mul(copies as usize),
             n_bytes.saturating_mul(copies as usize),
         )?;
+
         for offset in 1..=copies {
             let start = self.cells.len();
             self.cells.extend_from_within(original.clone());
@@ -104,7 +107,8 @@ impl Sheets {
         Ok(())
     }
 
-    /// Checks that so many more cells and bytes fit the limits, and counts the bytes.
+    /// Checks that `n_cells` more cells and `n_bytes` more bytes fit the limits, and counts the
+    /// bytes.
     fn admit(&mut self, n_cells: usize, n_bytes: usize) -> Result<(), Refusal> {
         self.n_bytes = self.n_bytes.saturating_add(n_bytes);
         if n_cells.saturating_add(self.workbook.n_cells + self.cells.len()) > MAX_WORKBOOK_CELLS {
@@ -121,11 +125,13 @@ impl Sheets {
             cells.sort_unstable_by_key(|cell| (cell.position, std::cmp::Reverse(cell.text.start)));
             cells.dedup_by_key(|cell| cell.position);
         }
+
         // A stray cell may share its row or its column with another.
         let mut strays = remove_strays(&mut cells, |position| position.row, STRAY_ROW_GAP);
         strays.extend(remove_strays(&mut cells, |position| position.column, STRAY_COLUMN_GAP));
         strays.extend(remove_strays(&mut cells, |position| position.row, STRAY_ROW_GAP));
         strays.sort_unstable();
+
         let Some(last) = cells.last() else { return Ok(()) };
         let n_rows = cells.chunk_by(|a, b| a.position.row == b.position.row).count();
         let n_columns =
@@ -133,6 +139,7 @@ impl Sheets {
         if n_columns > MAX_COLUMNS {
             return Err(Refusal::Columns);
         }
+
         self.admit(n_rows.saturating_mul(n_columns), last.position.row as usize)?;
         self.workbook.n_cells += n_rows * n_columns;
         self.workbook.sheets.push(Sheet {
@@ -144,8 +151,9 @@ impl Sheets {
     }
 }
 
-/// Removes the last few cells in one direction, if each is alone in its line and a gap parts them
-/// from more cells than they are. `line` is the row or the column of a position.
+/// Removes the stray cells at the end of a sheet in one direction, and returns their positions.
+/// Each must be alone in its line, and together they must lie more than `gap` lines beyond the
+/// majority of the cells. `line` gives the row or the column of a position.
 fn remove_strays(cells: &mut Vec<Cell>, line: impl Fn(Position) -> u32, gap: u32) -> Vec<Position> {
     let mut last_lines: BTreeMap<u32, usize> = BTreeMap::new();
     let mut lowest = 0;

@@ -59,7 +59,8 @@ impl Meaning {
     }
 }
 
-/// What the cells of an Excel workbook refer to by number.
+/// The styles, number formats and shared texts that the cells of an Excel workbook refer to by
+/// index.
 #[derive(Default)]
 pub(super) struct Shared {
     /// Whether day 0 is 1 January 1904.
@@ -136,7 +137,8 @@ impl Shared {
     }
 }
 
-/// Appends to the text of a cell, but only so far that it is seen to be too long.
+/// Appends `text` to a cell, but stops just past the limit on its length, so that a later check
+/// still refuses the cell.
 pub(super) fn append(cell: &mut String, text: &str) {
     let room = (MAX_CELL_BYTES + 1).saturating_sub(cell.len());
     *cell += (room..text.len()).find_map(|end| text.get(..end)).unwrap_or(text);

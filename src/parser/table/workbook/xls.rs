@@ -35,7 +35,7 @@ const OLD_VERSION: u16 = 0x0500;
 struct Records<'b> {
     /// What is left of the current record.
     fields: Fields<'b>,
-    /// The records after it.
+    /// The records after the current one.
     rest: Fields<'b>,
     /// The encoding of an old workbook.
     encoding: Option<&'static Encoding>,
@@ -90,9 +90,11 @@ impl Records<'_> {
         } else if length == 0 && self.fields.0.is_empty() {
             return Ok(String::new());
         }
+
         let mut flags = self.fields.u8()?;
         let n_runs = if flags & 8 != 0 { self.fields.u16()? } else { 0 };
         let n_phonetic_bytes = if flags & 4 != 0 { self.fields.u32()? } else { 0 };
+
         let mut units: Vec<u16> = Vec::new();
         while units.len() < length {
             // Each continuation says anew whether a character has one byte or two.
@@ -106,6 +108,7 @@ impl Records<'_> {
                 });
             }
         }
+
         self.skip(4 * usize::from(n_runs))?;
         self.skip(n_phonetic_bytes as usize)?;
         Ok(String::from_utf16_lossy(&units))
@@ -162,7 +165,8 @@ fn read_shared(records: &mut Records, shared: &mut Shared) -> Result<Vec<Listed>
                 shared.add_format(id.into(), &records.text_of_length(length.into())?)?;
             }
             SHARED_TEXTS => {
-                // They are in Unicode, even where a program has added them to an old workbook.
+                // Shared texts are in Unicode, even where a program has added them to an old
+                // workbook.
                 let encoding = records.encoding.take();
                 records.skip(8)?;
                 while !records.fields.0.is_empty() || records.enter_continuation() {
@@ -190,6 +194,7 @@ fn read_sheet(records: &mut Records, shared: &Shared, sheets: &mut Sheets) -> Re
     if records.advance()? != BEGIN {
         return Err(Refusal::Damaged);
     }
+
     // A chart within the sheet has records of its own.
     let mut depth = 1_usize;
     let mut position = Position::default();

@@ -34,7 +34,8 @@ fn read_varying(fields: &mut Fields) -> Result<usize, Refusal> {
     Ok(number)
 }
 
-/// Reads a text, but only so far that one that is too long for a cell is seen to be.
+/// Reads a UTF-16 text. An overlong text is cut just past the limit on a cell, so that a later
+/// check still refuses it.
 fn read_text(fields: &mut Fields) -> Result<String, Refusal> {
     let n_units = fields.u32()? as usize;
     let bytes = fields.take(n_units.saturating_mul(2))?;
@@ -42,7 +43,7 @@ fn read_text(fields: &mut Fields) -> Result<String, Refusal> {
     Ok(encoding_rs::UTF_16LE.decode_without_bom_handling(kept).0.into_owned())
 }
 
-/// Takes the type of a record and its fields.
+/// A callback that takes the type of a record and its fields.
 type Visitor<'v> = &'v mut dyn FnMut(usize, Fields) -> Result<(), Refusal>;
 
 fn for_each_record(package: &mut Package, part: Part, visit: Visitor) -> Result<(), Refusal> {
@@ -64,6 +65,7 @@ pub(super) fn read_shared(
 ) -> Result<Vec<Listed>, Refusal> {
     let mut listed = Vec::new();
     let mut is_in_cell_styles = false;
+
     let mut visit = |kind, mut fields: Fields| {
         match kind {
             PROPERTIES => shared.counts_from_1904 = fields.u8()? & 1 != 0,
@@ -87,6 +89,7 @@ pub(super) fn read_shared(
         }
         Ok(())
     };
+
     for part in [Some(parts.workbook), parts.styles, parts.texts].into_iter().flatten() {
         for_each_record(package, part, &mut visit)?;
     }
@@ -110,6 +113,7 @@ pub(super) fn read_sheet(
             12..=18 => kind - 11,
             _ => return Ok(()),
         };
+
         let style = fields.u32()? & 0x00FF_FFFF;
         // The types from 8 are the values of formulas.
         let text: Cow<str> = match kind {
@@ -122,6 +126,7 @@ pub(super) fn read_sheet(
             RICH_TEXT_CELL => fields.take(1).and_then(|_| read_text(&mut fields))?.into(),
             _ => "".into(),
         };
+
         sheets.push(position, &text)?;
         position.column = position.column.saturating_add(1);
         Ok(())

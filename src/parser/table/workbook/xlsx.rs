@@ -16,7 +16,7 @@ pub(super) struct Parts {
     pub workbook: Part,
     pub styles: Option<Part>,
     pub texts: Option<Part>,
-    /// By the id of their link; `None` for a chart or macro sheet.
+    /// The sheets, keyed by the id of their link; `None` for a chart or macro sheet.
     pub sheets: BTreeMap<String, Option<Part>>,
 }
 
@@ -35,6 +35,7 @@ pub(super) fn read(package: &mut Package, sheets: &mut Sheets) -> Result<(), Ref
         }
         Ok(())
     })?;
+
     let parts = find_parts(package, &path)?;
     let is_binary = path.ends_with(".bin");
     let mut shared = Shared::default();
@@ -44,6 +45,7 @@ pub(super) fn read(package: &mut Package, sheets: &mut Sheets) -> Result<(), Ref
     if listed.is_empty() {
         return Err(Refusal::Damaged);
     }
+
     for Listed { name, is_hidden, link } in listed {
         let Some(part) = *parts.sheets.get(&link).ok_or(Refusal::Damaged)? else { continue };
         sheets.begin(&name, is_hidden)?;
@@ -55,7 +57,7 @@ pub(super) fn read(package: &mut Package, sheets: &mut Sheets) -> Result<(), Ref
     Ok(())
 }
 
-/// Takes the last word of a link's type, and the link.
+/// A callback that takes the last word of a link's type, and the link's attributes.
 type LinkVisitor<'v> = &'v mut dyn FnMut(&str, Tag) -> Result<(), Refusal>;
 
 fn for_each_link(package: &mut Package, path: &str, visit: LinkVisitor) -> Result<(), Refusal> {
@@ -73,6 +75,7 @@ fn find_parts(package: &mut Package, path: &str) -> Result<Parts, Refusal> {
         package.find(path).filter(|_| path.len() <= MAX_PATH_BYTES).ok_or(Refusal::Damaged)?;
     let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
     let extension = file.rsplit('.').next().unwrap_or_default();
+
     let mut styles = format!("styles.{extension}");
     let mut texts = format!("sharedStrings.{extension}");
     let mut targets = BTreeMap::new();
@@ -89,6 +92,7 @@ fn find_parts(package: &mut Package, path: &str) -> Result<Parts, Refusal> {
         }
         if targets.len() > MAX_SHEETS { Err(Refusal::Sheets) } else { Ok(()) }
     })?;
+
     let find = |target: &str| {
         let in_folder =
             package.find(&format!("{folder}/{target}")).filter(|_| !target.starts_with('/'));
@@ -126,8 +130,10 @@ fn read_shared(
         }
         Ok(())
     })?;
+
     parts.styles.map_or(Ok(()), |styles| read_styles(package, styles, shared))?;
     let Some(texts) = parts.texts else { return Ok(listed) };
+
     let mut text = Text::default();
     package.walk(texts, &mut |node| {
         match node {
@@ -236,6 +242,7 @@ fn read_sheet(
     let mut kind = String::new();
     let mut style = 0;
     let mut is_in_data = false;
+
     package.walk(part, &mut |node| {
         match node {
             Node::Open("sheetData", _) => is_in_data = true,
