@@ -9,9 +9,9 @@ use similar::{ChangeTag, TextDiff};
 /// A line that was removed or added.
 #[derive(Serialize)]
 pub struct ChangedLine {
-    /// `-` or `+`.
+    /// `-` for a removed line, `+` for an added one.
     pub sign: char,
-    /// From 1.
+    /// The line number, from 1: in the old text if the line was removed, else in the new text.
     pub line: usize,
     pub text: String,
 }

@@ -1,7 +1,8 @@
-//! The model as a scenario configures it, in the order of the ODD protocol, as Markdown.
+//! Describes the model as a scenario configures it, in Markdown and in the order of the ODD
+//! protocol.
 //!
-//! Each text in this folder is also the documentation of the module that does what it says: whoever
-//! changes the one changes the other.
+//! Most texts come from the engine's `description` module. Each is also the documentation of the
+//! module that implements it, so text and code must change together.
 //!
 //! # Source
 //! Grimm and others, "The ODD Protocol for Describing Agent-Based and Other Simulation Models: A
@@ -19,7 +20,8 @@ use folkmoot_base::rules::route::Judge;
 use folkmoot_base::units::Ticks;
 use folkmoot_engine::description;
 
-/// All seven elements. Submodels that the scenario has no use for are only named.
+/// Returns the description of a scenario's model, with all seven elements of the ODD protocol.
+/// Submodels that the scenario does not use are only named.
 ///
 /// * `stipulations`: its values, from [`Scenario::stipulations`].
 /// * `rules`: its routes in words, Markdown with headings of the fourth level.
@@ -36,6 +38,7 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
     } else {
         ("", "Nobody joins later.")
     };
+
     let start = description::INITIALISATION.trim_end();
     let elements = [
         (
@@ -64,6 +67,7 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
         ("Input data", input.to_owned()),
         ("Submodels", submodels_section(scenario, rules)),
     ];
+
     let mut text = format!(
         "# {}: description of the model\n\nThe description follows the ODD protocol (Overview, Design concepts, Details; Grimm et al. 2006,\n\
          2020). The model is Folkmoot {}, as the scenario {} configures it.\n",
@@ -74,6 +78,7 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
     text.extend(
         (1..).zip(elements).map(|(n, (heading, body))| format!("\n## {n}. {heading}\n\n{body}")),
     );
+
     let outputs = metrics::all().map(|metric| (metric.id, metric.definition));
     let outputs = outputs.chain(metrics::families().map(|metric| (metric.id, metric.definition)));
     let of_change = metrics::optional().map(|metric| (metric.id, metric.definition));
@@ -84,6 +89,7 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
         &["metric", "definition"],
         outputs.map(|(id, said)| vec![format!("`{id}`"), said.to_owned()]),
     );
+
     let parameters = tables::parameters(stipulations);
     let references = include_str!("references.md");
     format!(
@@ -132,12 +138,14 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
     let versions = || scenario.all_versions().map(|(.., rules)| rules);
     let kinds = || versions().flat_map(|rules| &rules.kinds);
     let stages = || kinds().flat_map(|kind| &kind.route);
+
     let routes = format!("{}\n{}\n{rules}", description::ROUTES, tables::mechanisms(scenario));
     let plan = describe_insiders(scenario).zip(plan_in_words(scenario)).map(|(who, (_, moves))| {
         let moves: String =
             moves.iter().map(|step| format!("- {}\n", literal(&format!("It {step}.")))).collect();
         format!("{}\nHere the adversary is {}.\n\n{moves}", description::ADVERSARY, literal(&who))
     });
+
     let all = [
         ("Proposals", description::PROPOSALS, true),
         ("Accommodation", description::ACCOMMODATION, true),
@@ -224,10 +232,12 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ),
         ("The adversary", plan.as_deref().unwrap_or_default(), plan.is_some()),
     ];
+
     numbered_submodels(scenario, &all)
 }
 
-/// Renders the submodels that are in use, each given by its name, its text and whether it is.
+/// Renders the submodels in use as numbered sections, and names the others. `all` gives each
+/// submodel's name, its text and whether it is in use.
 fn numbered_submodels(scenario: &Scenario, all: &[(&str, &str, bool)]) -> String {
     let mut text = format!("{}\n", description::SYMBOLS);
     // That nothing changes is said under Initialisation.

@@ -4,7 +4,7 @@ use crate::markdown::{code_span, literal};
 use crate::scenario::{Basis, MECHANISMS, Scenario, SourcedValue, Term};
 use folkmoot_base::text::visible;
 
-/// A table in Markdown.
+/// Renders a Markdown table with the column headings `head`.
 pub(crate) fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
     let row = |cells: Vec<String>| {
         format!(
@@ -24,7 +24,7 @@ pub(crate) fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> S
     )
 }
 
-/// The rules that are in use, as they define themselves.
+/// Renders the table of the decision rules that the scenario uses, with their definitions.
 pub(crate) fn mechanisms(scenario: &Scenario) -> String {
     let kinds = || scenario.all_versions().flat_map(|(.., rules)| &rules.kinds);
     let is_used = |key: &&&str| {
@@ -40,8 +40,8 @@ pub(crate) fn mechanisms(scenario: &Scenario) -> String {
     )
 }
 
-/// A row for each key and warrant, with the values of all who have it, and what the options among
-/// them mean.
+/// Renders the table of parameters. It has a row for each key and source, with the key's values,
+/// its meaning, and the meaning of the chosen options.
 pub(crate) fn parameters(stipulations: &[SourcedValue]) -> String {
     let row = |alike: Vec<&SourcedValue>| {
         let SourcedValue { term, warrant, evidence, .. } = alike[0];
@@ -53,6 +53,7 @@ pub(crate) fn parameters(stipulations: &[SourcedValue]) -> String {
         let chosen = term.options.iter().filter(|_| !term.is_random()).filter(is_chosen);
         let chosen: String =
             chosen.map(|option| format!(" `{}`: {}", option.name, option.meaning)).collect();
+
         let warrant = match warrant {
             Basis::Author => "scenario",
             Basis::Convention => "default",
@@ -61,6 +62,7 @@ pub(crate) fn parameters(stipulations: &[SourcedValue]) -> String {
         };
         let source =
             if evidence.is_empty() { warrant.to_owned() } else { format!("{warrant}: {evidence}") };
+
         vec![
             code_span(SourcedValue::key(&alike)),
             SourcedValue::format_values_with(&alike, stipulations, code_span, literal),
@@ -68,6 +70,7 @@ pub(crate) fn parameters(stipulations: &[SourcedValue]) -> String {
             source,
         ]
     };
+
     let rows = SourcedValue::by_key(stipulations.iter().filter(|stipulation| stipulation.applies))
         .into_iter()
         .map(row);

@@ -7,7 +7,7 @@ use folkmoot_base::format;
 use folkmoot_base::text::{counted, is_plural};
 use folkmoot_base::units::ChangeId;
 
-/// Who the insiders are, and what each move does; `None` where nobody attacks.
+/// Describes the attack: who the insiders are, and what each move does. `None` if nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let adversary = scenario.organisation.adversary.as_ref()?;
     let (people, size) = scenario.insider_pool()?;
@@ -32,7 +32,7 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     Some((who + with, with_wording(scenario, describe)))
 }
 
-/// Names so many members of a group or a body of some size.
+/// Names `n_members` of the group or body `people`, which has `size` members: `two of the board`.
 #[doc(hidden)]
 pub fn members_in_words(people: &str, n_members: u32, size: u32) -> String {
     match size {
@@ -92,7 +92,7 @@ pub fn ring_in_words(scenario: &Scenario, n_strangers: u32) -> Option<String> {
     Some(if parts.is_empty() { String::new() } else { format::list(&parts) })
 }
 
-/// Returns the recruitments that do not wait for a need.
+/// Returns the recruitment moves that have no `if_left` condition.
 fn first_recruits(adversary: &Adversary) -> impl Iterator<Item = &Recruit> {
     adversary.plan.iter().filter_map(|step| match step {
         Move::Recruit(recruit) if recruit.if_left.is_none() => Some(recruit),

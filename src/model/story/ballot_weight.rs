@@ -9,20 +9,20 @@ use folkmoot_base::rules::weight::{Basis, Curve};
 use folkmoot_base::rules::{Side, Weighting};
 use folkmoot_base::units::Weight;
 
-/// The weights of one stage, as a sentence says them.
+/// Puts the voting weights of one stage into words, for use within one sentence.
 pub(crate) struct WeightWords {
-    /// What is counted; `None` where heads say it all.
+    /// The unit of weight, such as `tokens`; `None` if a head count says it all.
     unit: Option<&'static str>,
-    /// What all have together.
+    /// The weight of the whole electorate.
     total: Weight,
-    /// Units in a vote.
+    /// The units of `Weight` that make one displayed vote.
     per_vote: f64,
-    /// Whether the sentence has said so.
+    /// Whether the sentence has already named the unit and the total.
     unit_stated: bool,
 }
 
 impl WeightWords {
-    /// The weights of a stage that has ended.
+    /// Prepares the wording of the weights of a stage that has ended.
     pub(crate) fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> WeightWords {
         let sides = [
             tally.count.yes,
@@ -41,7 +41,8 @@ impl WeightWords {
         }
     }
 
-    /// What a side weighs, to follow its heads. The first that is told says of how much in all.
+    /// Returns the weight of a side, as a phrase to follow its head count: ` with 40`. The first
+    /// such phrase also gives the total and the unit.
     pub(crate) fn behind(&mut self, side: Side) -> String {
         let Some(unit) = self.unit.filter(|_| side.seats > 0) else { return String::new() };
         let own = words::weight(side.weight, self.per_vote);
@@ -52,7 +53,7 @@ impl WeightWords {
         }
     }
 
-    /// What there was and what it takes: `four of seven ballots, six needed`.
+    /// Describes a missed quorum or majority: `four of seven ballots, six needed`.
     pub(crate) fn lacking(&self, gap: &Gap, tally: &Tally) -> String {
         let Gap { counted, among, had, whole, needed, is_more } = *gap;
         let which = match (among, counted) {
@@ -68,6 +69,7 @@ impl WeightWords {
             (None, QuorumBase::YesAndNo) => " for or against",
             (None, QuorumBase::No) => " against",
         };
+
         if let Some(unit) = self.unit.filter(|_| !is_one_each(had) || !is_one_each(whole)) {
             let describe = |weight| words::weight(weight, self.per_vote);
             let in_full = |weight: Weight| {
@@ -82,6 +84,7 @@ impl WeightWords {
                 describe(whole.weight)
             );
         }
+
         let votes =
             if is_more { needed.0 / Weight::ONE.0 + 1 } else { needed.0.div_ceil(Weight::ONE.0) };
         let [had, all, needed] = [had.seats, whole.seats, u32::try_from(votes).unwrap_or(u32::MAX)]
@@ -97,12 +100,13 @@ impl WeightWords {
     }
 }
 
-/// Whether heads say what a side weighs.
+/// Returns whether a side weighs exactly one vote for each of its seats.
 fn is_one_each(side: Side) -> bool {
     side.weight.0 == u64::from(side.seats) * Weight::ONE.0
 }
 
-/// What is counted. What a curve, a cap or a federation has made of it is votes.
+/// Returns the word for a stage's unit of weight. It is `votes` if a curve, a cap or a federation
+/// transforms the weight.
 fn weight_unit(scenario: &Scenario, stage: &Stage) -> &'static str {
     match stage.mechanism.weighting() {
         Weighting { basis, curve: Curve::Linear, cap: None } if !scenario.is_federated(stage) => {

@@ -4,7 +4,7 @@ use crate::scenario::{Bias, Bloc, Scenario};
 use folkmoot_base::format::list;
 use folkmoot_base::text::counted;
 
-/// More groups are counted, not named.
+/// The most groups that a phrase names; more are counted instead.
 const MAX_NAMED_GROUPS: usize = 4;
 
 /// Names some groups, given by their places: `the physics and chemistry teams`.
@@ -31,7 +31,7 @@ pub fn describe_groups(scenario: &Scenario, groups: &[usize]) -> String {
     }
 }
 
-/// Says what a bloc of so many groups does: `opposing all other requests`.
+/// Describes the tactic of a bloc of `n_groups` groups: `opposing all other requests`.
 pub fn describe_tactic(n_groups: usize, favours: Bias, demands: Bias, boycotts: bool) -> String {
     let stand = |bias: f64, whose: &str| match bias {
         _ if Bias(bias).is_all() => Some(format!("backing all {whose} requests")),

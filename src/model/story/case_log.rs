@@ -34,6 +34,7 @@ impl CaseLog {
         {
             self.events.push(*event);
         }
+
         match *event {
             Event::Discovered(theft) => {
                 _ = self.thefts.insert(world.proposals().proposer()[theft.idx()], theft)
@@ -72,6 +73,7 @@ impl CaseLog {
             Event::Removed(party, body) => return self.motions.get(&(party, Some(body))).copied(),
             _ => {}
         }
+
         event_grouping::proposal(event)
     }
 

@@ -11,7 +11,7 @@ use folkmoot_base::units::{GroupId, Point};
 pub(super) struct Criterion {
     pub indicator: Indicator,
     pub bounds: Bounds,
-    /// `the number of thefts found in the last 7 days`.
+    /// The quantity in words: `the number of thefts found in the last 7 days`.
     pub subject: String,
 }
 
@@ -27,15 +27,18 @@ pub(super) fn criteria(scenario: &Scenario, conditions: &Conditions) -> Vec<Crit
     let recent = recent.into_iter().filter_map(|(indicator, recent)| {
         recent.map(|recent| (indicator, recent.bounds(), format!(" in the last {}", recent.within)))
     });
+
     let present =
         [(Indicator::Backlog, conditions.backlog), (Indicator::RunwayDays, conditions.runway_days)];
     let present = present
         .into_iter()
         .filter_map(|(indicator, bounds)| Some((indicator, bounds?, String::new())));
+
     let members = conditions.members.map(|count| {
         let bounds = Bounds { above: count.above, at_most: count.at_most };
         (Indicator::Members, bounds, format!(" of {}", among(scenario, count.of)))
     });
+
     let criterion = |(indicator, bounds, scope)| Criterion {
         indicator,
         bounds,
@@ -44,7 +47,7 @@ pub(super) fn criteria(scenario: &Scenario, conditions: &Conditions) -> Vec<Crit
     recent.chain(present).chain(members).map(criterion).collect()
 }
 
-/// What an indicator measures.
+/// Returns a noun phrase for what an indicator measures.
 pub(super) fn noun(indicator: Indicator) -> &'static str {
     match indicator {
         Indicator::TheftsFound => "the number of thefts found",
@@ -58,14 +61,14 @@ pub(super) fn noun(indicator: Indicator) -> &'static str {
     }
 }
 
-/// `above 5 and at most 9`.
+/// Describes bounds: `above 5 and at most 9`.
 pub(super) fn range(bounds: Bounds) -> String {
     between(
         [bounds.above, bounds.at_most].map(|bound| bound.map(|bound| format::trimmed(bound.0, 6))),
     )
 }
 
-/// The share of unhappy answers that a survey looks for: `above a third`.
+/// Describes the share of unhappy answers that a survey looks for: `above a third`.
 pub(super) fn survey_range(survey: Survey) -> String {
     between([survey.above, survey.at_most].map(|share| share.map(exact_part)))
 }
@@ -78,7 +81,8 @@ fn between([above, at_most]: [Option<String>; 2]) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(" and ")
 }
 
-/// `the stakeholders`, `the organisation`.
+/// Names the group or body that a condition concerns, such as `the stakeholders`; `the
+/// organisation` for `None`.
 pub(super) fn among(scenario: &Scenario, of: Option<Among>) -> String {
     match of {
         Some(Among::Group(group)) => the_group(scenario, group),
@@ -89,12 +93,12 @@ pub(super) fn among(scenario: &Scenario, of: Option<Among>) -> String {
     }
 }
 
-/// `the core team`.
+/// Names a group with its article: `the core team`.
 pub(super) fn the_group(scenario: &Scenario, group: GroupId) -> String {
     format!("the {}", scenario.people(group.idx()))
 }
 
-/// `the purpose jumps by 1 on axis 2`.
+/// Describes a sudden move of the organisation's purpose: `the purpose jumps by 1 on axis 2`.
 pub(super) fn describe_jump(jump: Point) -> String {
     let moved = (1_usize..).zip(jump).filter(|(_, by)| by.abs() > 0.0);
     let moved: Vec<String> =

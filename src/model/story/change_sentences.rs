@@ -21,7 +21,7 @@ impl Scene<'_> {
         self.world.parties().group()[party.idx()]
     }
 
-    /// `core 5 joins`, `four members join the core team`.
+    /// Describes the arrival of newcomers: `core 5 joins`, `four members join the core team`.
     pub(super) fn describe_arrival(&self, parties: &[PartyId]) -> String {
         let scenario = self.names.scenario;
         let n = u32::try_from(parties.len()).unwrap_or(u32::MAX);
@@ -37,7 +37,8 @@ impl Scene<'_> {
         }
     }
 
-    /// `cell research splits: five members form cell fieldwork`.
+    /// Describes the move of `n` members to another cell: `cell research splits: five members form
+    /// cell fieldwork`.
     pub(super) fn describe_split(&self, from: PartyId, to: PartyId, n: u32) -> String {
         let [old, new] = [from, to].map(|party| self.names.group(self.group_of(party)));
         let verb = if self.cell_opened(self.group_of(to)).is_some() { "form" } else { "join" };
@@ -68,7 +69,8 @@ impl Scene<'_> {
         format!("change {} {what}", self.change_name(change))
     }
 
-    /// Why the gates of a change hold today; empty if it has none.
+    /// Returns the reasons why a change is triggered today, such as its date or a condition that is
+    /// met.
     ///
     /// * `prerequisite`: the last change that it waited for, and when that first began.
     pub(super) fn reasons(
@@ -80,6 +82,7 @@ impl Scene<'_> {
         let change = &self.names.scenario.changes[id.idx()];
         let is_due = change.at > Ticks(0) && self.now == Tick(0) + change.at;
         let mut reasons = Vec::from_iter(is_due.then(|| "its date has come".to_owned()));
+
         // A prerequisite that was met long ago explains nothing about today.
         let is_recent =
             |(_, began): &(ChangeId, Tick)| self.now.since(*began) <= change.wait.max(Ticks(1));
@@ -90,6 +93,7 @@ impl Scene<'_> {
                 words::length(clock, self.now.since(began))
             )
         }));
+
         reasons.extend(
             change
                 .every
@@ -100,8 +104,8 @@ impl Scene<'_> {
         reasons
     }
 
-    /// The entry of `when` that holds, with the values that were read. Events do not name the
-    /// entry, so where several fit, only the values are told.
+    /// Describes the entry of a change's `when` that holds today, with the values that were read.
+    /// Events do not name the entry, so only the values are reported unless exactly one entry fits.
     fn conditions_met(&self, id: ChangeId) -> Vec<String> {
         let mut readings = Vec::new();
         let mut answers = None;
@@ -116,19 +120,22 @@ impl Scene<'_> {
                 _ => {}
             }
         }
+
         let entries = self.names.scenario.changes[id.idx()].when.iter();
         let mut fitting: Vec<Vec<String>> =
             entries.filter_map(|entry| self.entry_met(entry, &readings, answers)).collect();
         if fitting.len() == 1 {
             return fitting.remove(0);
         }
+
         let values = readings.iter().map(|(indicator, value)| describe_reading(*indicator, *value));
         values
             .chain(answers.map(|(unhappy, answered)| describe_answers(unhappy, answered)))
             .collect()
     }
 
-    /// `None` unless these readings and answers are those of this entry, and meet it.
+    /// Describes how the readings and survey answers meet an entry of `when`; `None` if they belong
+    /// to another entry or do not meet this one.
     fn entry_met(
         &self,
         entry: &Conditions,
@@ -151,6 +158,7 @@ impl Scene<'_> {
         if parts.len() != readings.len() {
             return None;
         }
+
         if let Some(survey) = entry.unhappy {
             let (unhappy, answered) = answers.filter(|&(unhappy, answered)| {
                 is_survey_condition_met(survey, unhappy, answered)

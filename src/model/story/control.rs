@@ -11,10 +11,11 @@ use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::{self, capital, is_plural};
 use folkmoot_base::units::{BodyId, PartyId};
 
-/// Most parties of one group that are called by name.
+/// The most members of one group that a sentence calls by name.
 const MAX_NAMED_MEMBERS: usize = 3;
 
-/// Who can carry it and who can stop it, or why that cannot be said: whole sentences on one line.
+/// Says who can pass a decision under this procedure and who can stop it, or why that is unknown,
+/// in whole sentences on one line.
 pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
     let route = &scenario.kinds[procedure.kind.idx()].route;
     let mut rules = procedure
@@ -30,8 +31,10 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
         });
     let caveat = " That holds only for the holdings of the first run, if everybody votes and no votes are bought or borrowed.";
     let market = if is_for_sale { caveat } else { "" };
+
     let has_panel = procedure.control.as_ref().is_ok_and(|control| control.has_panel);
     let luck = if has_panel { " Fewer may be enough if they are the ones drawn." } else { "" };
+
     let lapsing: Vec<String> =
         procedure.bypassed.iter().map(|stage| scenario.called(&route[stage.idx()].name)).collect();
     let silence = if procedure.control.is_ok() && !lapsing.is_empty() {
@@ -42,6 +45,7 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
     } else {
         String::new()
     };
+
     who_stands_aside(scenario, procedure)
         + &told(scenario, &procedure.control)
         + &silence
@@ -74,11 +78,12 @@ fn describe_referral(scenario: &Scenario, procedure: &Procedure) -> String {
     )
 }
 
-/// Who has no say on the way: sentences that each end in a space.
+/// Says who is recused from a procedure, in sentences that each end in a space.
 fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
     if matches!(procedure.control, Err(ABOVE_LIMIT | NO_MEMBERS)) {
         return String::new();
     }
+
     let absent = match procedure.motion {
         None => procedure.proposer.map(|party| {
             format!("Suppose that {} asks, and so must stand aside. ", member_name(scenario, party))
@@ -95,6 +100,7 @@ fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
             member_name(scenario, party)
         )),
     };
+
     let groups: Vec<_> = procedure
         .recused
         .iter()
@@ -110,8 +116,8 @@ fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
     absent.into_iter().chain(recused).collect()
 }
 
-/// The limits, the wallet and the reserve that bound what a coalition can take, a sentence for
-/// each.
+/// Describes the limits, the wallet and the reserve that bound what a coalition can take, in one
+/// sentence each.
 pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String> {
     let source = &scenario.sources[procedure.source.idx()];
     let money = |amount| exact_money(&scenario.currency, amount);
@@ -125,6 +131,7 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
         SpendingControl::Wallet(id) => format!("the wallet of {}", body(id)),
         SpendingControl::Reserve => "the reserve".to_owned(),
     };
+
     let largest = procedure.largest_payment;
     let mut found = Vec::from_iter(largest.map(|(most, by)| {
         format!("No request above {} can be paid: that is {}.", money(most), called(by))
@@ -134,6 +141,7 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
     {
         return found;
     }
+
     let approvers = scenario.possible_approvers(source, procedure.band.cost());
     let bodies = (0..scenario.bodies.len())
         .map(BodyId::at)
@@ -152,6 +160,7 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
                 capital(&format!("{} allows {}{when}.", called(control), list(&amounts)))
             }));
     }
+
     if let Some((id, wallet)) =
         scenario.wallet_of(source).and_then(|id| Some((id, scenario.bodies[id.idx()].wallet?)))
     {
@@ -178,11 +187,12 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
         let can = if scenario.kinds[source.kind.idx()].uses_reserve { "can" } else { "cannot" };
         found.push(format!("The reserve of {} {can} be spent this way.", money(reserve)));
     }
+
     found
 }
 
-/// Who can have a member dismissed where no motion is needed; `None` where one is, or nobody is
-/// dismissed.
+/// Says who can have a member dismissed without a motion; `None` if a motion is needed, or nobody
+/// is ever dismissed.
 pub fn dismissal_without_motion(scenario: &Scenario) -> Option<String> {
     let sanctions = scenario
         .organisation
@@ -197,7 +207,7 @@ pub fn dismissal_without_motion(scenario: &Scenario) -> Option<String> {
     ))
 }
 
-/// The same of one game.
+/// Says who can pass and who can stop a decision in one voting game, or why that is unknown.
 pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> String {
     match control {
         Ok(control)
@@ -256,6 +266,7 @@ fn who_can(scenario: &Scenario, control: &Control, can: &Coalitions, verb: &str)
             joined(&describe_coalition(scenario, control, &can.parties, true), "or")
         )
     };
+
     // Of a group it is news only if it is not everybody, and none of its members can do it alone.
     let groups_of = |parties: &[PartyId], group: usize| {
         parties.iter().filter(|party| scenario.group_of(**party) == group).count()
@@ -270,6 +281,7 @@ fn who_can(scenario: &Scenario, control: &Control, can: &Coalitions, verb: &str)
         .filter(is_news)
         .map(|group| format!("the {}", scenario.people(*group)))
         .collect();
+
     if groups.is_empty() {
         capital(&sentence)
     } else {
@@ -281,9 +293,10 @@ fn who_can(scenario: &Scenario, control: &Control, can: &Coalitions, verb: &str)
     }
 }
 
-/// Some parties, body by body where it is all the same who of a body they are, else group by group.
+/// Describes a set of members in phrases such as `three of the five in the board`. It goes by body
+/// where a body's members are interchangeable, and otherwise by group.
 ///
-/// * `singly`: whether each is meant by itself.
+/// * `singly`: whether each member is meant alone, rather than all together.
 fn describe_coalition(
     scenario: &Scenario,
     control: &Control,
@@ -303,6 +316,7 @@ fn describe_coalition(
                 .map_or_else(|| scenario.called(&body.name), |group| scenario.people(group.idx()));
             (called, &sitting[..], body.members(&scenario.groups), false)
         });
+
     let groups = control
         .game
         .parties()
@@ -311,6 +325,7 @@ fn describe_coalition(
             let group = scenario.group_of(sitting[0]);
             (scenario.people(group), sitting, scenario.groups[group].count, true)
         });
+
     let mut left = parties.to_vec();
     let mut parts = Vec::new();
     for (called, sitting, members, is_group) in bodies.chain(groups) {
@@ -322,6 +337,7 @@ fn describe_coalition(
         if own.is_empty() || !is_any && !is_group {
             continue;
         }
+
         let called = text::name(&called);
         let whom = match (is_plural(&called), sitting.len() < members as usize) {
             (true, false) => called.clone(),
@@ -339,6 +355,7 @@ fn describe_coalition(
         let are_largest =
             rest.len() == sitting.len() && !has_elected && control.game.outweigh(&own, &outside);
         let any = if singly && own.len() > 1 { "any one of " } else { "" };
+
         match own.len() {
             _ if is_any && singly => parts.push(format!("any one of the {n} {whom}")),
             2 if is_all => parts.push(format!("both {whom}")),
@@ -363,7 +380,7 @@ fn describe_coalition(
     parts
 }
 
-/// A party; one that has no name of its own is called after its group.
+/// Returns a member's name for a sentence. A member without a name is called after its group.
 fn member_name(scenario: &Scenario, party: PartyId) -> String {
     let own = Names::of(scenario).party(party);
     let group = scenario.group_of(party);
@@ -376,7 +393,7 @@ fn member_name(scenario: &Scenario, party: PartyId) -> String {
     }
 }
 
-/// Whether only a number tells it from the others of its group.
+/// Returns whether a member has no name, but only a number within its group.
 fn is_unnamed_member(scenario: &Scenario, party: PartyId) -> bool {
     let group = &scenario.groups[scenario.group_of(party)];
     group.count > 1

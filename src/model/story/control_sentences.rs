@@ -11,7 +11,8 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::units::{Money, ProposalId};
 
 impl Scene<'_> {
-    /// `to dismiss staff 3`; `None` for a proposal that is no motion.
+    /// Returns what a motion seeks, such as `to dismiss staff 3`; `None` for a proposal that is no
+    /// motion.
     pub(super) fn motion_aim(&self, p: ProposalId) -> Option<String> {
         self.world.proposals().subject()[p.idx()].map(|subject| match subject {
             Subject::Dismissal(party) => format!("to dismiss {}", self.names.party(party)),
@@ -35,8 +36,8 @@ impl Scene<'_> {
         })
     }
 
-    /// What no member knows for certain: whether the accused is guilty, or what merit a fully
-    /// informed member sees in a change.
+    /// States the truth about a motion, which no member knows for certain: whether the accused is
+    /// guilty, or what merit a fully informed member sees in a change.
     pub(super) fn motion_merit(&self, motion: ProposalId) -> String {
         match (accused(self.world, motion), self.world.proposals().merit()[motion.idx()]) {
             (None, merit) => format!(
@@ -56,13 +57,14 @@ impl Scene<'_> {
         }
     }
 
-    /// Why a proposal is void.
+    /// Explains why a proposal became void in this tick.
     pub(super) fn void_reason(&self, p: ProposalId) -> String {
         if let Some(party) =
             accused(self.world, p).filter(|party| !self.world.parties().active()[party.idx()])
         {
             return format!("{} is no longer a member", self.names.party(party));
         }
+
         let is_over = |party| {
             [Event::Cleared(party), Event::Reinstated(party)]
                 .iter()
@@ -80,9 +82,11 @@ impl Scene<'_> {
             }
             _ => {}
         }
+
         if self.has_cell_closed(p) {
             return "its cell has closed".to_owned();
         }
+
         let is_motion = self.world.proposals().subject()[p.idx()].is_some();
         let rule = &self.world.rules().kinds[self.world.kind_of(p).idx()].admission;
         match (rule.bars_thieves && !is_motion, rule.holding) {
@@ -94,7 +98,8 @@ impl Scene<'_> {
         .to_owned()
     }
 
-    /// Returns `: REASON` if the same weighs most on all these members, and else nothing.
+    /// Returns `: REASON` if all members of the moment have the same main grievance, and otherwise
+    /// an empty string.
     pub(super) fn shared_grievance(&self, moment: &Moment) -> String {
         let reasons = moment.parties.iter().map(|party| self.world.main_grievance(*party));
         match distinct(reasons)[..] {
@@ -103,7 +108,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Why instalments are cancelled, unless the discovery before it says so, and what that frees.
+    /// Describes the cancellation of a proposal's instalments and the money that it frees. The
+    /// cause is left out if it is a discovered theft, which has its own sentence.
     pub(super) fn describe_cancellation(&self, p: ProposalId) -> String {
         // A closure cancels the instalments and the work, in two events.
         let freed = self.world.events().iter().filter_map(|event| match *event {
@@ -141,7 +147,7 @@ impl Scene<'_> {
         )
     }
 
-    /// Which control keeps a proposal from being paid, and by which of its limits.
+    /// Says which spending control keeps a proposal from being paid, and by which of its limits.
     pub(super) fn describe_excess(&self, p: ProposalId, control: SpendingControl) -> String {
         let scenario = self.world.rules();
         let name = self.names.spending_control(control);
@@ -152,6 +158,7 @@ impl Scene<'_> {
                 scenario.limit_of(control)
             }
         };
+
         let whose = if limit.is_some_and(|limit| limit.per_member.is_some()) {
             " for its proposer"
         } else {
@@ -160,6 +167,7 @@ impl Scene<'_> {
         let when = limit
             .and_then(|limit| limit.within)
             .map_or("in this period".to_owned(), |time| format!("after the last {time}"));
+
         match limit
             .and_then(|limit| limit.request)
             .filter(|largest| self.world.proposals().cost()[p.idx()] > *largest)
@@ -180,7 +188,7 @@ impl Scene<'_> {
     }
 }
 
-/// Why a case is opened against these members.
+/// Says why a case is opened against the members named in `who`.
 pub(super) fn describe_charge(who: &str, cause: Cause) -> String {
     match cause {
         Cause::Discovery => format!("a case is opened against {who}, who proposed it"),

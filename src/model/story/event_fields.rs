@@ -10,8 +10,8 @@ use folkmoot_base::rules::choice::{Mark, WHOLE};
 use folkmoot_base::units::{ChangeId, Money, ProposalId, Tick};
 use serde_json::{Map, Value, json};
 
-/// One object: `day`, `tick`, `event`; `proposal`, `party` and a motion's `subject` where there are
-/// any; then what the event has besides.
+/// Returns an event as a JSON object: `day`, `tick` and `event`; `proposal`, `party` and a motion's
+/// `subject` where they apply; and the event's own fields.
 pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     let clock = names.scenario.clock;
     let mut object = Map::new();
@@ -19,12 +19,14 @@ pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     put("tick", json!(now.0));
     put("day", json!(clock.days(now.since(Tick(0)))));
     put("event", json!(name(event)));
+
     if let Some(proposal) = event_grouping::proposal(event) {
         put("proposal", json!(names.proposal(world, proposal)));
     }
     if let Some(party) = event_grouping::party(event) {
         put("party", json!(names.party(party)));
     }
+
     for (key, value) in extra_fields(names, world, event) {
         put(key, value);
     }
@@ -36,10 +38,11 @@ pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     if let Event::Voided(proposal) = *event {
         put("because", json!(Scene { names, world, now }.void_reason(proposal)));
     }
+
     Value::Object(object)
 }
 
-/// The name of an event, as metrics and columns are written.
+/// Returns the name of an event's variant in snake case, like the names of metrics and columns.
 pub fn name(event: &Event) -> String {
     json!(event)
         .as_object()
@@ -47,11 +50,12 @@ pub fn name(event: &Event) -> String {
         .expect("every event has parts")
 }
 
-/// The fields of events in which members come, move, speak or learn.
+/// Returns the JSON fields of events in which members join, move, speak or learn.
 fn member_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
     let course = |group, fee: Money| {
         vec![("group", json!(names.group(group))), ("money", json!(fee.major()))]
     };
+
     match *event {
         Event::Spoke(_, _, speech) => vec![("speech", json!(speech))],
         Event::Persuaded(_, _, is_in_favour) => vec![("in_favour", json!(is_in_favour))],
@@ -85,6 +89,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
     let scenario = names.scenario;
     let money = |amount: Money| json!(amount.major());
     let changed = |change: ChangeId| ("change", json!(scenario.changes[change.idx()].name));
+
     match *event {
         Event::KeptBack(source) => vec![("source", json!(scenario.sources[source.idx()].name))],
         Event::Submitted(p) => submission_fields(names, world, p),
@@ -262,7 +267,8 @@ fn only_amount(event: &Event) -> Option<Money> {
     }
 }
 
-/// What a motion is about: `motion`, the `party` whom it is against and, for a removal, the `body`.
+/// Returns what a motion is about, as a JSON object: its kind in `motion`, and the `party`, `body`
+/// or `change` concerned.
 fn subject_field(names: &Names, subject: Subject) -> Value {
     match subject {
         Subject::Dismissal(party) => json!({ "motion": "dismissal", "party": names.party(party) }),
@@ -307,7 +313,8 @@ fn submission_fields(
     ]
 }
 
-/// What stood behind each side when a stage ended; nothing where nobody was asked.
+/// Returns the JSON fields for the votes on each side when a stage ended; none if the electorate
+/// was empty.
 fn tally_fields(closing: &Closing, per_vote: f64) -> Vec<(&'static str, Value)> {
     let Closing { count, objections, electorate, .. } = closing;
     let sides = [
@@ -333,7 +340,7 @@ fn ballot_mark_field(mark: Mark) -> (&'static str, Value) {
     (key, json!(mark.number()))
 }
 
-/// The word for how a proposal left its route.
+/// Returns the word for a proposal's outcome in machine-readable output.
 pub fn outcome_word(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Executed => "executed",

@@ -1,11 +1,12 @@
 //! Groups a day's events by proposal, and merges the same action by several members.
 //!
 //! ```text
-//!   Read(a, p) Read(b, p) Objected(a, p) Read(c, q)   ->   p: [Read by a, b] [Objected a]   q: [Read by c]
+//!   Read(a, p) Read(b, p) Objected(a, p) Read(c, q)
+//!   ->   p: [Read by a, b] [Objected a]   q: [Read by c]
 //! ```
 //!
-//! Nothing is gathered across the opening or the end of a stage, so that a strand is told in the
-//! order in which it happened.
+//! Each group is called a strand. Events are never merged across the opening or the end of a stage,
+//! so that a strand is narrated in the order in which it happened.
 
 use super::stage_tally::{Tallies, Tally};
 use crate::event::Event;
@@ -13,30 +14,31 @@ use crate::world::Closing;
 use folkmoot_base::units::{PartyId, ProposalId, Tick};
 use std::collections::BTreeMap;
 
-/// Something that happened, and who did the same.
+/// One event, or several merged events that differ only in the member concerned.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Moment {
-    /// The first of the like events.
+    /// The first of the merged events.
     pub event: Event,
-    /// Who they are about, in order; empty for events that are about no party.
+    /// The members whom the events concern, in order; empty if they concern no member.
     pub parties: Vec<PartyId>,
-    /// How many there were.
+    /// The number of merged events.
     pub times: u32,
-    /// What had happened in the stage by then; empty for events that are about no proposal.
+    /// The tally of the proposal's stage as of the first event; empty if the event concerns no
+    /// proposal.
     pub tally: Tally,
 }
 
 /// What happened to one proposal in a day, or to the organisation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventGroup {
-    /// The proposal; `None` for what is about none.
+    /// The proposal that the events concern; `None` for the group of all other events.
     pub about: Option<ProposalId>,
-    /// In order.
+    /// The events in the order in which they happened, with like events merged.
     pub moments: Vec<Moment>,
 }
 
-/// The strands of a day, in the order in which they begin. The tallies take in the events, and what
-/// stages came to that ended.
+/// Groups the events of a tick by proposal, in the order of each group's first event. It also
+/// updates `tallies` from the events and from the `closings` of stages.
 pub fn strands(
     now: Tick,
     events: &[Event],
@@ -46,7 +48,7 @@ pub fn strands(
     strands_by(now, events, closings, tallies, proposal)
 }
 
-/// As [`strands`], with each event in the strand that `strand_of` names.
+/// Groups events like [`strands`], but `strand_of` decides which proposal an event belongs to.
 pub(super) fn strands_by(
     now: Tick,
     events: &[Event],
@@ -69,7 +71,8 @@ pub(super) fn strands_by(
     strands
 }
 
-/// Puts an event with the like ones since a stage last opened or ended.
+/// Merges an event into a like moment since a stage last opened or ended, or else appends a new
+/// moment.
 fn add_to_group(moments: &mut Vec<Moment>, event: &Event, tally: Tally) {
     let recent = moments
         .iter_mut()
@@ -89,12 +92,12 @@ fn add_to_group(moments: &mut Vec<Moment>, event: &Event, tally: Tally) {
     }
 }
 
-/// Whether a stage opens or ends.
+/// Returns whether an event opens or ends a stage.
 fn is_boundary(event: &Event) -> bool {
     matches!(event, Event::StageOpened(..) | Event::StageEnded(..))
 }
 
-/// Whether two events differ only in who they are about.
+/// Returns whether two events can be merged, because they differ only in whom they concern.
 fn differ_only_in_member(a: &Event, b: &Event) -> bool {
     match (a, b) {
         (Event::KeptBack(a), Event::KeptBack(b)) => a == b,
@@ -139,12 +142,12 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
     }
 }
 
-/// The proposal that an event is about.
+/// Returns the proposal that an event is about, if any.
 pub fn proposal(event: &Event) -> Option<ProposalId> {
     member_and_proposal(event).1
 }
 
-/// The party that does something, or to whom it is done.
+/// Returns the member who acts in an event, or to whom it happens, if any.
 pub fn party(event: &Event) -> Option<PartyId> {
     member_and_proposal(event).0
 }

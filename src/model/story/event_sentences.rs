@@ -21,7 +21,7 @@ use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 
 impl Scene<'_> {
-    /// A sentence about what happened.
+    /// Returns the sentence that narrates a moment, without its full stop.
     #[expect(
         clippy::too_many_lines,
         reason = "one arm for each event, so that the compiler finds a missing one"
@@ -33,6 +33,7 @@ impl Scene<'_> {
         let each = if moment.parties.len() == 1 { "" } else { " each" };
         let money = |amount| self.names.fmt_money(amount);
         let day = |tick| format!("day {}", words::day(self.names.scenario.clock, Tick(tick)));
+
         match moment.event {
             Event::KeptBack(source) => self.describe_unsubmitted(source, moment.times),
             Event::Submitted(p) => self.describe_submission(p),
@@ -325,7 +326,7 @@ impl Scene<'_> {
         }
     }
 
-    /// `the bloc sciences`.
+    /// Names the blocs of a moment's members: `the bloc sciences`.
     fn bloc_names(&self, moment: &Moment) -> String {
         let names = distinct(moment.parties.iter().filter_map(|party| self.names.bloc(*party)));
         format!("the bloc{} {}", if names.len() == 1 { "" } else { "s" }, list(&names))
@@ -421,7 +422,7 @@ impl Scene<'_> {
         }
     }
 
-    /// Why an objection is struck that nobody was asked to judge.
+    /// Explains why an objection was dismissed without going before a judge.
     fn dismissal_reason(&self, p: ProposalId, tally: &Tally) -> &'static str {
         let is_tested =
             |stage: StageId| !self.names.stage(self.world, p, stage).mechanism.tests().is_empty();
@@ -432,16 +433,18 @@ impl Scene<'_> {
         }
     }
 
-    /// Who turned a stage, where a part of the body did.
+    /// Returns a clause that names the members and groups who were decisive in a stage; empty if
+    /// there were none.
     fn pivotal_note(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
         let mut who = self.names.parties(&tally.decisive);
         if who.len() > 4 {
             who = vec![count(u32::try_from(who.len()).unwrap_or(u32::MAX)) + " members"];
         }
-        // A group of whom one alone turned it says nothing new.
+
+        // A group is not worth naming if one of its members was decisive alone.
         let group_of = |party: &PartyId| self.world.parties().group()[party.idx()];
         let new = |group: &&GroupId| !tally.decisive.iter().any(|party| group_of(party) == **group);
-        // That nothing is decided without anybody goes without saying.
+        // A group that makes up the whole body is trivially decisive.
         let is_part =
             self.names.decider(self.world, p, stage).is_some_and(|body| body.groups.len() > 1);
         who.extend(
@@ -455,6 +458,7 @@ impl Scene<'_> {
         if tally.adversary {
             who.push("the adversary's insiders".to_owned());
         }
+
         if who.is_empty() {
             return String::new();
         }

@@ -5,7 +5,8 @@ use crate::scenario::{DayOfYear, Limit, PerCalendar, Period, Scenario};
 use folkmoot_base::format;
 use folkmoot_base::units::{BodyId, Money};
 
-/// `€20 000 in each calendar quarter`; `None` for a limit on single proposals only.
+/// Describes the totals that a limit allows in a period: `€20 000 in each calendar quarter`. `None`
+/// for a limit on single proposals only.
 pub(super) fn totals(limit: Limit, money: &dyn Fn(Money) -> String) -> Option<String> {
     let period = period(limit.period()?);
     Some(match (limit.amount, limit.per_member) {

@@ -16,7 +16,8 @@ pub(super) fn describe_agenda_item(body: &str, n_with_voting_power: u32) -> Stri
     format!("{body} considers it, {some} of those present may take part")
 }
 
-/// What became of objections.
+/// Says whether the objections of `who` are upheld or dismissed, and by how many judges or for
+/// which reason.
 pub(super) fn describe_ruling(
     who: &str,
     objections: usize,

@@ -6,7 +6,7 @@ use super::words::{self, counted};
 use crate::event::{Ballot, Event, Reason, Speech};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
 
-/// What a party did in a run.
+/// Running totals of one member's actions in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Deeds {
     n_proposals_read: u32,
@@ -17,12 +17,12 @@ pub(crate) struct Deeds {
     n_pivotal_stages: u32,
     exit_payout: Money,
     has_left: bool,
-    /// Who it has become in another cell.
+    /// The member's new identity after moving to another cell.
     moved_to: Option<PartyId>,
 }
 
 impl Deeds {
-    /// Takes in the events of a tick.
+    /// Adds the member's actions among the events of a tick to the totals.
     pub(crate) fn take_in(&mut self, party: PartyId, events: &[Event]) {
         for event in
             events.iter().filter(|event| super::event_grouping::party(event) == Some(party))
@@ -46,7 +46,7 @@ impl Deeds {
         }
     }
 
-    /// What they come to, in sentences.
+    /// Summarises the member's whole run in sentences.
     pub(crate) fn in_all(&self, scene: &Scene, party: PartyId, cases: &CaseLog) -> Vec<String> {
         let parties = scene.world.parties();
         let Deeds {
@@ -59,6 +59,7 @@ impl Deeds {
             exit_payout,
             ..
         } = *self;
+
         let name = scene.names.party(party);
         let there = match self.moved_to {
             Some(to) => format!("has become {}", scene.names.party(to)),
@@ -66,6 +67,7 @@ impl Deeds {
             None if self.has_left => "has left".to_owned(),
             None => return vec![format!("{name} never joined.")],
         };
+
         let n_struck = if n_struck > 0 {
             format!(" ({} dismissed)", words::count(n_struck))
         } else {
@@ -79,6 +81,7 @@ impl Deeds {
             words::times(n_objections),
             counted(n_pivotal_stages, "stage"),
         )];
+
         let brought = scene
             .world
             .proposals()
@@ -91,6 +94,7 @@ impl Deeds {
         lines.push(format!(
             "It submitted {brought}; it {there}, with a satisfaction of {satisfaction:.2}."
         ));
+
         lines.extend(super::summary::of_cases(cases, Some(party)));
         if let Some(row) = scene.world.treasury().funders().iter().find(|row| row.party == party) {
             let [pledged, paid, back] =
@@ -101,12 +105,14 @@ impl Deeds {
     }
 }
 
-/// What a party does in a tick. Its own proposals have lines of their own.
+/// Narrates a member's actions in one tick, in at most one line. The member's own proposals are
+/// narrated elsewhere.
 pub(crate) fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
     let own = || events.iter().filter(|event| super::event_grouping::party(event) == Some(party));
     let on = |wanted: &dyn Fn(&Event) -> bool| -> Vec<ProposalId> {
         own().filter(|event| wanted(event)).filter_map(super::event_grouping::proposal).collect()
     };
+
     let mut said: Vec<String> = Vec::new();
     let mut say = |verb: &str, proposals: Vec<ProposalId>| {
         if !proposals.is_empty() {
@@ -115,6 +121,7 @@ pub(crate) fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<Stri
             said.push(format!("{verb} {}", words::list(&names)));
         }
     };
+
     say("reads", on(&|event| matches!(event, Event::Read(..))));
     let verbs = [
         (Ballot::Yes, "is for"),
@@ -125,6 +132,7 @@ pub(crate) fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<Stri
     for (choice, verb) in verbs {
         say(verb, on(&|event| matches!(event, Event::Voted(_, _, cast) if *cast == choice)));
     }
+
     said.extend(events.iter().filter_map(|event| match *event {
         Event::Joined(newcomer) if newcomer == party => Some("joins".to_owned()),
         Event::Transferred(from, to) if from == party => {
@@ -136,16 +144,18 @@ pub(crate) fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<Stri
         _ => None,
     }));
     own().for_each(|event| add_action(scene, event, &mut said));
+
     let name = scene.names.party(party);
     if said.is_empty() { Vec::new() } else { vec![format!("{name} {}.", said.join("; "))] }
 }
 
-/// Adds what the party of an event does in it.
+/// Appends a phrase for the member's action in an event to `said`.
 fn add_action(scene: &Scene, event: &Event, said: &mut Vec<String>) {
     let about = super::event_grouping::proposal(event)
         .map(|p| scene.names.proposal(scene.world, p))
         .unwrap_or_default();
     let money = |amount| scene.names.fmt_money(amount);
+
     match *event {
         Event::Objected(_, _, ground) => {
             said.push(format!("objects to {about} ({})", words::ground(ground)))
@@ -205,7 +215,7 @@ fn add_action(scene: &Scene, event: &Event, said: &mut Vec<String>) {
         Event::PaidBack(_, _, amount) => {
             said.push(format!("is paid {} for what it staked on {about}", money(amount)))
         }
-        // What it read and voted is told above.
+        // Reading and voting are reported by `lines`.
         _ => {}
     }
 }

@@ -47,7 +47,7 @@ impl Minutes {
         entries.into_iter().map(|(change, line)| (change, visible(&line).into_owned())).collect()
     }
 
-    /// When each change began, and how the membership developed.
+    /// Summarises the run: when each change began, and how the membership developed.
     pub(crate) fn in_all(&self, scene: &Scene) -> Vec<String> {
         let scenario = scene.names.scenario;
         let mut begun = Vec::new();
@@ -72,8 +72,10 @@ impl Minutes {
                     .push((ticks[0], format!("{} {n} times from day {}", change.name, days[0]))),
             }
         }
+
         begun.sort_by_key(|(first, _)| *first);
         let begun: Vec<String> = begun.into_iter().map(|(_, text)| text).collect();
+
         let n_now = u32::try_from(
             scene.world.parties().active().iter().filter(|is_active| **is_active).count(),
         );
@@ -86,6 +88,7 @@ impl Minutes {
         let [first, joined, left, last] =
             [n_first, self.n_joined, self.n_left, n_now.unwrap_or(u32::MAX)]
                 .map(folkmoot_base::format::count);
+
         let changes = Prose::default()
             .and_if(!begun.is_empty(), format!("changes that began: {}", begun.join("; ")))
             .and_if(!never.is_empty(), format!("changes that never began: {}", never.join(", ")));
@@ -131,6 +134,7 @@ impl Minutes {
             }
             _ => return None,
         };
+
         Some((change, vec![line + "."]))
     }
 
@@ -143,6 +147,7 @@ impl Minutes {
         if self.returning.extract_if(.., |other| *other == id).count() > 0 {
             return vec![format!("Change {} returns for good, as confirmed.", change.name)];
         }
+
         let again = if is_first { "" } else { " again" };
         let until = change.lasts.map_or_else(String::new, |lasts| {
             format!(", until day {}", words::day(scenario.clock, scene.now + lasts))
@@ -161,6 +166,7 @@ impl Minutes {
                 .and_any(jumps)
                 .text(),
         ];
+
         if let [Some(old), Some(new)] =
             [false, true].map(|is_in| scenario.version_under(in_force.with(id, is_in)))
             && is_first
@@ -183,7 +189,7 @@ impl Minutes {
         self.beginnings.iter().find(|(id, _)| *id == change).map(|(_, tick)| *tick)
     }
 
-    /// The gates that hold today, after a colon; empty for none.
+    /// Returns the reasons why a change is triggered today, after a colon; empty if there are none.
     fn reasons(&self, scene: &Scene, id: ChangeId) -> String {
         let after = scene.names.scenario.changes[id.idx()].after.iter();
         let last = after
@@ -193,7 +199,8 @@ impl Minutes {
         if reasons.is_empty() { String::new() } else { format!(": {}", reasons.join("; ")) }
     }
 
-    /// Arrivals, splits, closures, departures in the morning and losses, like with like.
+    /// Records the day's changes of membership, and returns sentences on arrivals, splits,
+    /// closures, losses and departures at the start of the tick. Like events share a sentence.
     fn record_movements(&mut self, scene: &Scene, events: &[Event]) -> Vec<String> {
         let scenario = scene.names.scenario;
         for event in events {
@@ -208,6 +215,7 @@ impl Minutes {
                 self.n_left += 1;
             }
         }
+
         let movements: Vec<Event> = events.iter().copied().filter(is_movement).collect();
         let are_alike = |one: &Event, other: &Event| match (*one, *other) {
             (Event::Joined(a), Event::Joined(b))
@@ -219,6 +227,7 @@ impl Minutes {
             }
             _ => false,
         };
+
         let mut sentences: Vec<String> = Vec::new();
         for alike in movements.chunk_by(are_alike) {
             let parties: Vec<PartyId> = alike.iter().filter_map(super::party_of).collect();
@@ -234,12 +243,14 @@ impl Minutes {
                 || text.starts_with("cell ");
             sentences.push(if sentences.is_empty() && is_ours { capital(&text) } else { text });
         }
+
         // A group that has gone gets no successors.
         self.vacancies.retain(|(_, due)| *due >= scene.now);
         sentences
     }
 
-    /// Whom so many newcomers to this one's group replace, after a comma; empty for nobody.
+    /// Fills up to `n_joining` vacancies in the group of `newcomer`, and returns a clause that
+    /// names the members replaced; empty if there are none.
     fn fill_vacancies(&mut self, scene: &Scene, newcomer: PartyId, n_joining: usize) -> String {
         let is_due = |(party, due): &mut (PartyId, Tick)| {
             *due <= scene.now && scene.group_of(*party) == scene.group_of(newcomer)
@@ -255,7 +266,7 @@ impl Minutes {
     }
 }
 
-/// Returns whether the minutes tell an event, so that no other line does.
+/// Returns whether the minutes report an event, in which case no other line should.
 pub(super) fn is_minuted(event: &Event) -> bool {
     is_movement(event)
         || matches!(

@@ -1,10 +1,24 @@
-//! Narrates a run: pure functions from events and read-only columns to text, for people and for
-//! programs.
+//! Puts runs and rules into words, for people and for programs.
 //!
 //! ```text
-//!   events of a tick --> strands (by proposal, like with like) --> sentences --> lines of a day
-//!                  \--> tallies (what happened in a stage)   -----^        \--> facts (JSON)
+//!   events of a tick --> strands (by proposal) --> sentences --> lines of a day
+//!                   |--> tallies (by stage) ------^
+//!                   \--> facts (JSON)
 //! ```
+//!
+//! Start with `narrator`, which must be given every tick of a run in order. `event_grouping` sorts
+//! a tick's events into *strands*, one for each proposal, and merges the same action by several
+//! members into a *moment*. `event_sentences` words each moment, helped by the other `*_sentences`
+//! files and `stage_outcome`. They read a *scene*: the names, the world and the tick.
+//! `event_fields` gives the same events as JSON, and `summary` ends the story.
+//!
+//! Four files remember earlier ticks: `stage_tally` (ballots and objections), `case_log`
+//! (sanctions), `minutes` (changes and membership) and `member_actions` (one member's totals).
+//!
+//! The rest describes a scenario rather than a run. `constitution` writes the full text of the
+//! rules, `authority` builds the table of who decides what, `control` says who can pass or stop a
+//! decision, and `attack_plan` describes the adversary. `words` and `names` hold the shared
+//! vocabulary.
 //!
 //! Unlike agents, a story knows whether a proposal serves the purpose. Narration never changes a
 //! run.

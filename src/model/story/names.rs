@@ -11,31 +11,31 @@ use folkmoot_base::rules::route::Stage;
 use folkmoot_base::text;
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, StageId};
 
-/// The names of a scenario.
+/// Looks up the display names of a scenario's members, groups, bodies and proposals.
 #[derive(Clone)]
 pub struct Names<'s> {
-    /// What the names are of.
+    /// The scenario from which the names are taken.
     pub scenario: &'s Scenario,
 }
 
 impl<'s> Names<'s> {
-    /// The names of this scenario.
+    /// Creates the look-up for a scenario.
     pub fn of(scenario: &'s Scenario) -> Names<'s> {
         Names { scenario }
     }
 
-    /// A party: its own name as it can be shown, or its group's with a number from 1.
+    /// Returns a member's display name: its own name, or its group's name with a number from 1.
     pub fn party(&self, party: PartyId) -> String {
         let group = &self.scenario.groups[self.scenario.group_of(party)];
         text::name(&group.name_of(group.place_of(party)))
     }
 
-    /// Several parties.
+    /// Returns the display names of several members.
     pub fn parties(&self, parties: &[PartyId]) -> Vec<String> {
         parties.iter().map(|party| self.party(*party)).collect()
     }
 
-    /// The party of this name, whole or as it is shown.
+    /// Finds a member by its full name or its display name.
     pub fn find_party(&self, name: &str) -> Option<PartyId> {
         let is_it = |own: String| own == name || text::name(&own) == name;
         let in_group = |group: &Group| {
@@ -51,23 +51,23 @@ impl<'s> Names<'s> {
         format::money(&self.scenario.currency, amount)
     }
 
-    /// A group.
+    /// Returns a group's name as the scenario file has it.
     pub fn group(&self, group: GroupId) -> &'s str {
         &self.scenario.groups[group.idx()].name
     }
 
-    /// The bloc of a party.
+    /// Returns the name of the bloc to which a member belongs, if any.
     pub(super) fn bloc(&self, party: PartyId) -> Option<String> {
         let group = GroupId::at(self.scenario.group_of(party));
         Some(self.scenario.organisation.bloc_of(group)?.name.clone())
     }
 
-    /// A body.
+    /// Returns a body's name as the scenario file has it.
     pub fn body(&self, body: BodyId) -> &'s str {
         &self.scenario.bodies[body.idx()].name
     }
 
-    /// A control on spending.
+    /// Names a limit, a wallet or the reserve: `the limit of cell gardens`.
     pub(super) fn spending_control(&self, control: SpendingControl) -> String {
         match control {
             SpendingControl::Kind(kind) => {
@@ -82,24 +82,25 @@ impl<'s> Names<'s> {
         }
     }
 
-    /// The source of a proposal.
+    /// Returns the source (stream) from which a proposal came.
     pub fn source(&self, world: &World, proposal: ProposalId) -> &'s Source {
         &self.scenario.sources[world.proposals().source()[proposal.idx()].idx()]
     }
 
-    /// A proposal.
+    /// Returns a proposal's display name, such as `gardens-7`.
     pub fn proposal(&self, world: &World, proposal: ProposalId) -> String {
         let arrival = world.proposals().arrival()[proposal.idx()];
         format!("{}-{}", self.source(world, proposal).name, u64::from(arrival) + 1)
     }
 
-    /// A stage of a proposal's route.
+    /// Returns a stage of a proposal's route, under the version of the rules that applies to the
+    /// proposal.
     pub fn stage(&self, world: &World, proposal: ProposalId, stage: StageId) -> &'s Stage {
         let rules = self.scenario.version(world.proposals().version()[proposal.idx()]);
         &rules.kinds[world.kind_of(proposal).idx()].route[stage.idx()]
     }
 
-    /// The body that decides in a stage; `None` where time alone does.
+    /// Returns the body that decides on a proposal in a stage; `None` if the stage only waits.
     pub fn decider(&self, world: &World, proposal: ProposalId, stage: &Stage) -> Option<&'s Body> {
         stage
             .decider

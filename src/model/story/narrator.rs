@@ -14,18 +14,18 @@ use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
 use folkmoot_base::units::{ChangeId, PartyId, ProposalId, Tick};
 
-/// What is told.
+/// The part of a run that a narrator reports.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Focus {
     /// Everything, each stage of a proposal summed up where it ends.
     Everything,
-    /// All about the proposal of this name.
+    /// Every detail of the proposal with this display name.
     Proposal(String),
     /// What a party does, and what becomes of its own proposals.
     Party(PartyId),
 }
 
-/// Listens to a run from its first tick and tells it day by day.
+/// Narrates a run day by day. It must be given every tick, from the first.
 pub struct Narrator<'s> {
     display_names: Names<'s>,
     focus: Focus,
@@ -38,7 +38,7 @@ pub struct Narrator<'s> {
 }
 
 impl<'s> Narrator<'s> {
-    /// A listener for one run of a scenario.
+    /// Creates a narrator for one run of a scenario.
     pub fn new(scenario: &'s Scenario, focus: Focus) -> Narrator<'s> {
         let display_names = Names::of(scenario);
         let (stage_tallies, member_actions, cases, minutes) = Default::default();
@@ -53,8 +53,8 @@ impl<'s> Narrator<'s> {
         }
     }
 
-    /// Takes in a tick and tells it: one line per proposal, party or matter that there is something
-    /// to say about, none on a quiet day.
+    /// Records the events of a tick and narrates them: one line for each proposal, member or matter
+    /// in focus, and none on a quiet day.
     pub fn hear(&mut self, world: &World, events: &[Event]) -> Vec<String> {
         let now = last_tick(world);
         self.select_proposals(world, events);
@@ -63,6 +63,7 @@ impl<'s> Narrator<'s> {
         });
         let scene = Scene { names: &self.display_names, world, now };
         let minutes = self.minutes.record(&scene, events).into_iter();
+
         match self.focus {
             Focus::Everything => {
                 let others =
@@ -106,10 +107,12 @@ impl<'s> Narrator<'s> {
         }
     }
 
-    /// The events of a tick that it tells, for programs. Not to be mixed with [`Narrator::hear`].
+    /// Returns the events of a tick that are in focus, as JSON objects. Use either this method or
+    /// [`Narrator::hear`] for a run, not both.
     pub fn facts(&mut self, world: &World, events: &[Event]) -> Vec<serde_json::Value> {
         self.select_proposals(world, events);
         let now = last_tick(world);
+
         let mut facts = Vec::new();
         for event in events {
             let about = self.cases.record(world, event);
@@ -137,7 +140,7 @@ impl<'s> Narrator<'s> {
         facts
     }
 
-    /// What it comes to at the end, in sentences.
+    /// Returns the closing summary of the run, proposal or member in focus, in sentences.
     pub fn in_all(&self, world: &World) -> Vec<String> {
         let scene = Scene { names: &self.display_names, world, now: last_tick(world) };
         match self.focus {
@@ -156,8 +159,8 @@ impl<'s> Narrator<'s> {
         self.chosen.is_some() && self.cases.origin(proposal) == self.chosen
     }
 
-    /// Returns the change that the chosen motion is about, from its submission to the morning after
-    /// its decision.
+    /// Returns the change that the chosen motion is about, from the motion's submission until the
+    /// tick after its decision.
     fn chosen_change(&self, world: &World, now: Tick) -> Option<ChangeId> {
         let is_current = |motion: &ProposalId| {
             world.proposals().outcome()[motion.idx()].is_none()
@@ -183,12 +186,13 @@ fn concerns(world: &World, proposal: ProposalId, party: PartyId) -> bool {
     world.proposals().proposer()[proposal.idx()] == party || accused(world, proposal) == Some(party)
 }
 
-/// The tick that the world has just been through.
+/// Returns the tick that the world has just completed.
 fn last_tick(world: &World) -> Tick {
     Tick(world.now().0.saturating_sub(1))
 }
 
-/// A strand in brief: what happens inside a stage is summed up by its end.
+/// Narrates a group of events in one brief line, in which the end of a stage sums up what happened
+/// inside the stage.
 fn summarise_event_group(scene: &Scene, strand: &EventGroup) -> Option<String> {
     let text = narrate(scene, strand, DetailLevel::Run)?;
     let named = strand.moments.iter().any(|moment| matches!(moment.event, Event::Submitted(_)));
@@ -214,8 +218,8 @@ fn narrate(scene: &Scene, strand: &EventGroup, story: DetailLevel) -> Option<Str
     (!sentences.is_empty()).then(|| sentences.join("; ") + ".")
 }
 
-/// A line that begins with a word of ours takes a capital; one that begins with a name of the
-/// scenario's stays as it is.
+/// Capitalises a line that begins with one of the narrator's own words. A line that begins with a
+/// name from the scenario stays as it is.
 fn capitalise_line(line: String) -> String {
     let ideas = line.split(' ').nth(1).is_some_and(|word| word.starts_with("idea"));
     let ours = ideas
@@ -232,16 +236,17 @@ fn capitalise_line(line: String) -> String {
     if ours { capital(&line) } else { line }
 }
 
-/// Stories, the shortest first: each tells what those before it do, and more.
+/// How detailed a narrative is, from the briefest. Each level includes the events of the levels
+/// before it.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum DetailLevel {
     Run,
     Proposal,
-    /// One that nobody is told.
+    /// A level that no narrative uses, for events that never get a sentence of their own here.
     Everything,
 }
 
-/// The shortest story with a moment in it.
+/// Returns the briefest level of detail at which a moment is narrated.
 fn min_detail_level(moment: &Moment) -> DetailLevel {
     match moment.event {
         event if is_minuted(&event) => DetailLevel::Everything,
@@ -249,8 +254,8 @@ fn min_detail_level(moment: &Moment) -> DetailLevel {
         Event::Reviewed(_, _, n_opposed, n_reviewers) if 2 * n_opposed <= n_reviewers => {
             DetailLevel::Proposal
         }
-        // What stands without a judge is told by the stage's end, and so is who turned it, and how
-        // many took part.
+        // The end of the stage reports the objections that stand without a judge, who was decisive,
+        // and how many took part.
         Event::Judged(_, _, true, 0) => DetailLevel::Proposal,
         Event::Decisive(..)
         | Event::GroupDecisive(..)

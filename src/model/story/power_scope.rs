@@ -9,7 +9,8 @@ use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{capital, counted, is_plural, name};
 use folkmoot_base::units::KindId;
 
-/// Further holders of other kinds of decision are only counted.
+/// The most holders of power over other kinds of decision that a note names. The remaining kinds
+/// are only counted.
 const MAX_HOLDERS: usize = 3;
 
 /// Returns the sentences that belong beside a scenario's formal power: who holds other kinds of
@@ -19,6 +20,7 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
     let scope = Scope::of(scenario);
     let pays = asks_for_money(scenario);
     let mut notes = Vec::new();
+
     if !scope.other_kinds.is_empty() || scope.amendments_differ {
         let subject = if pays {
             "Voting power is about spending."
@@ -29,12 +31,14 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
         notes.extend(describe_kinds(&scope));
         notes.push(describe_amendments(scenario, &scope));
     }
+
     if let Some([to_amend, to_spend]) = scope.shortcut.filter(|_| pays) {
         let [to_amend, to_spend] = [to_amend, to_spend].map(|n| counted(n as u32, "member"));
         notes.push(format!(
             "It takes {to_spend} to pass most spending, but only {to_amend} to change the rules."
         ));
     }
+
     if scope.is_approximate {
         notes.push(
             "Voting power is approximate here: a part of the rules is no plain vote.".to_owned(),

@@ -17,6 +17,7 @@ impl Scene<'_> {
             let who = if is_attack { format!("the adversary, through {who},") } else { who };
             return format!("{who} brings a motion {aim} ({name}; {})", self.motion_merit(p));
         }
+
         let source = self.names.source(self.world, p);
         let at = p.idx();
         let who = match source.pays {
@@ -25,6 +26,7 @@ impl Scene<'_> {
             }
             _ => self.names.party(table.proposer()[at]),
         };
+
         let what = match source.pays {
             Pays::Work(cell) if source.own_body != source.body => {
                 format!(
@@ -44,6 +46,7 @@ impl Scene<'_> {
             }
             Pays::Nothing => "makes a proposal".to_owned(),
         };
+
         let name = self.names.proposal(self.world, p);
         if table.adversary()[at] {
             let hollow = match table.diverted()[at] {
@@ -58,12 +61,14 @@ impl Scene<'_> {
         format!("{who} {what} ({name}, {})", self.worth(p))
     }
 
-    /// What nobody inside knows: whether its first draft serves the purpose.
+    /// Describes the true worth of a proposal's first draft, which no member knows, as good or
+    /// harmful.
     pub fn worth(&self, p: ProposalId) -> String {
         describe_worth(self.world.proposals().first_worth()[p.idx()])
     }
 
-    /// The same of its latest draft; `None` if no revision has changed that.
+    /// Describes the true worth of a proposal's latest draft; `None` if it reads the same as that
+    /// of the first draft.
     pub(super) fn revised_worth(&self, p: ProposalId) -> Option<String> {
         let table = self.world.proposals();
         Some(describe_worth(table.worth()[p.idx()])).filter(|revised| *revised != self.worth(p))
@@ -80,6 +85,7 @@ impl Scene<'_> {
         if let Some(aim) = self.motion_aim(p) {
             return format!("the motion {aim} is {} {after}", words::motion_outcome(outcome));
         }
+
         match outcome {
             Outcome::Executed => match self.names.source(self.world, p).pays {
                 Pays::Work(_) => format!("it is accepted {after} and waits for its cell"),
@@ -103,7 +109,7 @@ impl Scene<'_> {
         }
     }
 
-    /// Time since it was submitted.
+    /// Describes the time since a proposal was submitted: `after 3 days`.
     pub(super) fn time_since_submission(&self, p: ProposalId) -> String {
         let submitted = self.world.proposals().submitted()[p.idx()];
         after(self.names.scenario.clock, self.now.since(submitted))

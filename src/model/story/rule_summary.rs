@@ -10,8 +10,9 @@ use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::{capital, is_plural, part};
 use folkmoot_base::units::{BodyId, SourceId};
 
-/// Returns the paragraphs of the [constitution](super::constitution) on the kind of decision that moves
-/// most money: its stages in order, the bodies that decide or have limits, and the controls on money.
+/// Returns the paragraphs of the [constitution](super::constitution) on the kind of decision that
+/// moves most money: its stages in order, the bodies that decide or have limits, and the controls
+/// on money.
 pub fn rules(scenario: &Scenario) -> Vec<String> {
     let Some(source) = main_source(scenario) else { return Vec::new() };
     paragraphs_on(scenario, scenario.sources[source.idx()].kind)
@@ -40,8 +41,8 @@ fn main_source(scenario: &Scenario) -> Option<SourceId> {
         .or_else(|| scenario.dearest_source())
 }
 
-/// Who may bring such requests, how many and how soon, in one sentence; `None` where anybody may at
-/// any time.
+/// Says in one sentence who may bring requests of the kind that moves most money, how many and how
+/// soon; `None` if anybody may at any time.
 pub fn admission(scenario: &Scenario) -> Option<String> {
     let rule = &scenario.kinds[scenario.sources[main_source(scenario)?.idx()].kind.idx()].admission;
     let bodies: Vec<String> = rule
@@ -67,7 +68,8 @@ pub fn admission(scenario: &Scenario) -> Option<String> {
         .map(|description| capital(&description) + ".")
 }
 
-/// `the six stakeholders`, `the core team of four`, `three drawn from the 50 members`.
+/// Names a body with its size: `the six stakeholders`, `the core team of four`, `three drawn from
+/// the 50 members`.
 pub fn members(scenario: &Scenario, body: BodyId) -> String {
     let body = &scenario.bodies[body.idx()];
     let n = body.members(&scenario.groups);
@@ -83,7 +85,7 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
     }
 }
 
-/// `the treasurer`, `the six stakeholders`, `the core team of four`.
+/// Names a body of `n` members: `the treasurer`, `the six stakeholders`, `the core team of four`.
 pub(super) fn sized_body(name: &str, n: u32) -> String {
     match n {
         1 => format!("the {name}"),
@@ -92,12 +94,12 @@ pub(super) fn sized_body(name: &str, n: u32) -> String {
     }
 }
 
-/// `1 vote`, `1 200.5 tokens`.
+/// Formats an amount with its unit in the singular or plural: `1 vote`, `1 200.5 tokens`.
 pub(super) fn amount_with_unit(amount: f64, unit: &str) -> String {
     format::with_noun(format::trimmed(amount, 6), unit)
 }
 
-/// What the stage asks of whom, and what it takes to block.
+/// Returns two texts: what a stage asks of whom, and what it takes to block the stage.
 pub(super) fn rule_and_blocking_text(
     scenario: &Scenario,
     stage: &Stage,
@@ -109,7 +111,8 @@ pub(super) fn rule_and_blocking_text(
     })
 }
 
-/// Lets a stage's rule word something, given who decides and on what.
+/// Builds the `Article` of a stage, which holds the names and formatters that its rule needs to
+/// describe itself, and calls `word` with it.
 pub(super) fn with_article<T>(
     scenario: &Scenario,
     stage: &Stage,
@@ -123,6 +126,7 @@ pub(super) fn with_article<T>(
     let meeting = meets.map_or_else(String::new, |meets| {
         format!(" at {}", describe_meeting(scenario, meets, stage.decider))
     });
+
     let article = Article {
         what: "it",
         votes: &|weight| amount_with_unit(weight.0 as f64 / scenario.per_vote(stage), "vote"),
@@ -138,7 +142,7 @@ pub(super) fn with_article<T>(
     word(&article)
 }
 
-/// Says so where some have more votes than others.
+/// Returns a clause on how a stage weights votes; empty if all votes are equal.
 pub(super) fn unequal_weight_note(scenario: &Scenario, stage: &Stage) -> String {
     if stage.mechanism.asks() == Asks::Nothing || !stage.mechanism.counts_weight() {
         return String::new();
@@ -163,8 +167,8 @@ pub(super) fn unequal_weight_note(scenario: &Scenario, stage: &Stage) -> String 
     more + &cap.unwrap_or_default()
 }
 
-/// `a weekly meeting`, `a meeting every 10 days`; with how much it deals with, where that may be
-/// too little, and how many must come.
+/// Describes a body's meeting: `a weekly meeting`, `a meeting every 10 days`. It adds the quorum,
+/// and the size of the agenda where that may be too small.
 fn describe_meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> String {
     let days = scenario.clock.days(meets.every);
     let rhythm = match days.round() as u32 {

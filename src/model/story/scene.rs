@@ -4,13 +4,13 @@ use super::names::Names;
 use crate::world::World;
 use folkmoot_base::units::Tick;
 
-/// What a sentence is made of besides the event.
+/// The context in which an event is put into words: the names, the state of the run and the tick.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
-    /// Who is called what.
+    /// The display names of members, bodies and proposals.
     pub names: &'a Names<'a>,
-    /// The columns after the tick.
+    /// The state of the run after the tick.
     pub world: &'a World<'a>,
-    /// The tick that is told.
+    /// The tick that is being narrated.
     pub now: Tick,
 }

@@ -9,7 +9,7 @@ use folkmoot_base::rules::route::{Ending, Stage};
 use folkmoot_base::rules::{Asks, Count, Facts, Opening};
 use folkmoot_base::units::{Clock, Tick};
 
-/// What a stage asks of whom, until when.
+/// Says what a stage that opens at `now` asks of whom, and until when.
 pub(crate) fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> String {
     let rule = &stage.mechanism;
     let day = |at: Tick| super::words::day(clock, at);
@@ -21,12 +21,13 @@ pub(crate) fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clo
     rule.announced(&Opening { body: body.unwrap_or("nobody"), place, until: &until, ends: &ends })
 }
 
-/// What was done in a stage, in the past tense.
+/// Describes the participation, ballots and objections in a stage, in the past tense.
 pub(crate) fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
     let n = |n: u32| head_count(tally, n);
     let all = count(tally.electorate.seats);
     let of = |part: u32| format!("{} of {all}", n(part));
     let mut weights = WeightWords::of(scenario, stage, tally);
+
     match stage.mechanism.asks() {
         Asks::Objection => {
             format!("{} read it, {}", of(tally.took_part), describe_objections(tally, &mut weights))
@@ -69,7 +70,7 @@ pub(crate) fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String 
     }
 }
 
-/// What became of the objections.
+/// Says how many objections were upheld, dismissed or not yet judged.
 fn describe_objections(tally: &Tally, weights: &mut WeightWords) -> String {
     let waiting = tally.objections.saturating_sub(tally.upheld + tally.struck);
     let mut parts = Vec::new();
@@ -87,7 +88,8 @@ fn describe_objections(tally: &Tally, weights: &mut WeightWords) -> String {
     if parts.is_empty() { "nobody objected".to_owned() } else { parts.join(", ") }
 }
 
-/// The whole: where, how long, what was done, what that meant, and what was lacking.
+/// Returns the sentence on the end of a stage: how long it took, what the members did, the result,
+/// and any quorum or majority that was missed.
 pub fn told(
     scenario: &Scenario,
     stage: &Stage,
@@ -100,6 +102,7 @@ pub fn told(
         let passes = if ending == Ending::Pass { ", so it passes" } else { "" };
         return format!("stage {} ends {time}: nobody is left to decide{passes}", stage.name);
     }
+
     let as_many = tally.count.yes.weight >= tally.count.no.weight;
     let all = Facts::all_spoken(tally.electorate);
     let facts = Facts {
@@ -111,6 +114,7 @@ pub fn told(
         .mechanism
         .gap(&facts)
         .filter(|_| ending == Ending::Lapse || ending == Ending::Block && as_many);
+
     let is_short = gap.is_some() && ending == Ending::Block;
     let verdict = match ending {
         Ending::Block | Ending::Lapse if tally.locked => {
@@ -124,6 +128,7 @@ pub fn told(
         }
         _ => stage.mechanism.outcome(ending),
     };
+
     let lacking = gap.map_or_else(String::new, |gap| {
         format!(": {}", WeightWords::of(scenario, stage, tally).lacking(&gap, tally))
     });

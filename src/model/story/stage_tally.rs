@@ -8,38 +8,39 @@ use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::{GroupId, PartyId, ProposalId, Ratio, StageId, Tick};
 
-/// One proposal in one stage.
+/// The ballots, objections and decisive members of one proposal in one stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Tally {
-    /// The stage; `None` before the first.
+    /// The stage that is tallied; `None` before the proposal enters its first stage.
     pub stage: Option<StageId>,
-    /// When it opened.
+    /// The tick at which the stage opened.
     pub opened: Tick,
-    /// Ballots as they were counted when it ended, delegated ones among them.
+    /// The ballots as counted when the stage ended, delegated votes included.
     pub count: Count,
-    /// Objections that stood when it ended.
+    /// The seats and weight behind the objections that stood when the stage ended.
     pub standing: Side,
-    /// Everybody entitled when it ended.
+    /// The seats and weight of all who were entitled to take part when the stage ended.
     pub electorate: Side,
-    /// Turnout that was usual until it ended.
+    /// The usual turnout up to the end of the stage; `None` while the stage is open.
     pub usual_turnout: Option<Ratio>,
     /// Whether the stage was locked when it ended.
     pub locked: bool,
-    /// Ballots that put it first, where they put what waits in order.
+    /// The number of ranked ballots that put the proposal first.
     pub first: u32,
-    /// Objections.
+    /// The number of objections raised.
     pub objections: u32,
-    /// Objections that stand.
+    /// The number of objections upheld.
     pub upheld: u32,
-    /// Objections that were struck.
+    /// The number of objections dismissed.
     pub struck: u32,
-    /// Seats that took part when it ended; where silence is an answer, that had read it.
+    /// The number of seats that had taken part when the stage ended. Where silence is an answer,
+    /// reading the proposal counts as taking part.
     pub took_part: u32,
-    /// Parties without whom it would have led elsewhere.
+    /// The members without any one of whom the stage would have ended differently.
     pub decisive: Vec<PartyId>,
-    /// Groups without which it would have led elsewhere.
+    /// The groups without any one of which the stage would have ended differently.
     pub groups: Vec<GroupId>,
-    /// Whether it would have led elsewhere without the adversary's insiders.
+    /// Whether the stage would have ended differently without the adversary's insiders.
     pub adversary: bool,
 }
 
@@ -48,12 +49,12 @@ pub struct Tally {
 pub struct Tallies(Vec<Tally>);
 
 impl Tallies {
-    /// The tally of a proposal's present stage, or of its last.
+    /// Returns the tally of a proposal's present stage, or of its last stage.
     pub fn of(&self, proposal: ProposalId) -> &Tally {
         &self.0[proposal.idx()]
     }
 
-    /// Takes in an event. Events come in their order, from the first of the run.
+    /// Updates the tallies with an event. All events of the run must be given, in order.
     ///
     /// * `closings`: [`World::closings`](crate::world::World::closings) of the tick.
     pub fn see(&mut self, now: Tick, event: &Event, closings: &[Closing]) {
@@ -90,7 +91,7 @@ impl Tallies {
     }
 }
 
-/// Seats of a body whose ballots are still counted in words.
+/// The largest electorate whose head counts are written in words rather than digits.
 const MAX_SEATS_IN_WORDS: u32 = 12;
 
 /// Formats a number of members, in words if the body is small.

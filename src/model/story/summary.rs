@@ -1,4 +1,4 @@
-//! The closing summary of a run or proposal, read from the columns.
+//! Writes the closing summary of a run or a proposal, from the final state of the world.
 
 use super::case_log::CaseLog;
 use super::event_grouping;
@@ -9,7 +9,8 @@ use crate::event::{Event, Outcome, Reason};
 use crate::world::World;
 use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 
-/// Proposals by how they ended, the cases and the money. Motions do not count as proposals.
+/// Summarises a run: its proposals by outcome, its cases and its money. Motions do not count as
+/// proposals.
 pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
     let world = scene.world;
     let scenario = scene.names.scenario;
@@ -18,6 +19,7 @@ pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
         let rows = (0..table.count()).filter(|row| table.subject()[*row].is_none() && wanted(*row));
         u32::try_from(rows.count()).expect("proposals are counted in u32")
     };
+
     let ended = |outcome: Outcome| {
         let ended = n(&|row| table.outcome()[row] == Some(outcome));
         (ended > 0).then(|| format!("{ended} {}", words::outcome(outcome)))
@@ -32,6 +34,7 @@ pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
     let mut parts: Vec<String> = endings.into_iter().filter_map(ended).collect();
     let open = n(&|row| table.outcome()[row].is_none());
     parts.extend((open > 0).then(|| format!("{open} still open")));
+
     let executed = |row: usize| table.outcome()[row] == Some(Outcome::Executed);
     let done = n(&|row| table.completed()[row] != Tick::NEVER);
     let all = counted(n(&|_| true), "proposal");
@@ -41,6 +44,7 @@ pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
             Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn)
         )
     };
+
     // Errors are counted as metrics count them: after the warm-up, and where the longest way
     // through the route had time.
     let settled = |row: usize| {
@@ -51,6 +55,7 @@ pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
     };
     let harmful = |row: usize| table.worth()[row] < 0.0;
     let good = |row: usize| table.worth()[row] > 0.0;
+
     let mut lines = vec![
         format!("{all}: {}; {done} delivered.", parts.join(", ")),
         format!(
@@ -66,6 +71,7 @@ pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
             },
         ),
     ];
+
     lines.extend(of_cases(cases, None));
     lines.extend(money_summary(scene.names, world));
     lines
@@ -102,6 +108,7 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
     ];
     let [paid_in, free, committed, spent, diverted, returned] =
         all.map(|amount| names.fmt_money(amount));
+
     let if_any = |amount: Money, what: &str| {
         if amount > Money(0) {
             format!(", {} {what}", names.fmt_money(amount))
@@ -115,6 +122,7 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
     let audits = if_any(pool.audit_fees(), "paid for audits");
     let audits = audits + &if_any(pool.training_fees(), "paid for training");
     let lost = if_any(pool.lost(), "lost");
+
     pool.is_limited().then(|| {
         format!(
             "Money: {paid_in} paid in{recovered}; {spent} spent{costs}{audits}, {committed} committed to work, {diverted} diverted{lost}, \
@@ -123,7 +131,7 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
     })
 }
 
-/// What became of a proposal.
+/// Summarises what became of a proposal or motion.
 pub(crate) fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String> {
     let Scene { names, world, .. } = *scene;
     let table = world.proposals();
@@ -136,6 +144,7 @@ pub(crate) fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<
         Some(outcome) => format!("{} {}", word(outcome), elapsed(table.decided()[at])),
         None => "still open at the end".to_owned(),
     };
+
     if let Some(aim) = scene.motion_aim(p) {
         let origin = cases
             .origin(p)
@@ -146,6 +155,7 @@ pub(crate) fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<
             format!("A motion {aim}{origin}, brought by {proposer}."),
         ];
     }
+
     let done = match (table.completed()[at], table.outcome()[at]) {
         (Tick::NEVER, _) if cases.freed(p).is_some() => ", then cancelled".to_owned(),
         (Tick::NEVER, Some(Outcome::Executed)) if names.source(world, p).cell().is_some() => {
@@ -157,6 +167,7 @@ pub(crate) fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<
         }
         (done, _) => format!(", delivered {}", elapsed(done)),
     };
+
     let lines = [
         format!("{name}: {end}{done}; {}.", describe_correctness(scene, p)),
         about(names, world, p),
@@ -164,7 +175,7 @@ pub(crate) fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<
     lines.into_iter().chain(describe_loss(scene, p, cases)).collect()
 }
 
-/// What a theft took in the end, if instalments or recovery kept that below what was planned.
+/// Says what a theft took in the end, if instalments or recovery kept that below what was planned.
 fn describe_loss(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Option<String> {
     let table = scene.world.proposals();
     let money = |amount| scene.names.fmt_money(amount);
@@ -182,7 +193,7 @@ fn describe_loss(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Option<String
     })
 }
 
-/// Whether that was right.
+/// Gives a proposal's true worth, and says whether it was rightly or wrongly accepted or stopped.
 fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
     let table = scene.world.proposals();
     let at = p.idx();
@@ -200,7 +211,7 @@ fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
     revised.unwrap_or_else(|| scene.worth(p) + " when it was submitted") + verdict
 }
 
-/// What it is: kind, cost, risk, revisions, who brought it forward.
+/// Describes a proposal in one sentence: its kind, proposer, cost, risk and revisions.
 pub(crate) fn about(names: &Names, world: &World, p: ProposalId) -> String {
     let table = world.proposals();
     let at = p.idx();

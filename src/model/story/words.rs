@@ -10,10 +10,11 @@ use folkmoot_base::rules::optimistic::Ground;
 pub use folkmoot_base::text::{count, counted, number};
 use folkmoot_base::units::{Clock, Money, Tick, Ticks, Weight};
 
-/// Names that a sentence lists before it counts.
+/// The most names that a sentence lists; more are counted instead.
 const MAX_LISTED_NAMES: usize = 4;
 
-/// What a ballot says of a proposal, with the `s` that the verb has for one.
+/// Returns a verb phrase for how a ballot marks a proposal. `s` is the verb's ending: `s` for one
+/// voter, empty for several.
 pub fn mark(mark: Mark, s: &str) -> String {
     match mark {
         Mark::PassedOver => format!("prefer{s} others"),
@@ -26,7 +27,7 @@ pub fn mark(mark: Mark, s: &str) -> String {
     }
 }
 
-/// Where a protest stands.
+/// Describes the state of a protest in a clause.
 pub fn protest(state: State) -> &'static str {
     match state {
         State::Normal => "it is over",
@@ -37,28 +38,30 @@ pub fn protest(state: State) -> &'static str {
     }
 }
 
-/// An amount in major units with thousands apart: `18 000`; below a hundred with its hundredths.
+/// Formats an amount in major units with grouped thousands: `18 000`. An amount below a hundred
+/// keeps its hundredths.
 pub fn money(amount: Money) -> String {
     format::money("", amount)
 }
 
-/// An amount as a rule states it, to the hundredth: `€499 999.99`.
+/// Formats an amount as a rule states it, to the hundredth: `€499 999.99`.
 pub fn exact_money(currency: &str, amount: Money) -> String {
     format::exact_money(currency, amount)
 }
 
-/// Votes of so many units with thousands apart; below a hundred with the digits that they need.
+/// Formats a weight as a number of votes, at `per_vote` units a vote. Fewer than a hundred votes
+/// keep up to two decimals.
 pub fn weight(weight: Weight, per_vote: f64) -> String {
     let votes = weight.0 as f64 / per_vote;
     format::trimmed(votes, if votes < 100.0 { 2 } else { 0 })
 }
 
-/// `nobody`, or a count.
+/// Words a number of people, with `nobody` for 0.
 pub fn people(n: u32) -> String {
     if n == 0 { "nobody".to_owned() } else { count(n) }
 }
 
-/// `never`, `once`, or a count of times.
+/// Words how often something happened: `never`, `once`, `three times`.
 pub fn times(n: u32) -> String {
     match n {
         0 => "never".to_owned(),
@@ -67,12 +70,12 @@ pub fn times(n: u32) -> String {
     }
 }
 
-/// A length of time.
+/// Formats a duration in days: `3 days`.
 pub fn length(clock: Clock, length: Ticks) -> String {
     format::with_noun(format::trimmed(clock.days(length), 2), "day")
 }
 
-/// How long after something.
+/// Words a delay: `the same day` or `after 3 days`.
 pub fn after(clock: Clock, time: Ticks) -> String {
     if time == Ticks(0) {
         "the same day".to_owned()
@@ -81,12 +84,12 @@ pub fn after(clock: Clock, time: Ticks) -> String {
     }
 }
 
-/// The day of a moment, from 0.
+/// Formats a tick as the number of its day, counted from 0.
 pub fn day(clock: Clock, at: Tick) -> String {
     number(clock.days(at.since(Tick(0))))
 }
 
-/// The names of a few, the number of many.
+/// Lists up to four names, and counts more with the noun `what`: `five members`.
 pub fn few(names: &[String], what: &str) -> String {
     if names.len() <= MAX_LISTED_NAMES {
         list(names)
@@ -95,7 +98,7 @@ pub fn few(names: &[String], what: &str) -> String {
     }
 }
 
-/// Grounds of an objection.
+/// Returns the words for the ground of an objection.
 pub fn ground(ground: Ground) -> &'static str {
     match ground {
         Ground::OffPurpose => "off purpose",
@@ -107,7 +110,7 @@ pub fn ground(ground: Ground) -> &'static str {
     }
 }
 
-/// How a proposal left its route, of a proposal.
+/// Returns a proposal's outcome as a participle, such as `carried out`.
 pub fn outcome(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Executed => "carried out",
@@ -118,7 +121,7 @@ pub fn outcome(outcome: Outcome) -> &'static str {
     }
 }
 
-/// How a motion ended, after `is`.
+/// Returns a motion's outcome in words that can follow `is`.
 pub(super) fn motion_outcome(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Executed | Outcome::Unfunded => "carried",
@@ -127,7 +130,7 @@ pub(super) fn motion_outcome(outcome: Outcome) -> &'static str {
     }
 }
 
-/// What weighed most on a party that leaves, after `because`.
+/// Returns a member's main reason for leaving, as a clause that can follow `because`.
 pub fn reason(reason: Reason) -> &'static str {
     match reason {
         Reason::Disappointed => "the results are disappointing",
@@ -143,7 +146,7 @@ pub fn reason(reason: Reason) -> &'static str {
     }
 }
 
-/// What came true when the organisation was captured.
+/// Describes the condition by which the organisation counts as captured.
 pub fn means(means: Means) -> &'static str {
     match means {
         Means::Harm => "a harmful proposal of the adversary's was carried out",
@@ -152,7 +155,8 @@ pub fn means(means: Means) -> &'static str {
     }
 }
 
-/// A kind of decision by what people call it: `operational decisions`, `decisions on grants`.
+/// Names the decisions of a kind, given its display name: `operational decisions`, `decisions on
+/// grants`.
 pub fn decisions(kind: &str) -> String {
     match kind {
         _ if kind.contains("decisions") => kind.to_owned(),

@@ -10,23 +10,25 @@ use folkmoot_base::text::{capital, count, counted, part};
 use folkmoot_base::units::{BodyId, Ticks};
 use serde::Serialize;
 
-/// A line names at most so many groups.
+/// The most groups that a body's line names.
 const MAX_NAMED_GROUPS: usize = 3;
 
-/// A body on a way, under each rule set.
+/// The description of one deciding body under each rule set.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct BodyLine {
-    /// Its name in the file.
+    /// The body's name in the scenario file.
     pub body: String,
-    /// What people call it.
+    /// The body's display name.
     pub name: String,
-    /// By rule set; empty where there is no such body.
+    /// For each rule set, phrases on the body's seats, meetings, quorum and limit; empty if the
+    /// rule set lacks the body.
     pub parts: Vec<Vec<Cell>>,
-    /// By rule set, whether the first has the body too, on other terms.
+    /// For each rule set, whether both it and the first rule set have the body, but on different
+    /// terms.
     pub is_changed: Vec<bool>,
 }
 
-/// A body in short, and in full.
+/// The description of a body under one rule set, in short phrases and in full sentences.
 struct Description {
     parts: Vec<String>,
     sentences: Vec<String>,

@@ -10,13 +10,14 @@ use folkmoot_base::written::Length;
 use std::borrow::Cow;
 
 pub(super) struct Differences {
-    /// One short line for each.
+    /// One short line for each difference.
     pub lines: Vec<String>,
-    /// The kinds of decision whose requests they concern, by their names in the file.
+    /// The kinds of decision that the differences concern, by their names in the file.
     pub kinds: Vec<String>,
 }
 
-/// Lists the differences, without those of the stages and of these bodies.
+/// Lists the differences between two rule sets, except those in the stages and in the named
+/// `bodies`.
 pub(super) fn between(sets: [&Scenario; 2], bodies: &[String]) -> Differences {
     let terms = sets.map(exit_terms);
     let mut lines = Vec::new();
@@ -26,7 +27,7 @@ pub(super) fn between(sets: [&Scenario; 2], bodies: &[String]) -> Differences {
         }
     }
 
-    // Those terms have been told, so the rest is compared without them.
+    // The exit terms have been reported, so the rest is compared without them.
     let mut rest = Cow::Borrowed(sets[1]);
     if !lines.is_empty() {
         let old = &sets[0].organisation.exit;

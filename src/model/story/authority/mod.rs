@@ -30,7 +30,7 @@ use way::Way;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct AuthorityTable {
     pub rows: Vec<Row>,
-    /// The bodies on the ways.
+    /// A description of each body that decides or judges in any row.
     pub bodies: Vec<BodyLine>,
     /// By rule set, a line for each difference that no cell shows.
     pub differences: Vec<Vec<String>>,
@@ -57,20 +57,21 @@ pub struct Row {
     pub band: CostBand,
     /// The band in words; empty for all costs.
     pub costs: String,
-    /// Whether only motions take it. Such a row has no figures.
+    /// Whether only motions are of this kind. Such a row has no figures.
     pub is_motion: bool,
-    /// Whether honest members ask for money there.
+    /// Whether honest members ask for money in this kind of decision.
     pub pays: bool,
     /// Whether its requests compete in a round, so that a refusal means no funding.
     pub is_round: bool,
-    /// By rule set, its stages in order.
+    /// For each rule set, the stages that the row's requests pass, in order.
     pub ways: Vec<Vec<Cell>>,
-    /// By rule set, whether its stages, a body on its way or its terms differ.
+    /// For each rule set, whether the row's stages, bodies or terms differ from those of the first
+    /// rule set.
     pub is_changed: Vec<bool>,
-    /// The bodies on its ways, by their names in the file.
+    /// The bodies that decide or judge in this row under any rule set, by their names in the file.
     #[serde(skip)]
     pub bodies: Vec<String>,
-    /// Those among them that decide only on their own requests.
+    /// The entries of `bodies` that decide only on their own requests.
     #[serde(skip)]
     pub own_bodies: Vec<String>,
     /// By rule set, whether nobody can stop its requests.
@@ -78,7 +79,8 @@ pub struct Row {
     pub needs_no_approval: Vec<bool>,
 }
 
-/// A stage of a way, or a part of a body's line.
+/// One piece of text in the table, marked if it differs between rule sets: a stage of a way, or a
+/// part of a body's line.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Cell {
     pub text: String,
@@ -92,12 +94,12 @@ impl Cell {
 }
 
 impl Row {
-    /// Returns whether any rule set changes it.
+    /// Returns whether any rule set differs from the first in this row.
     pub fn is_ever_changed(&self) -> bool {
         self.is_changed.contains(&true)
     }
 
-    /// Returns its name and its band: `Purchase, above €500`.
+    /// Returns the row's kind of decision and band of cost: `Purchase, above €500`.
     pub fn label(&self) -> String {
         if self.costs.is_empty() {
             return self.name.clone();
@@ -105,7 +107,7 @@ impl Row {
         format!("{}, {}", self.name, self.costs)
     }
 
-    /// Returns its way under a rule set, on one line.
+    /// Returns the row's stages under the rule set at index `set`, joined by arrows.
     pub fn way_in_words(&self, set: usize) -> String {
         let cells: Vec<&str> = self.ways[set].iter().map(|cell| cell.text.as_str()).collect();
         cells.join(" \u{2192} ")
@@ -150,8 +152,8 @@ impl AuthorityTable {
     }
 }
 
-/// Gives a rule set the names that all of them use, the first taking precedence: labels are no
-/// differences.
+/// Returns `scenario` with the display names of `all` rule sets merged, the first taking
+/// precedence, so that labels do not count as differences.
 pub fn with_labels_of<'s>(all: &[&Scenario], scenario: &'s Scenario) -> Cow<'s, Scenario> {
     let names = all.iter().rev().flat_map(|set| set.names.clone()).collect();
     if scenario.names == names {

@@ -87,7 +87,8 @@ pub fn seat_name(sets: &[&Scenario], seat: &ScopeSeat) -> (String, u32) {
     sets.iter().find_map(describe).unwrap_or_default()
 }
 
-/// A panel is drawn anew for each request, so all who can be drawn hold its seat.
+/// Counts the members who hold a seat in a body. A panel is drawn anew for each request, so all who
+/// can be drawn count.
 fn n_holders(scenario: &Scenario, body: &Body) -> u32 {
     if body.drawn.is_some() { body.members(&scenario.groups) } else { body.seats(&scenario.groups) }
 }

@@ -14,12 +14,12 @@ use folkmoot_base::units::{BodyId, KindId, Money, StageId};
 /// The stages that a request takes if each of them passes it.
 #[derive(Default)]
 pub(super) struct Way<'s> {
-    /// The scenario and the kind; `None` if the rule set lacks it.
+    /// The scenario and the kind of decision; `None` if the rule set lacks that kind.
     kind: Option<(&'s Scenario, KindId)>,
     passages: Vec<Passage>,
     /// The bodies that can decide or judge, by their names in the file.
     pub bodies: Vec<String>,
-    /// Those among them that stand for "its own team".
+    /// The entries of `bodies` that the table calls "own team".
     pub own_teams: Vec<String>,
 }
 
@@ -27,7 +27,7 @@ pub(super) struct Way<'s> {
 struct Passage {
     stage: StageId,
     text: String,
-    /// The stage, and then those of its branches.
+    /// The comparable terms of the stage, followed by those of the stages on its branches.
     terms: Vec<Terms>,
 }
 
@@ -130,7 +130,7 @@ impl<'s> Way<'s> {
         only_in(&details, &[])
     }
 
-    /// Returns its cells, marked where they differ from any of the others.
+    /// Returns the table cells of this way, marked where they differ from any of the `others`.
     fn cells(&self, others: &[Way]) -> Vec<Cell> {
         if self.passages.is_empty() {
             let text = if self.kind.is_some() { "no approval" } else { "no such decision" };
@@ -287,7 +287,8 @@ impl Walker<'_> {
         text
     }
 
-    /// Returns whether one person decides a stage, and others must agree too. That person is not "alone".
+    /// Returns whether one person decides a stage, and others must agree too. That person is not
+    /// "alone".
     fn is_one_of_several_signatures(&self, id: StageId) -> bool {
         let stage = &self.route[id.idx()];
         let Decider::Body(body) = stage.decider else { return false };
@@ -302,8 +303,8 @@ impl Walker<'_> {
             && others.any(|other| can_stop(&self.route[other.idx()]))
     }
 
-    /// Says that a request gets through a stage that nobody decides; `None` if it does not, or if the
-    /// words of the rule say so already.
+    /// Says that a request gets through a stage that nobody decides; `None` if it does not, or if
+    /// the words of the rule say so already.
     fn describe_silence(&self, id: StageId) -> Option<String> {
         let stage = &self.route[id.idx()];
         let is_advice = stage.on_block == Next::Continue && stage.on_lapse == Next::Continue;

@@ -28,12 +28,14 @@ impl TextRenderer<'_> {
             Prose::of(format!("{} is in the bank at the start", self.fmt_money(balance)))
                 .and("nobody who leaves has a claim on it")
         });
+
         let costs = organisation.treasury.costs.map(|costs| {
             let amount = self.fmt_money(costs.amount);
             let every = costs.interval().after_every();
             Prose::of(format!("fixed costs of {amount} are paid at the start and every {every}, before any request"))
                 .and("what cannot be paid is owed, and is paid from the next money")
         });
+
         let reserve = organisation.treasury.reserve.map(|reserve| {
             let uses = if costs.is_some() { "fixed costs and audits," } else { "audits" };
             Prose::of(format!(
@@ -42,6 +44,7 @@ impl TextRenderer<'_> {
             ))
             .and(format!("the reserve can still pay for {uses} and for members who leave"))
         });
+
         let audit = organisation.audit.map(|audit| {
             let share = if audit.share.num < audit.share.den {
                 exact_part(audit.share) + " of"
@@ -58,6 +61,7 @@ impl TextRenderer<'_> {
             ))
             .and_if(audit.cost > Money(0), fee)
         });
+
         let clauses = [
             ("balance", balance),
             ("income", income.map(Prose::of)),
@@ -87,6 +91,7 @@ impl TextRenderer<'_> {
                 "the dues of {who} are waived, but earlier arrears are still owed"
             )));
         }
+
         let stops = |rate: Rate| {
             let stops = frequency(rate.per_day());
             format!(
@@ -100,6 +105,7 @@ impl TextRenderer<'_> {
         let lapses = lapses_after.map(|after| {
             format!("a member whose dues are {after} overdue leaves at once, without notice")
         });
+
         Some(
             Prose::of(pays)
                 .and_any(arrears.map(stops))
@@ -108,7 +114,8 @@ impl TextRenderer<'_> {
         )
     }
 
-    /// The limit, the use of the reserve and the instalments of a kind of decision.
+    /// Describes the limit, the wallets, the use of the reserve and the instalments of a kind of
+    /// decision.
     pub(super) fn payment_clause(&self, id: KindId) -> Prose {
         let kind = &self.scenario.kinds[id.idx()];
         let refilled = self
@@ -117,6 +124,7 @@ impl TextRenderer<'_> {
             .iter()
             .filter(|source| source.kind == id)
             .filter_map(|source| source.refills);
+
         let instalments = kind.instalments.filter(|terms| terms.count > 1).map(|terms| {
             let above = terms.cost_above.map_or_else(String::new, |least| format!(" above {}", self.fmt_money(least)));
             let parts = counted(terms.count, "equal instalment");
@@ -135,6 +143,7 @@ impl TextRenderer<'_> {
             .and_any(terms.reviewed_by.map(|body| format!("before each later instalment the members of {}, other than the proposer, judge it again, without waiting for a meeting, and the rest is cancelled if most oppose it", self.the_body(body))))
 .and("if a theft from it is discovered, the remaining instalments are cancelled")
         });
+
         Prose::default()
             .and_any(
                 refilled.map(|body| {
@@ -152,12 +161,14 @@ impl TextRenderer<'_> {
             .then(instalments)
     }
 
-    /// The limits and the wallet of a body or cell, and how one of its members is removed.
+    /// Describes the limits and the wallet of a body or cell, and how its members are confirmed and
+    /// removed.
     pub(super) fn body_controls_clause(&self, id: BodyId) -> Prose {
         let body = &self.scenario.bodies[id.idx()];
         let name = self.the_body(id);
         let of_cell =
             self.scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.limit);
+
         let mut stages = self.scenario.kinds.iter().flat_map(|kind| &kind.route);
         let can_object = stages.any(|stage| {
             stage.mechanism.asks() == Asks::Objection && stage.decider == Decider::Body(id)
@@ -168,6 +179,7 @@ impl TextRenderer<'_> {
 .and("this limits what is committed, and also covers a request that goes on although the body has not passed it")
                 .and_if(can_object, "it does not cover one that another body has approved, and that this one may only object to")
         });
+
         Prose::default()
             .and_any(of_cell.map(|limit| {
                 format!(
@@ -239,7 +251,7 @@ impl TextRenderer<'_> {
         )
     }
 
-    /// A case, from the finding to the ruling.
+    /// Describes the procedure of a case against a member, from its opening to the ruling.
     fn case_clause(&self, sanctions: &Sanctions) -> Prose {
         let trigger = |trigger: &Trigger| match trigger {
             Trigger::Discovery => "a theft from its request is discovered".to_owned(),
@@ -247,6 +259,7 @@ impl TextRenderer<'_> {
                 "its request is stopped and any member has named self-dealing".to_owned()
             }
         };
+
         let triggers: Vec<String> = sanctions.on.iter().map(trigger).collect();
         let has_inquiry = sanctions.on.contains(&Trigger::Discovery) && sanctions.inquiry.num > 0;
         let opening = Prose::of(format!(
@@ -259,6 +272,7 @@ impl TextRenderer<'_> {
         )
         .and_if(sanctions.complaints.is_some(), "a complaint also opens a case against a member")
         .and_any(sanctions.complaints.map(complaints_text));
+
         let suspension =
             sanctions.suspend.map(|longest| self.suspension_clause(sanctions, longest));
         let dismissal =
@@ -275,7 +289,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    /// How a suspension begins, what it does, and how it ends.
+    /// Describes how a suspension begins, what it does, and how it ends.
     fn suspension_clause(&self, sanctions: &Sanctions, longest: Length) -> Prose {
         let SuspensionProcedure { proposed, at_most, reinstate } = sanctions.suspension;
         let until = match (sanctions.dismiss, proposed.or(reinstate)) {
@@ -283,18 +297,21 @@ impl TextRenderer<'_> {
             (Some(_), None) => "until the ruling but for at most",
             (Some(_), Some(_)) => "until the ruling on the dismissal but for at most",
         };
+
         let beginning = match proposed {
             None => Prose::of(format!("the accused is suspended at once, {until} {longest}")),
             Some(source) => Prose::of(self.motion_text(source, "suspend"))
                 .and(format!("nobody with an open case has a say on it; if it passes, the accused is suspended from the next day, {until} {longest}"))
                 .and_if(sanctions.dismiss.is_none(), "if it fails or is not decided, the accused is cleared"),
         };
+
         let cap = at_most.map(|most| {
             format!(
                 "of the suspensions, at most {} may begin within any {}; further ones wait, the oldest case first",
                 most.count, most.within
             )
         });
+
         let appeal = reinstate.map(|source| {
             Prose::of(format!(
                 "when a suspension begins, {}",
@@ -302,6 +319,7 @@ impl TextRenderer<'_> {
             ))
             .and("nobody with an open case has a say on it; if it passes, the suspension ends")
         });
+
         beginning
             .and_any(cap)
             .and("a suspended member holds no seat and does no work, and that member's requests are not paid")
@@ -325,7 +343,7 @@ impl TextRenderer<'_> {
         )
     }
 
-    /// The longest time for which a motion can be open.
+    /// States the longest time for which a motion of this source can be open.
     pub(super) fn time_to_ruling(&self, source: SourceId) -> Prose {
         let source = &self.scenario.sources[source.idx()];
         let Timing { worst, unless, .. } =
@@ -348,7 +366,8 @@ impl TextRenderer<'_> {
         })
     }
 
-    /// `at most €5 000 for one proposal and €20 000 in each period of 90 days`.
+    /// Describes a spending limit: `at most €5 000 for one request and €20 000 in each period of 90
+    /// days`.
     pub(super) fn limit_text(&self, limit: Limit) -> String {
         let each =
             limit.request.map(|largest| format!("{} for one request", self.fmt_money(largest)));

@@ -24,6 +24,7 @@ pub(in crate::story) fn alterations(change: &Change, versions: [&Scenario; 2]) -
         versions[1],
         versions.map(|scenario| TextRenderer { scenario }.rule_chapters()),
     );
+
     let redline = |subject, [removed, added]: [Prose; 2]| Redline {
         chapter: "Requests".to_owned(),
         subject,
@@ -39,6 +40,7 @@ pub(in crate::story) fn alterations(change: &Change, versions: [&Scenario; 2]) -
         });
         found.extend((rates[0] != rates[1]).then(|| redline(versions[1].called(&new.name), rates)));
     }
+
     if found.is_empty() && !change.edits.is_empty() {
         let edits = Prose::default()
             .and_any(change.edits.iter().map(|(path, value)| format!("the key {path} is {value}")));
@@ -50,7 +52,7 @@ pub(in crate::story) fn alterations(change: &Change, versions: [&Scenario; 2]) -
     found
 }
 
-/// `once in 30 days on average`.
+/// Words a daily rate as a frequency: `once in 30 days on average`.
 pub(super) fn frequency(per_day: f64) -> String {
     match per_day {
         ..=0.0 => "never".to_owned(),
@@ -60,7 +62,8 @@ pub(super) fn frequency(per_day: f64) -> String {
 }
 
 impl TextRenderer<'_> {
-    /// One chapter for each change that is part of the rules; the adversary's are not.
+    /// Returns one chapter for each change that the rules declare, without the adversary's
+    /// amendments.
     pub(super) fn change_chapters(&self) -> Vec<Chapter> {
         self.declared_changes().map(|(id, change)| self.change_chapter(id, change)).collect()
     }
@@ -82,12 +85,14 @@ impl TextRenderer<'_> {
             );
             return Chapter::from_clauses(&title, [("beginning", Prose::of(why))]);
         }
+
         let effects = Prose::default()
             .and_any(change.effects.iter().map(|effect| self.describe_effect(*effect)));
         let mut clauses = vec![
             ("beginning".to_owned(), self.beginning_clause(change)),
             ("effects".to_owned(), effects),
         ];
+
         if let [Some(old), Some(new)] =
             [before, before.with(id, true)].map(|in_force| scenario.version_under(in_force))
         {
@@ -111,6 +116,7 @@ impl TextRenderer<'_> {
                 clauses.push((altered.place(), Prose(sentences.collect())));
             }
         }
+
         clauses.push(("end".to_owned(), self.end_clause(change)));
         Chapter::from_clauses(
             &title,
@@ -149,6 +155,7 @@ impl TextRenderer<'_> {
             format!("{} after {after} began", self.fmt_time(change.wait.max(Ticks(1))))
         });
         let earliest: Vec<String> = date.into_iter().chain(wait).collect();
+
         let verb = if change.proposed.is_some() { "is proposed" } else { "begins" };
         let entries: Vec<String> =
             change.when.iter().map(|entry| self.describe_conditions(entry)).collect();
@@ -159,6 +166,7 @@ impl TextRenderer<'_> {
         };
         let day = if change.every.is_some() { "review day" } else { "day" };
         let is_dated = change.every.is_none() && change.chance.is_none() && entries.is_empty();
+
         let trigger = match (change.chance, &earliest[..]) {
             (_, []) if is_dated => format!("it {verb} at the start"),
             (_, [only]) if is_dated => format!("it {verb} {only}"),
@@ -171,6 +179,7 @@ impl TextRenderer<'_> {
             }
             (None, _) => format!("it {verb} on the first {day}{condition}"),
         };
+
         let reviews = change.every.map(|every| {
             let from = after
                 .as_ref()
@@ -178,6 +187,7 @@ impl TextRenderer<'_> {
             format!("a review is held every {}, counted from {from}", self.fmt_time(every))
         });
         let is_bounded = earliest.len() > usize::from(is_dated);
+
         let motion = change.proposed.map(|source| {
             let source = &self.scenario.sources[source.idx()];
             let route =
@@ -188,6 +198,7 @@ impl TextRenderer<'_> {
             ))
             .and("the change begins on the morning after it passes")
         });
+
         Prose::default()
             .and_any(reviews)
             .and(trigger)
@@ -219,6 +230,7 @@ impl TextRenderer<'_> {
         let members =
             |n: u32, verb: &str| format!("{} {verb}{}", counted(n, "member"), verb_ending(n));
         let at_once = self.without_notice();
+
         match effect {
             Effect::Joins(Movement { group, count, .. }) => {
                 format!(
@@ -296,6 +308,7 @@ impl TextRenderer<'_> {
             });
             format!("it expires after {}{unless}", self.fmt_time(lasts))
         });
+
         let again = change.again_after.map(|pause| {
             match (change.lasts.is_some() || !has_edits, change.proposed.is_some()) {
                 (true, true) => format!(
@@ -320,6 +333,7 @@ impl TextRenderer<'_> {
         } else {
             "it happens only once"
         };
+
         let pending = match change.pending {
             Pending::Finish => "open requests keep the steps under which they were made",
             Pending::Restart if change.lasts.is_some() => {
@@ -328,6 +342,7 @@ impl TextRenderer<'_> {
             Pending::Restart => "open requests whose steps it alters start again",
         };
         let overrides = self.change_names(change.overrides);
+
         Prose::default()
             .and_any(lasts.or_else(|| has_edits.then(|| "it is permanent".to_owned())))
             .and_any(again.or_else(|| {

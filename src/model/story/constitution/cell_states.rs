@@ -80,6 +80,7 @@ impl TextRenderer<'_> {
             .into_iter()
             .map(|band| (band, others_asked(kind, band, cell.body)))
             .collect();
+
         let describe = |alike: &[(CostBand, Vec<(BodyId, bool)>)]| {
             let (first, others) = &alike[0];
             let (last, _) = &alike[alike.len() - 1];
@@ -98,6 +99,7 @@ impl TextRenderer<'_> {
             let costs = self.describe_cost_range(first.above, last.at_most);
             costs.map_or_else(|| format!("it {power}"), |costs| format!("{costs} it {power}"))
         };
+
         let mut powers: Vec<_> = ways.chunk_by(|one, next| one.1 == next.1).map(describe).collect();
         let deciders = distinct(kind.route.iter().filter_map(|it| it.decider.body(cell.body)));
         let refers = |body: &BodyId| {
@@ -106,10 +108,12 @@ impl TextRenderer<'_> {
         powers.extend(deciders.into_iter().filter(refers).map(|body| {
             format!("beyond the limit of {} a higher body decides", self.the_body(body))
         }));
+
         let reviewer = kind.instalments.and_then(|terms| terms.reviewed_by);
         powers.extend(
             reviewer.map(|body| format!("{} can stop later instalments", self.the_body(body))),
         );
+
         format!("in {}, {}", decisions(&self.scenario.called(&kind.name)), powers.join("; "))
     }
 
@@ -124,8 +128,8 @@ impl TextRenderer<'_> {
     }
 }
 
-/// Returns the bodies other than `own` that a proposal of some cost must pass, each with whether it may
-/// only object.
+/// Returns the bodies other than `own` that a proposal of some cost must pass, each with whether it
+/// may only object.
 fn others_asked(kind: &Kind, band: CostBand, own: BodyId) -> Vec<(BodyId, bool)> {
     let mut others = Vec::new();
     let mut step = route::begin(&kind.route, band.cost());

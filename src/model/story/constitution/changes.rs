@@ -10,21 +10,21 @@ use folkmoot_base::text::Prose;
 use folkmoot_base::units::KindId;
 use serde::Serialize;
 
-/// How one paragraph differs.
+/// The sentences in which one clause differs between two texts of the rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Redline {
-    /// The title of its chapter.
+    /// The title of the clause's chapter.
     pub chapter: String,
-    /// What people call its subject; empty for the head of the chapter.
+    /// The display name of the clause's subject; empty for the chapter's preamble.
     pub subject: String,
     /// Sentences that only the first text has.
     pub removed: Prose,
-    /// Sentences that only the second has.
+    /// Sentences that only the second text has.
     pub added: Prose,
 }
 
 impl Redline {
-    /// Returns its chapter, with its subject in brackets.
+    /// Returns the title of the chapter, with the clause's subject in brackets.
     pub fn place(&self) -> String {
         if self.subject.is_empty() {
             self.chapter.clone()
@@ -34,18 +34,19 @@ impl Redline {
     }
 }
 
-/// What differs for proposals of one kind and size. Every pair is before and after.
+/// How time and power differ between two rule sets for proposals of one kind and band of cost.
+/// Every pair holds the values before and after.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Shift {
     /// What people call the kind of decision.
     pub kind: [String; 2],
-    /// Their costs.
+    /// The range of costs of the proposals.
     pub band: CostBand,
-    /// The same in words, and whose proposals they are where that matters.
+    /// The range of costs in words, and whose proposals they are where that matters.
     pub costs: String,
-    /// How long they take.
+    /// How long such a proposal takes to be decided.
     pub time: [LeadTime; 2],
-    /// Who can carry and stop them, in sentences.
+    /// Who can pass and who can stop such a proposal, in sentences.
     pub control: [String; 2],
     /// Groups whose power differs by more than sampling explains, the largest gain first; `None`
     /// where either rule set has no index.
@@ -57,17 +58,17 @@ pub struct Shift {
 pub struct PowerShift {
     /// What people call the group.
     pub group: String,
-    /// Before and after, 0 to 1.
+    /// The group's index before and after, from 0 to 1.
     pub share: [f64; 2],
-    /// Whether each is counted, and not sampled.
+    /// Whether each of the two indices is exact rather than sampled.
     pub is_exact: [bool; 2],
 }
 
-/// Exact indices that differ by less are the same, summed in another order.
+/// The largest difference between exact indices that is put down to the order of summation.
 const ROUNDING_TOLERANCE: f64 = 1e-9;
 
-/// Paragraphs that differ. They are matched by the names in the files; a step that has only changed
-/// its name is the same.
+/// Returns the clauses that differ between the texts of two rule sets. Clauses are matched by the
+/// names in the files; a stage that was only renamed is no difference.
 pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
     compare_chapters(scenarios[1], scenarios.map(chapters))
 }
@@ -107,7 +108,8 @@ pub(in crate::story) fn redlines_beside_ways(
     (compare_chapters(scenarios[1], texts), kinds)
 }
 
-/// Paragraphs that differ between two texts, with subjects named as in the `later` rule set.
+/// Returns the clauses that differ between two texts, with subjects named as in the `later` rule
+/// set.
 pub(super) fn compare_chapters(
     later: &Scenario,
     [mut before, after]: [Vec<Chapter>; 2],
@@ -117,6 +119,7 @@ pub(super) fn compare_chapters(
             match_renamed_steps(&mut old.clauses, &new.clauses);
         }
     }
+
     let mut found = Vec::new();
     for pair in pair_by_key([&before, &after], |chapter| {
         chapter.kind.clone().ok_or_else(|| chapter.title.clone())
@@ -125,6 +128,7 @@ pub(super) fn compare_chapters(
         let [old, new] = [0, 1].map(|side| {
             pair[side].map_or_else(Vec::new, |chapter| clause_texts(chapter, pair[1 - side]))
         });
+
         for clauses in pair_by_key([&old, &new], |clause| clause.subject.clone()) {
             let said = clauses.map(|clause| clause.map_or(&[][..], |clause| &clause.sentences.0));
             let only = |side: usize| {
@@ -148,11 +152,13 @@ pub(super) fn compare_chapters(
             });
         }
     }
+
     found.retain(|redline| redline.removed != redline.added);
     found
 }
 
-/// Gives a step whose name is gone that of a new one with the same text.
+/// Renames each stage of `old` whose name is gone after a new stage with the same text, so that the
+/// two are paired.
 fn match_renamed_steps(old: &mut [Clause], new: &[Clause]) {
     let lacks =
         |clauses: &[Clause], one: &Clause| clauses.iter().all(|other| other.subject != one.subject);
@@ -166,7 +172,8 @@ fn match_renamed_steps(old: &mut [Clause], new: &[Clause]) {
     }
 }
 
-/// The preamble and the clauses; a step says its number where the other text has it under another.
+/// Returns a chapter's preamble and clauses for comparison. A stage's clause gains its number,
+/// unless the `other` chapter has the stage in the same place.
 fn clause_texts(chapter: &Chapter, other: Option<&Chapter>) -> Vec<Clause> {
     let numbered = |(at, clause): (usize, &Clause)| {
         let there = other.and_then(|other| {
@@ -183,7 +190,8 @@ fn clause_texts(chapter: &Chapter, other: Option<&Chapter>) -> Vec<Clause> {
     preamble.into_iter().chain(chapter.clauses.iter().enumerate().map(numbered)).collect()
 }
 
-/// Each of the first list with its like in the second, then what only the second has.
+/// Pairs each old item with the new item of the same key, if any, and then appends the unmatched
+/// new items.
 fn pair_by_key<T, K: PartialEq>(
     [old, new]: [&[T]; 2],
     key: impl Fn(&T) -> K,
@@ -197,7 +205,8 @@ fn pair_by_key<T, K: PartialEq>(
     .collect()
 }
 
-/// One for each kind and size of proposal whose time or power differs.
+/// Compares two rule sets, and returns a shift for each kind of decision and band of cost whose
+/// time or power differs.
 pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
     let procedures = scenarios.map(procedures);
     let mut found = Vec::new();
@@ -209,6 +218,7 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
                     .iter()
                     .filter(move |way| way.kind == kinds[side] && way.band.contains(band.cost()))
             };
+
             // Where teams decide for themselves, one that both rule sets have stands for all.
             let team = |side: usize, way: &Procedure| {
                 way.own.map(|own| &scenarios[side].bodies[own.idx()].name)
@@ -224,6 +234,7 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
             ));
         }
     }
+
     let has_moved = |shift: &Shift| shift.power.as_ref().is_some_and(|groups| !groups.is_empty());
     found.retain(|shift| {
         shift.time[0] != shift.time[1] || shift.control[0] != shift.control[1] || has_moved(shift)
@@ -231,8 +242,8 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
     found
 }
 
-/// Kinds of the same name, or that decide on the same stream of proposals; failing that, those that
-/// decide on most money.
+/// Pairs the kinds of decision of two rule sets that have the same name or decide on the same
+/// stream. If there are none, it pairs the kinds that decide on most money.
 fn corresponding_kinds([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
     let namesake = |at: usize| {
         after
@@ -267,6 +278,7 @@ fn power_shift_text(
     let team = (0..2).find_map(|side| {
         Some(format!(", for a request from {}", clerks[side].the_body(ways[side]?.own?)))
     });
+
     let indices = |side: usize| {
         let scenario = scenarios[side];
         let shares = ways[side]?.by_group(scenarios[side])?;
@@ -275,6 +287,7 @@ fn power_shift_text(
         };
         Some(shares.into_iter().enumerate().map(named).collect::<Vec<_>>())
     };
+
     let power = indices(0).zip(indices(1)).map(|(old, new)| {
         let moved = pair_by_key([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
             let [old, new] = pair.map(|group| group.map_or(Estimate::exact(0.0), |group| group.2));
@@ -289,6 +302,7 @@ fn power_shift_text(
         });
         moved
     });
+
     Shift {
         kind: [0, 1]
             .map(|side| scenarios[side].called(&scenarios[side].kinds[kinds[side].idx()].name)),

@@ -11,7 +11,7 @@ use folkmoot_base::text::{Prose, counted, is_plural};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, StageId, Weight};
 
 impl TextRenderer<'_> {
-    /// What holds for every kind of decision.
+    /// Returns the chapter of the rules that hold for every kind of decision.
     pub(super) fn general_rules_chapter(&self) -> Chapter {
         let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);
         let steps = Prose::of("a request takes the steps that apply to it in order, and is accepted once it passes them all")
@@ -36,7 +36,7 @@ impl TextRenderer<'_> {
         )
     }
 
-    /// Who has a say in an open step when the members of its body change.
+    /// Says who may take part in an open stage when the members of its body change.
     fn seat_changes_clause(&self) -> Prose {
         let scenario = self.scenario;
         let mut on_the_day = false;
@@ -54,6 +54,7 @@ impl TextRenderer<'_> {
                 *(if follows { &mut on_the_day } else { &mut has_record_date }) = true;
             }
         }
+
         let (which, others) = if on_the_day && has_record_date {
             (
                 "a step that takes approvals or consent, or is taken by office holders or at a meeting,",
@@ -62,6 +63,7 @@ impl TextRenderer<'_> {
         } else {
             ("a step", "a step")
         };
+
         Prose::default()
             .and_if(on_the_day, format!("{which} is decided by those who have a seat on the day"))
             .and_if(on_the_day, "a new member has a say in what is still open, and what a former member said lapses")
@@ -95,6 +97,7 @@ impl TextRenderer<'_> {
         } else {
             format!("only members of {}", joined(&bodies, "or"))
         };
+
         let sources = || self.scenario.sources.iter().filter(|source| source.kind == id);
         let open = |most| {
             format!(
@@ -123,6 +126,7 @@ impl TextRenderer<'_> {
         let admits = |group: GroupId| {
             format!("a request may admit one newcomer to the {}", self.scenario.people(group.idx()))
         };
+
         Prose::of(format!("{who} may make a request"))
             .and_if(!kind.moves_money, "a request may not ask for money")
             .and_if(
@@ -175,6 +179,7 @@ impl TextRenderer<'_> {
                 amount_with_unit(weight.0 as f64 / self.scenario.per_vote(stage), "vote")
             },
         };
+
         let passes =
             if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
         rule.provisions(&article)
@@ -190,7 +195,8 @@ impl TextRenderer<'_> {
             .then(self.queue_clause(stage))
     }
 
-    /// `a proposal above €10 000 then`.
+    /// Names the requests that reach a stage, as the subject of a sentence: `a request above
+    /// €10 000 then`.
     fn clause_subject(&self, route: &[Stage], at: usize) -> String {
         let guard = route[at].guard;
         let least = Money(guard.cost_above.map_or(0, |above| above.0.saturating_add(1)));
@@ -200,12 +206,14 @@ impl TextRenderer<'_> {
         let has_alternative = route[..at]
             .iter()
             .any(|before| before.optional.is_some() && before.on_pass == Next::Accept);
+
         let refers = |from: &Stage| from.escalates_to(StageId::at(at));
         let from: Vec<String> = (1_usize..)
             .zip(route)
             .filter(|(_, from)| refers(from))
             .map(|(step, _)| step.to_string())
             .collect();
+
         match (self.describe_cost_range(guard.cost_above, guard.cost_at_most), follows) {
             _ if guard.only_escalated && from.is_empty() => "a request referred here".to_owned(),
             _ if guard.only_escalated => {
@@ -221,7 +229,8 @@ impl TextRenderer<'_> {
         }
     }
 
-    /// `above €2 000 and up to €10 000`; `None` for any cost.
+    /// Words a range of costs, such as `above €2 000 and up to €10 000`; `None` if it has no
+    /// bounds.
     pub(super) fn describe_cost_range(
         &self,
         above: Option<Money>,
@@ -238,7 +247,8 @@ impl TextRenderer<'_> {
         }
     }
 
-    /// Who decides, and how many they are; 0 where that depends on who asks.
+    /// Returns the name of a stage's deciders and their number, which is 0 if it depends on the
+    /// proposer.
     fn describe_deciders(&self, stage: &Stage) -> (String, u32) {
         let Decider::Body(id) = stage.decider else {
             return ("the proposer's own team".to_owned(), 0);
@@ -247,6 +257,7 @@ impl TextRenderer<'_> {
         let name = self.body_name(id);
         let seats = body.seats(&self.scenario.groups);
         let (n, s) = if seats == 1 { (String::new(), "") } else { (count(seats) + " ", "s") };
+
         let who = match (body.drawn, &body.elected) {
             _ if seats == 0 && self.scenario.evolves() => format!("the members of the {name}"),
             (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
@@ -265,7 +276,7 @@ impl TextRenderer<'_> {
         (who, seats)
     }
 
-    /// Which objections count, and who says so.
+    /// Says which objections count in a stage, who judges them, and what deposit they need.
     pub(super) fn objection_clause(&self, kind: KindId, stage: &Stage) -> Prose {
         let rule = &stage.mechanism;
         let grounds = rule.grounds().map(|grounds| {
@@ -281,6 +292,7 @@ impl TextRenderer<'_> {
         });
         let tests: Vec<String> =
             rule.tests().iter().map(|test| format!("that {}", test.provision())).collect();
+
         let judges = match stage.judge {
             Judge::Nobody => None,
             Judge::OtherMembers => Some("the members who did not object".to_owned()),
@@ -300,6 +312,7 @@ impl TextRenderer<'_> {
             }
             None | Some(_) => format!("after {takes}"),
         };
+
         let bond = format!(
             "an objector deposits {}, and loses it if judges dismiss the objection",
             self.fmt_money(rule.bond())
@@ -314,7 +327,8 @@ impl TextRenderer<'_> {
             .and_if(rule.bond() > Money(0), bond)
     }
 
-    /// The bodies from which such proposals come; where none does, those from which they may.
+    /// Returns the bodies that bring proposals of a kind or, if none does, the bodies that are
+    /// allowed to.
     pub(super) fn proposers(&self, kind: KindId) -> Vec<BodyId> {
         let all = (0..self.scenario.bodies.len()).map(BodyId::at);
         let asks = |body: &BodyId| {
@@ -328,7 +342,8 @@ impl TextRenderer<'_> {
         }
     }
 
-    /// Where an ending leads, unless that is as for all decisions.
+    /// Says where a request goes after an ending of a stage; `None` if the general rules already
+    /// say so.
     pub(super) fn describe_next_step(
         &self,
         ending: Ending,
@@ -340,6 +355,7 @@ impl TextRenderer<'_> {
             .strip_prefix("it ")
             .map_or_else(|| case.to_owned(), |rest| format!("the request {rest}"));
         let then = |what: &str| Prose::of(format!("if {case}, {what}"));
+
         match next {
             Next::Continue => (ending != Ending::Pass).then(|| then("it continues anyway")),
             Next::Reject => {

@@ -24,6 +24,7 @@ impl TextRenderer<'_> {
                 list(&names(&limit.with))
             )
         };
+
         let co_option = |by| {
             format!(
                 "in a by-election only {} can vote, and the winner serves until the next regular election",
@@ -33,6 +34,7 @@ impl TextRenderer<'_> {
         let depleted = body.elected.and_then(|elected| elected.co_opted_by.and(elected.by_election_below)).map(|share| {
             format!("while less than {} of the seats are held, the electors vote in a by-election instead", exact_part(share))
         });
+
         let across_offices = |TermLimit { terms, returns_after }| {
             Prose::of("terms in any of those bodies count together, and one that lies within another counts once")
                 .and("a break is measured by the term of the office that was held last")
@@ -43,6 +45,7 @@ impl TextRenderer<'_> {
                 "such a seat still counts for {time} after a member leaves it, except for re-election to the same body"
             )
         };
+
         Prose::default()
             .then(body.elected.as_ref().map(|elected| self.election_turnout_clause(elected)))
             .and_any(body.elected.and_then(|elected| elected.co_opted_by).map(co_option))
@@ -73,6 +76,7 @@ impl TextRenderer<'_> {
                 "an election needs no quorum: those who turn out decide",
             );
         };
+
         let next = if meets.convening.reconvene.is_some() {
             "the reconvened meeting, or else the next one"
         } else {
@@ -88,6 +92,7 @@ impl TextRenderer<'_> {
         let has_limit = self.scenario.bodies.iter().any(|body| body.term_limit().is_some());
         let beyond = if has_limit { ", even beyond a term limit" } else { "" };
         let unless = if elected.recall.is_some() { ", unless they were recalled" } else { "" };
+
         Prose::of(format!("elections are held at a meeting of {name}, and only those present vote"))
             .and("the first is held at the start, and needs no quorum")
             .and_if(

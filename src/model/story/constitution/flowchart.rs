@@ -13,32 +13,32 @@ use folkmoot_base::units::{Money, StageId};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// The way of one kind of decision.
+/// The route of one kind of decision, as a graph of boxes and arrows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Flowchart {
     /// The proposal, then each stage in the order of the route, then acceptance.
     pub stations: Vec<Station>,
 }
 
-/// One box.
+/// A box of a flowchart: the request, a stage, or acceptance.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Station {
-    /// Its name; a stage has the number of its step.
+    /// The box's heading, which for a stage begins with its number.
     pub title: String,
     /// Who decides there, and how; may be empty.
     pub text: String,
-    /// The ways out of it.
+    /// The arrows that leave this box.
     pub arrows: Vec<Arrow>,
 }
 
 /// One way out of a box.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Arrow {
-    /// Whether it is taken by what passes, and not by what is blocked or lapses.
+    /// Whether proposals that pass take this arrow, rather than those that are blocked or lapse.
     pub passes: bool,
-    /// When it is taken; empty for always.
+    /// The condition under which the arrow is taken; empty if it always is.
     pub label: String,
-    /// Where it leads.
+    /// The box or the end to which the arrow leads.
     pub to: Destination,
 }
 
@@ -52,10 +52,11 @@ pub enum Destination {
     End(&'static str),
 }
 
-/// By ending and destination, the ranges of cost that leave a box so.
+/// The exits of one box. Maps the index of an ending and a destination to the indices of the cost
+/// ranges that take that exit.
 type ExitsByEnding = BTreeMap<(usize, Destination), Vec<usize>>;
 
-/// One for each kind of decision.
+/// Builds a flowchart for each kind of decision.
 pub fn flowcharts(scenario: &Scenario) -> Vec<Flowchart> {
     scenario
         .kinds
@@ -64,7 +65,7 @@ pub fn flowcharts(scenario: &Scenario) -> Vec<Flowchart> {
         .collect()
 }
 
-/// All of them as one diagram in the language of Mermaid.
+/// Renders flowcharts as one Mermaid diagram.
 pub fn mermaid(charts: &[Flowchart]) -> String {
     let letter = |letter: char| {
         if "\"#&<>`|\\$*_".contains(letter) {
@@ -77,6 +78,7 @@ pub fn mermaid(charts: &[Flowchart]) -> String {
     let literal = |text: &str| {
         visible(text).chars().map(letter).collect::<String>().replace("%%", "#37;#37;")
     };
+
     let mut text = "flowchart TD\n".to_owned();
     for (kind, chart) in charts.iter().enumerate() {
         for (idx, station) in chart.stations.iter().enumerate() {
@@ -84,6 +86,7 @@ pub fn mermaid(charts: &[Flowchart]) -> String {
                 [title, words] if words.is_empty() => format!("  k{kind}_{idx}([\"{title}\"])\n"),
                 [title, words] => format!("  k{kind}_{idx}[\"<b>{title}</b><br>{words}\"]\n"),
             };
+
             for Arrow { passes, label, to } in &station.arrows {
                 let label = if label.is_empty() {
                     String::new()
@@ -158,6 +161,7 @@ impl TextRenderer<'_> {
         let leads = stage.map(|stage| [stage.on_pass, stage.on_block, stage.on_lapse]);
         let are_one = leads.is_some_and(|[_, block, lapse]| block == lapse);
         let cheapest = outlets.values().map(|ranges| ranges[0]).min();
+
         let arrow = |(&(ending, to), ranges): (&(usize, Destination), &Vec<usize>)| {
             let both = are_one && outlets.contains_key(&(1, to)) && outlets.contains_key(&(2, to));
             let is_referral = stage
@@ -177,6 +181,7 @@ impl TextRenderer<'_> {
                 Ending::Lapse if both => return None,
                 Ending::Lapse => "lapses",
             };
+
             let often = |n: u8| if n == 2 { "twice".to_owned() } else { times(n.into()) };
             let case = leads.map(|leads| match leads[ending] {
                 Next::Revise { at_most, .. } if to == Destination::Station(idx) => {
@@ -185,6 +190,7 @@ impl TextRenderer<'_> {
                 Next::Revise { .. } => "after the last revision".to_owned(),
                 Next::Accept | Next::Continue | Next::Reject | Next::Escalate(_) => case.to_owned(),
             });
+
             let is_fork =
                 outlets.values().any(|other| other.iter().any(|range| !ranges.contains(range)));
             let costs = ranges
@@ -198,6 +204,7 @@ impl TextRenderer<'_> {
                         .map(|below| tops[below]);
                     self.describe_cost_range(above, (last + 1 < tops.len()).then(|| tops[last]))
                 });
+
             let label: Vec<String> = case
                 .into_iter()
                 .chain(costs.reduce(|low, high| format!("{low}, or {high}")))
@@ -208,7 +215,7 @@ impl TextRenderer<'_> {
     }
 }
 
-/// The ways out of each box, for ranges of cost that end at these `tops`.
+/// Walks a route to find the exits of each box. `tops` holds the upper end of each range of costs.
 fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
     let mut outlets = vec![ExitsByEnding::new(); route.len() + 2];
     for (range, &cost) in tops.iter().enumerate() {
@@ -221,6 +228,7 @@ fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
                     .filter(|_| may_skip)
                     .map(|other_way| (from, ending, other_way)),
             );
+
             let to = match step {
                 Step::Enter(id) | Step::Escalate(id) | Step::Revise(id, _) => {
                     if !std::mem::replace(&mut seen[id.idx()], true) {
@@ -237,6 +245,7 @@ fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
                 Step::Rejected | Step::Lapsed => Destination::End("fails"),
                 Step::Withdrawn => Destination::End("withdrawn"),
             };
+
             let ranges = outlets[from].entry((ending as usize, to)).or_default();
             ranges.push(range);
             ranges.dedup();
@@ -245,7 +254,8 @@ fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
     outlets
 }
 
-/// What may follow a stage, before the first revision and after the last.
+/// Returns each possible ending of a stage with the step that follows, both before the first
+/// revision and after the last.
 fn next_steps(route: &Route, id: StageId, cost: Money) -> impl Iterator<Item = (Ending, Step)> {
     let stage = &route[id.idx()];
     let soonest = stage.mechanism.tempo(stage.at_meeting).soonest;

@@ -8,6 +8,8 @@ use folkmoot_base::text::{Prose, at_least, count, counted, exact_part};
 use folkmoot_base::units::Ticks;
 
 impl TextRenderer<'_> {
+    /// Describes a body's meetings: their dates, their quorum and how they are convened.
+    ///
     /// * `who`: those who may attend.
     pub(super) fn meetings_clause(&self, meets: &Meetings, who: &str) -> Prose {
         let quorum = |quorum| {
@@ -52,6 +54,7 @@ impl TextRenderer<'_> {
         let slots =
             |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
         let notice = format!("a request needs notice of {}", self.fmt_time(rules.notice));
+
         let forfeit = |n| {
             format!(
                 "an elected member who misses {} loses the seat, and may not stand before that term ends",
@@ -67,6 +70,7 @@ impl TextRenderer<'_> {
         } else {
             "are present"
         };
+
         Prose::default()
             .and_any(proxies)
 .and_if(rules.counts_vacancies, "a vacant seat counts as an absent member")
@@ -111,6 +115,7 @@ impl TextRenderer<'_> {
                 joined(&callers, "or")
             )
         };
+
         let notice = match special.notice {
             Ticks(0) => "without notice".to_owned(),
             notice => format!("with notice of {}", self.fmt_time(notice)),
@@ -120,6 +125,7 @@ impl TextRenderer<'_> {
         } else {
             notice
         };
+
         match special.unless_within {
             Ticks(0) => format!("{called}, {notice}"),
             within => format!(

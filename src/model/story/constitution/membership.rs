@@ -10,7 +10,8 @@ use folkmoot_base::text::{Prose, is_plural};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Ticks};
 
 impl TextRenderer<'_> {
-    /// Who is there at the start, and who comes later; `None` if every group is there.
+    /// Says which groups are present at the start and which may join later; `None` if all are
+    /// present from the start.
     pub(super) fn staged_roll(&self, names: &[String]) -> Option<Prose> {
         let groups = &self.scenario.groups;
         let named = |is_wanted: &dyn Fn(GroupId, &Group) -> bool| -> Vec<String> {
@@ -58,6 +59,7 @@ impl TextRenderer<'_> {
         } else {
             format!("each member of {who}")
         };
+
         let in_kind = format!(
             "{each} contributes {} in kind, which counts where votes go by contribution but is not money",
             self.fmt_money(group.in_kind)
@@ -69,6 +71,7 @@ impl TextRenderer<'_> {
         });
         let membership = group.membership;
         let at_once = if group.is_funder() { self.without_notice() } else { "" };
+
         Prose::default()
             .and_if(group.in_kind > Money(0), in_kind)
             .and_any(lends)
@@ -87,7 +90,8 @@ impl TextRenderer<'_> {
             )
     }
 
-    /// What is added to a departure that ignores the terms of exit, where there are any.
+    /// Returns the clause that marks a departure as ignoring the terms of exit; empty if there are
+    /// no such terms.
     pub(super) fn without_notice(&self) -> &'static str {
         if self.scenario.has_exit_terms() {
             ", without notice and whatever the terms of exit say about when"
@@ -96,7 +100,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    /// Whether a body starts empty, and how long its newcomers wait.
+    /// Says whether a body starts empty, and how long its newcomers wait before they can vote.
     pub(super) fn seating_clause(&self, id: BodyId) -> Prose {
         let body = &self.scenario.bodies[id.idx()];
         let is_later = |group: &GroupId| self.scenario.groups[group.idx()].membership.later;
@@ -118,7 +122,7 @@ impl TextRenderer<'_> {
             .and_if(body.votes_after > Ticks(0), waits)
     }
 
-    /// Whose proposals of a kind are carried out by another team.
+    /// Says which bodies may propose tasks of this kind for another team to carry out.
     pub(super) fn tasks_clause(&self, kind: KindId) -> Prose {
         let tasks = self
             .scenario

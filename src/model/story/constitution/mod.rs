@@ -1,8 +1,26 @@
 //! Renders a rule set as a text that an organisation can adopt: its members, how each kind of
 //! decision is taken, exit, and changes.
 //!
-//! It covers every rule setting as the engine applies it, and no behaviour. Each rule's wording is
-//! in its own file; this module supplies names, order and what all stages share.
+//! The text covers every rule setting as the engine applies it, and no behaviour. Each decision
+//! rule words its own provisions, in its file under `base/rules`; this module supplies names, order
+//! and what all stages share. The text calls a proposal a *request* and a stage a *step*.
+//!
+//! Start with `chapters` below. It returns chapters of clauses, written by a `TextRenderer` whose
+//! methods are spread over these files:
+//!
+//! - `people`, `membership`, `eligibility` and `meetings`: the members and their bodies.
+//! - `decision_stages` and `stage_conditions`: each kind of decision and its stages.
+//! - `accountability`: limits, wallets, audits and sanctions.
+//! - `amendments`: changes of the rules during a run.
+//! - `cell_states`: a summary of each cell.
+//!
+//! Other files build on them. `articles` lays the chapters out as Markdown, `flowchart` turns
+//! routes into graphs, and `proposal_outlook` says how long a request takes and who can pass it.
+//! `plain` states each fact once, for rule sets that stand side by side.
+//!
+//! `changes` compares two texts into *redlines*: the sentences removed from a clause and added to
+//! it. It matches clauses by subject and compares whole sentences, so a setting that no sentence
+//! mentions yields no redline.
 
 mod accountability;
 mod amendments;
@@ -40,28 +58,28 @@ use serde::Serialize;
 /// One numbered part of the text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Chapter {
-    /// Its heading.
+    /// The chapter's heading.
     pub title: String,
-    /// The kind of decision that it is about, by its name in the file; its clauses are then the
-    /// stages of the route.
+    /// The kind of decision that the chapter is about, if any, by its name in the file. The clauses
+    /// are then the stages of its route.
     pub kind: Option<String>,
-    /// What stands before the clauses.
+    /// The text before the first clause.
     pub preamble: Prose,
-    /// Numbered from 1.
+    /// The chapter's paragraphs, which are shown numbered from 1.
     pub clauses: Vec<Clause>,
 }
 
-/// One paragraph.
+/// One numbered paragraph of a chapter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Clause {
-    /// What it is about, unique in its chapter: a group, body or stage by its name in the file, or
-    /// a word.
+    /// The clause's topic, unique in its chapter: a keyword, or the name of a group, body or stage
+    /// in the file.
     pub subject: String,
-    /// What it says.
+    /// The text of the clause.
     pub sentences: Prose,
 }
 
-/// The text, in order.
+/// Renders a scenario's rules as the chapters of a constitution, in order.
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     let renderer = TextRenderer { scenario };
     renderer.own_chapters().into_iter().chain(renderer.cells_chapter()).collect()
@@ -82,8 +100,8 @@ pub(super) fn stage_sentences(scenario: &Scenario, kind: KindId, stage: usize) -
     TextRenderer { scenario }.stage_clause(kind, stage).0
 }
 
-/// Returns the paragraphs on the stages of a kind of decision, on the bodies that decide there or are
-/// under a control, and on the controls on its money.
+/// Returns the paragraphs on the stages of a kind of decision, on the bodies that decide there or
+/// are under a control, and on the controls on its money.
 pub(super) fn paragraphs_on(scenario: &Scenario, kind: KindId) -> Vec<String> {
     let renderer = TextRenderer { scenario };
     let route = &scenario.kinds[kind.idx()].route;
@@ -116,18 +134,19 @@ impl Chapter {
     }
 }
 
-/// The names and units of one organisation. Nothing is rounded: the text binds.
+/// Writes the text of a scenario's rules, in the scenario's names and units. Nothing is rounded,
+/// because the text is meant to be binding.
 struct TextRenderer<'s> {
     scenario: &'s Scenario,
 }
 
 impl TextRenderer<'_> {
-    /// The chapters that repeat no other.
+    /// Returns all chapters except the one on cells, which repeats parts of the others.
     fn own_chapters(&self) -> Vec<Chapter> {
         [vec![self.members_chapter()], self.rule_chapters(), self.change_chapters()].concat()
     }
 
-    /// The chapters that a change can alter.
+    /// Returns the chapters that a change of the rules can alter.
     fn rule_chapters(&self) -> Vec<Chapter> {
         let exit = &self.scenario.organisation.exit;
         let time = |length| self.fmt_time(length);
@@ -137,6 +156,7 @@ impl TextRenderer<'_> {
             .organisation
             .reputation
             .map(|rule| ("points", rule.provisions(&reference, &time)));
+
         let mut chapters = vec![self.bodies_chapter(), self.general_rules_chapter()];
         chapters.extend(
             (0..self.scenario.kinds.len()).map(|kind| self.decision_kind_chapter(KindId::at(kind))),
@@ -151,6 +171,7 @@ impl TextRenderer<'_> {
             "Leaving",
             [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())],
         ));
+
         chapters.retain(|chapter| chapter.kind.is_some() || !chapter.clauses.is_empty());
         chapters
     }
@@ -164,7 +185,7 @@ impl TextRenderer<'_> {
         Some(rule.and("a request is held back only at a step that says so"))
     }
 
-    /// `stakeholders`, `research team`.
+    /// Returns a body's display name: `stakeholders`, `research team`.
     fn body_name(&self, body: BodyId) -> String {
         let Scenario { cells, bodies, .. } = self.scenario;
         let cell = cells.iter().find(|cell| cell.body == body);

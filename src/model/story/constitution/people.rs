@@ -8,7 +8,8 @@ use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, counted, exact_part, is_plural};
 use folkmoot_base::units::{BodyId, GroupId};
 
-/// Members of a group that the text names one by one; more are left to the register.
+/// The largest group whose members the text names one by one. For a larger group it refers to the
+/// register.
 const MAX_NAMED_MEMBERS: usize = 20;
 
 impl TextRenderer<'_> {
@@ -26,10 +27,12 @@ impl TextRenderer<'_> {
                 self.holdings_clause(group, who).then(self.membership_clause(GroupId::at(at))),
             )
         });
+
         let roll = match &groups[..] {
             [only] => format!("the organisation has {}", counted(only.count, "member")),
             _ => format!("the organisation consists of {}", list(&all)),
         };
+
         Chapter::from_clauses(
             "Members",
             [("", self.staged_roll(&all).unwrap_or_else(|| Prose::of(roll)))]
@@ -70,6 +73,7 @@ impl TextRenderer<'_> {
         let tokens = |is_listed| {
             amount(group.tokens, is_listed, &|amount| amount_with_unit(amount, "token"), "tokens")
         };
+
         let brings = |who: String, pledge: Option<String>, tokens: Option<String>| {
             let s = if who.starts_with("the ") && is_plural(&who) { "" } else { "s" };
             let parts = [
@@ -82,6 +86,7 @@ impl TextRenderer<'_> {
                 .reduce(|one, other| format!("{one} and {other}"))
                 .map(|what| format!("{who} {what}"))
         };
+
         let holdings = if (1..=MAX_NAMED_MEMBERS).contains(&group.members.len()) {
             let names: Vec<String> = (0..group.count).map(|place| group.name_of(place)).collect();
             let own = |(member, name): (&Member, &String)| {
@@ -108,6 +113,7 @@ impl TextRenderer<'_> {
         if holdings.0.is_empty() {
             return holdings;
         }
+
         let tranches = group.tranches.filter(|tranches| tranches.count > 1);
         let earmark = group.earmark.map(|cell| self.the_body(self.scenario.cells[cell.idx()].body));
         let schedule = tranches.map(|of| {
@@ -140,6 +146,7 @@ impl TextRenderer<'_> {
             .map(describe)
             .collect();
         let ex_officio: Vec<String> = body.ex_officio.iter().map(describe).collect();
+
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, is_plural(&name)) {
@@ -160,11 +167,13 @@ impl TextRenderer<'_> {
             (false, true) => format!("the body of {name} consists of {}", list(&groups)),
             (false, false) => format!("the {name} consists of {}", list(&groups)),
         };
+
         let budget = scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(|budget| {
             Prose::of(format!("its budget is topped up to {} every {}", self.fmt_money(budget.amount), budget.interval().after_every()))
                 .and("what it decides alone is paid from that budget if it fits, and otherwise from the uncommitted money")
                 .and("the budget is therefore no limit on spending")
         });
+
         let attendees = if body.elected.is_some() { "those in office" } else { "the members" };
         Prose::of(seats)
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))

@@ -10,36 +10,37 @@ use folkmoot_base::text::Prose;
 use folkmoot_base::units::{KindId, Money, Ticks};
 use serde::Serialize;
 
-/// What proposals of one kind and size can expect.
+/// How long proposals of one kind and band of cost take, and who can pass or stop them.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Prospect {
     /// The kind of decision, by its name in the file.
     pub kind: String,
-    /// Their costs.
+    /// The range of costs of the proposals.
     pub band: CostBand,
-    /// The same in words: `above €2 000`, `for any amount`.
+    /// The range of costs in words: `above €2 000`, `for any amount`.
     pub costs: String,
-    /// How long they take.
+    /// How long such a proposal takes to be decided.
     pub time: LeadTime,
-    /// Who can carry and stop them, in sentences; empty where nobody brings any.
+    /// Who can pass and who can stop such a proposal, in sentences; empty if nobody brings any.
     pub control: String,
 }
 
-/// A [`Timing`] in days and in words, whoever asks.
+/// The shortest and longest time to a decision over all proposers: a [`Timing`] in days and in
+/// words.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LeadTime {
-    /// Days before which nothing is accepted; `None` where nothing ever is.
+    /// The fewest days in which a proposal can be accepted; `None` if none can be.
     pub best_days: Option<f64>,
-    /// Days within which everything is decided; `None` where no clock sees to that.
+    /// The days within which every proposal is decided; `None` if a stage has no deadline.
     pub worst_days: Option<f64>,
-    /// What can make it take longer still.
+    /// The circumstances in which a decision takes longer than `worst_days`.
     pub unless: Vec<String>,
-    /// All that in words.
+    /// The times and their exceptions, in sentences.
     pub sentences: Prose,
 }
 
-/// One for each kind of decision and each range of costs that takes the same steps, the cheapest
-/// first.
+/// Returns a prospect for each kind of decision and each range of costs that takes the same stages,
+/// the cheapest first.
 pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
     let renderer = TextRenderer { scenario };
     let procedures = procedures(scenario);
@@ -52,6 +53,7 @@ pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
                 .next()
                 .map(|way| renderer.describe_control(way, ways.next().is_some()))
                 .unwrap_or_default();
+
             let mut time = renderer.lead_time(id, band.cost());
             let differs = |rules: &Scenario| {
                 rules.kinds[id.idx()].route != kind.route
@@ -61,6 +63,7 @@ pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
                 time.unless.push("the rules change".to_owned());
                 time.sentences = time.sentences.and("this holds unless the rules change");
             }
+
             prospects.push(Prospect {
                 kind: kind.name.clone(),
                 band,
@@ -83,7 +86,8 @@ impl TextRenderer<'_> {
         self.describe_cost_range(band.above, band.at_most).unwrap_or_else(|| any.to_owned())
     }
 
-    /// Of teams that decide for themselves, one stands for all.
+    /// Says who can pass or stop a request. If several teams decide for themselves (`has_peers`),
+    /// one is taken as the example.
     fn describe_control(&self, procedure: &Procedure, has_peers: bool) -> String {
         let team = procedure.own.filter(|_| has_peers && procedure.proposer.is_none());
         let example = team.map(|own| format!("Take a request from {}. ", self.the_body(own)));
@@ -101,11 +105,13 @@ impl TextRenderer<'_> {
         } else {
             format!(", unless {}", joined(&unless, "or"))
         };
+
         let when = |word: &str, time: Ticks| match clock.days(time) {
             _ if time == Ticks(0) => "at once".to_owned(),
             ..2.0 => format!("{word} {}", self.fmt_time(time)),
             _ => format!("{word} {}", length(clock, time)),
         };
+
         let soonest = Prose::of(match best {
             None => "the time limits do not allow any request to be accepted".to_owned(),
             Some(Ticks(0)) => "at best a request is accepted on the day it is made".to_owned(),
@@ -113,6 +119,7 @@ impl TextRenderer<'_> {
         });
         let recesses: Vec<String> =
             recesses.into_iter().map(|recess| self.fmt_time(recess)).collect();
+
         let sentences = match worst {
             _ if begin(&kind.route, cost) == Step::Passed && kind.windows.is_none() => {
                 Prose::of(format!("no step applies, so a request is accepted at once{but}"))
@@ -150,6 +157,7 @@ impl TextRenderer<'_> {
             ))
             .then(soonest),
         };
+
         let days = |time| clock.days(time);
         LeadTime { best_days: best.map(days), worst_days: worst.ok().map(days), unless, sentences }
     }

@@ -22,11 +22,13 @@ impl TextRenderer<'_> {
             )
         };
         let chair = office.or_else(|| stage.chair.map(|chair| self.scenario.people(chair.idx())));
+
         let recused: Vec<_> = stage
             .recused_groups
             .iter()
             .map(|group| format!("the {}", self.scenario.people(group.idx())))
             .collect();
+
         let meets = if let Decider::Body(body) = stage.decider {
             self.scenario.bodies[body.idx()].meets.as_ref()
         } else {
@@ -35,6 +37,7 @@ impl TextRenderer<'_> {
         let has_quorum =
             stage.at_meeting && meets.is_some_and(|meets| meets.first_quorum_for(stage).is_some());
         let counts_recused = has_quorum && (stage.recuses_proposer || stage.recuses_groups());
+
         Prose::default()
             .and_any(chair.map(|chair| format!("the casting vote belongs to the {chair}")))
             .and_any(deputy.map(stands_in))
@@ -82,7 +85,8 @@ fn meeting_quorum_text(quorum: MeetingQuorum) -> String {
     )
 }
 
-/// Two bodies share a meeting only on a day on which both meet.
+/// Says that a stage follows the previous one at the same meeting. Two bodies share a meeting only
+/// on a day on which both meet.
 fn same_meeting_text(route: &[Stage], at: usize) -> &'static str {
     if route[..at].iter().any(|earlier| earlier.decider == route[at].decider) {
         "it is taken at the same meeting as the step before it"

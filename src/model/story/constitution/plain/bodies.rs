@@ -163,13 +163,15 @@ impl TextRenderer<'_> {
         let term = self.fmt_time(election.term);
         let s = verb_ending_after(&electors);
 
-        // The first provision gives the same facts, but cannot stand without the candidates before it.
+        // The first provision gives the same facts, but cannot stand without the candidates before
+        // it.
         let provisions = election.provisions(&electors, &|length| self.fmt_time(length));
         let rest = Prose(provisions.0.into_iter().skip(1).collect());
         Prose::of(format!("{electors} elect{s} {seats} for {term}")).then(rest)
     }
 
-    /// Drops how long motions take, which follows from steps and meetings that are told elsewhere.
+    /// Removes the sentences on how long motions take, which follows from steps and meetings that
+    /// are described elsewhere.
     pub(super) fn without_times_to_ruling(&self, mut prose: Prose) -> Prose {
         for (at, source) in self.scenario.sources.iter().enumerate() {
             if source.is_motion && !prose.0.is_empty() {

@@ -28,7 +28,8 @@ pub struct Topic {
     pub sentences: Vec<String>,
     /// The sentence to show if there is no other.
     pub otherwise: &'static str,
-    /// The terms that bear on steps, seats, weights, quorums, limits or exit. They are only compared.
+    /// The terms that bear on steps, seats, weights, quorums, limits or exit. They are compared
+    /// between rule sets, but never shown.
     pub counted_terms: Vec<String>,
     /// Whether a change of one sentence needs all others beside it.
     pub is_indivisible: bool,
@@ -89,7 +90,7 @@ pub fn topics(scenario: &Scenario, states_exit: bool) -> Vec<Topic> {
     .concat()
 }
 
-/// Returns the sentences of a text that are not yet told.
+/// Returns the sentences of `text` that the second text does not contain.
 fn without(mut text: Prose, described: &Prose) -> Prose {
     text.0.retain(|sentence| !described.0.contains(sentence));
     text

@@ -192,8 +192,10 @@ fn describe_council(council: &Council, article: &Article) -> PlainRule {
         (None, 1) if article.seats == 1 => format!("{who} must approve{meeting}"),
         (None, _) => format!("{} must approve{meeting}", some_of(council.approvals, who)),
     };
+
     let vetoes =
         council.vetoes.map_or_else(String::new, |n| format!("; {} can block it", count(n.max(1))));
+
     let described = Council {
         or_share: None,
         not_before: None,
@@ -238,12 +240,14 @@ fn describe_review(review: &Optimistic, article: &Article) -> PlainRule {
         Objections::Votes(weight) => holders(votes(*weight)),
         Objections::Groups(_) => format!("enough groups of {who} object"),
     };
+
     let details = if matches!(review.objections, Objections::Groups(_)) {
         review.provisions(article)
     } else {
         Prose::default()
             .and_if(review.bites == Bites::AtEnd, "objections are counted only when the time is up")
     };
+
     PlainRule {
         summary: format!("it passes unless {enough}{meeting} within {}", time(review.window)),
         details,
