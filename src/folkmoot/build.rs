@@ -28,6 +28,7 @@ fn main() {
             value.unwrap_or_else(|| "unknown".to_owned())
         );
     }
+
     println!("cargo::rustc-check-cfg=cfg(git_checkout)");
     if Path::new(VCS_INFO_FILE).exists() {
         println!("cargo::rerun-if-changed={VCS_INFO_FILE}");
@@ -35,10 +36,12 @@ fn main() {
         // A repository further up is somebody else's, and so is its commit.
         println!("cargo::rustc-cfg=git_checkout");
     }
+
     let out = std::env::var("OUT_DIR").expect("cargo names a folder");
     fs::write(format!("{out}/shipped.rs"), format!("[{}]", embedded_files("").concat()))
         .expect("cargo's folder can be written");
     println!("cargo::rerun-if-changed=scenarios");
+
     println!("cargo::rerun-if-env-changed=FOLKMOOT_WEB_ENGINE");
     let path = std::env::var("FOLKMOOT_WEB_ENGINE").ok().filter(|path| !path.is_empty());
     let engine = path.map(|path| web_engine(&path)).unwrap_or_default();
@@ -55,15 +58,15 @@ fn web_engine(path: &str) -> Vec<u8> {
     })
 }
 
-/// The commit that this package was made from; `None` outside a package.
+/// Returns the commit that this package was made from; `None` outside a package.
 fn packaged_commit() -> Option<String> {
     let info = fs::read_to_string(VCS_INFO_FILE).ok()?;
     let commit = info.split_once("\"sha1\":")?.1.split('"').nth(1)?;
     Some(format!("{commit}{}", if info.contains("\"dirty\": true") { " with changes" } else { "" }))
 }
 
-/// A `Shipped` expression for every TOML file in and below `scenarios/{folder}`, sorted by name.
-/// `folder` is empty or ends in a slash.
+/// Generates the Rust source of a `Shipped` value for every TOML file in and below
+/// `scenarios/{folder}`, sorted by name. `folder` is empty or ends in a slash.
 fn embedded_files(folder: &str) -> Vec<String> {
     let entries =
         fs::read_dir(format!("scenarios/{folder}")).expect("scenarios are shipped").flatten();
@@ -71,6 +74,7 @@ fn embedded_files(folder: &str) -> Vec<String> {
         entries.filter_map(|entry| entry.file_name().into_string().ok()).collect();
     files.retain(|file| !file.starts_with('.'));
     files.sort();
+
     let expressions = |file: &String| {
         let path = format!("scenarios/{folder}{file}");
         let Some(stem) = file.strip_suffix(".toml") else {
@@ -80,6 +84,7 @@ fn embedded_files(folder: &str) -> Vec<String> {
                 Vec::new()
             };
         };
+
         // These experiments have the same file names as their scenarios.
         let name = if folder == "history/experiments/" {
             format!("{stem}_experiment")
@@ -91,10 +96,11 @@ fn embedded_files(folder: &str) -> Vec<String> {
             "Shipped {{ folder: {folder:?}, base_name: {file:?}, preset: Preset {{ name: {name:?}, text: {text} }} }},\n"
         )]
     };
+
     files.iter().flat_map(expressions).collect()
 }
 
-/// What `program --version` prints; `None` if it fails.
+/// Returns what `program --version` prints; `None` if the call fails.
 fn program_version(program: &str) -> Option<String> {
     let output = Command::new(program)
         .arg("--version")

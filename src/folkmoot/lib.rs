@@ -16,8 +16,13 @@
 //! # Ok::<(), folkmoot::scenario::Problems>(())
 //! ```
 //!
-//! [`prelude`] exports the items that most programs need. `docs/compatibility.md` says what stays
-//! the same between releases.
+//! Start with [`prelude`], which exports the items that most programs need and has an example for
+//! each task. `docs/compatibility.md` says what stays the same between releases.
+//!
+//! This crate re-exports the other crates of the workspace, and adds the program itself. A command
+//! is parsed in `cli`, runs a study from `experiment`, `stress` or `records`, collects the result
+//! in a type of `report`, and prints that as text or JSON. `old_paths.rs` keeps the earlier names
+//! of moved items working.
 //!
 //! # Modules
 //!

@@ -4,8 +4,8 @@
 use folkmoot::folder::{BUILD, Build};
 use std::process::ExitCode;
 
-/// The macro runs git and makes cargo recompile this file when the checkout changes. Tags are
-/// excluded to get the full hash.
+/// The commit of the checkout. The macro runs git and makes cargo recompile this file when the
+/// checkout changes. Tags are excluded to get the full hash.
 #[cfg(git_checkout)]
 const COMMIT: &str = git_version::git_version!(
     args = ["--always", "--abbrev=40", "--exclude=*", "--dirty= with changes"],

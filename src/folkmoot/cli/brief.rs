@@ -127,7 +127,7 @@ enum Audience {
 /// Runs per rule set with which each varied assumption is first screened.
 const SCREENING_RUNS: u64 = 50;
 
-/// Writes the page.
+/// Runs `folkmoot brief`: compares the rule sets, and writes the page and its tables.
 ///
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
@@ -225,13 +225,14 @@ fn render_summary(report: &BriefReport, options: &PageOptions, habits: &str) -> 
     text + &habits_text::render(habits)
 }
 
-/// Writes the meeting view, and prints it unless it is interactive.
+/// Writes the workbench's meeting view as a page, and also as PDF and PNG unless it is interactive.
 fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     let mut variants = variant::load_any(&args.files, &args.sets, args.seed)?;
     SharedHabits::apply(&mut variants, 0, args.threads)?;
     variant::check_ranges(&variants)?;
     let browsers = Browsers::from_environment()?;
     refuse_results(&args.out)?;
+
     let extent = Extent {
         n_runs: args.replicates.map_or(USUAL_EXTENT.n_runs, |n| n as usize),
         has_verdicts: !args.quick,
@@ -239,12 +240,14 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     };
     let Page { summary, html } =
         take_home::of_variants(&variants, extent, run_options::thread_count(args.threads))?;
+
     let [title, lead, rest] = &summary.headline;
     let text = || format!("{}\n", format!("{title}. {lead} {rest}").trim_end());
     let output = Output::new(args.json, text, || &summary).file("brief.html", html.into_bytes());
     let stale = printing::PRINTED_FILES.iter().chain(&["authority.csv", "say.csv", "trials.csv"]);
     let file = args.out.join("brief.html");
     stale.fold(output, |output, name| output.file(name, Vec::new())).deliver(&args.out, &file)?;
+
     if args.interactive {
         take_home::report_contents(&variants.iter().map(|it| &it.scenario).collect::<Vec<_>>());
     } else {
@@ -279,6 +282,7 @@ fn heading(variants: &[Alternative]) -> Result<String, Error> {
                 )
             })?,
     };
+
     let first = &variants[0].scenario;
     let is_one_file = variants.iter().all(|it| it.scenario.name == first.name);
     let name = first
@@ -286,6 +290,7 @@ fn heading(variants: &[Alternative]) -> Result<String, Error> {
         .get("organisation")
         .cloned()
         .or_else(|| is_one_file.then(|| capital(&first.name.replace('_', " "))));
+
     Ok(format!(
         "{}Brief of {}",
         name.map_or_else(String::new, |name| name + " \u{b7} "),

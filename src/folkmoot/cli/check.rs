@@ -94,6 +94,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let Some(path) = &args.scenario else {
         return messages::print(&format!("{:#}\n", json_schema()));
     };
+
     if args.unused {
         if is_page(path) {
             let hint = "`folkmoot serve` opens the meeting, and writes its rules into a file";
@@ -107,6 +108,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
                 .ok_or_else(run_options::nothing_written)?;
         return Output::new(args.json, || render_inert_parameters(&report), || &report).print();
     }
+
     let (scenario, problems, untried) = if is_page(path) {
         let [present, proposed] = take_home::read(path)?.texts;
         Scenario::load_text(path, &proposed, &[])?;
@@ -118,6 +120,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         Ranges::of(std::slice::from_ref(&scenario))?;
     }
     folkmoot_study::facts::check_against_rules(&scenario)?;
+
     let report = CheckReport::new(&scenario, &problems, untried, args.resolved)?;
     if !args.json && !problems.is_empty() {
         messages::say_rendered(Problems(problems).render(messages::colour()).trim_end());
@@ -151,6 +154,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
             count_of(versions, "version")
         );
     }
+
     let dates = count_of(report.dates, "reporting date");
     let ticks = count_of(report.ticks, "tick");
     let proposals = format::fixed(scenario.demand.proposals(), 0);
@@ -158,6 +162,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     text += &format!(
         "a run has {ticks}, {dates} and about {proposals} ideas for requests, and needs about {memory} of memory\n"
     );
+
     let loads: Vec<String> = report
         .loads
         .iter()
@@ -169,6 +174,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
             loads.join(", ")
         );
     }
+
     if let Some(months) = report.runway_months {
         let horizon = scenario.outlook().horizon_months;
         text += if loads.is_empty() { "if every request were approved," } else { "and" };
@@ -186,6 +192,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
             text += "but not all of that money is available when work needs it: see the warning\n";
         }
     }
+
     for bloc in describe_blocs(scenario) {
         text += &format!("{}\n", crate::text::visible(&bloc));
     }
@@ -209,6 +216,7 @@ fn render_inert_parameters(report: &InertParametersReport) -> String {
         };
         prefixed(&format!("\n{heading}:\n"), &parameters.iter().map(line).collect::<String>())
     };
+
     let total = moved + dead.len() + refused.len() + failed.len();
     format!(
         "{name}: {moved} of {total} parameters affect at least one metric ({replicates} runs for each value tested)\n"

@@ -63,6 +63,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             break (preview, warnings);
         }
     };
+
     scenario::warn(&warnings);
     let status = if preview.lines.is_empty() {
         format!("{name} has these values already")
@@ -71,6 +72,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     } else {
         format!("wrote {name}")
     };
+
     let lines = || {
         preview
             .lines
@@ -79,6 +81,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             .collect()
     };
     Output::new(args.json, lines, || &preview).print()?;
+
     preview
         .mentions
         .iter()

@@ -56,15 +56,17 @@ pub fn shipped() -> impl Iterator<Item = (&'static str, &'static str, &'static s
     })
 }
 
-/// Returns the name and the text of a shipped experiment's file, and of those of its scenarios; none if there is no such experiment.
+/// Returns the file names and texts of a shipped experiment and its scenarios; empty if there is no
+/// such experiment.
 pub fn shipped_experiment(name: &str) -> Vec<(String, String)> {
     let experiment = shipped::find_by_name(name).filter(|file| file.kind() == Kind::Experiment);
     let scenarios = experiment.into_iter().flat_map(|it| it.scenarios()).map(|(_, file)| file);
     experiment.into_iter().chain(scenarios).map(|file| (file.file_name(), file.text())).collect()
 }
 
-/// Returns the first sentences of `run` on runs with these means, which include any attack, the table
-/// of who decides what, and the power balance from up to so many staged replicates.
+/// Renders the opening of the report of `run`: its first sentences, the table of who decides what,
+/// and the power balance. `mean` gives a metric's mean over the runs, which include any attack.
+/// Disputes are staged in at most `max_replicates` replicates.
 pub fn opening_of_run(
     scenario: &Scenario,
     mean: &dyn Fn(&str) -> Option<f64>,

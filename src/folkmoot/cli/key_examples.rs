@@ -11,24 +11,24 @@ use toml::de::{DeTable, DeValue};
 pub(crate) struct KeyExample {
     /// The scenario, as `folkmoot new` takes it.
     pub scenario: &'static str,
-    /// Where it stands there, as in `--set`.
+    /// The dotted path of the key in that scenario, as `--set` takes it.
     pub path: String,
-    /// `key = value`.
+    /// The example as one line of TOML: `key = value`.
     pub line: String,
     /// What the scenario shows, if it was written for this term or a part of it.
     pub shows: Option<&'static str>,
-    /// Whose rule that is.
+    /// The organisation or source after whose rule the scenario is modelled.
     pub after: Option<&'static str>,
 }
 
-/// The scenarios that examples are taken from: whole organisations, and small ones that show one
-/// thing.
+/// Returns the scenarios that examples are taken from: whole organisations, and small ones that
+/// show one thing.
 pub(crate) fn source_presets() -> impl Iterator<Item = &'static Preset> {
     PRESETS.iter().chain(["mechanisms/", "parts/", ""].into_iter().flat_map(shipped::in_folder))
 }
 
-/// One place in each scenario that uses a term: first where it was written for it, then the
-/// shortest.
+/// Returns one example from each shipped scenario that uses a term. Scenarios written to show the
+/// term come first, then the shortest examples.
 pub(crate) fn for_term(term: &Term) -> Vec<KeyExample> {
     static PARSED_SCENARIOS: LazyLock<Vec<Node>> = LazyLock::new(|| {
         let read = |preset: &Preset| {
@@ -36,11 +36,13 @@ pub(crate) fn for_term(term: &Term) -> Vec<KeyExample> {
         };
         source_presets().map(|preset| Node::new(0..0, DeValue::Table(read(preset)))).collect()
     });
+
     let words: Vec<&str> = term.path.split('.').collect();
     let parts = term.descendants();
     let specimen = |(preset, file): (&'static Preset, &Node)| {
         let (path, node) = find_at_path(file, &words)?;
         let value = inline(node, preset.text);
+
         // An option is written as the value of its key.
         let line = if term
             .forms
@@ -59,6 +61,7 @@ pub(crate) fn for_term(term: &Term) -> Vec<KeyExample> {
         };
         let from_key = path.into_iter().skip_while(|word| !line.starts_with(&format!("{word} =")));
         let path = from_key.reduce(|below, word| format!("{word}.{below}"))?;
+
         let key = preset.tag("key").unwrap_or_default();
         let is_used = |part: &&Term| {
             part.name == key
@@ -71,13 +74,15 @@ pub(crate) fn for_term(term: &Term) -> Vec<KeyExample> {
         let rank = (key != term.name, !is_its_own, is_nothing, line.len());
         Some((rank, KeyExample { scenario: preset.name, path, line, shows, after }))
     };
+
     let mut found: Vec<_> =
         source_presets().zip(PARSED_SCENARIOS.iter()).filter_map(specimen).collect();
     found.sort_by_key(|(rank, _)| *rank);
     found.into_iter().map(|(_, specimen)| specimen).collect()
 }
 
-/// The first value at a path with `*` in it, and the way back from there.
+/// Finds the first value at a path in which `*` matches any key or index. Returns the actual path,
+/// innermost key first, and the value.
 fn find_at_path<'n, 't>(node: &'n Node<'t>, path: &[&str]) -> Option<(Vec<String>, &'n Node<'t>)> {
     let Some((word, rest)) = path.split_first() else { return Some((Vec::new(), node)) };
     let below = |key: String, node| {

@@ -27,7 +27,7 @@ pub(crate) fn library_with_texts() -> Value {
     library
 }
 
-/// Answers `GET /api/library`.
+/// Returns the examples and questions of the start page, as the answer to `GET /api/library`.
 pub(crate) fn library() -> Value {
     let sections = SECTIONS
         .into_iter()

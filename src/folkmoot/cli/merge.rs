@@ -48,6 +48,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let parts = Parts::gather(
         &args.folders.iter().filter(|path| !is_litter(path)).cloned().collect::<Vec<_>>(),
     )?;
+
     let manifest = parts.manifest();
     let is_current = parts.manifest().is_current_model();
     let mut plan = match Plan::load(&parts.experiment(), Overrides::default()) {
@@ -57,6 +58,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         plan => plan?,
     };
     parts.fit(&mut plan)?;
+
     let out = args.out.as_ref().unwrap_or(&args.folders[0]);
     parts.refuse_as_place(out)?;
     if !is_current {
@@ -71,6 +73,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             commits.join(", ")
         ));
     }
+
     let how = args.folder_options.how(parts.command(), out);
     let request = SweepRequest { plan: &plan, shard: None, parts: Some(&parts), how };
     let build =

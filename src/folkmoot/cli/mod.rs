@@ -1,6 +1,18 @@
-//! The command line: one file or folder per command. Data goes to standard output, messages to
-//! standard error. Shared code is in `arguments` (options, usage errors), `reports` (text) and
-//! `terminal` (output, progress, signals, failures).
+//! The command line: one file or folder per command, named after the command.
+//!
+//! Start with `main` and the `verbs!` list below. Each command's module has an `Args` struct, whose
+//! docs are its help, and a `run` function. Typically `run` loads the scenarios, calls a study,
+//! gathers the result in a type of `crate::report`, and hands that to an `Output`, which prints
+//! text or JSON and writes any files. An error travels up as a `Failure`, which decides the message
+//! and the exit code. `check.rs` is a short example. A new command also needs a group in
+//! `arguments/help.rs`.
+//!
+//! Shared code is in `arguments` (options, loading, usage errors), `reports` (text) and `terminal`
+//! (output, progress, signals, failures). The commands on voting records are in `records`.
+//! `workbench` holds the server and the web page behind `serve`, `shipped` the embedded scenarios,
+//! and `embedding` the entry points of the Python package.
+//!
+//! Data goes to standard output, and messages go to standard error.
 //!
 //! Exit codes: 0 success, 1 failure, 2 invalid input, 3 some runs failed and the rest are complete,
 //! 4 a limit of `stress --gate` is not met, 130 interrupted and resumable.
@@ -71,7 +83,8 @@ Examples:
   folkmoot compare partnership.toml board_approval.toml   both, with the same random numbers
   folkmoot sensitivity partnership.toml --rules           search for better rules";
 
-/// Stands below the help of verbs that run many runs, too.
+/// The note on exit codes, shown below the main help and the help of commands that simulate many
+/// runs.
 const EXIT_CODES: &str = "\
 Exit codes: 0 success, 1 failure, 2 invalid arguments or input,
 3 some runs failed and the rest are complete, 130 interrupted (continue with `--resume`).";
@@ -138,10 +151,10 @@ verbs! {
     Man: man,
 }
 
-/// Exit code for a wrong request.
+/// The exit code for invalid arguments or input.
 const BAD_REQUEST_EXIT_CODE: u8 = 2;
 
-/// Does what the command line says.
+/// Parses the command line, runs the command, and returns the process's exit code.
 pub fn main() -> ExitCode {
     // The `folkmoot` program has already set the commit of its checkout; this is for other callers.
     embedding::record_commit(env!("FOLKMOOT_PACKAGED_COMMIT"));
@@ -151,7 +164,7 @@ pub fn main() -> ExitCode {
     }
 }
 
-/// The verb of the command line, and whether it was given `--json`, which not all of them have.
+/// Parses the command line, and returns the command and whether `--json` was given.
 fn parse_command_line() -> Result<(Verb, bool), clap::Error> {
     let command = help::group_commands(CommandLine::command()).version(version_text());
     let line = command
@@ -163,7 +176,7 @@ fn parse_command_line() -> Result<(Verb, bool), clap::Error> {
     Ok((CommandLine::from_arg_matches(&line)?.verb, json))
 }
 
-/// What `--version` prints after the program's name.
+/// Returns what `--version` prints after the program's name.
 fn version_text() -> &'static str {
     static VERSION_TEXT: LazyLock<String> = LazyLock::new(|| {
         let commit = BUILD.get().map_or("unknown", |build| build.commit);
@@ -172,8 +185,8 @@ fn version_text() -> &'static str {
     &VERSION_TEXT
 }
 
-/// The arguments of a verb that is asked of a folder with these options, and with what it does
-/// unless it is told otherwise.
+/// Builds a command's arguments as if it had been called with `options` on `folder`, so that all
+/// other options have their defaults.
 fn default_args<A: clap::Args, O: Into<OsString>>(
     options: impl IntoIterator<Item = O>,
     folder: &Path,
@@ -185,7 +198,8 @@ fn default_args<A: clap::Args, O: Into<OsString>>(
         .expect("a folder and known options are enough")
 }
 
-/// Help, the version, or a line that makes no sense.
+/// Prints the help, the version or a usage error, all of which clap returns as errors, and returns
+/// the exit code.
 fn report_parse_error(error: &clap::Error) -> ExitCode {
     if error.use_stderr() && error.kind() != ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand {
         let verb = embedding::arguments()

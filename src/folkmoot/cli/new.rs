@@ -44,7 +44,7 @@ pub(crate) struct Args {
     votes: Option<PathBuf>,
 }
 
-/// Does what the arguments say.
+/// Runs `folkmoot new`: writes a shipped file or a template, or lists the shipped files.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(path) = &args.votes {
         write_new_files(path, include_str!("records/votes.csv"), &[])?;
@@ -54,6 +54,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         ));
         return Ok(ExitCode::SUCCESS);
     }
+
     if let Some(path) = &args.experiment {
         write_new_files(path, STARTER, &[])?;
         let scenario = path.with_file_name("partnership.toml");
@@ -65,6 +66,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         messages::say(&format!("hint: `folkmoot sweep {shown} --dry-run` shows what it would run"));
         return Ok(ExitCode::SUCCESS);
     }
+
     let Some(name) = &args.preset else {
         let sections =
             SECTIONS.map(|(folder, kind, heading)| render_section(folder, kind, heading));
@@ -80,12 +82,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         let expected = "a scenario or experiment that comes with Folkmoot";
         return Err(Failure::wrong("the command line", &format!("`{name}`"), expected, hint));
     };
+
     let path = args.path.clone().unwrap_or_else(|| PathBuf::from(file.file_name()));
     write_new_files(
         &path,
         &file.text(),
         &file.scenarios().into_iter().map(|(_, scenario)| scenario).collect::<Vec<_>>(),
     )?;
+
     let shown = path.display();
     messages::say(&match file.kind() {
         Kind::Scenario => format!("wrote {shown}; `folkmoot run {shown}` runs it"),
@@ -163,6 +167,7 @@ fn write_new_files(path: &Path, text: &str, scenarios: &[&Shipped]) -> Result<()
         ));
     }
     NewFiles::claim(folder, &[name], false, hint)?;
+
     let mut names = vec![name.to_owned()];
     let mut texts = vec![text.to_owned()];
     for scenario in scenarios {
@@ -171,6 +176,7 @@ fn write_new_files(path: &Path, text: &str, scenarios: &[&Shipped]) -> Result<()
             texts.push(scenario.text());
         }
     }
+
     NewFiles::claim(folder, &names, false, hint)?
         .write(&texts.iter().map(String::as_bytes).collect::<Vec<_>>())?;
     names[1..].iter().for_each(|name| {

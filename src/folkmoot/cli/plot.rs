@@ -98,7 +98,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     draw_folder(args, None)
 }
 
-/// Draws the plots of one folder. A sweep passes its context, which is otherwise read from the folder.
+/// Draws the plots of one folder. A sweep passes its context, which is otherwise read from the
+/// folder.
 pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<ExitCode, Failure> {
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
     let context = context
@@ -147,6 +148,7 @@ fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
     let command = Line::new("plot")
         .words(folders.iter().map(|(_, tables)| result_folders::default_folder(&tables.about.name)))
         .0;
+
     let mut report = PlotReport::default();
     let mut files = Vec::new();
     for (stem, picture) in rule_set_plots(&folders, &command)? {
@@ -154,6 +156,7 @@ fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
         report.titles.push(drawing.title());
         files.extend(result_folders::plot_files(&format!("plots/{stem}"), Ok(drawing)));
     }
+
     let delivery = write_outputs(out, &files, true)?;
     result_folders::report_set_aside(&delivery.aside);
     report.written = delivery.written.iter().map(|path| path.display().to_string()).collect();

@@ -54,7 +54,8 @@ pub(crate) struct Args {
     pub json: bool,
 }
 
-/// Repeats the run.
+/// Runs `folkmoot replay`: repeats one stored run, and prints its trace, or its metrics and whether
+/// they match the stored row.
 ///
 /// # Errors
 /// When there is no such run, or the folder cannot be read.
@@ -62,6 +63,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (folder, row) = find_run(&args.run_id, args.folder.as_deref())?;
     let origin = Origin::of(&folder)?;
     run_options::install_handlers();
+
     if args.trace {
         let Some((point, replicate)) = locate_run(&origin, &row, &STOP)? else {
             return Ok(ExitCode::from(130));
@@ -78,6 +80,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             args.json,
         )?);
     }
+
     let Some(report) = ReplayReport::new(&origin, &row, &STOP)? else {
         return Ok(ExitCode::from(130));
     };
@@ -110,6 +113,7 @@ fn render_replay(args: &Args, origin: &Origin, line: u64, report: &ReplayReport)
         &origin.plan.columns,
         &report.metrics.iter().map(|(_, value)| *value).collect::<Vec<_>>(),
     );
+
     let line = format!("line {line} of {}", origin.folder.join(RUNS).display());
     text += &match &report.agreement {
         Agreement::Same => format!("\nThe result matches {line} byte for byte.\n"),
@@ -122,6 +126,7 @@ fn render_replay(args: &Args, origin: &Origin, line: u64, report: &ReplayReport)
             )
         }
     };
+
     let trace = Line::new("replay")
         .words([id])
         .words(args.folder.as_ref().map(|folder| folder.display()))

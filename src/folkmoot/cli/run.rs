@@ -80,7 +80,7 @@ pub(crate) struct Args {
     pub json: bool,
 }
 
-/// Runs it.
+/// Runs `folkmoot run`: simulates the scenario, writes the result folder and prints the summary.
 ///
 /// # Errors
 /// What is wrong with the scenario, the folder or the machine.
@@ -142,8 +142,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     run_options::report_completion(&out, already, &finished.runs, finished.undrawn)
 }
 
-/// The command that gives the same results: no threads, no folder, no resuming. In files the
-/// scenario goes by its bare name, because a result does not depend on where it was made.
+/// Returns the command that reproduces the results, without the options for threads, folder or
+/// resuming. Result files name the scenario by its bare file name, because a result does not depend
+/// on where it was made.
 fn reproducing_command(args: &Args, file: &str, scenario: &Scenario, replicates: u64) -> Line {
     let sets = args.sets.iter().filter(|(path, _)| path != "seed" && path != "replicates");
     Line::new("run")

@@ -5,11 +5,11 @@ use crate::scenario::Preset;
 
 /// An embedded file.
 pub(crate) struct Shipped {
-    /// Its folder below `scenarios/`: empty, or ending in a slash.
+    /// The file's folder below `scenarios/`: empty, or ending in a slash.
     folder: &'static str,
-    /// Its file name in that folder.
+    /// The file's name within its folder.
     base_name: &'static str,
-    /// Its name for `folkmoot new`, and its original text.
+    /// The name by which `folkmoot new` knows the file, and its original text.
     pub preset: Preset,
 }
 
@@ -67,7 +67,8 @@ pub(crate) fn in_folder(folder: &'static str) -> impl Iterator<Item = &'static P
 }
 
 impl Shipped {
-    /// What the file is for.
+    /// Returns whether the file is a scenario, an experiment or a file of limits, going by its
+    /// folder.
     pub(crate) fn kind(&self) -> Kind {
         SECTIONS
             .iter()
@@ -75,13 +76,13 @@ impl Shipped {
             .map_or(Kind::Scenario, |(_, kind, _)| *kind)
     }
 
-    /// The file name that `folkmoot new` uses by default.
+    /// Returns the file name that `folkmoot new` uses by default.
     pub(crate) fn file_name(&self) -> String {
         format!("{}.toml", self.preset.name)
     }
 
-    /// The scenarios that an experiment sweeps, each with the path that names it; none for other
-    /// files.
+    /// Returns the scenarios that an experiment sweeps, each with the path that names it; none for
+    /// other files.
     pub(crate) fn scenarios(&self) -> Vec<(String, &'static Shipped)> {
         let paths = match self
             .preset
@@ -99,8 +100,8 @@ impl Shipped {
         paths.iter().filter_map(|path| find(path.as_str()?)).collect()
     }
 
-    /// The text to write. Paths to other shipped files, in the key `scenario` and in comments,
-    /// become file names in one folder.
+    /// Returns the text that `folkmoot new` writes. Paths to other shipped files, in the key
+    /// `scenario` and in comments, become file names in one folder.
     pub(crate) fn text(&self) -> String {
         let mut text = self.preset.text.to_owned();
         for (path, scenario) in self.scenarios() {

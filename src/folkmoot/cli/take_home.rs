@@ -41,13 +41,14 @@ const BUILT_ENGINE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/engine.was
 
 const ENGINE_VARIABLE: &str = "FOLKMOOT_WEB_ENGINE";
 
-/// The module that the variable names when the program runs.
+/// The WebAssembly module that `FOLKMOOT_WEB_ENGINE` names at run time. It replaces the built-in
+/// module.
 static GIVEN_ENGINE: OnceLock<Vec<u8>> = OnceLock::new();
 
-/// Reads the module that the variable names, if it is set.
+/// Reads the WebAssembly module that `FOLKMOOT_WEB_ENGINE` names, if the variable is set.
 ///
 /// # Errors
-/// When that is no such module.
+/// When the file cannot be read or is not compressed with gzip.
 pub(crate) fn load_engine() -> Result<(), Failure> {
     const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
     let Some(path) = environment_variable(ENGINE_VARIABLE) else { return Ok(()) };
@@ -151,7 +152,8 @@ pub(crate) fn of_variants(
         .map_err(|rejection| failure(&variants[0].label, rejection))
 }
 
-/// Says what a reader can unpack from the page of these rule sets, if they list their members.
+/// Warns the user of the members' data that a reader can unpack from the page, if these rule sets
+/// list their members.
 pub(crate) fn report_contents(scenarios: &[&Scenario]) {
     if let Some(contents) = describe_contents(scenarios) {
         messages::say(&format!(

@@ -63,7 +63,7 @@ pub(crate) struct Args {
     pub json: bool,
 }
 
-/// Tells it.
+/// Runs `folkmoot trace`: simulates one replicate and prints its events.
 ///
 /// # Errors
 /// What is wrong with the scenario, and names and days that it does not have.

@@ -61,6 +61,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             "check the path after `--vectors`",
         ),
     })?;
+
     let malformed = |error: &VectorError| {
         Failure::wrong(
             &format!("{file}: {}", error.place),
@@ -71,6 +72,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let report = ValidateReport::new(&text).map_err(|error| malformed(&error))?;
     Output::new(args.json, || render_report(&report), || &report).print()?;
+
     let invalid: Vec<&VectorError> = report.kinds.iter().flat_map(|kind| &kind.refused).collect();
     invalid.iter().filter(|_| !args.json).for_each(|error| _ = malformed(error).report(false));
     Ok(ExitCode::from(if invalid.is_empty() {
@@ -96,6 +98,7 @@ fn render_report(ValidateReport { kinds, passed, failed, not_covered }: &Validat
         ]
     });
     let mut text = number_format::aligned_table(std::iter::once(header).chain(rows));
+
     for Mismatch { id, key, expected, got, source } in
         kinds.iter().flat_map(|kind| &kind.mismatches)
     {
@@ -104,6 +107,7 @@ fn render_report(ValidateReport { kinds, passed, failed, not_covered }: &Validat
             "\n{id}: {key}\n  expected  {expected}\n  got       {got}\n  source    {source}\n"
         );
     }
+
     let n = passed + failed + not_covered;
     text + &format!(
         "\n{n} vectors of {} kinds: {passed} passed, {failed} failed, {not_covered} not covered\n",

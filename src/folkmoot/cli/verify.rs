@@ -89,6 +89,7 @@ fn render_report(report: &VerifyReport, manifest: &Manifest, seed: u64) -> Strin
             report.this_version
         );
     }
+
     text += match report.files {
         Files::Same => "files    unchanged\n",
         Files::Changed => {
@@ -100,6 +101,7 @@ fn render_report(report: &VerifyReport, manifest: &Manifest, seed: u64) -> Strin
         text += "rows     cannot be checked, because the two models give different values\n";
         return text + &format!("\nTo check the rows, use {}.\n", manifest.describe_build());
     }
+
     let compared = report.sampled - report.left_out;
     let outcome = match report.differing.len() {
         0 if report.same_model => "the same bytes".to_owned(),
@@ -113,6 +115,7 @@ fn render_report(report: &VerifyReport, manifest: &Manifest, seed: u64) -> Strin
             report.left_out
         );
     }
+
     for row in report.differing.iter().take(MAX_LISTED_MISMATCHES) {
         let Difference { line, column, found, expected, .. } = &row.difference;
         text += &format!(

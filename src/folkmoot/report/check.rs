@@ -59,9 +59,11 @@ impl CheckReport {
         with_resolved: bool,
     ) -> Result<Self, Error> {
         counterfactual(scenario)?;
+
         let outlook = scenario.outlook();
         let (warnings, notes) =
             problems.iter().cloned().partition(|problem| problem.severity == Severity::Warning);
+
         Ok(CheckReport {
             name: scenario.name.clone(),
             warnings,

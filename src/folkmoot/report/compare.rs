@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 pub struct CompareReport<'a> {
     /// The rule sets, which all have the same seed.
     pub variants: &'a [Alternative],
-    /// The number of runs of each.
+    /// The number of runs of each rule set.
     pub replicates: u64,
     /// What [`compare`](crate::experiment::compare::compare) returned for their scenarios, in the
     /// same order.
@@ -25,13 +25,16 @@ pub struct CompareReport<'a> {
     /// Whether the user chose the metrics; they then take the place of the headline metrics in the
     /// verdict.
     pub has_chosen_metrics: bool,
-    /// The headline metrics with nobody dishonest; `None` without an attack, and if the rule sets differ in
-    /// nothing else.
+    /// The comparison of the headline metrics with nobody dishonest. `None` if there is no attack,
+    /// or if the rule sets differ only in the attack.
     pub honest: Option<Comparison>,
 }
 
-/// Checks that all rule sets have the named metrics. With none named, returns the organisation-wide
-/// metrics, the waits by kind of decision and the say and benefit of each group, but values only if the rule sets have one
+/// Returns the ids of the metrics to compare, after checking that all rule sets have the `named`
+/// ones.
+///
+/// With none named, returns the organisation-wide metrics, the waits by kind of decision, and each
+/// group's voting power and benefit. Metrics of value are included only if the rule sets share a
 /// currency.
 ///
 /// # Errors
@@ -59,7 +62,7 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
     Ok(distinct(named.iter().cloned()))
 }
 
-/// Returns the form of some rule sets, as far as it needs no runs.
+/// Builds the parts of the comparison form that follow from the rules alone, without runs.
 pub(crate) fn form_of_rules(variants: &[Alternative]) -> ComparisonForm {
     let sets: Vec<_> = variants.iter().map(|variant| &variant.scenario).collect();
     let names: Vec<String> = variants.iter().map(Alternative::title).collect();
@@ -67,7 +70,8 @@ pub(crate) fn form_of_rules(variants: &[Alternative]) -> ComparisonForm {
 }
 
 impl CompareReport<'_> {
-    /// Returns the rule sets with both comparisons, from which all findings come.
+    /// Bundles the rule sets with their comparisons as stated and with nobody dishonest. All
+    /// findings are derived from this bundle.
     pub(crate) fn rule_sets(&self) -> ComparedRuleSets<'_> {
         let has_chosen_metrics = self.has_chosen_metrics;
         ComparedRuleSets {
@@ -81,7 +85,7 @@ impl CompareReport<'_> {
         }
     }
 
-    /// Returns two rule sets as readers see them.
+    /// Returns the reader's view of the comparison between the two rule sets with these indices.
     pub(crate) fn view(&self, pair: [usize; 2]) -> View {
         self.rule_sets().view(pair)
     }
@@ -110,7 +114,8 @@ impl CompareReport<'_> {
         }
     }
 
-    /// Returns the comparison with nobody dishonest, if there is one, and that of the scenarios as they are.
+    /// Iterates over the comparison with nobody dishonest, if there is one, and then the comparison
+    /// of the scenarios as stated.
     pub(crate) fn comparisons(&self) -> impl Iterator<Item = &Comparison> {
         self.honest.iter().chain([&self.comparison])
     }
@@ -182,9 +187,10 @@ impl CompareReport<'_> {
         json!({ "from": from, "to": to, "n": n, "harmful": harmful, "parted_a": parted_a, "parted_b": parted_b, "example": example })
     }
 
-    /// Returns the report as `--json` has it, given its finished form.
+    /// Builds the `--json` output. `form` must already include the results of the runs.
     pub(crate) fn to_json(&self, form: &ComparisonForm) -> Value {
         let Comparison { standings, pairs, failed, balances, .. } = &self.comparison;
+
         let scenarios =
             self.variants.iter().zip(failed).enumerate().map(|(at, (variant, failed))| {
                 let command = variant.run_command(self.replicates);
@@ -199,6 +205,7 @@ impl CompareReport<'_> {
         let metrics = standings
             .iter()
             .map(|scores| (&scores.metric.id, json!({ "n": scores.n, "best": scores.best })));
+
         json!({
             "seed": json::seed(self.variants[0].scenario.seed),
             "replicates": self.replicates,

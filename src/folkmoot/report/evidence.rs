@@ -1,24 +1,26 @@
-//! What the finding on a metric rests on: how many runs have a value, and whether differences can be tested.
+//! What the finding on a metric rests on: how many runs have a value, and whether differences can
+//! be tested.
 
 use super::number_format::value;
 use crate::metrics::Unit;
 use crate::scenario::shown;
 use crate::stats::{Interval, Method, RankedSetting};
 
-/// A metric at all settings.
+/// The number of runs behind one metric at each setting.
 pub(crate) struct Evidence<'f> {
-    /// What the warning calls it.
+    /// The metric's name in warnings.
     pub name: &'f str,
-    /// By setting: runs with a value of the metric, and all that did not fail.
+    /// For each setting, the number of runs with a value of the metric and the number of runs that
+    /// did not fail.
     pub runs: &'f [[usize; 2]],
     /// Names of the levers.
     pub levers: Vec<&'f str>,
-    /// Their values as they are stored in the tables, by setting.
+    /// The values of the levers at each setting, as stored in the tables.
     pub settings: &'f [Vec<String>],
 }
 
 impl Evidence<'_> {
-    /// A setting in words.
+    /// Describes a setting as a list of `lever = value`.
     fn label(&self, setting: usize) -> String {
         let parts = self.levers.iter().zip(&self.settings[setting]);
         parts
@@ -79,7 +81,7 @@ pub(crate) fn has_replicates(sights: &[RankedSetting]) -> bool {
     sights.iter().filter_map(|sight| sight.summary).any(|summary| summary.n > 1)
 }
 
-/// An interval in brackets with a space before; nothing without one.
+/// Formats an interval in parentheses, with a leading space. Returns an empty string for `None`.
 pub(crate) fn interval_text(unit: Option<Unit>, interval: Option<Interval>) -> String {
     let Some(Interval { low, high, method }) = interval else { return String::new() };
     match method {

@@ -28,7 +28,7 @@ pub struct ExplainReport {
     pub authority: Authority,
 }
 
-/// The effects of one change, compared with the rules and members that its prerequisites bring.
+/// The effects of one change, compared with the organisation under only its prerequisites.
 #[derive(Serialize)]
 pub struct Consequences {
     /// The change, by its name in the file.
@@ -85,6 +85,7 @@ fn consequences(scenario: &Scenario) -> Vec<Consequences> {
             .ok()
             .map(|(frozen, _)| frozen)
     };
+
     let is_in_a_version = |at: usize| {
         scenario.all_versions().any(|(_, changes, _)| changes.iter().any(|id| id.idx() == at))
     };
@@ -93,6 +94,7 @@ fn consequences(scenario: &Scenario) -> Vec<Consequences> {
         .iter()
         .enumerate()
         .filter(|(at, change)| !change.is_attack && is_in_a_version(*at));
+
     let compared = edits.filter_map(|(_, change)| {
         let before = frozen(
             change.after.iter().map(|other| scenario.changes[other.idx()].name.as_str()).collect(),
@@ -118,7 +120,7 @@ pub struct RuleDiffReport {
     pub changes: Vec<Redline>,
     /// The effects on decision times and voting power.
     pub shifts: Vec<Shift>,
-    /// Who decides what under both.
+    /// Who decides what under each of the two rule sets.
     #[doc(hidden)]
     pub authority: Authority,
     /// What changes, and the power balance from the rules.

@@ -10,7 +10,7 @@ pub(crate) fn seed(seed: u64) -> Value {
     if seed <= MAX_EXACT_INTEGER { json!(seed) } else { json!(seed.to_string()) }
 }
 
-/// [`seed`] for `#[serde(serialize_with)]`.
+/// Serialises a seed as [`seed`] converts it, for use in `#[serde(serialize_with)]`.
 pub(crate) fn serialize_seed<S: Serializer>(
     number: &u64,
     serializer: S,
@@ -44,7 +44,7 @@ pub(crate) fn difference(paired: Option<Paired>, p_holm: Option<f64>) -> Value {
     })
 }
 
-/// Returns one object with the keys of both.
+/// Adds the entries of the JSON object `more` to `object`.
 pub(crate) fn merge(mut object: Value, more: Value) -> Value {
     if let (Value::Object(keys), Value::Object(more)) = (&mut object, more) {
         keys.extend(more);

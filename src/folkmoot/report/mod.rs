@@ -2,7 +2,22 @@
 //! without running it.
 //!
 //! A report serialises to the command's `--json` output. This module parses no arguments and prints
-//! nothing; [`crate::cli`] does both.
+//! nothing; [`crate::cli`] does both. A command loads a scenario or a result folder, builds its
+//! report, and then either serialises the report or renders it as text. Many reports only wrap
+//! results from `experiment`; others, such as those of `power`, `replay` and `verify`, do the work
+//! in their constructor.
+//!
+//! Start with `run.rs`, a short and typical report. Most files are named after their command;
+//! `tornado.rs` and `rule_changes.rs` belong to `sensitivity`. The shared helpers are:
+//!
+//! - `json.rs` and `number_format.rs`: common JSON objects, and values with their units.
+//! - `selection.rs`: resolves the metrics and axes that a user names.
+//! - `evidence.rs`: warns when only some runs have a value of a metric.
+//! - `stored_sweep.rs`: recovers the context of a sweep from its result folder.
+//! - `variant.rs`: a rule set in a comparison, with the edits that reproduce it.
+//!
+//! In reports on result tables, a *setting* is one combination of values of the axes by which the
+//! runs are grouped.
 //!
 //! | command | result |
 //! |---|---|

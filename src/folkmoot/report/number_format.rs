@@ -8,8 +8,8 @@ use crate::stats::RankedSetting;
 use crate::text;
 use folkmoot_base::format;
 
-/// Rows of text with their columns aligned; the last column is left ragged, and a name that is too
-/// long for another loses its middle.
+/// Formats rows as a table with aligned columns. Overlong cells are shortened in the middle, except
+/// in the last column.
 pub(crate) fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> String {
     let cells = |row: R| match row.as_ref() {
         [] => Vec::new(),
@@ -20,6 +20,7 @@ pub(crate) fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R
             .collect::<Vec<String>>(),
     };
     let rows: Vec<Vec<String>> = rows.into_iter().map(cells).collect();
+
     let n_columns = rows.iter().map(Vec::len).max().unwrap_or(0);
     let widest = |column: usize| {
         rows.iter()
@@ -28,6 +29,7 @@ pub(crate) fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R
             .fold(0, usize::max)
     };
     let widths: Vec<usize> = (0..n_columns).map(widest).collect();
+
     let line = |row: &Vec<String>| {
         let cells = row
             .iter()
@@ -38,12 +40,12 @@ pub(crate) fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R
     rows.iter().map(line).collect()
 }
 
-/// The first row of a table, of names with commas between them.
+/// Splits comma-separated column names into a header row.
 pub(crate) fn header_row(columns: &str) -> Vec<String> {
     columns.split(',').map(str::to_owned).collect()
 }
 
-/// A text behind a comma or the like; nothing where there is none.
+/// Returns `text` with the separator `comma` before it, or an empty string if `text` is empty.
 pub(crate) fn prefixed(comma: &str, text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("{comma}{text}") }
 }
@@ -54,8 +56,8 @@ pub(crate) fn more_line(total: usize, shown: usize, what: &str) -> String {
     if total > shown { format!("and {} {what}\n", total - shown) } else { String::new() }
 }
 
-/// How many of so many settings are listed on a screen: all that a reader can compare, of a sample
-/// a few to show what there is.
+/// Returns how many settings to list in the terminal: all of them, or only a few examples if there
+/// are too many to compare.
 pub(crate) fn n_listed(settings: usize) -> usize {
     const MAX_SETTINGS_IN_FULL: usize = 60;
     const N_SETTINGS_IF_TRUNCATED: usize = 10;
@@ -67,12 +69,12 @@ pub(crate) fn is_percent(unit: Unit) -> bool {
     matches!(unit, Unit::Share | Unit::YesNo)
 }
 
-/// What people read in the place of 1: shares are percent.
+/// Returns the factor by which values are scaled for display: 100 for percentages, otherwise 1.
 pub(crate) fn display_factor(unit: Unit) -> f64 {
     if is_percent(unit) { 100.0 } else { 1.0 }
 }
 
-/// A value without its unit, which may not be known, in as many digits as help a reader.
+/// Formats a value to a readable precision, without a unit suffix. The unit may be unknown.
 pub(crate) fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
     match unit.into() {
         Some(Unit::Money) => {
@@ -82,7 +84,7 @@ pub(crate) fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
     }
 }
 
-/// A value with its unit behind it.
+/// Formats a value followed by its unit.
 pub(crate) fn with_unit(unit: impl Into<Option<Unit>>, value: f64) -> String {
     let unit = unit.into();
     self::value(unit, value) + unit.map_or("", unit_suffix)
@@ -93,7 +95,7 @@ pub(crate) fn in_currency(currency: &str, unit: Unit, value: &str) -> String {
     format::with_currency(if unit == Unit::Money { currency } else { "" }, value)
 }
 
-/// What stands behind a value.
+/// Returns the text that follows a value of this unit, with its leading space.
 pub(crate) fn unit_suffix(unit: Unit) -> &'static str {
     match unit {
         Unit::Share => " %",
@@ -105,12 +107,13 @@ pub(crate) fn unit_suffix(unit: Unit) -> &'static str {
     }
 }
 
-/// The unit behind a difference.
+/// Returns the text that follows a difference in this unit. Percentages differ by points.
 pub(crate) fn difference_suffix(unit: Unit) -> &'static str {
     if is_percent(unit) { " points" } else { unit_suffix(unit) }
 }
 
-/// What stands behind the mean of a setting: whether it is the best, or may be as good.
+/// Returns the mark after a setting's mean: `*` for the best setting, `~` for one that may be as
+/// good.
 pub(crate) fn standing_mark(sight: &RankedSetting) -> &'static str {
     match sight {
         RankedSetting { best: true, .. } => " *",

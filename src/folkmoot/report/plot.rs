@@ -37,7 +37,7 @@ pub struct PlotReport {
 /// A kind of plot that does not fit the design.
 #[derive(Serialize)]
 pub struct SkippedPlot {
-    /// Its name.
+    /// The name of the kind of plot.
     pub kind: &'static str,
     /// The design that it needs.
     pub needs: &'static str,
@@ -55,8 +55,9 @@ impl PlotReport {
         Self::without_duplicates(survey, kinds, folder, None)
     }
 
-    /// As [`PlotReport::new`]; `means_shown_in` is the stem of a plot in the folder that already
-    /// shows the mean of each setting.
+    /// Draws plots like [`PlotReport::new`], but without repeating a plot of means.
+    /// `means_shown_in` is the stem of a plot in the folder that already shows the mean of each
+    /// setting.
     pub(crate) fn without_duplicates(
         survey: &Survey,
         kinds: &[Kind],
@@ -72,6 +73,7 @@ impl PlotReport {
                 hint,
             ))
         };
+
         let mut report = PlotReport::default();
         let of_means = survey.kinds_of_means();
         let mut shown_in = means_shown_in;
@@ -79,6 +81,7 @@ impl PlotReport {
             .into_iter()
             .chain(Kind::ALL.into_iter().filter(|kind| !of_means.contains(kind)))
             .collect();
+
         for &kind in if kinds.is_empty() { &all } else { kinds } {
             if let Some(drawn) = survey.draw(kind).transpose() {
                 if kinds.is_empty() && of_means.contains(&kind) {
@@ -105,6 +108,7 @@ impl PlotReport {
                 return misfit(kind);
             }
         }
+
         let is_empty = report.titles.is_empty() && means_shown_in.is_none();
         if is_empty && !report.skipped.is_empty() { misfit(Kind::Intervals) } else { Ok(report) }
     }
@@ -237,8 +241,8 @@ fn heading(tables: &Tables, settings: &Settings, days: Option<f64>, command: Str
     }
 }
 
-/// Returns the settings as rule sets if they are a few words on one axis and have power balance and
-/// throughput; else nothing.
+/// Summarises each setting as a named rule set. Returns an empty list unless the settings are a few
+/// values of one non-numeric axis, and the tables have both power balance and throughput.
 fn named_rule_sets(tables: &Tables, settings: &Settings) -> Result<Vec<RuleSetSummary>, Error> {
     let [axis] = settings.by.as_slice() else { return Ok(Vec::new()) };
     let has_metrics = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT]
@@ -250,6 +254,7 @@ fn named_rule_sets(tables: &Tables, settings: &Settings) -> Result<Vec<RuleSetSu
     {
         return Ok(Vec::new());
     }
+
     let used: Vec<usize> = (0..tables.metrics.len())
         .filter(|&metric| RuleSetSummary::uses(&tables.metrics[metric].id))
         .collect();
@@ -261,6 +266,7 @@ fn named_rule_sets(tables: &Tables, settings: &Settings) -> Result<Vec<RuleSetSu
             metric_response(tables, settings, *metric, values, &SweepContext::default())
         })
         .collect();
+
     let lever = &tables.axes[*axis].name;
     let rule_set = |(setting, cells): (usize, Vec<String>)| {
         let metrics = responses
@@ -282,6 +288,7 @@ fn timelines(tables: &Tables, settings: &Settings) -> Result<Vec<Vec<Milestone>>
     let (metrics, names): (Vec<usize>, Vec<&str>) =
         (0..tables.metrics.len()).filter_map(change).unzip();
     let values = if metrics.is_empty() { Vec::new() } else { tables.values(&metrics)? };
+
     let of_setting = |setting: usize| {
         let rows: Vec<usize> =
             settings.points(setting).flat_map(|(_, point)| tables.rows_of(point)).collect();
@@ -300,6 +307,7 @@ fn timelines(tables: &Tables, settings: &Settings) -> Result<Vec<Vec<Milestone>>
                 day_range: quantile(&days, 0.05).zip(quantile(&days, 0.95)).map(Into::into),
             }
         };
+
         let mut timeline: Vec<Milestone> = names
             .iter()
             .zip(&values)
@@ -333,7 +341,7 @@ fn metric_response(
     }
 }
 
-/// The metric along every axis that varies.
+/// Computes the trend of a metric along every axis that varies.
 fn axis_trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Trend> {
     let kind =
         crate::stats::of_means(tables.metrics[metric].kind(values.iter().flatten().copied()));

@@ -47,6 +47,7 @@ impl ReplayReport {
         let names = header(origin)?;
         let rerun = locate_run(origin, row, stop)?
             .and_then(|_| RowVerifier::new(origin, &names, stop).make(row));
+
         Ok(rerun.map(|(run, agreement)| ReplayReport {
             run_id: run_id(&row.text).unwrap_or_default().to_owned(),
             folder: origin.folder.display().to_string(),
@@ -81,6 +82,7 @@ pub(crate) fn locate_run(
 ) -> Result<Option<(usize, u64)>, Error> {
     let names = header(origin)?;
     let mut again = RowVerifier::new(origin, &names, stop);
+
     if !origin.same_version() {
         match again.check(row) {
             Some(Agreement::Same) => {}
@@ -90,6 +92,7 @@ pub(crate) fn locate_run(
             None => return Ok(None),
         }
     }
+
     again.place(row).map(Some).ok_or_else(|| {
         let found =
             format!("a row that matches no design point of the experiment (line {})", row.line);
@@ -126,6 +129,7 @@ pub fn find_run(id: &str, folder: Option<&Path>) -> Result<(PathBuf, RowCheck), 
             hint,
         ));
     }
+
     let folders = result_folders(folder)?;
     let mut found: Option<(PathBuf, RowCheck)> = None;
     let mut ambiguous = None;
@@ -148,6 +152,7 @@ pub fn find_run(id: &str, folder: Option<&Path>) -> Result<(PathBuf, RowCheck), 
             ambiguous.is_none() && malformed.is_none()
         })?;
     }
+
     if let Some((table, line)) = malformed {
         let hint = "`folkmoot verify` shows what was changed; give more digits to skip this line";
         return Err(refusal(
@@ -157,6 +162,7 @@ pub fn find_run(id: &str, folder: Option<&Path>) -> Result<(PathBuf, RowCheck), 
             hint,
         ));
     }
+
     let place = folder.unwrap_or(Path::new("this folder and output/"));
     if let Some([one, other]) = ambiguous {
         return Err(refusal(
@@ -186,6 +192,7 @@ fn result_folders(named: Option<&Path>) -> Result<Vec<PathBuf>, Error> {
         .iter()
         .flat_map(|top| std::iter::once(top.clone()).chain(sorted_entries(&top.join(SHARDS))));
     let folders: Vec<PathBuf> = with_shards.filter(|folder| folder.join(RUNS).is_file()).collect();
+
     if folders.is_empty() {
         let place = named.unwrap_or(Path::new("output"));
         return Err(refusal(

@@ -11,8 +11,8 @@ use crate::story::words::list;
 use folkmoot_base::format;
 use serde::Serialize;
 
-/// The metrics reported for every change. The first is the goal unless another is named: neither
-/// passing nor stopping everything reaches it.
+/// The metrics reported for every change. The first is the default goal, because it cannot be
+/// maximised by passing every proposal or by stopping every proposal.
 const DEFAULT_METRICS: [&str; 6] = [
     id::DECISION_QUALITY,
     id::DRAINED_SHARE,
@@ -89,7 +89,7 @@ pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<
     Ok(metrics)
 }
 
-/// The change, what it gains and what it costs.
+/// Writes the recommendation: which change to make first, what it gains and what its drawbacks are.
 fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
     let goal = name(&request.metrics[0].id);
     if found.screening.iter().all(|reform| reform.effects[0].is_none()) {
@@ -98,6 +98,7 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
             "No change can be evaluated: under the current rules no run has a value for {goal}. {hint}"
         );
     }
+
     let is_attacked = request.scenario.organisation.adversary.is_some();
     let scope = if is_attacked {
         "This applies to the attack in the scenario; `folkmoot stress` lets the adversary adapt. "
@@ -110,6 +111,7 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
             found.screening.len()
         );
     };
+
     let shift = best.effects[0]
         .map_or_else(String::new, |effect| describe_shift(request.metrics[0].unit, effect));
     let mut text =
@@ -128,6 +130,7 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
     if !rivals.is_empty() {
         text += &format!(" {} may be as good.", list(&rivals));
     }
+
     let warnings = |edits| {
         Scenario::parse_with("", &request.scenario.resolved, edits)
             .map(|(_, all)| all)
@@ -152,12 +155,14 @@ pub(crate) fn describe_shift(unit: Unit, effect: RuleEffect) -> String {
     )
 }
 
-/// A score moves in its third digit.
+/// Formats a metric's value. Scores get three decimals, because they often differ only in the
+/// third.
 pub(crate) fn format_value(unit: Unit, number: f64) -> String {
     if unit == Unit::Score { format::fixed(number, 3) } else { value(unit, number) }
 }
 
-/// Says what a change trades for what; `None` unless it has been priced.
+/// Describes a change's gains and drawbacks when everybody is honest. Returns `None` if they were
+/// not measured or there are none.
 pub(crate) fn describe_drawbacks(reform: &Reform) -> Option<String> {
     let findings = reform.findings.as_ref().filter(|it| it.iter().next().is_some())?;
     Some(format!("If everybody is honest: {}", findings.list_differences()))

@@ -28,10 +28,12 @@ pub(crate) fn rule_set_plots<'c>(
             "draw them in several groups, each with its own `--out`",
         ));
     }
+
     let scenarios = folders
         .iter()
         .map(|(folder, tables)| read_scenario(folder, tables))
         .collect::<Result<Vec<_>, Error>>()?;
+
     let read = |((folder, tables), scenario): (&(&PathBuf, Tables), &Scenario)| {
         // Versions of one scenario share its name, so their folders tell them apart.
         let is_unique =
@@ -45,16 +47,19 @@ pub(crate) fn rule_set_plots<'c>(
     };
     let sets =
         folders.iter().zip(&scenarios).map(read).collect::<Result<Vec<RuleSetSummary>, Error>>()?;
+
     let runs = || folders.iter().map(|(_, tables)| tables.n_rows());
     let note = match (runs().min().unwrap_or(0), runs().max().unwrap_or(0)) {
         (1, 1) => "1 run of each rule set.".to_owned(),
         (fewest, most) if fewest == most => format!("{most} runs of each rule set."),
         (fewest, most) => format!("{fewest} to {most} runs of each rule set."),
     };
+
     let has_one_currency =
         scenarios.iter().all(|scenario| scenario.shares_currency_with(&scenarios[0]));
     let unit = scenarios.first().filter(|_| has_one_currency).map(Scenario::describe_value_unit);
     let unit = unit.as_deref().unwrap_or("Value delivered cannot be compared between currencies.");
+
     Ok(Picture::of_rule_sets(&sets, &format!("{note} {unit}"), command))
 }
 
@@ -88,6 +93,7 @@ fn read_rule_set(
     } else {
         1.0
     };
+
     let used: Vec<usize> = (0..tables.metrics.len())
         .filter(|&metric| RuleSetSummary::uses(&tables.metrics[metric].id))
         .collect();
@@ -100,6 +106,7 @@ fn read_rule_set(
             Summary::of(&values, measure.kind(values.iter().copied()), LEVEL)?,
         ))
     };
+
     Ok(RuleSetSummary::new(
         name,
         scenario,

@@ -62,6 +62,7 @@ impl<'a> RunReport<'a> {
             |id: &str| results.findings.iter().find(|finding| finding.metric.id == id)?.summary;
         let first_days =
             |id: &str| summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));
+
         RunReport {
             scenario: &scenario.name,
             seed: scenario.seed,

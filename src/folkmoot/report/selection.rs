@@ -7,19 +7,23 @@ use crate::plan::REPORTED;
 use crate::scenario::nearest_or_all;
 use crate::tables::{Settings, Tables};
 
-/// Returns the indices of the named metrics; `all` names every one. The default is those that the
-/// experiment reports, else the usual ones, else the first few with a direction.
+/// Returns the indices of the named metrics; `all` selects every metric.
+///
+/// With none named, falls back to the metrics that the experiment reports, then to the usual ones,
+/// then to the first few for which higher or lower is better.
 ///
 /// # Errors
-/// When one is not there.
+/// When a named metric is not in the tables, or the tables have no metrics.
 pub(crate) fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, Error> {
     if asked.iter().any(|id| id == "all") {
         return Ok((0..tables.metrics.len()).collect());
     }
+
     let found = asked
         .iter()
         .map(|id| find_metric(tables, "--metrics", id))
         .collect::<Result<Vec<usize>, Error>>()?;
+
     let known =
         |ids: &[&str]| ids.iter().filter_map(|id| tables.metric(id)).collect::<Vec<usize>>();
     let reported: Vec<&str> = tables.about.reported.iter().map(String::as_str).collect();
@@ -36,6 +40,7 @@ pub(crate) fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<us
         directed().collect(),
         any().collect(),
     ];
+
     let hint = "`folkmoot metrics` lists what can be measured";
     let found = choices.into_iter().find(|metrics| !metrics.is_empty());
     found.ok_or_else(|| invalid("runs.csv", "no column of numbers", "at least one metric", hint))
@@ -44,8 +49,8 @@ pub(crate) fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<us
 /// Returns the index of a metric; `place` is where it was named.
 ///
 /// # Errors
-/// When it is not there, with what may have been meant; and when it is a column of words, with the
-/// first of them.
+/// When the tables have no such metric; the error suggests a similar id. Also when the column holds
+/// text; the error then quotes its first word.
 pub(crate) fn find_metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Error> {
     if let Some(metric) = tables.metric(id) {
         return Ok(metric);
@@ -67,7 +72,7 @@ pub(crate) fn find_metric(tables: &Tables, place: &str, id: &str) -> Result<usiz
 /// Returns the indices of the named axes.
 ///
 /// # Errors
-/// When one is not there, or its name stands for several.
+/// When a name matches no axis, or several.
 pub(crate) fn find_axes(
     tables: &Tables,
     place: &str,

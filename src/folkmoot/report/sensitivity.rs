@@ -66,6 +66,7 @@ pub(crate) fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> St
     let n = answer.inputs.len();
     let id = &finding.metric.id;
     let at = setting_clause(finding);
+
     let Some((first, estimate)) = significant.first() else {
         let most = finding
             .estimates
@@ -86,6 +87,7 @@ pub(crate) fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> St
             ),
         };
     };
+
     // Inputs that move together are named once.
     let named = |place: usize| {
         finding
@@ -97,6 +99,7 @@ pub(crate) fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> St
         runners_up.map(|at| input_name(answer, finding, significant[at].0)).collect();
     let then =
         if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
+
     let rest = match n - significant.len() {
         0 => String::new(),
         1 => format!("; 1 of {n} inputs has no significant effect"),
@@ -115,7 +118,7 @@ fn setting_clause(finding: &Dependence) -> String {
     if finding.at.is_empty() { String::new() } else { format!(", where {},", finding.at) }
 }
 
-/// An input, with those that move together with it.
+/// Returns the name of an input, followed by the names of the inputs that vary together with it.
 fn input_name(answer: &Sensitivity, finding: &Dependence, input: usize) -> String {
     let fellows: Vec<&str> =
         finding.fellows(input).map(|other| answer.inputs[other].short.as_str()).collect();
@@ -124,7 +127,8 @@ fn input_name(answer: &Sensitivity, finding: &Dependence, input: usize) -> Strin
     answer.inputs[input].short.clone() + &with
 }
 
-/// How many walks, samples or points have values, where not all do.
+/// Returns a clause such as ` in 8 of 10 points`, or an empty string if all walks, samples or
+/// points have values.
 fn sample_size_clause(answer: &Sensitivity, n: Option<usize>) -> String {
     let (all, what) = answer.size;
     n.filter(|n| *n < all).map_or_else(String::new, |n| format!(" in {n} of {all} {what}"))
@@ -138,6 +142,7 @@ pub(crate) fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Ve
         let mind = "their effects cannot be separated, and each one's rank correlation is that of the whole group";
         format!("{} vary together: {mind}", list(&names))
     };
+
     let of = format!("{}{}", finding.metric.id, setting_clause(finding));
     // A regression needs more points than inputs.
     let least = answer.inputs.len() + 3;
@@ -149,6 +154,7 @@ pub(crate) fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Ve
     let few = n
         .filter(|n| *n < least)
         .map(|n| format!("{of} has a value at {n} points: rank correlations need {least}"));
+
     let is_tested =
         finding.ranking.iter().all(|input| finding.of(Some(*input), Measure::Floor).is_some());
     let untested = (!is_tested).then(|| {
@@ -156,6 +162,7 @@ pub(crate) fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Ve
             "with one run per point, effects on {of} cannot be distinguished from simulation noise"
         )
     });
+
     let warnings = [missing_values_warning(&of, finding.runs, ""), untested, few];
     warnings.into_iter().flatten().chain(finding.together.iter().map(together)).collect()
 }

@@ -28,6 +28,7 @@ pub(crate) fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<
         let (priority, size, words) = stage_remark(scenario, stage, totals)?;
         Some((priority, size, format!("in {}, {words}", stage_name(scenario, totals))))
     };
+
     let mut remarks: Vec<_> = stages_with_totals(scenario, stages).filter_map(describe).collect();
     remarks.sort_by_key(|(priority, size, _)| std::cmp::Reverse((*priority, *size)));
     remarks.truncate(
@@ -37,6 +38,7 @@ pub(crate) fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<
             1
         },
     );
+
     let sentences: Vec<String> = remarks.into_iter().map(|(.., words)| words).collect();
     Some(match runs {
         _ if sentences.is_empty() => "No step stands out.".to_owned(),
@@ -54,7 +56,7 @@ pub(crate) fn stage_name(scenario: &Scenario, totals: &StageTotals) -> String {
     format!("the {} step{kind}", scenario.called(&totals.stage))
 }
 
-/// What is done with a proposal, after `is` or `were`.
+/// Describes what happens to a proposal next, as a phrase to follow `is` or `were`.
 pub(crate) fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> String {
     match next {
         Next::Reject => "rejected".to_owned(),
@@ -73,8 +75,8 @@ pub(crate) fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Nex
     }
 }
 
-/// Pairs the totals with their stages, each as the first version of the rules with that stage has
-/// it.
+/// Pairs the totals with their stages. Each stage is taken from the first version of the rules that
+/// has it.
 pub(crate) fn stages_with_totals<'a>(
     scenario: &'a Scenario,
     stages: &'a [StageTotals],
@@ -93,6 +95,7 @@ fn stage_remark(
     if let Some((size, words)) = main_obstacle(scenario, stage, totals) {
         return Some((RemarkPriority::Obstacle, size, words));
     }
+
     let [harmful, good] = harmful_and_good_ended(counts);
     if counts.came_in == 0 {
         Some((RemarkPriority::Routine, 0, "no request ever arrived".to_owned()))
@@ -138,6 +141,7 @@ fn main_obstacle(
     let rule = &stage.mechanism;
     let ended = counts.ended();
     let [_, good] = harmful_and_good_ended(counts);
+
     let quorum = describe_quorum(
         rule.shares().iter().find(|(key, ..)| *key == "quorum").map(|(_, share, _)| *share),
     );
@@ -150,6 +154,7 @@ fn main_obstacle(
             count_or_none(passed)
         )
     };
+
     let is_notable =
         |part: u64, whole: u64| part > 0 && part as f64 >= NOTABLE_SHARE * whole as f64;
     let of_meetings = describe_quorum(
@@ -162,6 +167,7 @@ fn main_obstacle(
     );
     let is_inquorate = is_notable(counts.meetings_inquorate, counts.meetings);
     let why = if is_inquorate { format!("{meetings}, and ") } else { String::new() };
+
     let patience = stage
         .lapses_after
         .map_or_else(|| "their time ran out".to_owned(), |time| length(scenario.clock, time));
@@ -169,6 +175,7 @@ fn main_obstacle(
     let sent = came_in + queued;
     let when_stopped = describe_next(scenario, totals, stage.on_block);
     let too_narrow = "had more for than against, but not the required majority";
+
     let causes = [
         (
             stopped_good,
@@ -215,7 +222,8 @@ fn main_obstacle(
             format!("{} {noun} {too_narrow}{note}", fmt_part_of(missed_majority, ended)),
         ),
     ];
-    // That good proposals were stopped names no cause: it gives way where the majority is one.
+
+    // "Good proposals were stopped" names no cause, so skip it if missed majorities explain it.
     let causes = causes.into_iter().skip(usize::from(is_notable(missed_majority, ended)));
     let most =
         causes.filter(|(part, whole, _)| is_notable(*part, *whole)).max_by_key(|(part, ..)| *part);
@@ -223,7 +231,8 @@ fn main_obstacle(
         .or(is_inquorate.then_some((counts.meetings_inquorate, meetings)))
 }
 
-/// Returns what the counts of a stage are of, and a note for the end of a remark on them.
+/// Returns the noun for what a stage counts (requests, drafts or cases), and a note that explains
+/// the noun at the end of a remark.
 fn counted_things(stage: &Stage) -> (&'static str, &'static str) {
     let endings = [stage.on_pass, stage.on_block, stage.on_lapse];
     if endings.iter().any(|next| matches!(next, Next::Revise { .. })) {
@@ -235,7 +244,7 @@ fn counted_things(stage: &Stage) -> (&'static str, &'static str) {
     }
 }
 
-/// Harmful and good proposals on which the stage has ended.
+/// Counts the harmful and the good proposals that passed, were stopped or lapsed at a stage.
 pub(crate) fn harmful_and_good_ended(n: &StageCounts) -> [u64; 2] {
     [
         n.passed_harmful + n.stopped_harmful + n.lapsed_harmful,
@@ -243,7 +252,7 @@ pub(crate) fn harmful_and_good_ended(n: &StageCounts) -> [u64; 2] {
     ]
 }
 
-/// Who decides, where that is always the same body.
+/// Returns the body that decides a stage, or `None` if the proposer's own cell or nobody does.
 pub(crate) fn deciding_body<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
     match stage.decider {
         Decider::Body(body) => Some(&scenario.bodies[body.idx()]),
@@ -265,7 +274,7 @@ fn count_or_none(n: u64) -> String {
     if n == 0 { "none".to_owned() } else { format::count(n) }
 }
 
-/// `none of 78`, `5 of 78`, `all 78`.
+/// Formats a part of a whole, such as `none of 78`, `5 of 78` or `all 78`.
 fn fmt_part_of(part: u64, whole: u64) -> String {
     match whole {
         0 => "no".to_owned(),

@@ -1,4 +1,5 @@
-//! Reads a result folder as the sweep itself reported it: with its present rules, its attack and its alerts.
+//! Recovers the context of a sweep from its result folder: the present rules, the attack and the
+//! alerts.
 
 use crate::experiment::origin::Origin;
 use crate::export::survey::{Response, Survey, SweepContext};
@@ -12,7 +13,8 @@ pub(crate) fn sweep_origin(folder: &Path, tables: &Tables) -> Option<Origin> {
     if tables.axes.is_empty() { None } else { Origin::of(folder).ok() }
 }
 
-/// Returns an empty context without a sweep's own inputs: tables are enough for everything else.
+/// Rebuilds the context of a sweep from its stored plan and tables. Without an `origin`, returns an
+/// empty context, since the rest of a report needs only the tables.
 pub(crate) fn stored_context(origin: Option<&Origin>, tables: &Tables) -> SweepContext {
     let Some(origin) = origin else { return SweepContext::default() };
     let metrics: Vec<usize> =
@@ -32,7 +34,7 @@ pub(crate) fn stored_context(origin: Option<&Origin>, tables: &Tables) -> SweepC
     })
 }
 
-/// Returns the means of some settings of the tables, without a heading.
+/// Builds a survey of `metrics` over the given settings, without a heading.
 pub(crate) fn survey_of(
     tables: &Tables,
     settings: &Settings,

@@ -1,4 +1,4 @@
-//! Reports of `folkmoot stress`: attacks and mitigations, or the outcome of a file of limits.
+//! Reports of `folkmoot stress`: attacks and remedies, or the outcome of a file of limits.
 
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
@@ -25,7 +25,7 @@ pub struct StressReport<F> {
     /// What the search found.
     #[serde(flatten)]
     pub findings: F,
-    /// Plans that their rules refused.
+    /// Attack plans that were invalid under the rules that they were tried against.
     pub invalid_plans: LeftOut,
     /// Plans with which a run failed.
     pub failed_plans: LeftOut,

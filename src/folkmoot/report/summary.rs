@@ -90,8 +90,8 @@ pub(crate) fn summarize_metrics(
     Ok(answers)
 }
 
-/// The baseline that the experiment names, restricted to the axes of the settings; `None` if it
-/// names none.
+/// Returns the index of the baseline setting that the experiment names, considering only the axes
+/// by which the settings are grouped. Returns `None` if it names none.
 fn experiment_baseline(tables: &Tables, settings: &Settings) -> Result<Option<usize>, Error> {
     let named = tables.about.baseline.iter();
     let asked =
@@ -100,7 +100,7 @@ fn experiment_baseline(tables: &Tables, settings: &Settings) -> Result<Option<us
     if parts.is_empty() { Ok(None) } else { find_baseline(tables, settings, &parts).map(Some) }
 }
 
-/// The setting that these `PATH=VALUE` describe.
+/// Returns the index of the one setting that matches every `PATH=VALUE` in `parts`.
 fn find_baseline(tables: &Tables, settings: &Settings, parts: &[String]) -> Result<usize, Error> {
     let example: Vec<String> = settings
         .words(tables, 0)
@@ -109,6 +109,7 @@ fn find_baseline(tables: &Tables, settings: &Settings, parts: &[String]) -> Resu
         .collect();
     let hint = format!("for example `{}`", example.join(" "));
     let wrong = |found: &str, expected: &str| invalid("--baseline", found, expected, &hint);
+
     let mut wanted: Vec<(usize, &str)> = Vec::new();
     for part in parts {
         let Some((path, value)) = part.split_once('=') else {
@@ -124,12 +125,14 @@ fn find_baseline(tables: &Tables, settings: &Settings, parts: &[String]) -> Resu
         };
         wanted.push((place, value.trim()));
     }
+
     let same = |cell: &str, value: &str| {
         cell == value || quantity(cell).is_some_and(|one| quantity(value) == Some(one))
     };
     let fits =
         |cells: &Vec<String>| wanted.iter().all(|(place, value)| same(&cells[*place], value));
     let mut fitting = (0..settings.len()).filter(|&setting| fits(&settings.cells[setting]));
+
     match (fitting.next(), fitting.next()) {
         (Some(only), None) => Ok(only),
         (None, _) => Err(wrong(&format!("`{}`", parts.join(", ")), "a setting that was run")),
@@ -143,6 +146,7 @@ fn find_baseline(tables: &Tables, settings: &Settings, parts: &[String]) -> Resu
 impl Serialize for SummaryReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let SummaryReport { tables, settings, question, answers, .. } = self;
+
         let axes = |setting: usize| -> Map<String, Value> {
             let pairs = settings.by.iter().zip(&settings.cells[setting]);
             pairs.map(|(&axis, cell)| (tables.axes[axis].path.clone(), json!(cell))).collect()
@@ -153,6 +157,7 @@ impl Serialize for SummaryReport<'_> {
                 .map(|answer| (&tables.metrics[answer.metric].id, metric_json(answer, setting)));
             json!({ "axes": axes(setting), "metrics": metrics.collect::<Value>() })
         };
+
         let object = json!({
             "name": tables.about.name,
             "model_version": tables.about.model_version,
@@ -175,6 +180,7 @@ fn metric_json(answer: &Answer, setting: usize) -> Value {
         let mean = contrast.paired.map(|paired| paired.difference);
         merge(json::difference(contrast.paired, contrast.p_holm), json!({ "mean": mean }))
     });
+
     let summary = sight.summary;
     let [known, runs] = answer.runs[setting];
     let more = json!({

@@ -57,6 +57,7 @@ impl<'a> SweepReport<'a> {
                 .map(|(column, of)| (column.id.as_str(), of.summary.as_ref()))
                 .collect(),
         });
+
         let experiment = &plan.name;
         let scenario = &plan.base.name;
         let seed = plan.base.seed;

@@ -20,6 +20,7 @@ pub struct TornadoReport<'a> {
 impl Serialize for TornadoReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let TornadoRequest { scenario, assumptions, replicates, .. } = self.request;
+
         let paths = |indices: &[usize]| {
             indices.iter().map(|&index| assumptions[index].path.as_str()).collect::<Value>()
         };
@@ -33,11 +34,13 @@ impl Serialize for TornadoReport<'_> {
             let ends = bar.ends.iter().map(end).collect::<Value>();
             json!({ "input": input.path, "value": input.shown(), "set": input.by_author, "told": bar.told(), "ends": ends })
         };
+
         let answers = self.found.outcomes.iter().map(|outcome| {
             let text = describe_finding(self, outcome);
             let bars = outcome.bars.iter().map(bar).collect::<Value>();
             json!({ "metric": outcome.metric.id, "as_it_is": outcome.base, "text": text.trim_end(), "inputs": bars })
         });
+
         let object = json!({
             "scenario": scenario.name,
             "seed": json::seed(scenario.seed),
@@ -62,6 +65,7 @@ pub(crate) fn describe_finding(report: &TornadoReport, outcome: &Outcome) -> Str
             report.request.assumptions.len()
         );
     };
+
     let name = |bar: &&Swing| report.request.assumptions[bar.assumption].path.clone();
     let unit = outcome.metric.unit;
     let describe = |end: &SwingEnd| {
@@ -73,6 +77,7 @@ pub(crate) fn describe_finding(report: &TornadoReport, outcome: &Outcome) -> Str
         )
     };
     let ends: Vec<String> = first.ends.iter().map(describe).collect();
+
     let then: Vec<String> = rest.iter().take(2).map(name).collect();
     let then =
         if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };

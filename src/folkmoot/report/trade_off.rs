@@ -7,7 +7,8 @@ use crate::export::survey::THEFTS;
 use crate::metrics::{REQUEST_WAIT, id, is_dispute_metric};
 use crate::tables::Tables;
 
-/// The number of decisions is no throughput: it counts lapses, refusals and thefts.
+/// The waiting times that can stand for throughput. The number of decisions cannot, because it
+/// includes lapses, refusals and thefts.
 const WAITS: [&str; 3] = [REQUEST_WAIT, id::WAIT_BY_MONEY_DAYS, id::DELAY_MEDIAN_DAYS];
 const USUAL_POWER: [&str; 3] =
     [RuleSetSummary::BALANCE, id::DECISIVE_SHARE_TOP, id::HARM_PASSED_SHARE];
@@ -15,34 +16,37 @@ const USUAL_POWER: [&str; 3] =
 #[derive(Clone, Copy)]
 pub(super) struct Objective {
     pub metric: usize,
-    /// `None` if it ranks no settings.
+    /// Whether higher values are better; `None` if the metric is not used to rank settings.
     pub is_more_better: Option<bool>,
 }
 
 pub(super) struct TradeOff {
-    /// The first that the levers move is drawn, or else the first. Never empty.
+    /// The candidates for the horizontal axis; never empty. The plot uses the first that the levers
+    /// affect, or else the first.
     pub along: Vec<Objective>,
     pub up: Objective,
 }
 
-/// Returns the measure of power among some reported metrics; `None` if they ask for no trade-off plot.
+/// Picks the measure of power from the ids of the reported metrics. Returns `None` if those metrics
+/// do not call for a trade-off plot.
 pub(crate) fn reported_power<'i>(ids: &[&'i str]) -> Option<&'i str> {
     let has_throughput =
         ids.iter().any(|id| *id == RuleSetSummary::THROUGHPUT || WAITS[..2].contains(id));
     let is_right = |id: &str| is_dispute_metric(id) && id != id::WORK_AFTER_EXIT_SHARE;
     let first = ids.iter().find(|id| is_right(id) || has_throughput && THEFTS.contains(id));
 
-    // Voting power hardly sees a veto, a quorum or a right to leave, so it comes last.
+    // Voting power hardly reflects a veto, a quorum or a right to leave, so it comes last.
     first.or(ids.iter().find(|id| has_throughput && **id == RuleSetSummary::BALANCE)).copied()
 }
 
 impl TradeOff {
-    /// Returns power balance against throughput, by the reported metrics; `None` if the tables lack either.
+    /// Chooses the default trade-off, a measure of power against one of throughput, preferring the
+    /// `reported` metrics. Returns `None` if the tables lack either measure.
     pub(super) fn usual(tables: &Tables, reported: &[usize]) -> Option<TradeOff> {
         let ids: Vec<&str> = reported.iter().map(|at| tables.metrics[*at].id.as_str()).collect();
         let mut power = reported_power(&ids).into_iter().chain(USUAL_POWER);
 
-        // Useful work comes first, because a short wait is no throughput where it falls.
+        // Useful work comes first: a shorter wait is no gain in throughput if less work is done.
         let mut waits = ids.iter().copied().filter(|id| WAITS.contains(id)).chain(WAITS);
         let along = [
             usual_objective(tables, RuleSetSummary::THROUGHPUT),
@@ -52,7 +56,7 @@ impl TradeOff {
 
         let up = power.find_map(|id| usual_objective(tables, id))?;
 
-        // The price of an exit shows only in runs in which somebody leaves.
+        // The drawback of an exit shows only in runs in which somebody leaves.
         if [id::WITHDRAW_SHARE_LEAD, id::WITHDRAW_SHARE_FUNDERS]
             .contains(&tables.metrics[up.metric].id.as_str())
             && let Some(work) = usual_objective(tables, id::WORK_AFTER_EXIT_SHARE)

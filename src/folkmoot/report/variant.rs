@@ -27,7 +27,7 @@ pub struct Alternative {
     path: PathBuf,
     /// The edits, without the seed.
     edits: Vec<Edit>,
-    /// Whether it is a version of another file.
+    /// Whether this rule set is an edited version of another one.
     is_derived: bool,
 }
 
@@ -50,8 +50,8 @@ impl Alternative {
         Ok((Alternative { label, scenario, path, edits, is_derived: is_version }, warnings))
     }
 
-    /// Gives this rule set the unit of value of the first in its comparison and, if it is a version
-    /// of that one, its prices. The commands that reproduce it then carry the edits; see
+    /// Gives this rule set the unit of value of `first`, and also its prices if this rule set is a
+    /// version of `first`. The commands that reproduce the rule set then carry these edits; see
     /// [`Scenario::edits_to_share_defaults`].
     ///
     /// # Errors
@@ -89,7 +89,7 @@ impl Alternative {
         self.is_derived
     }
 
-    /// Returns its file, and all edits of that.
+    /// Returns the path of the scenario file and all edits to it, including the seed.
     pub(crate) fn source(&self) -> (&std::path::Path, Vec<Edit>) {
         (&self.path, with_seed(&self.edits, Some(self.scenario.seed)))
     }
@@ -129,23 +129,28 @@ impl Alternative {
     /// Lists the settings that differ from another rule set, or counts them if there are many.
     pub(crate) fn describe_changes(&self, other: &Alternative) -> String {
         const MAX_LISTED_CHANGES: usize = 3;
+
         let is_new = |name: &str| other.scenario.changes.iter().all(|it| it.name != name);
         let added = self.scenario.changes.iter().find(|change| is_new(&change.name));
+
         let [own, other] = [self, other].map(|variant| settings_by_path(&variant.scenario));
         let gone =
             other.keys().filter(|path| !own.contains_key(*path)).map(|path| (path.as_str(), None));
         let set = own.iter().filter(|(path, value)| other.get(*path) != Some(value));
         let all: Vec<_> =
             set.map(|(path, value)| (path.as_str(), Some(value))).chain(gone).collect();
+
         let is_all =
             |name: &str| all.iter().all(|it| it.0.starts_with(&format!("changes.{name}.")));
         let event = added.filter(|change| is_all(&change.name));
         if let Some(event) = event.and_then(|change| describe_event(&self.scenario, change)) {
             return event;
         }
+
         if all.len() > MAX_LISTED_CHANGES {
             return format!("with {} other settings", count(all.len() as u32));
         }
+
         let paths: Vec<&str> = all.iter().map(|(path, _)| *path).collect();
         let words = |(name, (path, value)): (String, &(&str, Option<&String>))| {
             let name = question_about(&self.scenario, path)

@@ -5,8 +5,8 @@ use crate::error::Error;
 use crate::folder::{Existing, Writer, refuse_old};
 use std::path::{Path, PathBuf};
 
-/// Names in one folder. They are checked before the work, and again under the lock, since another
-/// command may have been faster.
+/// The files that a command is about to create in one folder. Their names are checked before the
+/// work, and again under the lock, since another command may have been faster.
 pub(crate) struct NewFiles {
     folder: PathBuf,
     names: Vec<PathBuf>,
@@ -15,7 +15,7 @@ pub(crate) struct NewFiles {
 }
 
 impl NewFiles {
-    /// Takes back an interrupted write in the folder, and checks the names.
+    /// Rolls back any interrupted write in the folder, and checks that the names are free.
     ///
     /// # Errors
     /// When one of the files is there, without `force`; `hint` says what to do then.
@@ -32,6 +32,8 @@ impl NewFiles {
         Ok(files)
     }
 
+    /// Checks that none of the files exists, unless `force` is set.
+    ///
     /// # Errors
     /// As [`NewFiles::claim`].
     pub(crate) fn check(&self) -> Result<(), Error> {

@@ -35,7 +35,7 @@ pub(crate) fn record_choice(args: &clap::ArgMatches) {
     }
 }
 
-/// The plot files to write: none in a build without the feature `plots`.
+/// Returns which plot files to write: none in a build without the feature `plots`.
 pub(crate) fn chosen_plots() -> Plots {
     match CHOSEN_PLOTS.get().copied().unwrap_or_default() {
         PlotsArg::Svg if cfg!(feature = "plots") => Plots::Svg,

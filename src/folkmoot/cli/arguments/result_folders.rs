@@ -13,14 +13,14 @@ use crate::text::quoted;
 use folkmoot_model::input::interrupted::wait_for_writer;
 use std::path::{Path, PathBuf};
 
-/// Where results of this name lie if nobody says otherwise: what pictures call their folder,
-/// wherever it is.
+/// Returns the default result folder for a scenario or experiment. Captions of plots name this
+/// folder, wherever the results really are.
 pub(crate) fn default_folder(name: &str) -> String {
     format!("output/{name}")
 }
 
-/// Opens the tables of a folder, and says so if somebody changed them: what follows is then what
-/// they say now.
+/// Opens the tables of a result folder. It warns if they were edited, come from another model
+/// version or mix units of value, and uses them as they are.
 ///
 /// # Errors
 /// As [`Tables::open`].
@@ -30,6 +30,7 @@ pub(crate) fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Fa
     wait_for_writer(&folder.join(RUNS))
         .map_err(|error| Problems::from(unreadable(&folder.display().to_string(), &error)))?;
     let tables = Tables::open(folder, worlds)?;
+
     let manifest = Manifest::read(folder)?;
     if manifest.as_ref().is_some_and(|manifest| has_mixed_value_units(folder, manifest)) {
         messages::say(
@@ -39,6 +40,7 @@ pub(crate) fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Fa
             "hint: a new sweep gives all points one unit, unless their currencies differ",
         );
     }
+
     if let Some(manifest) = manifest.filter(|manifest| !manifest.is_current_model()) {
         let model = manifest.describe_model();
         let read = tables.n_rows();
@@ -50,11 +52,12 @@ pub(crate) fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Fa
             ),
         });
     }
+
     warn_of_changed(folder, &tables);
     Ok(tables)
 }
 
-/// Says which tables are not as they were written.
+/// Warns of the tables that have changed since Folkmoot wrote them.
 pub(crate) fn warn_of_changed(folder: &Path, tables: &Tables) {
     if !tables.about.changed.is_empty() {
         let names = tables.about.changed.join(", ");
@@ -69,9 +72,9 @@ pub(crate) fn warn_of_changed(folder: &Path, tables: &Tables) {
     }
 }
 
-/// Leaves files that are made from results beside them, and tells which, and which had been there.
-/// An answer does not wait for them: where they cannot be written, that is said too. Gives whether
-/// they could.
+/// Writes files that are derived from results into the result folder, and reports which were
+/// written and which existing ones were kept. Returns whether writing succeeded; a failure is only
+/// a warning.
 pub(crate) fn write_derived<N: AsRef<str>>(
     folder: &Path,
     files: &[(N, Vec<u8>)],
@@ -117,12 +120,12 @@ pub(crate) fn write_quietly<N: AsRef<str>>(
         .inspect(|delivery| report_set_aside(&delivery.aside))
 }
 
-/// Refuses a folder with results before anything runs, and one with a beginning that nobody asked
-/// to go on with.
+/// Checks, before anything runs, that the output folder holds neither results nor an unfinished
+/// checkpoint that the user has not asked to resume or replace.
 ///
 /// # Errors
 /// When a run or a sweep has its results there, and when one of the files is there and neither
-/// `--force` nor, for a beginning, `--resume` is given.
+/// `--force` nor, for a checkpoint, `--resume` is given.
 pub(crate) fn ensure_unused(
     folder: &Path,
     checkpoint: &str,
@@ -143,13 +146,13 @@ pub(crate) fn ensure_unused(
             hint,
         ));
     }
-    // Tables beside a beginning are half of what its end was writing.
+    // Tables beside a checkpoint are left from a final write that was interrupted.
     let may_go = force || beginning.exists();
     let hint = "`--force` replaces it, `--out DIR` writes elsewhere";
     Ok(files.iter().try_for_each(|name| refuse_old(&folder.join(name), may_go, hint))?)
 }
 
-/// Says where files of somebody else are now.
+/// Tells the user the new paths of foreign files that were moved out of the way.
 pub(crate) fn report_set_aside(paths: &[PathBuf]) {
     for path in paths.iter().map(|path| path.display()) {
         messages::say(&format!(
@@ -158,8 +161,8 @@ pub(crate) fn report_set_aside(paths: &[PathBuf]) {
     }
 }
 
-/// A picture as files: SVG, and PNG unless `--plots svg` is given. No answer waits for it: why it
-/// cannot be drawn is only said.
+/// Returns the names and contents of a plot's files: SVG, and PNG unless `--plots svg` is given. If
+/// the plot cannot be drawn, it prints a warning and returns none.
 pub(crate) fn plot_files(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
     let files = drawn.and_then(|drawing| {
         // An empty file removes the one from an earlier run.

@@ -14,8 +14,9 @@ use std::time::Duration;
 
 pub(crate) use crate::cli::signals::STOP;
 
-/// Threads as asked for; else as many as Slurm gave the task, which nothing else may hold it to;
-/// else one per core. More than there are cores would wait for each other.
+/// Returns the number of threads to use: the number asked for, else the CPUs that Slurm gave the
+/// task, else one per core. Slurm's number is read because nothing else may hold the task to it.
+/// The result never exceeds the cores, since further threads would wait for each other.
 pub fn thread_count(asked: Option<NonZeroUsize>) -> usize {
     let cores = std::thread::available_parallelism().ok();
     let given_by_slurm = || environment_variable("SLURM_CPUS_PER_TASK")?.to_str()?.parse().ok();
@@ -63,7 +64,8 @@ pub(crate) struct FolderArgs {
 }
 
 impl FolderArgs {
-    /// With all cores, for as long as it takes.
+    /// Builds the run options from these arguments, with the default number of threads and no time
+    /// limit.
     pub(crate) fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
         let mode = match (self.resume, self.force) {
             (true, _) => Mode::Resume,
@@ -101,7 +103,7 @@ pub(crate) struct WorkArgs {
 }
 
 impl WorkArgs {
-    /// All that it says.
+    /// Builds the run options from these arguments, including the threads and the time limit.
     pub(crate) fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
         RunOptions {
             threads: thread_count(self.threads),
@@ -138,13 +140,13 @@ pub(crate) fn exit_code_after(n_failed: u64) -> ExitCode {
     ExitCode::from(3)
 }
 
-/// Whether a panic would be an answer.
+/// Set while `catch_panic` runs, so that the panic hook prints nothing.
 static IS_CATCHING_PANIC: AtomicBool = AtomicBool::new(false);
 
-/// Does a piece of a run on this thread.
+/// Calls `piece` on this thread, and turns a panic into an error.
 ///
 /// # Errors
-/// What the panic said, if it broke an invariant.
+/// The panic's message, such as that of a broken invariant.
 pub(crate) fn catch_panic<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
     IS_CATCHING_PANIC.store(true, Ordering::Relaxed);
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(piece));
@@ -175,7 +177,7 @@ pub(crate) fn run_sweep(
     }
 }
 
-/// How to go on after an interruption.
+/// Returns the hint on how to continue after an interruption.
 pub(crate) fn resume_hint(force: bool) -> String {
     format!(
         "to continue, repeat the command with `--resume`{}",
@@ -183,7 +185,8 @@ pub(crate) fn resume_hint(force: bool) -> String {
     )
 }
 
-/// An interruption after which `there` runs of so many are kept, and how to go on.
+/// Returns the failure for an interruption after which `there` runs are kept in `out`. `of` words
+/// the total, and `hint` says how to continue.
 pub(crate) fn interrupted(there: u64, of: &str, out: &Path, hint: &str) -> Failure {
     Failure::interrupted(&format!(
         "interrupted after {there} of {of}, which are kept in {}\nhint: {hint}",
@@ -191,16 +194,16 @@ pub(crate) fn interrupted(there: u64, of: &str, out: &Path, hint: &str) -> Failu
     ))
 }
 
-/// The same where nothing is kept.
+/// Returns the failure for an interruption after which nothing is kept.
 pub(crate) fn nothing_written() -> Failure {
     Failure::interrupted("interrupted; nothing was written")
 }
 
-/// Says where results are, and why pictures are missing, if any are: numbers and tables are there,
-/// and did not wait for them.
+/// Tells the user where the results are and why any plots are missing. Returns the exit code, which
+/// is 3 if runs failed.
 ///
 /// # Errors
-/// When the machine did not take them, which is told at last.
+/// When an I/O error kept the plots from being written. The tables are complete even then.
 pub(crate) fn report_completion(
     out: &Path,
     was_there: bool,
@@ -212,6 +215,7 @@ pub(crate) fn report_completion(
         if was_there { "already complete, nothing to do" } else { "results" },
         out.display()
     ));
+
     let plots = std::fs::read_dir(out.join("plots"))
         .into_iter()
         .flatten()
@@ -222,10 +226,11 @@ pub(crate) fn report_completion(
             &std::fs::read(png.with_extension("svg")).unwrap_or_default(),
         );
     }
+
     match undrawn {
         None => {}
         Some(error @ Error::Io { .. }) => return Err(error.into()),
-        // It would come out the same again.
+        // No hint to resume: drawing would fail in the same way again.
         Some(error @ Error::Picture(_)) => messages::say(&Failure::from(error).as_warning()),
         Some(error @ Error::Refused(_)) => {
             let warning = Failure::from(error).as_warning();
@@ -240,7 +245,7 @@ pub(crate) fn report_completion(
 /// Reads seconds for `--time-limit`.
 ///
 /// # Errors
-/// In words, when it is no length of time.
+/// When the text is not a positive number of seconds.
 pub(crate) fn parse_seconds(text: &str) -> Result<Duration, String> {
     let seconds = text.parse::<f64>().ok().filter(|seconds| *seconds > 0.0);
     let limit = seconds.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());

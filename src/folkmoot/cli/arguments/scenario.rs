@@ -118,7 +118,7 @@ pub(crate) fn edit(text: &str) -> Result<Edit, String> {
     }
 }
 
-/// Reads a scenario with its edits and tells its warnings.
+/// Loads a scenario with its edits, and prints its warnings.
 ///
 /// # Errors
 /// What is wrong with it, with place and hint.

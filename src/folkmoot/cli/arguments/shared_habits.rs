@@ -20,10 +20,12 @@ pub(crate) struct SharedHabits {
 }
 
 impl SharedHabits {
-    /// Edits the rule sets, and counts the habits of the first.
+    /// Gives all rule sets the values that were matched to the facts of the first, and measures the
+    /// first rule set's habits.
     ///
     /// # Errors
-    /// If a fact does not fit the first rule set, an edited one is invalid, or the runs are interrupted.
+    /// If a fact does not fit the first rule set, an edited one is invalid, or the runs are
+    /// interrupted.
     pub(crate) fn apply(
         variants: &mut [Alternative],
         max_runs: u64,
@@ -45,7 +47,8 @@ impl SharedHabits {
         Ok(SharedHabits { habits, shared })
     }
 
-    /// See [`Habits::align_with`].
+    /// Makes the habits agree with the figures of the table of who decides what; see
+    /// [`Habits::align_with`].
     pub(crate) fn align_with(&mut self, first: &Scenario, table: &Authority) {
         self.habits.align_with(first, table);
     }
@@ -64,8 +67,8 @@ impl SharedHabits {
     }
 }
 
-/// Gives the other files the values that `fit` gave the first, and says what came of that. A variant
-/// of the first file has them already, or another value on purpose.
+/// Gives the other files the values that `fit` gave the first, and returns sentences on the result.
+/// A variant of the first file has them already, or another value on purpose.
 fn carry_matched_values(variants: &mut [Alternative]) -> Result<Vec<String>, Failure> {
     let (first, others) = variants.split_at_mut(1);
     let first = &first[0].scenario;

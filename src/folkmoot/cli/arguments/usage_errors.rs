@@ -27,7 +27,8 @@ const COMMAND_SYNONYMS: [(&str, &str); 13] = [
     ("serve", "workbench gui ui web browser"),
 ];
 
-/// Converts an error of the parser; `verb` is the first word of the line.
+/// Converts an error of clap into a failure with a hint. `verb` is the first word of the command
+/// line.
 pub(crate) fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
     let part = |kind| context_text(error, kind);
     let argument = part(ContextKind::InvalidArg).unwrap_or_default();
@@ -38,6 +39,7 @@ pub(crate) fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
     let line = |found: &str, expected: &str, hint: &str| {
         Failure::wrong("the command line", found, expected, hint)
     };
+
     match error.kind() {
         ErrorKind::InvalidSubcommand => {
             unknown_command(&part(ContextKind::InvalidSubcommand).unwrap_or_default())
@@ -118,7 +120,7 @@ fn unknown_command(word: &str) -> Failure {
     Failure::unknown("command", word, &hint)
 }
 
-/// A value that an option does not take.
+/// Returns the failure for a value that an option does not take.
 fn invalid_value(error: &clap::Error, argument: &str, help: String) -> Failure {
     let found = context_text(error, ContextKind::InvalidValue)
         .map_or_else(|| "none".to_owned(), |value| format!("`{value}`"));
@@ -138,7 +140,7 @@ fn invalid_value(error: &clap::Error, argument: &str, help: String) -> Failure {
     Failure::wrong(argument, &found, &expected, &help)
 }
 
-/// A range of whole numbers, `1..` or `1..=9`.
+/// Words a range of whole numbers that clap writes as `1..` or `1..=9`.
 fn describe_range(range: &str) -> String {
     match range.split_once("..") {
         Some((low, "" | "=18446744073709551615")) => format!("a whole number from {low}"),

@@ -10,12 +10,13 @@ use std::path::{Path, PathBuf};
 
 pub(crate) use crate::report::Alternative;
 
-/// An edit of one version.
+/// One `--with NAME:PATH=VALUE` argument: an edit that belongs to a named variant of the first
+/// scenario.
 #[derive(Clone, Debug)]
 pub(crate) struct With {
-    /// The version.
+    /// The name of the variant.
     pub name: String,
-    /// Its edit.
+    /// The path and the value to set in the variant.
     pub edit: Edit,
 }
 
@@ -53,11 +54,12 @@ impl Files {
     }
 }
 
-/// All of them, in the order of the line: files, then the versions of the first. `sets` are edits
-/// of all; without a seed all have that of the first. All have its unit of value.
+/// Loads the rule sets to compare: the files in order, then the `--with` variants of the first. The
+/// edits in `sets` apply to all. All share the first rule set's unit of value and, unless `seed` is
+/// given, its seed.
 ///
 /// # Errors
-/// Fewer than two, and what is wrong with a scenario.
+/// When there are fewer than two rule sets, or a scenario is invalid.
 pub(crate) fn load_all(
     files: &Files,
     sets: &[Edit],
@@ -76,7 +78,7 @@ pub(crate) fn load_all(
     load_any(files, sets, seed)
 }
 
-/// As [`load_all`], but one is enough.
+/// Loads the rule sets like [`load_all`], but accepts a single rule set.
 ///
 /// # Errors
 /// What is wrong with a scenario.
@@ -97,6 +99,7 @@ pub(crate) fn load_any(
             ));
         }
     }
+
     let mut variants: Vec<Alternative> = Vec::new();
     for (at, (label, path, edits)) in names.into_iter().enumerate() {
         let (mut variant, warnings) = Alternative::load(
@@ -113,6 +116,7 @@ pub(crate) fn load_any(
         seed = Some(variant.scenario.seed);
         variants.push(variant);
     }
+
     for (idx, variant) in variants.iter().enumerate() {
         if variants[..idx].iter().any(|other| other.label == variant.label) {
             let found = format!("`{}` twice", variant.label);
@@ -159,7 +163,8 @@ fn warn_of_other_currency(first: &Alternative, other: &Alternative) {
     }
 }
 
-/// Label, file and edits of each. A result folder stands for the scenario that it is of.
+/// Returns the label, the file and the edits of each rule set. A result folder stands for its
+/// `scenario.toml`.
 fn variant_sources(files: &Files, sets: &[Edit]) -> Vec<(String, PathBuf, Vec<Edit>)> {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let file =

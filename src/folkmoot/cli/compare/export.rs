@@ -22,10 +22,10 @@ use std::sync::atomic::AtomicBool;
 const CONTRASTS: &str = "contrasts.csv";
 const CHANGES_FILE: &str = "changes.csv";
 
-/// The tables, which no other comparison replaces unasked.
+/// The tables of a comparison, which another comparison replaces only if asked to.
 pub(crate) const TABLES: [&str; 2] = [CONTRASTS, CHANGES_FILE];
 
-/// Adds tables and pictures.
+/// Adds the comparison's tables and plots to the files of `output`.
 pub(crate) fn attach_files<'r>(
     output: Output<'r>,
     report: &'r CompareReport,
@@ -37,6 +37,7 @@ pub(crate) fn attach_files<'r>(
         .file(CHANGES_FILE, changes_table(report));
     let tables = report.rule_sets().authority().files(&names).into_iter();
     let output = tables.fold(output, |output, (name, content)| output.file(name, content));
+
     let output = output.superseding(&[
         "plots/contrasts",
         "plots/verdicts",
@@ -44,6 +45,7 @@ pub(crate) fn attach_files<'r>(
         "plots/front.",
         "plots/throughput.",
     ]);
+
     let stems =
         stems("contrasts", report.comparison.pairs.iter().map(|pair| report.labels(pair).to_vec()));
     let plots = report.comparison.pairs.iter().zip(stems);
@@ -54,6 +56,7 @@ pub(crate) fn attach_files<'r>(
         let verdicts = verdict_plot(&view, command);
         verdicts.into_iter().fold(output, |output, picture| output.picture(&stem, picture))
     });
+
     rule_set_plots(report, command)
         .into_iter()
         .chain(throughput_plot(report, command).map(|picture| ("throughput", picture)))
@@ -103,7 +106,7 @@ fn rule_set_plots<'t>(
     plots
 }
 
-/// More rule sets than these do not fit on a page with a row for each body.
+/// The most rule sets in the plot of waits. More do not fit on a page with a row for each body.
 const MAX_SETS_WITH_WAITS: usize = 4;
 
 /// Returns the plot of each body's part of the wait; `None` if the comparison has no wait.
@@ -222,10 +225,12 @@ fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> P
     }
 }
 
-/// Returns the plot of those findings across the sets of assumptions; `None` without a check.
+/// Returns the plot of a view's findings across the sets of assumptions; `None` if those were not
+/// checked.
 fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
     view.blocks[0].findings.iter().next().filter(|it| it.is_checked)?;
     let findings = judged(&view.shown().concat());
+
     let rows = findings.iter().map(|(finding, found)| FindingSpread {
         name: row_name(view, finding),
         size: finding.span(),
@@ -235,12 +240,14 @@ fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
         differences: found.differences.iter().copied().zip(found.are_leads.clone()).collect(),
         is_more_better: side_of(finding).and(finding.quantity.is_more_better),
     });
+
     let n_holding = findings.iter().filter(|(_, found)| found.verdict == Verdict::Holds).count();
     let outcome = match (n_holding, findings.len()) {
         (_, 0) => "no difference counts".to_owned(),
         (1, n) => format!("1 of {n} differences is firm"),
         (n_holding, n) => format!("{n_holding} of {n} differences are firm"),
     };
+
     let [from, to] = &view.names;
     Some(Picture {
         title: format!("From {from} to {to}: {outcome}"),
@@ -283,5 +290,6 @@ fn changes_table(report: &CompareReport) -> Vec<u8> {
             rows.push(row.map(str::to_owned).to_vec());
         }
     }
+
     csv_table(rows)
 }

@@ -263,7 +263,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     }))
 }
 
-/// An interruption, and what is left.
+/// Returns the failure for a comparison that was interrupted after `n` replicates, which says
+/// whether they are kept.
 fn interruption_failure(args: &Args, n: u64, replicates: u64) -> Failure {
     if let Some(folder) = &args.out {
         return run_options::interrupted(
@@ -279,7 +280,7 @@ fn interruption_failure(args: &Args, n: u64, replicates: u64) -> Failure {
     ))
 }
 
-/// The line that gives the same results, by bare file names.
+/// Returns the command that reproduces the comparison, with bare file names.
 fn reproducing_command(args: &Args, report: &CompareReport) -> String {
     let names = args.files.scenarios.iter().map(|path| file_name(path));
     let line =

@@ -14,14 +14,15 @@ use folkmoot_study::rights::{DisputeRunner, Rights};
 pub(super) struct Passes<'a> {
     /// The rule sets as stated, with any attack.
     pub request: &'a CompareRequest<'a>,
-    /// Where their runs are saved.
+    /// The checkpoint that saves the runs of the rule sets as stated, if there is an output folder.
     pub checkpoint: Option<&'a mut Checkpoint<PairedReplicate>>,
-    /// The number of those runs that are finished.
+    /// The number of finished replicates of the rule sets as stated.
     pub n_done: u64,
 }
 
 impl Passes<'_> {
-    /// Returns the report. `saved` has the runs from before an interruption.
+    /// Makes all runs of the comparison and returns the report. `saved` has the runs from before an
+    /// interruption.
     pub(super) fn run<'v>(
         &mut self,
         variants: &'v [Alternative],
@@ -92,7 +93,8 @@ impl Passes<'_> {
     }
 }
 
-/// Compares honest rule sets as the last of so many blocks, and shows their figures.
+/// Compares the rule sets without their adversary, and shows the first figures. `n_blocks` is the
+/// number of blocks of runs that are then complete.
 fn run_honest(
     request: &CompareRequest,
     n_blocks: u64,

@@ -14,17 +14,17 @@ use folkmoot_study::experiment::finding::{Finding, quoted};
 use folkmoot_study::experiment::view::ComparedRuleSets;
 use serde_json::{Value, json};
 
-/// The findings of each pair that are repeated.
+/// The number of leading findings of each pair that are repeated under the tactics.
 const N_LEADING: usize = 4;
 /// About how many runs the search of one rule set makes.
 const EXPECTED_RUNS: u64 = 10_000;
 
 /// The leading findings of a comparison, repeated under each side's best tactic and its reply.
 pub(super) struct Check {
-    /// By rule set.
+    /// The tactics that were found for each rule set.
     searches: Vec<Tactics>,
-    /// For each rule set after the first: each difference that counts with sincere members or under the
-    /// tactics, as it is in both.
+    /// For each rule set after the first, the differences that count with sincere members or under
+    /// the tactics. Each pair holds the finding without tactics and with them.
     findings: Vec<Vec<(Finding, Option<Finding>)>>,
     /// The `findings`, and after them the leading ones on power, which only programs get.
     all_findings: Vec<Vec<(Finding, Option<Finding>)>>,
@@ -49,7 +49,8 @@ impl Check {
             let mut with_tactics = found
                 .scenario_with(&scenario.name, found.self_interest())
                 .expect("the search has run it");
-            // The scope is not in the text, and without it no finding on the changed rows is measured.
+            // The scope is not in the text, and without it no finding on the changed rows is
+            // measured.
             with_tactics.scope.clone_from(&scenario.scope);
             played.push(with_tactics);
             searches.push(found);
@@ -105,6 +106,7 @@ impl Check {
             );
             text += &wrapped(&visible(&description), "  ");
         }
+
         for (other, findings) in (1..).zip(&self.findings) {
             let row = |(before, after): &(Finding, Option<Finding>)| {
                 let [from, to] = after.as_ref().map_or_else(
@@ -118,6 +120,7 @@ impl Check {
                     fate(before, after.as_ref()).to_owned(),
                 ]
             };
+
             let head = [
                 &format!("  {} to {}", message_line(&name(0)), message_line(&name(other))),
                 "from",
@@ -137,6 +140,7 @@ impl Check {
                 aligned_table([head].into_iter().chain(findings.iter().map(row)))
             };
         }
+
         text + "Each side plays its best tactic and the reply; a threat enters no verdict. More: stress --goal tactics\n"
     }
 

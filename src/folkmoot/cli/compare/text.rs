@@ -1,4 +1,5 @@
-//! What `compare --all` adds to the first screen: every metric, and the requests that ended differently.
+//! Renders what `compare --all` adds to the first screen: every metric, and the requests that ended
+//! differently.
 
 use super::robustness;
 
@@ -11,7 +12,7 @@ use crate::report::{Alternative, CompareReport};
 use crate::story::words;
 use folkmoot_base::format::{self, count_of};
 
-/// Kinds of change that are listed one by one.
+/// The most kinds of changed outcome that are listed one by one.
 const MAX_LISTED_CHANGES: usize = 6;
 
 pub(super) fn render(report: &CompareReport) -> String {
@@ -28,6 +29,7 @@ pub(super) fn render(report: &CompareReport) -> String {
         count_of(n, "run"),
         first.seed
     );
+
     let has_value = report
         .comparison
         .standings
@@ -42,6 +44,7 @@ pub(super) fn render(report: &CompareReport) -> String {
             .as_ref()
             .map(|_| "The tables below include the attack; `--honest` leaves it out.\n"),
     );
+
     for (letter, balance) in ('A'..).zip(&report.comparison.balances) {
         text += &format!(
             "\nPower in {letter}\n{}{}",
@@ -49,6 +52,7 @@ pub(super) fn render(report: &CompareReport) -> String {
             balance_text::render_table(balance, false, balance_text::MAX_GROUPS)
         );
     }
+
     for pair in &report.comparison.pairs {
         text += &pair_section(report, pair);
     }
@@ -68,6 +72,7 @@ fn pair_section(report: &CompareReport, pair: &Pair) -> String {
         pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).collect();
     let rows: Vec<[String; 9]> =
         shown.iter().map(|contrast| contrast_row(report, pair, contrast)).collect();
+
     let [one, other] = report.labels(pair);
     let mut text = format!("\n{b} - {a}: what changes from {one} to {other}\n\n");
     let last = if report.comparison.coverage.is_some() { "verdict" } else { "" };
@@ -86,6 +91,7 @@ fn pair_section(report: &CompareReport, pair: &Pair) -> String {
     if !rows.is_empty() {
         text += &aligned_table(std::iter::once(head).chain(rows));
     }
+
     if let Some(ids) = report.ids_where(pair, |contrast| contrast.paired.is_none()) {
         text += &wrapped(
             &format!("Not compared, because no run has a value under both rule sets: {ids}."),
@@ -109,6 +115,7 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
             &with_unit(metric.unit, mean),
         )
     });
+
     let ratio = paired
         .variance_ratio
         .map_or_else(String::new, |ratio| format!("x{}", value(Unit::Count, ratio)));
@@ -124,6 +131,7 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
         best.into_iter().flatten().collect::<Vec<_>>().join(", ")
     };
     let p = contrast.p_holm.map_or_else(String::new, format::p_value);
+
     [
         metric.id.clone(),
         a,
@@ -137,8 +145,8 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
     ]
 }
 
-/// The difference with a sign and its interval, all three with the digits that help the largest.
-/// Shares are in points.
+/// Formats a difference with its sign and its interval, all with the decimals that suit the largest
+/// of the three numbers. Shares are in percentage points.
 fn format_difference(report: &CompareReport, contrast: &Contrast) -> String {
     let Some(paired) = contrast.paired else { return String::new() };
     let unit = report.metric(contrast).unit;
@@ -157,7 +165,7 @@ fn format_difference(report: &CompareReport, contrast: &Contrast) -> String {
         + &interval.unwrap_or_default()
 }
 
-/// In what share of runs each is best, where there are more than two.
+/// Renders a table of the share of runs in which each rule set is best, by metric.
 fn render_best_run_shares(report: &CompareReport) -> String {
     let head = [
         "metric".to_owned(),

@@ -55,6 +55,7 @@ fn box_region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
         });
         Peel { coverage: step.coverage, density: step.density, held }
     });
+
     let held =
         found.held.as_ref().and_then(|held| Some((held.coverage()?, held.inside.density()?)));
     let end = Peel { coverage: found.step.coverage, density: found.step.density, held };
@@ -63,6 +64,7 @@ fn box_region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
             format!(" ({} on points that the search did not see)", percent(of(held)))
         })
     };
+
     Region {
         words: format!("Box {}: {}", at + 1, report.describe_box(&found.bounds, |axis| &axis.name)),
         note: format!(
@@ -80,8 +82,8 @@ fn box_region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
     }
 }
 
-/// The plane of the two inputs whose limits matter most; where only one has a limit, the next input
-/// stands beside it.
+/// Returns the axes and points of a box's scatter plot, over the two inputs whose limits are most
+/// significant. If only one input has a limit, the first free input is the second axis.
 fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
     let before = &report.found.boxes[..at];
     let found = &report.found.boxes[at];
@@ -92,6 +94,7 @@ fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<
         .filter(|input| ranked.iter().all(|limit| limit.input != *input));
     let shown: Vec<usize> = limited.chain(others).take(2).collect();
     let &[a, b] = shown.as_slice() else { return None };
+
     let cases = &report.search_space.cases;
     let side = |input: usize| {
         let axis = report.axis(input);
@@ -99,6 +102,7 @@ fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<
         (plot_axis(axis, &found.bounds.0[input], &order), order)
     };
     let [(one, one_order), (other, other_order)] = [a, b].map(side);
+
     let place = |input: usize, order: &[usize], point: usize| {
         let axis = report.axis(input);
         match &cases.inputs[input].values {
@@ -108,6 +112,7 @@ fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<
             }
         }
     };
+
     let spot = |point: usize| {
         let beside = found.bounds.with(a, Limit::Free).with(b, Limit::Free);
         Spot {
@@ -120,7 +125,8 @@ fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<
     Some(([one, other], (0..cases.len()).map(spot).collect()))
 }
 
-/// Classes in the order in which they are drawn: those in the box first, so that they lie together.
+/// Returns the classes of an axis in drawing order: those in the box first, so that they lie
+/// together.
 fn class_order(axis: &Axis, limit: &Limit) -> Vec<usize> {
     let inside = |class: &usize| matches!(limit, Limit::Among(wanted) if wanted[*class]);
     let (first, rest): (Vec<usize>, Vec<usize>) = (0..axis.cells.len()).partition(inside);

@@ -9,12 +9,12 @@ use crate::report::discovery::inputs::{admitted_values, limit_ends};
 use crate::scenario::Scale;
 use crate::tables::Levels;
 
-/// The table of boxes.
+/// The file name of the table of boxes and their limits.
 pub(crate) const BOXES: &str = "boxes.csv";
-/// The table of the ways to them.
+/// The file name of the table of peeling steps that led to each box.
 pub(crate) const PEELING: &str = "peeling.csv";
 
-/// Adds tables and picture; those of an earlier search go.
+/// Adds the tables and the plot to `output`, replacing those of an earlier search.
 pub(crate) fn attach_files<'r>(
     output: Output<'r>,
     report: &DiscoveryReport,
@@ -35,7 +35,7 @@ pub(crate) fn attach_files<'r>(
     }
 }
 
-/// A row for each limit of a box.
+/// Returns the rows of `boxes.csv` for one box, one for each of its limits.
 fn limit_rows(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<String>> {
     let held = found.held.as_ref();
     let interval = held.and_then(|held| held.interval(&report.search_space.cases, 0.95));
@@ -48,6 +48,7 @@ fn limit_rows(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<
         } else {
             String::new()
         };
+
         let mut row = vec![
             (at + 1).to_string(),
             report.condition.shown.clone(),
@@ -68,10 +69,12 @@ fn limit_rows(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<
         row.push(cell(held.and_then(Holdout::coverage)));
         row
     };
+
     found.restrictions.iter().map(row).collect()
 }
 
-/// A row per box on the way to each that was found, and to one that was no better than chance.
+/// Builds `peeling.csv`: a row for each peeling step of every box that was found, and of the last
+/// search, which was no better than chance.
 fn peeling_table(report: &DiscoveryReport) -> Vec<u8> {
     let mut rows = vec![column_names(OF_PEELING).collect()];
     let found = report.found.boxes.iter().map(|found| (&found.steps, Some(found)));
@@ -83,6 +86,7 @@ fn peeling_table(report: &DiscoveryReport) -> Vec<u8> {
             let share = |held: &Holdout| {
                 (held.all.hits > 0).then(|| held.steps[number].hits as f64 / held.all.hits as f64)
             };
+
             let mut row = vec![(at + 1).to_string(), number.to_string()];
             row.extend([step.coverage, step.density, step.mass].map(|share| cell(Some(share))));
             row.extend(
@@ -97,5 +101,6 @@ fn peeling_table(report: &DiscoveryReport) -> Vec<u8> {
             rows.push(row);
         }
     }
+
     csv_table(rows)
 }

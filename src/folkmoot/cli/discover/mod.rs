@@ -86,7 +86,7 @@ pub(crate) struct Args {
     pub json: bool,
 }
 
-/// The level of every test.
+/// The significance level of all tests in the search.
 const SIGNIFICANCE_LEVEL: f64 = 0.05;
 
 fn parse_share_below_one(text: &str) -> Result<f64, String> {
@@ -94,7 +94,7 @@ fn parse_share_below_one(text: &str) -> Result<f64, String> {
     share.ok_or_else(|| "expected a share from 0 to below 1, such as `5%`".to_owned())
 }
 
-/// Prints what [`analyse`] gives, and fails as that does.
+/// Runs `folkmoot discover`: calls [`analyse`] and prints its output.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     messages::print(&analyse(args)?)
 }
@@ -127,7 +127,8 @@ pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
     Ok(output.text)
 }
 
-/// The line that gives the same results of a folder.
+/// Returns the command that repeats this search on `folder`, without the options that have their
+/// defaults.
 fn reproducing_command(args: &Args, folder: &str) -> String {
     let usual: Args = default_args([format!("--where={}", args.condition)], &args.folder);
     let percent = |share: f64| format!("{}%", format::plain(100.0 * share, 6));

@@ -21,7 +21,7 @@ pub(crate) fn render(report: &DiscoveryReport, command: &str) -> String {
     text + &format!("\nTo reproduce: {command}\n")
 }
 
-/// The finding in one sentence.
+/// States the main finding: how often the condition holds in the first box and in all runs.
 fn describe_finding(report: &DiscoveryReport) -> String {
     let condition = &report.condition.shown;
     let everywhere = percent(report.all.density());
@@ -56,6 +56,7 @@ fn describe_search(report: &DiscoveryReport) -> String {
         format::count(cases.len()),
         names.join(", ")
     );
+
     text += &match report.n_held_out {
         0 => ", all of them searched: a hold-out set was not requested, or there are too few points for one.".to_owned(),
         back => format!("; {back} were held out, the others searched."),
@@ -73,6 +74,7 @@ fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String 
     let step = &found.step;
     let mut text =
         format!("\nBox {}: {}\n", at + 1, report.describe_box(&found.bounds, short_name));
+
     let held = found.held.as_ref();
     let after = if at == 0 { "" } else { ", not counting those in earlier boxes" };
     let density = held.map_or_else(String::new, |held| {
@@ -85,6 +87,7 @@ fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String 
     let runs = format::count(step.tally.runs);
     let coverage =
         held.map_or_else(String::new, |held| format!("held out: {}", percent(held.coverage())));
+
     let rows = [
         (
             "  density",
@@ -108,6 +111,7 @@ fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String 
     ];
     text +=
         &aligned_table(rows.map(|(name, value, what, held)| [name.to_owned(), value, what, held]));
+
     let mut limits = vec![["  limit", "p", "density without it"].map(str::to_owned)];
     for limit in &found.restrictions {
         let words = inputs::describe_limit(

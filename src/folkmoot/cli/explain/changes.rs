@@ -62,6 +62,7 @@ pub(crate) fn describe_consequences(shift: &Shift) -> String {
             pairs.iter().filter(|[old, new]| old != new).map(|pair| pair[side].as_str()).collect();
         text += &hanging(mark, changed.join(" ").trim());
     }
+
     let Some(groups) = &shift.power else { return text };
     let change = |group: &PowerShift| {
         let [old, new] =
@@ -77,6 +78,7 @@ pub(crate) fn describe_consequences(shift: &Shift) -> String {
             },
         )
     };
+
     for tied in groups.chunk_by(|one, other| change(one) == change(other)) {
         let names: Vec<String> = tied.iter().map(|group| group.group.clone()).collect();
         let (mark, change) = change(&tied[0]);

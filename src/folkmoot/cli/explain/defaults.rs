@@ -36,6 +36,7 @@ pub(crate) fn render_summary(all: &[SourcedValue]) -> String {
     };
     let (listed, others): (Vec<_>, Vec<_>) =
         keys.iter().partition(|group| is_known(group[0]) || !group[0].evidence.is_empty());
+
     let line = |group: &&Vec<&SourcedValue>| {
         let SourcedValue { meaning, evidence, warrant, .. } = group[0];
         // Later sentences say how it is written.
@@ -61,6 +62,7 @@ pub(crate) fn render_summary(all: &[SourcedValue]) -> String {
             ),
         )
     };
+
     let tables =
         distinct(others.iter().filter_map(|group| group[0].path.split('.').next())).join(", ");
     let rest = format!(
@@ -87,6 +89,7 @@ pub(crate) fn render_all(all: &[SourcedValue]) -> String {
         (Basis::Literature, "Defaults taken from published figures"),
         (Basis::Convention, "Defaults set by convention"),
     ];
+
     let entry = |group: &Vec<&SourcedValue>| {
         let SourcedValue { meaning, evidence, .. } = group[0];
         let assignment = format!(
@@ -97,6 +100,7 @@ pub(crate) fn render_all(all: &[SourcedValue]) -> String {
         hanging("  - ", &assignment)
             + &hanging("      ", &format!("{meaning}{}", prefixed(" Evidence: ", evidence)))
     };
+
     let part = |(warrant, heading): (Basis, &str)| {
         let entries: String =
             SourcedValue::by_key(applicable_defaults(all).filter(|one| one.warrant == warrant))

@@ -4,7 +4,8 @@ use crate::cli::trace_text::wrapped_after;
 
 use crate::text::{visible, width};
 
-/// A paragraph that hangs from a mark; nothing for an empty one.
+/// Wraps a paragraph after `mark`, with later lines indented to match; empty for an empty
+/// paragraph.
 pub(crate) fn hanging(mark: &str, paragraph: &str) -> String {
     if paragraph.is_empty() {
         return String::new();

@@ -84,6 +84,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             "name another folder",
         ));
     }
+
     let AnnexArgs { mermaid, defaults, odd } = args.annex;
     let formats = [
         ("--markdown", args.markdown),
@@ -99,6 +100,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         );
         return Err(Failure::wrong(option, "two", "one scenario", &hint));
     }
+
     let scenario = load(args.other.as_ref().unwrap_or(&args.scenario), &args.sets)?;
     let finish = |output: Output| match &args.out {
         Some(folder) => output.deliver(folder, folder),
@@ -107,6 +109,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.other.is_some() {
         return finish(changes::output([&load(&args.scenario, &[])?, &scenario], args.json));
     }
+
     let report = ExplainReport::new(&scenario, &args.scenario, &args.sets)?;
     let diagram = Picture {
         title: scenario.display_name(),
@@ -138,6 +141,7 @@ fn render_documents<'a>(
     );
     let nested = articles.replace("\n## ", "\n#### ");
     let nested = nested.split_once("\n\n").map_or("", |(_title, articles)| articles);
+
     let mut output = Output::new(args.json, || plain.clone(), || report)
         .file("explanation.txt", plain.into_bytes());
     for (is_selected, name, text) in [

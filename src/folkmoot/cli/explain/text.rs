@@ -1,4 +1,4 @@
-//! Renders a rule set as terminal text or Markdown.
+//! Renders a rule set as terminal text.
 
 use super::layout::hanging;
 use crate::cli::reports::authority_text::render_rules;
@@ -10,7 +10,8 @@ use crate::text::capital;
 
 const POWER_CAVEAT: &str = "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a request.";
 
-/// The table of who decides what, every chapter, and after each kind of decision what follows from its rules.
+/// Renders the rules for the terminal: the table of who decides what, every chapter, and the time
+/// and power that follow for each kind of decision.
 pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
     let mut text = hanging("", &scenario.display_name()) + &hanging("", &scenario.summary);
     text += &format!("\n{}", render_rules(&report.authority));

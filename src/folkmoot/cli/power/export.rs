@@ -40,7 +40,7 @@ pub(crate) fn check_plot_path(path: &Path, force: bool) -> Result<NewFiles, Fail
     )?)
 }
 
-/// Draws one body.
+/// Draws the plot of weight against power for one body, and writes it as SVG or PNG.
 ///
 /// # Errors
 /// If the plot cannot be drawn or written.
@@ -78,10 +78,12 @@ pub(crate) fn attach_files<'r>(
     let by_route =
         joined_table(route_table(whole_way), changes, |change| route_table(&change.whole_way));
     let mut output = output.file("power.csv", by_stage).file("whole_way.csv", by_route);
+
     let altered = changes.iter().flat_map(|change| {
         change.altered[1].iter().map(|at| (&change.stages[*at], Some(&*change.under)))
     });
     let stages: Vec<_> = stages.iter().map(|stage| (stage, None)).chain(altered).collect();
+
     let mut unplotted = Vec::new();
     if cfg!(feature = "plots") {
         let names =
@@ -101,6 +103,7 @@ pub(crate) fn attach_files<'r>(
             output = output.picture(&stem, seat_plot(sheet, &title, command));
         }
     }
+
     let files = output.draw();
     if !unplotted.is_empty() {
         unplotted.dedup();
@@ -109,6 +112,7 @@ pub(crate) fn attach_files<'r>(
             unplotted.join(", ")
         ));
     }
+
     let hint = "use `--force` to overwrite it, or `--out DIR` to write elsewhere";
     let claim = NewFiles::claim(
         folder,
@@ -139,7 +143,8 @@ fn joined_table(
     csv_table(rows)
 }
 
-/// Whether a picture would have a single dot.
+/// Returns whether all seats have the same weight and power, so that a plot would show a single
+/// dot.
 fn all_dots_coincide(dots: &[Dot]) -> bool {
     let numbers = |dot: &Dot| [dot.weight, dot.banzhaf.value, dot.shapley.value];
     dots.iter().all(|dot| {
@@ -147,7 +152,7 @@ fn all_dots_coincide(dots: &[Dot]) -> bool {
     })
 }
 
-/// A dot for every seat of which weight and power are known.
+/// Returns a dot for every seat whose weight and power are known.
 fn seat_dots(sheet: &Sheet) -> Vec<Dot<'_>> {
     let dot = |seat: usize| {
         let banzhaf = sheet.power.banzhaf.normalised.as_ref()?[seat];
@@ -170,7 +175,8 @@ fn seat_plot<'s>(sheet: &'s Sheet, subject: &str, command: &'s str) -> Picture<'
     Picture { title, question, note, command, drawn: Chart::Seats(dots) }
 }
 
-/// Whose power differs most from its weight, if the difference is significant.
+/// Returns a title that names the seat whose power differs most from its weight, if any differs
+/// significantly.
 fn plot_title(dots: &[Dot]) -> String {
     const MIN_POWER_GAP: f64 = 0.01;
     let apart = |dot: &&Dot| (dot.banzhaf.low - dot.weight).max(dot.weight - dot.banzhaf.high);
@@ -215,6 +221,7 @@ fn stage_table(stages: &[AtRest]) -> Rows {
             ];
             let weight =
                 [sheet.votes(sheet.weights[seat].into()), optional_cell(sheet.share(seat))];
+
             // Only the first three indices have columns for their intervals.
             let indices = sheet.indices(seat).map(estimate_cells);
             let indices = indices[..3]
@@ -223,6 +230,7 @@ fn stage_table(stages: &[AtRest]) -> Rows {
                 .chain(indices[3..].iter().map(|[value, ..]| value))
                 .cloned();
             let methods = [sheet.power.banzhaf.method, sheet.power.shapley.method].map(method_cell);
+
             rows.push(
                 names
                     .map(str::to_owned)
@@ -250,6 +258,7 @@ fn route_table(routes: &[RoutePower]) -> Rows {
             .chain(header_row(LATER_ROUTE_COLUMNS))
             .collect::<Vec<String>>(),
     ];
+
     for route in routes {
         let [above, at_most] = [route.cost.above, route.cost.at_most]
             .map(|limit| optional_cell(limit.map(Money::major)));
@@ -266,6 +275,7 @@ fn route_table(routes: &[RoutePower]) -> Rows {
             optional_cell(motion.and_then(|motion| motion.accused.as_ref())),
             optional_cell(route.largest_payment.map(Money::major)),
         ];
+
         let electing = route
             .election
             .iter()

@@ -20,7 +20,8 @@ const SCALE_HINT: &str = "scale all weights to whole numbers: in thousandths, 2.
 const DIGITS_HINT: &str = "use digits only, such as `5`";
 const COMMAS_HINT: &str = "put commas between the seats: `--weights Acme=5,Beta=4`";
 
-/// `5,4,3` or `Acme=5,Beta=4`, and names apart if given.
+/// Parses `--weights`, such as `5,4,3` or `Acme=5,Beta=4`, into seats. `names` is the value of
+/// `--names`.
 ///
 /// # Errors
 /// What is no number of votes, a name given twice, names that do not match.
@@ -35,6 +36,7 @@ pub(crate) fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Se
         ));
     }
     check_commas(weights)?;
+
     let mut seats = Vec::new();
     for (idx, part) in parts.iter().enumerate() {
         let (name, votes) = part
@@ -52,9 +54,11 @@ pub(crate) fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Se
         let name = name.map_or_else(|| format!("seat {}", idx + 1), str::to_owned);
         seats.push((name, parse_votes(votes, &place)?));
     }
+
     if let Some(names) = names {
         apply_seat_names(&mut seats, names, weights.contains('='))?;
     }
+
     let names: Vec<&str> = seats.iter().map(|(name, _)| name.as_str()).collect();
     if let Some((_, again)) = repeated(&names).first() {
         let hint = "give each seat a unique name; if two seats vote as a bloc, merge them and add their votes";
@@ -80,6 +84,7 @@ fn check_commas(weights: &str) -> Result<(), Failure> {
         )
     };
     let is_certain = |pair: &&[&str]| is_mixed || pair[1].starts_with('0');
+
     let Some([head, tail]) = parts.windows(2).filter(is_split).find(is_certain) else {
         // Lists such as `50,100,200` and `300,200,100` are common, and mean what they say.
         let rises = parts.len() > 2 && parts.is_sorted_by_key(|part| part.parse::<u64>().ok());
@@ -95,6 +100,7 @@ fn check_commas(weights: &str) -> Result<(), Failure> {
             .warning()]);
         return Ok(());
     };
+
     let head = head.trim();
     let tail = tail.trim();
     let hint = format!("write `{head}{tail}` for one seat; for two, put a space after every comma");
@@ -323,6 +329,7 @@ pub(crate) fn compute_sheet(
             hint,
         ));
     }
+
     let Some(quota) = quota else {
         let hint = "add `--quota '> 50%'` for a simple majority";
         return Err(Failure::wrong(
@@ -332,6 +339,7 @@ pub(crate) fn compute_sheet(
             hint,
         ));
     };
+
     let (least, votes) = quota::parse(quota, total, &unit)?;
     let game = Game::weighted(&weights, least).expect("a quota from 1 to the total makes a game");
     let body = Body { form: Form::Weights(game), acts: Acts::Carry, drawn_from: None };

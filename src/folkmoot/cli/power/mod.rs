@@ -1,4 +1,18 @@
 //! `folkmoot power`: computes voting power from weights and a quota, or from a scenario's routes.
+//!
+//! Start with `run` below, which picks one of two paths:
+//!
+//! - **Weights.** `input` reads the seats from `--weights` or `--table`, and `quota` parses
+//!   `--quota`. They become a *sheet*: the seats of one body with their weights and power indices.
+//!   `text` renders a sheet.
+//! - **A scenario.** A `PowerReport` holds the power over each whole route, a sheet for each stage,
+//!   and the power balance from simulated runs. `scenario_text` renders that report.
+//!
+//! On both paths, `export` makes the plots and tables of `--out`.
+//!
+//! This folder only reads input and lays out results. The indices are computed in `crate::power`
+//! and collected in `crate::report::power`. Weights and quotas are integers, so that thresholds are
+//! exact; votes with too many digits are rounded, with a warning.
 
 mod export;
 mod input;
@@ -155,10 +169,12 @@ fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
             ));
         }
     };
+
     let sheet =
         input::compute_sheet(given, args.quota.as_deref(), args.seed.unwrap_or(DEFAULT_SEED))?;
     let claim =
         args.out.as_ref().map(|path| export::check_plot_path(path, args.force)).transpose()?;
+
     Output::new(args.json, || text::render_sheet(&sheet, &[], &str::to_owned), || &sheet)
         .print()?;
     if let Some((path, claim)) = args.out.as_ref().zip(claim) {

@@ -7,7 +7,7 @@ use crate::scenario::{TokenAmount, has_two_meanings, ratio_of};
 
 /// A unit of weight, as a decimal number of votes.
 pub(crate) struct VoteUnit {
-    /// Parts of a vote in a unit.
+    /// The number of parts of a vote that make one unit of weight.
     pub parts: BigUint,
     /// A vote has ten to the power of this many parts.
     pub places: u32,
@@ -28,6 +28,7 @@ pub(crate) fn parse(text: &str, total: u128, unit: &VoteUnit) -> Result<(u128, B
         None => (false, text),
     };
     let amount = amount.trim();
+
     let wrong = |expected: &str, hint: &str| {
         Failure::wrong("--quota", &format!("`{text}`"), expected, hint)
     };
@@ -52,6 +53,7 @@ pub(crate) fn parse(text: &str, total: u128, unit: &VoteUnit) -> Result<(u128, B
         let quota = quota.ok_or_else(|| wrong("whole votes or a share of them", examples))?;
         quota.in_parts(unit.places) + u8::from(strict || quota.places() > unit.places)
     };
+
     match u128::try_from((&least + &unit.parts - 1_u8) / &unit.parts) {
         Ok(0) => Err(wrong(
             "a quota of at least 1",

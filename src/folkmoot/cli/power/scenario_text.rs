@@ -22,14 +22,14 @@ const COALITION_NOTE: &str = "A coalition can carry a request if the request pas
     several seats uses them all in the same way. Not considered: staying away to break a quorum, who may submit requests, who \
     speaks first, and whether the money is available.";
 
-/// In place of a sampled Banzhaf share whose margin is larger than itself.
+/// The text shown in place of a sampled Banzhaf share whose margin is larger than the share.
 const TOO_UNCERTAIN_LABEL: &str = "too uncertain";
 
 /// Most members of a group that have a row each.
 const MAX_MEMBER_ROWS: usize = 10;
 
-/// One sentence on the largest requests of the kind that decides on most money; `None` where they
-/// make no game.
+/// Says how many members can pass or stop the largest requests of the kind that decides on most
+/// money; `None` if their route is no voting game.
 fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String> {
     let kind = &scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()].name;
     let is_payable =
@@ -40,10 +40,12 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
         .filter(is_payable)
         .min_by_key(|it| Reverse(it.cost.above))?;
     let GamePower { parties, carry, stop, .. } = route.power.as_ref()?;
+
     let what = decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route);
     let n = parties.len();
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
     let when = if scenario.live_changes().is_empty() { "" } else { " on day 0" };
+
     let on_route = bounds(scenario)
         .into_iter()
         .filter(|it| it.kind == *kind && route.stages.contains(&it.stage));
@@ -55,6 +57,7 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
                 scenario.called(&stage)
             )
         });
+
     let sentence = format!(
         "In {what}{when}, {carry} of the {n} members with a say can carry a request against all others and {stop} can stop it.{absence}"
     );
@@ -78,6 +81,7 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
     text += &balance_text::render_notes(&report.power_notes, "");
     text.extend(describe_finding(scenario, &report.whole_way));
     text.extend(report.whole_way.iter().filter_map(|route| describe_amendment(scenario, route)));
+
     text += &format!("{}\n{}\n", scenario.name, scenario.question);
     text += &match &report.power_balance {
         Some(balance) => {
@@ -92,6 +96,7 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
         }
         None => "No run is simulated; `--replicates N` adds the power balance.\n".to_owned(),
     };
+
     text += &format!(
         "Below, members and weights are taken from the start of replicate 0, seed {}.\n",
         scenario.seed
@@ -111,9 +116,11 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
             "",
         );
     }
+
     text += &format!("\nPOWER ACROSS ALL STEPS\n{}", wrapped(COALITION_NOTE, ""));
     text.extend(report.whole_way.iter().map(|route| route_text(scenario, route)));
     text.extend(report.dismissal.iter().map(|words| dismissal_text(words)));
+
     text +=
         "\nSTEP BY STEP\nEach step on its own, assuming that every member votes for or against.\n";
     text.extend(report.stages.iter().map(|stage| stage_text(scenario, stage)));
@@ -150,10 +157,12 @@ fn change_text(scenario: &Scenario, report: &PowerReport, change: &PowerUnderCha
     let removed = Some(removed.collect::<Vec<_>>()).filter(|stages| !stages.is_empty());
     let removed =
         removed.map_or_else(String::new, |stages| format!(" No longer a step: {}.", list(&stages)));
+
     let mut text =
         format!("\n{}\n", message_line(&format!("UNDER {}", scenario.called(&change.under))));
     text +=
         &wrapped(&message_line(&format!("Only what differs from {before} is shown.{removed}")), "");
+
     let [routes, stages] = &change.altered;
     text.extend(routes.iter().map(|at| route_text(scenario, &change.whole_way[*at])));
     text.extend(
@@ -198,7 +207,7 @@ fn stage_text(scenario: &Scenario, stage: &AtRest) -> String {
     )
 }
 
-/// `, above €2,000, of research`.
+/// Returns a route's range of costs and team, to follow its kind: `, above €2 000, from research`.
 fn route_qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
     let limit =
         |word: &str, cost: Money| format!(", {word} {}", exact_money(&scenario.currency, cost));
@@ -238,6 +247,7 @@ fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
             format!("{kind}, motion to remove a member of {}", scenario.called(body))
         }
     };
+
     match &route.stages.iter().map(|stage| scenario.called(stage)).collect::<Vec<_>>()[..] {
         [] => format!("{what}: no step"),
         [only] => format!("{what}: step {only}"),
@@ -267,7 +277,8 @@ fn election_text(scenario: &Scenario, election: &ElectionPower) -> String {
     format!("\n{}{table}", wrapped(&text, ""))
 }
 
-/// Group by group, each followed by its strongest members.
+/// Renders the power indices of a route as a table of groups, each followed by its strongest
+/// members.
 fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String {
     let row = |name: String, player: &Player| {
         let [absolute, banzhaf, shapley, prevent, initiate] =
@@ -282,6 +293,7 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
             initiate,
         ]
     };
+
     let mut rows = vec![header_row("who,absolute,Banzhaf,Shapley,prevent,initiate")];
     for (group, members) in
         power.groups.iter().zip(power.parties.chunk_by(|one, other| one.group == other.group))
@@ -298,6 +310,7 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
             rows.push(row(format!("{who}each of {n}"), &members[0]));
             continue;
         }
+
         let mut members: Vec<&Player> = members.iter().collect();
         members.sort_by(|one, other| {
             other.indices.shapley_shubik.value.total_cmp(&one.indices.shapley_shubik.value)
@@ -311,6 +324,7 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
                 .then(|| vec![format!("{margin}and {} more", n - MAX_MEMBER_ROWS)]),
         );
     }
+
     let method = match power.method {
         Method::Exact => "exact".to_owned(),
         Method::Sampled { draws } => {
@@ -325,8 +339,8 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
     format!("\n{}{}", aligned_table(rows), wrapped(&footer, ""))
 }
 
-/// What is sampled has the digits that its interval leaves, and the longer side of that, rounded
-/// up.
+/// Formats a power index. A sampled index is shown as `value±margin`, where the margin is the
+/// longer side of its interval, rounded up.
 fn format_estimate(estimate: Option<Estimate>) -> String {
     match estimate {
         None => "-".to_owned(),

@@ -9,13 +9,14 @@ use crate::scenario::Scenario;
 const MAX_ROWS: usize = 40;
 const MAX_LISTED_SEATS: usize = 20;
 
-/// Above the columns of a seat; the last eight are the indices.
+/// The column headings of the table of seats. The last eight are power indices.
 const SEAT_HEADINGS: &str = "seat,weight,share,swings,absolute,Banzhaf,Shapley,prevent,initiate,Deegan-Packel,Holler,Johnston";
 
-/// From the name of a seat or group in tables for programs to that for people.
+/// A function that turns the machine-readable name of a seat or group into its display name.
 type Label<'l> = &'l dyn Fn(&str) -> String;
 
-/// A group, or a numbered member of one, as `[names]` calls it. A party's own name stays.
+/// Returns the display name that `[names]` gives a group, or a numbered member of one. A member's
+/// own name stays.
 pub(crate) fn label(scenario: &Scenario, name: &str) -> String {
     let is_group = |name: &&str| scenario.groups.iter().any(|group| group.name == *name);
     let stem = name
@@ -93,12 +94,12 @@ fn seat_row(sheet: &Sheet, seats: &std::ops::Range<usize>, label: Label) -> Vec<
         .collect()
 }
 
-/// An index, if it is known.
+/// Formats a power index for a table, with `-` if it is unknown.
 fn index_cell(value: Option<f64>) -> String {
     value.map_or_else(|| "-".to_owned(), index)
 }
 
-/// Shares summed by group, where that says more than the seats do.
+/// Renders weight and power summed by group; empty if that would add nothing to the table of seats.
 fn group_table(sheet: &Sheet, label: Label) -> String {
     if sheet.groups.len() < 2 || sheet.groups.iter().all(|group| group.seats.len() == 1) {
         return String::new();
@@ -138,6 +139,7 @@ fn render_body_summary(sheet: &Sheet, label: Label) -> String {
             of_weight.map(|(name, value)| [name.to_owned(), index(value), "of weight".to_owned()]),
         );
     }
+
     let named = |seats: &[usize]| {
         format_name_list(seats.iter().map(|&seat| label(&sheet.names[seat])).collect())
     };
@@ -150,6 +152,7 @@ fn render_body_summary(sheet: &Sheet, label: Label) -> String {
         ("blockers", named(&power.blockers)),
         ("method", describe_method(sheet)),
     ];
+
     let lines = lines.map(|(name, what)| format!("{name:14}  {what}\n"));
     aligned_table(rows.into_iter().map(|[name, value, what]| [format!("{name:14}"), value, what]))
         + &lines.concat()
@@ -165,7 +168,7 @@ fn format_name_list<S: std::borrow::Borrow<str>>(names: Vec<S>) -> String {
     }
 }
 
-/// How the numbers were found.
+/// Says whether a sheet's indices are exact or sampled, and over how many coalitions.
 pub(crate) fn describe_method(sheet: &Sheet) -> String {
     let Some((coalitions, orders)) = sheet.draws() else {
         return match sheet.body.n_players() {
@@ -190,8 +193,8 @@ pub(crate) fn describe_method(sheet: &Sheet) -> String {
     )
 }
 
-/// A share between 0 and 1 in as many digits as help: four after the point, six below a hundredth,
-/// powers of ten below that.
+/// Formats a share between 0 and 1: with four decimals, with six below 0.01, and with an exponent
+/// below 0.0001.
 pub(crate) fn index(value: f64) -> String {
     match value.abs() {
         0.0 => "0".to_owned(),
@@ -201,7 +204,7 @@ pub(crate) fn index(value: f64) -> String {
     }
 }
 
-/// A count in full up to twelve digits.
+/// Formats a number of swings: in full up to twelve digits, and with an exponent beyond.
 fn format_swings(swings: &BigUint) -> String {
     let text = swings.to_string();
     match text.len() {

@@ -11,10 +11,10 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-/// Names the one browser to use, or `none`.
+/// The environment variable that names the one browser to use, or `none`.
 pub(crate) const BROWSER_VARIABLE: &str = "FOLKMOOT_BROWSER";
 
-/// Gives the time limit of one call of the browser, in seconds.
+/// The environment variable that sets the time limit of one call of the browser, in seconds.
 const TIMEOUT_ENV_VAR: &str = "FOLKMOOT_BROWSER_TIMEOUT";
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -42,16 +42,16 @@ pub(crate) struct Browsers {
 /// Why a call of a browser gave no file.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum BrowserError {
-    /// It could not be started.
+    /// The browser could not be started.
     #[error("could not be started: {0}")]
     NotStarted(io::Error),
-    /// It ended with an error.
+    /// The browser exited with an error.
     #[error("failed ({0})")]
     Failed(ExitStatus),
-    /// It was killed after this time.
+    /// The browser was killed after this time limit.
     #[error("did not finish within {} s ({TIMEOUT_ENV_VAR} sets the limit)", .0.as_secs_f64())]
     TimedOut(Duration),
-    /// It ended without an error and without writing the file.
+    /// The browser exited successfully without writing the file.
     #[error("wrote no file")]
     NoOutput,
     /// The user stopped Folkmoot.
@@ -78,6 +78,7 @@ impl Browsers {
                 };
                 crate::cli::run_options::parse_seconds(&text).map_err(wrong)
             })?;
+
         let chosen = environment_variable(BROWSER_VARIABLE);
         let programs = match &chosen {
             Some(program) if program == "none" => Vec::new(),
@@ -107,6 +108,7 @@ impl Browsers {
         // all of them can be killed.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
+
         let mut child = command.spawn().map_err(BrowserError::NotStarted)?;
         let clock = Stopwatch::start();
         let fault = loop {
@@ -126,6 +128,7 @@ impl Browsers {
                 Ok(None) => std::thread::sleep(Duration::from_millis(10)),
             }
         };
+
         kill_process_tree(&mut child);
         Err(fault)
     }

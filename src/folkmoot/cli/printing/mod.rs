@@ -40,6 +40,7 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
     let absolute = if cfg!(windows) { std::path::absolute(page) } else { page.canonicalize() };
     let absolute = absolute.map_err(Error::io("find", page))?;
     let html = fs::read(page).map_err(Error::io("read", page))?;
+
     let mut best: Option<(Vec<u8>, Option<Vec<u8>>)> = None;
     for browser_path in &browsers.programs {
         let job = PrintJob { browsers, browser_path, page_path: &absolute };
@@ -54,6 +55,7 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
             }
             Err(fault) => ("PDF", fault),
         };
+
         let is_missing = matches!(&fault, BrowserError::NotStarted(error) if error.kind() == std::io::ErrorKind::NotFound);
         if matches!(fault, BrowserError::Interrupted) {
             return Err(Failure::interrupted("interrupted; the page is written, but not printed"));
@@ -64,12 +66,14 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
             ));
         }
     }
+
     let Some((pdf, png)) = best else {
         messages::say(&format!(
             "open it in a browser, and print it from there on A4 or Letter; or set {BROWSER_VARIABLE} to Chrome or Edge"
         ));
         return Ok(());
     };
+
     let also = if png.is_some() { " and .png" } else { "" };
     let files =
         [(PRINTED_FILES[0], &pdf[..]), (PRINTED_FILES[1], png.as_deref().unwrap_or_default())];
@@ -89,6 +93,7 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
     result_folders::report_set_aside(
         &write_outputs_on(folder_and_name(page).0, &files, &terms)?.aside,
     );
+
     messages::say(&format!("printed: {}{also}", page.with_file_name(PRINTED_FILES[0]).display()));
     Ok(())
 }

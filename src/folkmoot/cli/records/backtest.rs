@@ -53,6 +53,7 @@ fn text(report: &Backtest) -> String {
         "Fitted to the first {} decisions, and scored on the next {}.\n",
         report.estimates.decisions, report.held_out
     );
+
     let score_row = |Score { name, model, resampling, last_20 }: &Score| {
         let interval = resampling
             .interval
@@ -72,6 +73,7 @@ fn text(report: &Backtest) -> String {
         "  score (lower is better),model,resampling,last 20,model / resampling (95 % interval)",
     );
     let scores = aligned_table([header].into_iter().chain(report.scores.iter().map(score_row)));
+
     let coverage = report.coverage.iter().map(|it| {
         [format!("  {}", label(it.name))]
             .into_iter()
@@ -83,6 +85,7 @@ fn text(report: &Backtest) -> String {
             .into_iter()
             .chain(coverage),
     );
+
     let no_ratio =
         "There is no ratio where an outcome hardly varies, or where resampling is exact.\n";
     let no_ratio = if report.scores.iter().any(|score| score.resampling.ratio.is_none()) {
@@ -90,6 +93,7 @@ fn text(report: &Backtest) -> String {
     } else {
         ""
     };
+
     let verdicts = verdict(report, "Resampling the past", |score| score.resampling)
         + &verdict(report, "Resampling the last 20", |score| score.last_20);
     let head = basis
@@ -116,6 +120,7 @@ fn verdict(report: &Backtest, baseline: &str, of: fn(&Score) -> Comparison) -> S
             // An exact baseline wins against any error.
             None => is_baseline_better && of(score).score < 1e-9 && score.model > 5e-4,
         });
+
         let is_clear =
             |score: &Score| of(score).interval.is_none_or(|[low, high]| low > 1.0 || high < 1.0);
         let mark = |score: &Score| {
@@ -129,6 +134,7 @@ fn verdict(report: &Backtest, baseline: &str, of: fn(&Score) -> Comparison) -> S
             .filter(|names| !names.is_empty())
             .map(|names| list(&names))
     };
+
     match (named(true), named(false)) {
         (Some(won), Some(lost)) => {
             format!("{baseline} beats the model on {won}. The model wins on {lost}.\n")

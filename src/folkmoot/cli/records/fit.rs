@@ -33,7 +33,7 @@ votes. Members who never voted come from the register, `members` or the electora
 record's rule.toml. Each value in the scenario is marked fitted or assumed. `folkmoot backtest`
 shows how well such a fit forecasts.";
 
-/// What a fit cannot show.
+/// The caveat printed below every fit to a record: ballots do not show merit.
 pub(crate) const CAVEAT: &str = "Ballots show support, not merit: whatever the scenario reports about harm, theft or good proposals \
                           blocked is assumed, not fitted.";
 
@@ -124,6 +124,7 @@ fn text(fitted: &Fit) -> String {
     } else {
         ""
     };
+
     let rows = ["  meet the quorum", "  pass"]
         .into_iter()
         .enumerate()
@@ -134,6 +135,7 @@ fn text(fitted: &Fit) -> String {
     let table = aligned_table(
         [header_row("  proposals that,in the record,simulated")].into_iter().chain(rows),
     );
+
     let head = paragraph(&(basis + small), "")
         + &left_out_line(&fitted.left_out)
         + &estimates_line(&fitted.estimates);

@@ -20,13 +20,13 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-/// The runs before and after the match that show what else has moved.
+/// The number of runs, before and after the match, that are compared to show its side effects.
 const N_COMPARED_RUNS: u64 = 50;
 
 const CAVEAT: &str =
     "Matched figures confirm nothing, and do not predict others. State each one that you know.";
 
-/// What the command line asks for.
+/// The arguments of `folkmoot fit` when it is given a scenario.
 pub(super) struct Request<'a> {
     pub scenario: &'a Path,
     pub out: &'a Path,
@@ -72,7 +72,8 @@ pub(super) fn run(request: &Request) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Returns the text of a scenario for another folder. The path of a table of members is relative to the file.
+/// Returns the text of a scenario with the paths to its tables of members rewritten, so that they
+/// work from `folder`.
 fn with_tables_seen_from(folder: &Path, scenario: &Path, text: &str) -> Result<String, Failure> {
     let name = scenario.display().to_string();
     let tree = Tree::parse(&name, text)?;
@@ -168,7 +169,7 @@ fn matched_text(
     Ok(matched)
 }
 
-/// Marks the lines of a text that differ from an older one.
+/// Returns `new` with the comment `# fitted` after each assignment that differs from `old`.
 fn marked(old: &str, new: &str) -> String {
     let changed = Preview::new(old, new).lines;
     let mut text = String::new();

@@ -56,7 +56,7 @@ A path may lead into a list, whose items are then the rows: voter = \"castVotes.
 It writes proposals.csv, ballots.csv, problems.csv, rule.toml and manifest.toml, and holders.csv for
 a register.";
 
-/// Discrepancies that are listed on the screen.
+/// The most discrepancies that are listed on the screen.
 const MAX_LISTED: usize = 5;
 
 /// Read exports of past votes into a record, and check that they add up
@@ -97,8 +97,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         args.force,
         hint,
     )?;
+
     let imported = import(&args.files, args.map.as_deref())?;
     report(&imported.notes);
+
     let output =
         Output::new(args.json, || text(&imported.summary, &args.out), || &imported.summary)
             .claimed(claim);
@@ -131,6 +133,7 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
         (summary.without_choice, "whose choice is encrypted or empty"),
         (summary.invalid, "invalid, which count for no option"),
     ];
+
     let sentence = |start: &str, parts: String| {
         if parts.is_empty() { parts } else { format!("{start}{parts}.\n") }
     };
@@ -158,6 +161,7 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
             nonzero(&[(summary.without_ballots, "")]).trim_end().to_owned(),
         ),
     ];
+
     let numbered = "Choices that are numbers or names are read as options. If some mean yes and no, list them under `[words]` in a mapping.";
     let numbered = if polls == decided
         && summary.may_have_answers
@@ -167,6 +171,7 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
     } else {
         String::new()
     };
+
     let rule = if polls > 0 && polls == decided {
         format!(
             "The rule in force, which is assumed unless the source states it; correct it in {}:",
@@ -177,6 +182,7 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
     } else {
         "The rule in force:".to_owned()
     };
+
     format!(
         "{}{numbered}{}{}\n{rule}\n{}{}",
         paragraph(&sentences.concat(), ""),
@@ -187,7 +193,8 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
     )
 }
 
-/// Keeps a summary from reading as plain success.
+/// Returns a closing reminder of the import's warnings, so that the summary does not read as plain
+/// success; empty without warnings.
 fn caution(summary: &ImportSummary) -> String {
     match summary.warnings {
         0 => String::new(),
@@ -203,11 +210,13 @@ fn differing_results(summary: &ImportSummary) -> String {
     if differing.is_empty() {
         return String::new();
     }
+
     let warning = format!(
         "The stated result of {} differs from what the ballots give under the rule in force. That rule may be wrong, or ballots \
          may be missing.",
         count_of(differing.len(), "proposal")
     );
+
     let lines = |it: &DifferingResult| {
         let only = |own: &str, other: &str| {
             let own = own
@@ -225,6 +234,7 @@ fn differing_results(summary: &ImportSummary) -> String {
         );
         format!("  {}\n{}", shortened(&it.proposal, 72), paragraph(&sides, "    "))
     };
+
     let table: String = differing.iter().take(MAX_LISTED).map(lines).collect();
     format!(
         "\n{}{table}{}",
@@ -237,6 +247,7 @@ fn discrepancies(summary: &ImportSummary) -> String {
     if summary.incomplete == 0 {
         return String::new();
     }
+
     let missing = summary
         .weight_missing
         .filter(|share| *share > 0.0)
@@ -252,6 +263,7 @@ fn discrepancies(summary: &ImportSummary) -> String {
         empty.unwrap_or_default(),
         missing.unwrap_or_default(),
     );
+
     let rows = summary.discrepancies.iter().take(MAX_LISTED).map(|it| {
         vec![
             format!("  {}", shortened(&it.proposal, 30)),
@@ -263,6 +275,7 @@ fn discrepancies(summary: &ImportSummary) -> String {
     let table = aligned_table(
         [header_row("  proposal,total,stated,in the ballots")].into_iter().chain(rows),
     );
+
     format!(
         "\n{}{table}{}",
         paragraph(&warning, ""),

@@ -1,4 +1,17 @@
 //! The commands for real voting records, and what they share.
+//!
+//! A *record* is a folder with an organisation's past proposals and ballots. Start with `import`,
+//! which makes one from exported files. Three commands then read it:
+//!
+//! - `recount` counts the ballots again, under the rule in force and under another. `recount_text`
+//!   renders the result, and `recount_files` makes its tables and plot.
+//! - `fit` writes a scenario whose members vote as those of the record did. Given a scenario
+//!   instead, it calls `fit_scenario`, which matches assumptions to the scenario's known facts.
+//! - `backtest` fits the earlier decisions, and scores its forecasts of the later ones.
+//!
+//! The reading, counting and fitting of records are in `crate::records`; this folder parses
+//! arguments and lays out results. In a recount's pairs, index 0 is the rule in force and index 1
+//! the new rule. Proposals whose ballots do not add up are left out unless `--incomplete` is given.
 
 pub(crate) mod backtest;
 pub(crate) mod fit;

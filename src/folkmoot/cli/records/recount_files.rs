@@ -7,7 +7,7 @@ use crate::export::{Chart, Picture, RecountChart};
 use crate::folder::{cell, csv_table};
 use crate::records::{Cause, Counted, Decision, Recount};
 
-/// Voters who get a bar.
+/// The most decisive voters are drawn as bars, up to this number.
 const MAX_BARS: usize = 8;
 
 pub(crate) fn attach<'r>(
@@ -18,6 +18,7 @@ pub(crate) fn attach<'r>(
 ) -> Output<'r> {
     let output =
         output.file("decisions.csv", decision_table(report)).file("polls.csv", poll_table(report));
+
     let voters = report.decisive.iter().map(|it| {
         [
             it.voter.clone(),
@@ -31,6 +32,7 @@ pub(crate) fn attach<'r>(
         "decisive.csv",
         csv_table([header_row("voter,ballots,decisive,new_decisive")].into_iter().chain(voters)),
     );
+
     if report.decisions.is_empty() {
         // An empty file removes that of an earlier recount.
         output.file("plots/recount.svg", Vec::new()).file("plots/recount.png", Vec::new())
@@ -47,6 +49,7 @@ fn decision_table(report: &Recount) -> Vec<u8> {
          rejection_reached,is_rejected,new_rejection_reached,new_is_rejected",
         per_rule.replace(',', ",new_")
     );
+
     let counted = |it: &Counted| {
         let checks = [it.meets_quorum, it.has_majority, it.passes, it.depends_on_rounding]
             .map(|holds| u8::from(holds).to_string());
@@ -56,6 +59,7 @@ fn decision_table(report: &Recount) -> Vec<u8> {
             .chain([cell(it.quorum_reached)])
             .chain(checks)
     };
+
     let rows = report.decisions.iter().map(|it| {
         let recorded = it.recorded.map_or("", |outcome| outcome.word()).to_owned();
         let cause = it
@@ -75,6 +79,7 @@ fn decision_table(report: &Recount) -> Vec<u8> {
             .flat_map(|it| [cell(it.rejection_reached), u8::from(it.is_rejected).to_string()]);
         start.into_iter().chain(counts).chain([cause.to_owned()]).chain(rejections).collect()
     });
+
     csv_table([header_row(&header)].into_iter().chain(rows))
 }
 
@@ -100,6 +105,7 @@ fn poll_table(report: &Recount) -> Vec<u8> {
             ties(poll, 1),
         ]
     });
+
     let header =
         header_row("proposal,ballots,leader,scores,new_leader,new_scores,is_changed,ties,new_ties");
     if report.polls.is_empty() { Vec::new() } else { csv_table([header].into_iter().chain(rows)) }
@@ -125,6 +131,7 @@ fn picture<'r>(report: &Recount, has_other: bool, command: &'r str) -> Picture<'
             counts.map(|counted| counted.passes),
         )
     };
+
     let chart = RecountChart {
         is_comparison: has_other,
         has_quorum: quorum_of.is_some(),
@@ -136,6 +143,7 @@ fn picture<'r>(report: &Recount, has_other: bool, command: &'r str) -> Picture<'
             .map(|voter| (voter.voter.clone(), voter.decisive))
             .collect(),
     };
+
     // The rules of single kinds and of polls would make the caption too long.
     let [in_force, other] = &report.brief_rules;
     let (title, question) = if has_other {
@@ -150,6 +158,7 @@ fn picture<'r>(report: &Recount, has_other: bool, command: &'r str) -> Picture<'
             String::new(),
         )
     };
+
     Picture {
         title,
         question,

@@ -6,13 +6,13 @@ use crate::records::{Cause, Counted, Decision, Poll, Recount, Reproduction};
 use crate::text::shortened;
 use folkmoot_base::format::{count_of, trimmed, whole_percent};
 
-/// Rows of a list that are shown; the tables have them all.
+/// The most rows of a list that the screen shows. The CSV files have them all.
 const MAX_LISTED: usize = 10;
 
-/// Letters of an id or a name that are shown.
+/// The width to which an id or a name is shortened.
 const ID_WIDTH: usize = 24;
 
-/// Letters of a list of options that are shown.
+/// The width to which a list of options is shortened.
 const LIST_WIDTH: usize = 400;
 
 pub(crate) fn render(report: &Recount, has_other: bool) -> String {
@@ -51,6 +51,7 @@ fn reproduction(report: &Recount) -> String {
             agreement(&report.reproduction)
         ),
     };
+
     if !differing.is_empty() {
         let ids = differing
             .iter()
@@ -63,6 +64,7 @@ fn reproduction(report: &Recount) -> String {
             if differing.len() > 3 { " and others" } else { "" }
         );
     }
+
     text.extend(report.caution.iter().map(|caution| format!(" {caution}")));
     if report.reproduction_of_incomplete.stated > 0 && report.caution.is_none() {
         text += &format!(
@@ -77,6 +79,7 @@ fn reproduction(report: &Recount) -> String {
             count_of(report.decisions.len(), "decision")
         );
     }
+
     paragraph(&text, "")
 }
 
@@ -98,6 +101,7 @@ fn changes(report: &Recount) -> String {
     if report.decisions.is_empty() {
         return String::new();
     }
+
     let list = |cause, heading: &str, caveat: &str| {
         let changed: Vec<_> =
             report.decisions.iter().filter(|decision| decision.changed_by == Some(cause)).collect();
@@ -105,6 +109,7 @@ fn changes(report: &Recount) -> String {
         if changed.is_empty() {
             return format!("\n{heading}: none.\n");
         }
+
         let header = header_row("  proposal,would,yes to no,quorum,new yes to no,new quorum");
         let table = aligned_table(
             [header]
@@ -121,6 +126,7 @@ fn changes(report: &Recount) -> String {
             more_line(changed.len(), MAX_LISTED, "more in decisions.csv")
         )
     };
+
     let caveat = " People react to a quorum, so under the new one their turnout would probably have differed.";
     paragraph(&format!("{}. The new rule passes {}.", headline(report), report.passed[1]), "")
         + &list(Cause::Quorum, "Changed by the quorum", caveat)
@@ -193,7 +199,8 @@ pub(crate) fn ties(poll: &Poll, rule: usize) -> String {
         .join(" | ")
 }
 
-/// Tells what the ballots left open under one of the rules. `when` says which, if there are two.
+/// Lists a poll's ties and empty seats under one of the rules, each as a heading and its text.
+/// `when` names the rule, if there are two.
 fn open_points(poll: &Poll, rule: usize, when: &str) -> Vec<(String, String)> {
     let ties = poll.ties[rule].iter().map(|tie| {
         let heading = if tie.is_broken {
@@ -261,10 +268,12 @@ fn polls(report: &Recount, has_other: bool) -> String {
     if report.polls.is_empty() {
         return String::new();
     }
+
     let all = count_of(report.polls.len(), "poll");
     let has_tie = |poll: &&Poll| poll.ties.iter().any(|ties| !ties.is_empty());
     let shown: Vec<_> =
         report.polls.iter().filter(|poll| !has_other || differs(poll) || has_tie(poll)).collect();
+
     let mut summary = if has_other {
         let n_changed = shown.iter().filter(|poll| differs(poll)).count();
         format!(
@@ -277,6 +286,7 @@ fn polls(report: &Recount, has_other: bool) -> String {
     if n_tied > 0 && shown.len() > MAX_LISTED {
         summary += &format!(" There is a tie in {n_tied}.");
     }
+
     let lines = if has_other { poll_change } else { poll_result };
     let table: String = shown.iter().take(MAX_LISTED).map(|poll| lines(poll)).collect();
     format!(
@@ -314,6 +324,7 @@ fn decisive(report: &Recount, has_other: bool) -> String {
     } else if report.decisive.is_empty() {
         return "\nNo single ballot decided an outcome.\n".to_owned();
     }
+
     let n_columns = if has_other { 4 } else { 3 };
     let rows = report.decisive.iter().take(MAX_LISTED).map(|voter| {
         let share =
@@ -329,6 +340,7 @@ fn decisive(report: &Recount, has_other: bool) -> String {
         .into_iter()
         .chain(rows)
         .map(|row| row[..n_columns].to_vec());
+
     let more = more_line(report.decisive.len(), MAX_LISTED, "more in decisive.csv");
     format!(
         "\nWho was decisive: decisions that would have had the other outcome without the voter's ballot\n{}{more}",

@@ -97,7 +97,7 @@ pub(crate) fn render_rows(table: &ShownTable) -> String {
     render_rows_under(HEADING, table)
 }
 
-/// Renders the rows under another heading than that of [`render_rows`].
+/// Renders the rows like [`render_rows`], under the heading `title`.
 pub(crate) fn render_rows_under(title: &str, table: &ShownTable) -> String {
     if table.rows.is_empty() {
         return String::new();

@@ -68,7 +68,7 @@ pub(crate) fn render_table(
     render_columns(balance, if with_reserves { 6 } else { 5 }, max_groups)
 }
 
-/// As [`render_table`], with the money given, voting power and the vetoes only.
+/// Renders the table like [`render_table`], with only the money given, voting power and the vetoes.
 pub(crate) fn render_summary(balance: &PowerBalance, max_groups: usize) -> String {
     render_columns(balance, 3, max_groups)
 }
@@ -84,6 +84,7 @@ fn render_columns(balance: &PowerBalance, n_columns: usize, max_groups: usize) -
         ("reserves short", true, |group| group.dependence),
     ];
     let columns = || columns[..n_columns].iter().filter(|(_, is_shown, _)| *is_shown);
+
     let size = |group: &GroupBalance| {
         columns()
             .filter_map(|(.., share)| share(group))
@@ -94,6 +95,7 @@ fn render_columns(balance: &PowerBalance, n_columns: usize, max_groups: usize) -
     shown.sort_by(|one, other| size(other.1).total_cmp(&size(one.1)));
     shown.truncate(max_groups);
     shown.sort_by_key(|(at, _)| *at);
+
     let row = |(_, group): &(usize, &GroupBalance)| {
         let members =
             if group.members > 1 { format!(" ({})", group.members) } else { String::new() };
@@ -113,6 +115,7 @@ fn render_columns(balance: &PowerBalance, n_columns: usize, max_groups: usize) -
             .chain(shares)
             .collect::<Vec<_>>()
     };
+
     let head: Vec<_> = ["  group (members)"]
         .into_iter()
         .chain(columns().map(|(label, ..)| *label))

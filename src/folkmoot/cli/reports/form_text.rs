@@ -11,7 +11,8 @@ const LINE_WIDTH: usize = 100;
 const WIDE_LABELS: usize = 44;
 const NARROW_LABELS: usize = 36;
 
-/// The first rule set has no verdict, so its figures need less room.
+/// The width of the first rule set's column of simulated figures. It has no verdict, so it needs
+/// less room than the others.
 const FIGURE_WIDTH: usize = 14;
 
 /// Renders the names of the rule sets, with their authors' summaries.
@@ -24,7 +25,7 @@ pub(crate) fn render_columns(form: &ComparisonForm) -> String {
     text
 }
 
-/// Renders those of some sections that the form has, in the given order.
+/// Renders the sections with these ids in the given order, skipping any that the form lacks.
 pub(crate) fn render_sections(form: &ComparisonForm, ids: &[&str]) -> String {
     let sections = ids.iter().filter_map(|id| form.section(id));
     sections.map(|section| Layout::new(form, section).render(section)).collect()

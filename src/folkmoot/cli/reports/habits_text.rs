@@ -14,7 +14,7 @@ use folkmoot_study::facts::{Counter, Habits, check_against_rules};
 use folkmoot_study::form::RECORDS;
 use std::num::NonZeroUsize;
 
-/// The table of facts has at most so many rows; those that differ come first.
+/// The most rows in the table of facts. Facts that the simulation contradicts come first.
 const MAX_FACTS: usize = 7;
 
 pub(crate) fn counter(threads: Option<NonZeroUsize>) -> Counter<'static> {
@@ -29,7 +29,8 @@ pub(crate) fn failure(halt: Halt) -> Failure {
     }
 }
 
-/// Counts the habits of the first rule set, without facts in at most so many runs.
+/// Measures the habits of the first rule set by simulation. If it states no facts, at most
+/// `max_runs` runs are made.
 ///
 /// # Errors
 /// If a fact does not fit the rules, or the runs are interrupted.
@@ -41,8 +42,8 @@ pub(crate) fn count(
     Habits::of(scenarios, max_runs, counter(threads)).map_err(failure)
 }
 
-/// Warns if the simulation differs from the facts of a scenario: above a report that has no "Check against your records:" of its
-/// own, or beside JSON as a message.
+/// Warns if the simulation differs from the facts of a scenario. The warning stands above a report
+/// that has no "Check against your records:" of its own, or goes to standard error with `json`.
 ///
 /// # Errors
 /// If the runs are interrupted.
@@ -90,7 +91,7 @@ pub(crate) fn warn_of_disagreement(habits: &Habits, json: bool) -> Result<(), Fa
     messages::print(&(render(&habits.agreement) + "\n")).map(drop)
 }
 
-/// Renders a text under its question; nothing if it is empty.
+/// Renders a text after "Check against your records:"; nothing if the text is empty.
 pub(crate) fn render(text: &str) -> String {
     if text.is_empty() {
         return String::new();

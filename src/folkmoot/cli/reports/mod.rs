@@ -1,4 +1,19 @@
 //! Text reports that several commands share.
+//!
+//! Most functions here take a typed report, from `crate::report` or a study, and return a `String`
+//! for the command to print. Start with `run_summary`, the first screen of `run`, which fits its
+//! parts into 40 lines. `run_text` is the long form, for `run --all` and `replay`. Their parts are:
+//!
+//! - `authority_text`: the table of who decides what.
+//! - `rights_text`: the power balance by side, and `balance_text`: by group.
+//! - `rule_effect`: what the rule under study and the attack do.
+//! - `stage_table`: what each stage passed and stopped.
+//! - `timeline_text`: when changes began, and the recovery from them.
+//! - `habits_text`: simulated habits beside known facts.
+//!
+//! `form_text` lays out the comparison form of `compare`, `brief` and `explain`, and
+//! `sweep_findings` opens `sweep` and `summarize`. `trace_text` narrates a run, and has `wrapped`,
+//! which breaks prose at 100 columns. Only `trace_text` and `habits_text` start runs of their own.
 
 pub(super) mod authority_text;
 pub(super) mod balance_text;

@@ -13,11 +13,11 @@ use folkmoot_study::rights::{
 
 const HEADING: &str = "Power balance";
 
-/// What a line leaves for a name, beside its size and its shares.
+/// The width that a line leaves for a holder's name, beside its size and its shares.
 const MAX_HOLDER_WIDTH: usize = 46;
 const MAX_SIDE_WIDTH: usize = 26;
 
-/// A table cuts a longer label, together with its indentation.
+/// The width of a row's label. A table would cut a longer label, counting its indentation.
 const MAX_LABEL_WIDTH: usize = crate::text::NAME - 4;
 
 /// Cells or an officer with this share of the voting power get a row beside the sides.
@@ -32,7 +32,8 @@ fn share(value: Option<f64>) -> String {
     value.map_or("-".to_owned(), whole_percent)
 }
 
-/// Renders the block of one rule set: its sides, or else up to so many groups and bodies.
+/// Renders the power balance of one rule set: its sides or, without a dispute, up to `max_rows`
+/// groups and bodies.
 pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
     render_block(rights, scenario, max_rows, Detail::FirstScreen)
 }

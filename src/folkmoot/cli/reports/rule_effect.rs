@@ -30,7 +30,8 @@ fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Sce
     all.into_iter().zip(adjusted).map(judged).collect()
 }
 
-/// Words up to so many findings that count, besides the money stolen; `None` if there is none.
+/// Words up to `most` findings that count, except those on theft and power; `None` if there is
+/// none.
 fn describe_effects(findings: &Findings, most: usize) -> Option<String> {
     // Voting power also moves when thieves are dismissed, which would read as their doing.
     let is_told =
@@ -53,7 +54,8 @@ fn block(heading: &str, text: &str) -> String {
     format!("\n{}{}", wrapped(&message_line(heading), ""), wrapped(text, "  "))
 }
 
-/// Renders up to so many effects of the rule under study; nothing if there is none.
+/// Renders up to `most` effects of the rule under study; nothing if the scenario names no such
+/// rule.
 pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) -> String {
     if scenario.without.is_empty() {
         return String::new();
@@ -72,7 +74,7 @@ pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) 
     block(&format!("What changes with {rules}?"), &sentence)
 }
 
-/// Renders what the attack takes, and up to so many other effects; nothing if there is no attack.
+/// Renders what the attack takes, and up to `most` other effects; nothing if there is no attack.
 pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize) -> String {
     let Some(attack) = attack_clause(&[scenario]) else { return String::new() };
     let results = report.results;

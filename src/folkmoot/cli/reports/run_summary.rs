@@ -16,18 +16,20 @@ use folkmoot_study::experiment::authority::Authority;
 use folkmoot_study::experiment::finding::Quantity;
 use std::path::Path;
 
-/// With the message that names the result folder, a screen has 40.
+/// The most lines of the summary. With the message that names the result folder, it fills a screen
+/// of 40.
 const MAX_LINES: usize = 39;
-/// The table of the say has at least this many rows, however long the rest is.
+/// The table of voting power may always have this many rows, however long the rest is.
 const MIN_SEATS: usize = 3;
 const MAX_SEATS: usize = 8;
-/// The most effects of a rule, or of an attack.
+/// The most effects of a rule, or of an attack, that the summary names.
 const MAX_EFFECTS: usize = 2;
 
 const WITHOUT_POWER: &str =
     "This folder is older than the measures of power; `--force` simulates it again with them.";
 
-/// The means with nobody dishonest; those of the runs themselves if there are no others.
+/// Reads the means of metrics from a report: from the runs without the attack if there are such,
+/// and otherwise from the stated runs.
 pub(super) struct Levels<'a> {
     pub report: &'a RunReport<'a>,
     pub scenario: &'a Scenario,
@@ -50,7 +52,7 @@ impl Levels<'_> {
         PowerBalance::new(self.scenario, |id| self.mean(id))
     }
 
-    /// Renders up to so many rows of who decides what, and of the say.
+    /// Renders up to `n_rows` rows of who decides what, and up to `n_seats` rows of voting power.
     fn tables(&self, n_rows: usize, n_seats: usize) -> String {
         let authority = self.report.authority;
         let rows = authority_text::render_rows_under(

@@ -59,6 +59,7 @@ pub(crate) fn render(report: &RunReport, scenario: &Scenario, again: &str) -> St
         describe_runs(report, scenario)
     );
     text += &wrapped(&message_line(&scenario.describe_value_unit()), "");
+
     let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
     let rows = plain.map(|finding| (finding.metric.topic, metric_row(finding, finished, scenario)));
     let balance = balance_text::render_table(&report.power_balance, true, balance_text::MAX_GROUPS)
@@ -68,6 +69,7 @@ pub(crate) fn render(report: &RunReport, scenario: &Scenario, again: &str) -> St
         rows.collect(),
         &if has_power(finished) { balance + "\n" } else { String::new() },
     );
+
     text += &render_timeline(scenario, report);
     text += &render_recovery(scenario, report.recovery);
     text += &stage_table::render(scenario, report);
@@ -96,7 +98,8 @@ fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
     )
 }
 
-/// Why an organisation may look safe and quick that only does nothing.
+/// Renders warnings on departures, locked stages, and undecided or unfunded requests. They can make
+/// an organisation that does nothing look safe and quick.
 pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -> String {
     const MIN_CAVEAT_SHARE: f64 = 0.2;
     const MIN_SHORTAGE_SHARE: f64 = 0.1;
@@ -182,7 +185,7 @@ pub(super) fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
         .map(|summary| summary.mean)
 }
 
-/// What one run gave, in plain words; `values` has one per column.
+/// Renders the metrics of one run with their definitions. `values` has one entry for each column.
 pub(crate) fn render_single_run(columns: &[Column], values: &[Option<f64>]) -> String {
     let row = |(column, value): (&Column, &Option<f64>)| {
         let shown = value.map(|value| match column.unit {
@@ -199,7 +202,8 @@ pub(crate) fn render_single_run(columns: &[Column], values: &[Option<f64>]) -> S
     group_by_question(plain.map(|one| (one.0.topic, row(one))).collect(), "")
 }
 
-/// Rows under the questions that they answer; `balance` opens the section on power.
+/// Renders rows of metrics under the questions that they answer. `balance` opens the section on
+/// power.
 fn group_by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>, balance: &str) -> String {
     rows.sort_by_key(|(topic, _)| topic.rank());
     let section = |rows: &[(Topic, [String; N])]| {
@@ -213,7 +217,7 @@ fn group_by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>, balanc
     rows.chunk_by(|one, next| one.0 == next.0).map(section).collect()
 }
 
-/// Name, value, interval, what it is.
+/// Returns a metric's row: its id, mean, interval and definition.
 fn metric_row(finding: &Finding, finished: &RunResults, scenario: &Scenario) -> [String; 4] {
     let metric = &finding.metric;
     let name = format!("  {}", metric.id);
@@ -293,6 +297,7 @@ mod tests {
             };
             describe_causes(id, &runs.iter().map(finding).collect::<Vec<Finding>>())
         };
+
         let never = [0.0; 4];
         let once = [0.0, 1.0, 0.0, 0.0];
         let always = [1.0; 4];
@@ -302,6 +307,7 @@ mod tests {
             ("captured_by_drain", once),
         ];
         assert_eq!(describe("captured", &by), " By harm in 100 %, drain in 25.0 % of runs.");
+
         let missing = [
             ("ended_without_money", once),
             ("ended_without_members", never),

@@ -26,6 +26,7 @@ pub(crate) fn render(scenario: &Scenario, report: &RunReport) -> String {
     let RunReport { stands_out: Some(sentences), stages, .. } = report else {
         return String::new();
     };
+
     let mut rows = vec![
         header_row(",,,,,still,harmful,good,,"),
         header_row(
@@ -40,6 +41,7 @@ pub(crate) fn render(scenario: &Scenario, report: &RunReport) -> String {
         rows.push(stage_row(scenario, stage, totals));
         notes.extend(routing_notes(scenario, stage, totals));
     }
+
     if rows.iter().any(|row| row.last().is_some_and(|turned| turned == NOT_MEASURABLE_LABEL)) {
         let when = "if a step can end before everybody has responded, or if it compares requests";
         notes.insert(1, format!("Who was decisive is {NOT_MEASURABLE_LABEL} {when}."));
@@ -47,6 +49,7 @@ pub(crate) fn render(scenario: &Scenario, report: &RunReport) -> String {
     if scenario.changes.iter().any(|change| !change.never && !change.edits.is_empty()) {
         notes.push("A step is counted by its name, over all versions of the rules.".to_owned());
     }
+
     format!(
         "\nWhat did each rule do?\n{}\n{}{}",
         wrapped(sentences, "  "),
@@ -80,6 +83,7 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
         ..0.05 => "<0.1".to_owned(),
         mean => format::fixed(mean, 1),
     };
+
     // That a body of one group turns its own decisions is no news.
     let is_mixed =
         deciding_body(scenario, stage).is_some_and(|body| body.groups_in_any_version.len() > 1);
@@ -104,6 +108,7 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
         }
         Some((who, n)) => format!("{who}, {}", format_share(n, counts.ended())),
     };
+
     let [harmful, good] = harmful_and_good_ended(counts);
     let days = totals.days_mean.map_or_else(|| "-".to_owned(), |days| format::fixed(days, 1));
     let mut row = vec![format!(
@@ -114,6 +119,7 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
     row.extend(
         [counts.came_in, counts.passed, counts.stopped, counts.lapsed, counts.open].map(mean),
     );
+
     // A pause tells no harmful proposal from a good one.
     let is_pause = stage.mechanism.asks() == Asks::Nothing && counts.passed == counts.ended();
     let share = |part, whole| match whole {
@@ -130,7 +136,8 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
     row
 }
 
-/// 0 and 100 are kept for none and all.
+/// Formats `part` as a whole percentage of `whole`, or `-` if that is 0. Only none and all are
+/// shown as 0 and 100.
 fn format_share(part: u64, whole: u64) -> String {
     if whole == 0 { "-".to_owned() } else { format::whole_percent(part as f64 / whole as f64) }
 }

@@ -47,6 +47,7 @@ pub(crate) fn render_recovery(scenario: &Scenario, recovery: &[Recovery]) -> Str
     if first.status == RecoveryStatus::NeverBegan {
         return heading + "  It began in no run.\n";
     }
+
     let definition = format!(
         "recovery_days is the time from the beginning of the change until the mean gap between runs with and without it stays \
          below a tenth of its peak; {}.",

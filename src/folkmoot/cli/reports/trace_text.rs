@@ -26,11 +26,11 @@ pub(crate) struct TraceFilter {
     pub to: Option<f64>,
 }
 
-/// Width of the lines.
+/// The column at which text is wrapped.
 const LINE_WIDTH: usize = 100;
 
-/// The story of a replicate; as one object a line and event if `json`. A run that fails is told up
-/// to there.
+/// Simulates one replicate and returns its narrative or, with `json`, one JSON object for each
+/// event and line. A run that fails is narrated up to the failure.
 ///
 /// # Errors
 /// Names and days that the run does not have.
@@ -43,11 +43,13 @@ pub(crate) fn render_trace(
     if let Some(problem) = &scenario.too_large {
         return Err(Problems::from(Problem::clone(problem)).into());
     }
+
     let names = Names::of(scenario);
     let span = day_range(narrow, scenario)?;
     let focus = parse_focus(narrow, &names)?;
     let mut teller = Narrator::new(scenario, focus);
     let mut sim = Simulation::new(scenario, replicate);
+
     let mut text = String::new();
     let broken = loop {
         match catch_panic(|| sim.step()) {
@@ -55,6 +57,7 @@ pub(crate) fn render_trace(
             Ok(false) => break None,
             Err(note) => break Some(note),
         }
+
         let now = Tick(sim.world().now().0 - 1);
         let day = scenario.clock.days(now.since(Tick(0)));
         let is_reported = span.0 <= day && day <= span.1;
@@ -68,12 +71,14 @@ pub(crate) fn render_trace(
             append_day(&mut text, &words::number(day), &lines);
         }
     };
+
     if let (Some(name), None, None) = (&narrow.proposal, teller.chosen, &broken) {
         return Err(unknown_proposal_error(name, &names, &sim));
     }
     if json {
         return Ok(text);
     }
+
     if text.is_empty() {
         text += "No events in this period.\n";
     }
@@ -88,7 +93,7 @@ pub(crate) fn render_trace(
     Ok(text)
 }
 
-/// A day and its lines.
+/// Appends a day's lines to `text`, with the day's number in the margin.
 fn append_day(text: &mut String, day: &str, lines: &[String]) {
     let head = format!("Day {day}.");
     for (idx, line) in lines.iter().enumerate() {
@@ -97,7 +102,7 @@ fn append_day(text: &mut String, day: &str, lines: &[String]) {
     }
 }
 
-/// A line broken between words, each part after the margin.
+/// Wraps a text between words, and begins each line with `margin`.
 pub(crate) fn wrapped(line: &str, margin: &str) -> String {
     wrapped_after(margin, line, margin)
 }
@@ -149,7 +154,8 @@ fn trace_header(
     text + hint + "\n\n"
 }
 
-/// The days that are told, both included.
+/// Returns the first and last day to narrate, both included, after checking that they lie within
+/// the run.
 fn day_range(narrow: &TraceFilter, scenario: &Scenario) -> Result<(f64, f64), Failure> {
     let last = scenario.clock.days(scenario.horizon) - scenario.clock.days_per_tick();
     let from = narrow.from.unwrap_or(0.0);
@@ -196,8 +202,8 @@ fn parse_focus(narrow: &TraceFilter, names: &Names) -> Result<Focus, Failure> {
     Err(wrong(&format!("`{name}` is a group: name one of {first} to {last}")))
 }
 
-/// No proposal of this name was submitted: the source is unknown, or the idea was kept back or
-/// never came.
+/// Returns the error for a `--proposal` that was never submitted: its source is unknown, or the
+/// idea was kept back or never arose.
 fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failure {
     let world = sim.world();
     let sources = &names.scenario.sources;
@@ -205,6 +211,7 @@ fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failur
         .rsplit_once('-')
         .and_then(|(source, _)| sources.iter().find(|known| known.name == source));
     let expected = format!("a proposal that is submitted in replicate {}", world.replicate());
+
     let hint = match known {
         Some(source) => {
             let rows =
@@ -233,10 +240,11 @@ fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failur
             suggest_name(name, &same)
         }
     };
+
     Failure::wrong("--proposal", &format!("`{name}`"), &expected, &hint)
 }
 
-/// Names that would do.
+/// Returns a hint for an unknown name: the nearest known name, or else some valid ones.
 fn suggest_name(name: &str, known: &[String]) -> String {
     let near = known.iter().min_by_key(|known| strsim::damerau_levenshtein(name, known));
     let near = near

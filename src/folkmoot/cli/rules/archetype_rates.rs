@@ -23,7 +23,8 @@ proposals.requests = { body = "office", kind = "request", pays = "at_once", arri
 decisions.request.route = [{ optimistic = { body = "board", window = "14 days", objections = { seats = 1 } } }]
 "#;
 
-/// These runs have about 2 500 requests, which give a rate of objections to within a point.
+/// The runs for each archetype. They have about 2 500 requests, which give a rate of objections to
+/// within a point.
 const N_RUNS: u64 = 40;
 
 /// Renders the simulated rates of each option of the key `archetype`.

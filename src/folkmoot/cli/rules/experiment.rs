@@ -8,8 +8,8 @@ use std::sync::LazyLock;
 /// The first word of every path, which tells these keys from a scenario's.
 const ROOT: &str = "experiment";
 
-/// The path, a line that stands in an experiment as it is, and the meaning. `axes` and `design`
-/// describe what both `[levers]` and `[worlds]` hold.
+/// The keys of an experiment file: each key's path, a valid example line, and its meaning. `axes`
+/// and `design` describe what both `[levers]` and `[worlds]` hold.
 #[rustfmt::skip]
 const KEYS: &[(&str, &str, &str)] = &[
     ("schema", "schema = 1", "Version of the file format."),

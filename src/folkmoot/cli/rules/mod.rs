@@ -35,7 +35,7 @@ pub(crate) struct Args {
     pub json: bool,
 }
 
-/// Other names for one key, and its path.
+/// Alternative names under which a key can be looked up, each with the key's path.
 const KEY_ALIASES: [(&str, &str); 10] = [
     ("stage", "decisions.*.route"),
     ("body", "bodies"),
@@ -70,6 +70,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         })
         .print();
     }
+
     let name = args.name.join(" ");
     let named = look_up_terms(&name);
     let found = search::search(&name);
@@ -79,6 +80,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         let text = || text::render_pages(&named) + &text::key_list("See also", &others);
         return Output::new(args.json, text, || json_entries(&named, None)).print();
     }
+
     let of_experiment = experiment::look_up(&name);
     if found.related.is_empty() && !of_experiment.is_empty() {
         let text = || {
@@ -90,6 +92,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         })
         .print();
     }
+
     let terms = [found.related.as_slice(), found.mentions.as_slice()].concat();
     if terms.is_empty() {
         return Err(unknown_term_error(&name));
@@ -128,7 +131,8 @@ fn look_up_terms(name: &str) -> Vec<&'static Term> {
     }
 }
 
-/// Terms that are called like the last word, and have the others on their path.
+/// Returns the terms whose name is the last part of a dotted `name`, and whose path has the other
+/// parts in order.
 fn terms_ending_in(name: &str) -> Vec<&'static Term> {
     let fits = |term: &&Term| {
         let mut path = term.path.split('.');
@@ -144,6 +148,7 @@ fn unknown_term_error(name: &str) -> Failure {
     let examples = || key_examples::source_presets().filter(|preset| preset.tag("key").is_some());
     let keys = terms.iter().map(|term| term.name.as_str()).chain(KEY_ALIASES.map(|(word, _)| word));
     let keys = keys.chain(search::everyday_words()).chain(experiment::top_level_keys());
+
     // Among so many words, one that merely ends alike is a rhyme and no slip.
     let is_alike = |key: &&str| {
         key.chars().next() == word.chars().next()
@@ -154,6 +159,7 @@ fn unknown_term_error(name: &str) -> Failure {
         &word,
         &number_format::distinct(keys.chain(examples().map(|preset| preset.name)).filter(is_alike)),
     );
+
     let texts = examples()
         .map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
     let texts = texts.chain(terms.iter().map(|term| (term.name.as_str(), term.meaning.as_str())));
@@ -164,6 +170,7 @@ fn unknown_term_error(name: &str) -> Failure {
     } else {
         format!("the word appears in the description of {}", joined(&mentions, "and"))
     };
+
     let hint = near
         .filter(|hint| hint.ends_with('?'))
         .map_or(further.clone(), |near| format!("{near} {further}"));

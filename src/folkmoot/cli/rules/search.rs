@@ -254,7 +254,7 @@ const UNSUPPORTED_TOPICS: &[(&str, &str, &[&str])] = &[(
 pub(crate) struct Matches {
     /// Why the thing asked for cannot be modelled, if so; `related` then holds the nearest keys.
     pub limitation: Option<&'static str>,
-    /// Keys that the tables list for the query.
+    /// The keys that the tables of synonyms and unsupported topics list for the query.
     pub related: Vec<&'static Term>,
     /// Other keys whose name or description contains every word of the query.
     pub mentions: Vec<&'static Term>,
@@ -284,7 +284,7 @@ pub(crate) fn search(query: &str) -> Matches {
     Matches { limitation: limitation.map(|entry| entry.1), related, mentions }
 }
 
-/// Lists every word and phrase of the two tables.
+/// Lists every word and phrase in the tables of synonyms and unsupported topics.
 pub(crate) fn everyday_words() -> Vec<&'static str> {
     let lists =
         SYNONYMS.iter().map(|entry| entry.0).chain(UNSUPPORTED_TOPICS.iter().map(|entry| entry.0));
@@ -295,7 +295,7 @@ fn term_at_path(path: &str) -> Option<&'static Term> {
     Term::at(&path.replace("STAGE", "decisions.*.route.*"))
 }
 
-/// Whether each word of the query begins a word in the key's name or description.
+/// Returns whether each word of the query begins a word in the key's name or description.
 fn matches_query(query: &[String], term: &Term) -> bool {
     let text = normalised_words(&format!("{} {} {}", term.name, term.meaning, term.details));
     query.iter().all(|wanted| text.iter().any(|word| word.starts_with(wanted.as_str())))

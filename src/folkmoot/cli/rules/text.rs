@@ -9,7 +9,7 @@ use crate::cli::number_format::{distinct, prefixed};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
 
-/// Where the stages of a route stand.
+/// The path of a route's stages in the catalogue of keys.
 const STAGES_PATH: &str = "decisions.*.route";
 
 /// Headings of the overview, and the tables that they are about.
@@ -35,7 +35,7 @@ const OVERVIEW_SECTIONS: [(&str, &str); 16] = [
 /// Maximum length of an example line, in bytes.
 const MAX_EXAMPLE_LEN: usize = 150;
 
-/// The keys at the top of a file, and those of each chapter.
+/// Returns the keys that the overview lists: those at the top of a file, and those of each section.
 pub(crate) fn overview_terms() -> Vec<&'static Term> {
     CATALOGUE
         .parts()
@@ -45,7 +45,7 @@ pub(crate) fn overview_terms() -> Vec<&'static Term> {
         .collect()
 }
 
-/// What there is, with a line of TOML each.
+/// Renders the overview of scenario keys by section, with example lines of TOML.
 pub(crate) fn overview() -> String {
     let mut text = wrapped(
         "The keys of a scenario file. `folkmoot rules NAME` describes any key below in full, and `folkmoot rules WORD` searches \
@@ -53,6 +53,7 @@ pub(crate) fn overview() -> String {
          `folkmoot new NAME` writes. A star marks a required key.",
         "",
     );
+
     let top = CATALOGUE
         .parts()
         .filter(|term| OVERVIEW_SECTIONS.iter().all(|(_, path)| *path != term.path));
@@ -65,6 +66,7 @@ pub(crate) fn overview() -> String {
             table_header(term),
             wrapped(&format!("{} {}", term.meaning, term.default), "")
         );
+
         let rules: Vec<&Term> = MECHANISMS
             .iter()
             .filter_map(|key| Term::at(&format!("{}.*.{key}", term.path)))
@@ -75,15 +77,17 @@ pub(crate) fn overview() -> String {
                 "A stage has one of these rules:\n\n{summaries}\nA stage may also have these keys:\n\n"
             );
         }
+
         // What people are like is no part of a constitution.
         let is_described =
             |part: &Term| !part.is_assumed || !part.settings.is_empty() || part.forms[0] == "RATE";
         text += &render_summaries(term.parts().filter(|part| !rules.contains(part)), is_described);
     }
+
     append_legend(text)
 }
 
-/// All that there is to say of some terms; what is the same in several places is said once.
+/// Renders the full page of each term. Terms that are alike in several places share a page.
 pub(crate) fn render_pages(terms: &[&Term]) -> String {
     let gist = |term: &Term| {
         (
@@ -147,11 +151,13 @@ fn render_term_page(alike: &[&Term]) -> String {
     if !term.details.is_empty() && term.details != term.meaning {
         text += &wrapped(&term.details, "  ");
     }
+
     let used: Vec<KeyExample> =
         alike.iter().flat_map(|term| key_examples::for_term(term)).collect();
     if let Some(line) = example_line(term, &used) {
         text += &format!("\n  {line}\n");
     }
+
     if !term.options.is_empty() {
         text += &format!("\nOptions\n{}", render_options(term, "  ", true));
     }
@@ -162,6 +168,7 @@ fn render_term_page(alike: &[&Term]) -> String {
         text += "\nKeys\n";
         text.extend(term.settings.iter().map(render_setting));
     }
+
     let shown = |used: &KeyExample| {
         let what = format!(
             "{}{}",
@@ -207,7 +214,7 @@ fn render_options(term: &Term, margin: &str, in_full: bool) -> String {
     term.options.iter().map(option).collect()
 }
 
-/// The keys of a table that its form does not show.
+/// Returns a sentence that lists a table's optional keys, which its syntax line does not show.
 fn optional_keys(term: &Term) -> String {
     let keys: Vec<&str> =
         term.settings.iter().filter(|part| !part.required).map(|part| part.name.as_str()).collect();
@@ -248,6 +255,7 @@ fn render_summaries<'t>(
             .filter(|(_, all)| !all.is_empty())
             .map(|(what, all)| format!(" {what}: {all}."))
             .collect();
+
         let name = format!("  {}{}", term.name, if term.required { " *" } else { "" });
         // A mere form is left to the term's own page, where its legend is in sight.
         let line = example_line(term, &used)
@@ -255,6 +263,7 @@ fn render_summaries<'t>(
         let line = line.map_or_else(String::new, |line| format!("{:18}{line}\n", ""));
         indent(&name, 16, &format!("{}{lists}", term.meaning)) + &line
     };
+
     let others: Vec<&str> = others.iter().map(|term| term.name.as_str()).collect();
     described
         .iter()
@@ -263,7 +272,8 @@ fn render_summaries<'t>(
         .collect()
 }
 
-/// A line of a shipped scenario, or else its form; `None` of a table that has a heading of its own.
+/// Returns an example of a term from a shipped scenario, or else its syntax; `None` for a table
+/// that has a header of its own.
 fn example_line(term: &Term, used: &[KeyExample]) -> Option<String> {
     let shipped = used
         .iter()
@@ -294,7 +304,7 @@ fn syntax_line(term: &Term) -> String {
     }
 }
 
-/// The heading of its table in a file, or else its path.
+/// Returns the TOML header of a term's table, such as `[people.NAME]`, or else the term's path.
 fn table_header(term: &Term) -> String {
     let path = term
         .path
@@ -310,7 +320,7 @@ fn table_header(term: &Term) -> String {
     }
 }
 
-/// Sentences from a column on, behind what they are about or, where that is too long, below it.
+/// Wraps `prose` from `column` on, beside `head` or, if that is too long, below it.
 fn indent(head: &str, column: usize, prose: &str) -> String {
     let margin = " ".repeat(column);
     if head.len() < column {

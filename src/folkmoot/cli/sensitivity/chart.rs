@@ -9,7 +9,7 @@ use crate::plan::DesignKind;
 use crate::stats::sensitivity::Measure;
 use crate::text::capital;
 
-/// Outcomes that are drawn.
+/// The most metrics that get a panel in the plot.
 const MAX_PLOTTED_OUTCOMES: usize = 6;
 
 /// Prepares the plot; `again` is the command that reproduces it.
@@ -34,7 +34,7 @@ pub(crate) fn picture<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a
     }
 }
 
-/// What the first outcome that depends on anything depends on most.
+/// Returns a title that names the strongest input of the first metric that has a significant one.
 fn plot_title(answer: &Sensitivity) -> String {
     let strongest = |finding: &Dependence| {
         finding.ranking.iter().copied().find(|input| finding.told(*input).is_some())

@@ -50,6 +50,7 @@ fn analyse_sweep_folder(
 ) -> Result<(String, bool), Failure> {
     let answer = sensitivity(folder, asked)?;
     result_folders::warn_of_changed(folder, &answer.swept.tables);
+
     // The picture does not say where the folder lies: the same bytes everywhere.
     let usual = default_folder(&answer.swept.manifest.name);
     let canonical = format!(
@@ -61,6 +62,7 @@ fn analyse_sweep_folder(
         Output::new(json, || text::render(&answer, again), || SensitivityReport(&answer))
             .file(SENSITIVITY, table(&answer))
             .picture("sensitivity", chart::picture(&answer, &canonical));
+
     let is_written = result_folders::write_quietly(folder, output.draw(), true).is_some();
     for (metric, why) in &answer.left_out {
         messages::say(&format!("warning: {metric} is omitted: {why}"));

@@ -103,6 +103,7 @@ fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
     let answer =
         [headline(front) + "."].into_iter().chain(describe_best(request, front)).chain(alerts);
     let mut text = wrapped(&answer.collect::<Vec<_>>().join(" "), "");
+
     for (label, set) in labelled(front) {
         let words = match (set.change.edits.is_empty(), set.is_confirmed) {
             (true, _) => "The present rules.".to_owned(),
@@ -119,6 +120,7 @@ fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
             text += &format!("    {}\n", Line(String::new()).sets(&set.change.edits).0);
         }
     }
+
     format!("{text}\n{}To reproduce: {again}\n", wrapped(&describe_method(request, front), ""))
 }
 
@@ -164,6 +166,7 @@ fn to_json(request: &FrontRequest, front: &Front) -> Value {
             "largest_veto_share": largest_veto_share(set),
         })
     };
+
     json!({
         "scenario": request.scenario.name,
         "seed": json::seed(request.scenario.seed),
@@ -179,7 +182,7 @@ fn to_json(request: &FrontRequest, front: &Front) -> Value {
     })
 }
 
-/// Returns `sensitivity.csv`, as for single changes.
+/// Returns `sensitivity.csv` for the front, in the format that single rule changes have.
 fn table(request: &FrontRequest, front: &Front) -> Vec<u8> {
     let effect = |Paired { n, a, b, interval, .. }: Paired| RuleEffect {
         n,
@@ -209,6 +212,7 @@ fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<P
             .any(|it| it.counts() && axes.contains(&it.quantity.id.as_str()))
     };
     front.members.iter().find(|set| differs(set))?;
+
     let summary = |(label, set): (String, &Finalist)| {
         let loss = mean(set, NET_LOSS).filter(|_| set.worst_attack.is_some());
         let loss = loss.map(|loss| format!(", loses {}", format::whole_percent(loss)));
@@ -218,6 +222,7 @@ fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<P
             set.summaries.clone(),
         )
     };
+
     let changes = labelled(front).skip(1).map(|(label, set)| {
         format!(
             "{label}{}: {}. ",
@@ -230,6 +235,7 @@ fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<P
         changes.collect::<String>(),
         request.scenario.describe_value_unit()
     );
+
     let plots =
         Picture::of_rule_sets(&labelled(front).map(summary).collect::<Vec<_>>(), &note, command);
     let (_, picture) = plots.into_iter().find(|(stem, _)| *stem == "front")?;

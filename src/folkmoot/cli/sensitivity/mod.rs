@@ -162,6 +162,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let seed = args.seed.is_some();
     let out = args.out.is_some();
     let force = args.force;
+
     let reject = |what: &str, given: &[(&str, bool)], hint: &str| {
         let Some((option, _)) = given.iter().find(|(_, given)| *given) else { return Ok(()) };
         Err(Failure::wrong(
@@ -176,6 +177,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         ("--rules", args.rules),
         (args.sets.first_flag(), !args.sets.is_empty()),
     ];
+
     if args.target.is_dir() {
         let hint = "omit the option: it does not apply to results that already exist";
         reject("a folder", &of_scenario, hint)?;
@@ -186,11 +188,13 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         )?;
         return folder::run_on_folder(args, &args.target);
     }
+
     if is_experiment(&args.target) {
         let hint = "`--all-parameters`, `--rules` and `--set` apply only to a scenario; write `set` in the experiment, as in `set = { adversary = \"none\", captured = \"none\" }`";
         reject("an experiment", &of_scenario, hint)?;
         return folder::run_on_experiment(args);
     }
+
     reject(
         "a scenario",
         &[("--force", force)],

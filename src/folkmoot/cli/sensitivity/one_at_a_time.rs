@@ -144,16 +144,19 @@ pub(crate) fn output_folder(
         .out
         .clone()
         .unwrap_or_else(|| Path::new("output").join(format!("{}-{suffix}", scenario.name)));
+
     let Ok(entries) = std::fs::read_dir(&out) else { return Ok(out) };
     let mut names: Vec<String> =
         entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
     names.retain(|name| !crate::folder::is_litter(name));
     names.sort();
+
     let has_table = names.iter().any(|name| name == SENSITIVITY);
     let is_own = |name: &str| {
         [SENSITIVITY, WRITTEN, "plots"].contains(&name) || name.starts_with("sensitivity.kept")
     };
     let Some(name) = names.iter().find(|name| !has_table || !is_own(name)) else { return Ok(out) };
+
     let expected = "a new or empty folder, or one with a tornado analysis";
     Err(Failure::wrong(
         &out.display().to_string(),

@@ -46,6 +46,7 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
         "{n} single rule changes were screened on {runs} each, with common random numbers, seed {}.",
         scenario.seed
     );
+
     let finals = format!(
         "The numbers above come from {} new runs of each of the most promising changes. In brackets: 95 % intervals \
              of the difference, simultaneous over these changes. Gains and drawbacks are those of \
@@ -53,6 +54,7 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
         FINAL_FACTOR * replicates
     );
     let turnout = "Where `turnout` is set, the length of the window does not affect turnout.";
+
     for (holds, remark) in [
         (
             found.n_stalling > 0,

@@ -10,7 +10,7 @@ use crate::report::sensitivity::{describe_finding, finding_warnings, interval_te
 use crate::stats::sensitivity::{Estimate, Measure};
 use folkmoot_base::format;
 
-/// Inputs that are listed of each outcome.
+/// The most inputs that are listed for each metric.
 const MAX_LISTED_INPUTS: usize = 30;
 
 /// Renders the analysis; `again` is the command that reproduces it.
@@ -38,7 +38,7 @@ pub(crate) fn warnings(answer: &Sensitivity, findings: &[Dependence]) -> Vec<Str
     distinct(findings.iter().flat_map(|finding| finding_warnings(answer, finding)))
 }
 
-/// The method, and how many rows.
+/// Names the method of the analysis, with the size of the design, the number of runs and the seed.
 pub(crate) fn describe_method(answer: &Sensitivity) -> String {
     let k = answer.inputs.len();
     let runs = answer.swept.manifest.runs.total();
@@ -63,7 +63,7 @@ pub(crate) fn describe_method(answer: &Sensitivity) -> String {
     )
 }
 
-/// The measures of a design, with their column headings; inputs are ranked by the first.
+/// Returns the measures of a design, with their column headings. Inputs are ranked by the first.
 pub(crate) fn design_measures(way: &DesignKind) -> &'static [(Measure, &'static str)] {
     const NOISE_LABEL: (Measure, &str) = (Measure::Floor, "noise");
     match way {
@@ -82,7 +82,7 @@ pub(crate) fn design_measures(way: &DesignKind) -> &'static [(Measure, &'static 
     }
 }
 
-/// What estimates are in.
+/// Returns the unit of a finding's sensitivity estimates, which depends on the design.
 pub(crate) fn estimate_unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
     match answer.way {
         DesignKind::Walks(_) => finding.unit(),
@@ -104,6 +104,7 @@ fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
         DesignKind::Given => "PAWN from 0 to 1, rank correlation from -1 to 1".to_owned(),
     };
     let at = prefixed(", where ", &finding.at);
+
     let columns = design_measures(&answer.way);
     let (all, parts) = answer.size;
     // Where not all have values, inputs may rest on other numbers of them.
@@ -112,6 +113,7 @@ fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
     let mut rows = vec![vec!["input".to_owned()]];
     rows[0].extend(counted.then(|| parts.to_owned()));
     rows[0].extend(columns.iter().map(|(_, word)| (*word).to_owned()));
+
     for &input in finding.ranking.iter().take(MAX_LISTED_INPUTS) {
         let with_interval =
             |estimate: &Estimate| value(unit, estimate.value) + &interval_text(unit, estimate);
@@ -126,6 +128,7 @@ fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
         }
         rows.push(row);
     }
+
     let more = more_line(finding.ranking.len(), MAX_LISTED_INPUTS, "more");
     format!(
         "{}{at}: {what}\n{}{more}{}",

@@ -8,7 +8,7 @@ use crate::plan::called;
 use crate::report::TornadoReport;
 use crate::text::capital;
 
-/// Outcomes that are drawn.
+/// The most metrics that get a panel in the plot.
 const MAX_PLOTTED_OUTCOMES: usize = 6;
 
 /// Prepares the plot; `command` goes into its caption.
@@ -25,6 +25,7 @@ pub(crate) fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'
             to: end.to.clone(),
             is_double: end.side == Direction::Double,
         };
+
         let bar = |bar: &Swing| export::Bar {
             name: format!(
                 "{} = {}",
@@ -33,6 +34,7 @@ pub(crate) fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'
             ),
             ends: bar.ends.iter().map(end).collect(),
         };
+
         let base = outcome
             .base
             .map_or_else(String::new, |base| format!(", {} as it is", with_unit(unit, base)));
@@ -46,6 +48,7 @@ pub(crate) fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'
             rows: outcome.bars.iter().map(bar).collect(),
         }
     };
+
     let drawn =
         Chart::Tornadoes(report.found.outcomes.iter().take(MAX_PLOTTED_OUTCOMES).map(of).collect());
     let question = report.request.scenario.question.clone();

@@ -8,7 +8,7 @@ use crate::report::tornado::{TornadoReport, describe_finding, signed_value};
 use crate::stats::Interval;
 use folkmoot_base::format::count_of;
 
-/// Bars that are listed of each outcome.
+/// The most parameters that are listed for each metric.
 const MAX_LISTED_BARS: usize = 12;
 
 /// Describes the variants and the runs.
@@ -29,6 +29,7 @@ pub(crate) fn describe_runs(report: &TornadoReport) -> String {
 pub(crate) fn render(report: &TornadoReport, all: bool, command: &str) -> String {
     let mut text: String =
         report.found.outcomes.iter().map(|outcome| describe_finding(report, outcome)).collect();
+
     let of = if all { "parameters of the scenario" } else { "parameters left at their defaults" };
     let how = format!(
         "{} The {of} were halved and doubled one at a time, or moved as far as is plausible or allowed. In brackets: 95 \
@@ -42,6 +43,7 @@ pub(crate) fn render(report: &TornadoReport, all: bool, command: &str) -> String
     text.extend(
         report.found.outcomes.iter().map(|outcome| format!("\n{}", outcome_table(report, outcome))),
     );
+
     let Tornado { idle, fixed, .. } = &report.found;
     if !idle.is_empty() {
         let paths: Vec<&str> =
@@ -62,12 +64,14 @@ pub(crate) fn render(report: &TornadoReport, all: bool, command: &str) -> String
     if report.found.failed > 0 {
         text += &format!("\n{} runs failed and are not counted.\n", report.found.failed);
     }
+
     text + &format!("\nAll differences are in sensitivity.csv.\nTo reproduce: {command}\n")
 }
 
 fn outcome_table(report: &TornadoReport, outcome: &Outcome) -> String {
     let unit = outcome.metric.unit;
     let base = outcome.base.map_or_else(|| "no value".to_owned(), |base| with_unit(unit, base));
+
     let mut rows = vec![["parameter", "current", "half", "double", ""].map(str::to_owned)];
     for bar in outcome.bars.iter().take(MAX_LISTED_BARS) {
         let parameter = &report.request.assumptions[bar.assumption];
@@ -86,6 +90,7 @@ fn outcome_table(report: &TornadoReport, outcome: &Outcome) -> String {
             mark.to_owned(),
         ]);
     }
+
     let more = more_line(outcome.bars.len(), MAX_LISTED_BARS, "with smaller effects");
     let points = prefixed("; differences in ", difference_suffix(unit).trim());
     format!("{}, currently {base}{points}\n{}{more}", outcome.metric.id, aligned_table(rows))

@@ -7,7 +7,7 @@ use crate::stress::{Remedies, Remedy, Row, Vulnerabilities};
 use crate::text::capital;
 use folkmoot_base::format::count_of;
 
-/// The rules as they are, then every change behind its letter.
+/// Returns the present rules, labelled `now`, and then every remedy with its letter.
 pub(crate) fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> + Clone {
     let changes = ('A'..).map(String::from).zip(remedies.changes.iter().chain(&remedies.pair));
     std::iter::once(("now".to_owned(), &remedies.baseline)).chain(changes)

@@ -55,6 +55,7 @@ impl<'a> Renderer<'a> {
             LimitState::Unclear => "NOT SHOWN TO HOLD (more `--replicates` may settle it)",
             LimitState::Broken => "BROKEN",
         };
+
         let budget = limit
             .budget
             .map_or_else(String::new, |most| format!(" with {}", self.words().fmt_money(most)));
@@ -65,6 +66,7 @@ impl<'a> Renderer<'a> {
             "\n{}",
             paragraph(&format!("{state}: {who} may {outcome} in fewer than {most} % of runs."), "")
         );
+
         let Some(attack) = &ruling.attack else { return text + "  No attack plan is possible.\n" };
         let often = with_interval(frequency, &format!(" of {} runs", format::count(replicates)));
         let does = verb(limit.goal);
@@ -75,6 +77,7 @@ impl<'a> Renderer<'a> {
             plan_text(attack)
         );
         let plan = if attack.damage.mean > 0.0 { plan } else { String::new() };
+
         let replay = if ruling.state == LimitState::Holds {
             String::new()
         } else {

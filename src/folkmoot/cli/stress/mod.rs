@@ -1,4 +1,21 @@
 //! `folkmoot stress`: what dishonest members and a stranger can take, and which change helps most.
+//!
+//! The searches are in `crate::stress`; this folder drives them and lays out their results. Start
+//! with `run` below, which picks one of three modes:
+//!
+//! - By default, `steps` searches for attacks and then for *remedies*: changes of the rules that
+//!   lower the damage. `screen` makes the screen, the page and the plot from one `Summary`. `text`
+//!   and `changes` add the details of `--all`.
+//! - With `--gate`, a file of limits on damage is checked. `gate` renders the verdicts and sets the
+//!   exit code.
+//! - With `--goal tactics`, there is no adversary. `tactics` reports what voting blocs can gain.
+//!
+//! Every mode runs in a `session`, which owns the result folder and a *journal*: the checkpoint
+//! from which an interrupted search resumes. It resumes only with the same scenario, options and
+//! model version, and is removed once the results are written.
+//!
+//! `tables` writes the CSV files, and each attack as a scenario that `run` and `trace` can replay.
+//! `steps` saves the report after each answer, so an interruption leaves the report so far.
 
 mod changes;
 mod gate;
@@ -76,7 +93,8 @@ on failure {error: {place, found, expected, hint}}.
 Exit codes: 0 success, whether or not attacks were found; 1 failure; 2 invalid input;
 4 a limit is broken, or not shown to hold; 130 interrupted (continue with `--resume`).";
 
-/// The shared help of `--honest` says that nobody is dishonest, which this command goes on to undo.
+/// This command's help for `--honest`. The shared help says that nobody is dishonest, but the
+/// search adds attacks of its own.
 const HONEST_HELP: &str =
     "Remove the scenario's own attack plan; the search still tries its attacks";
 
@@ -141,7 +159,7 @@ pub(crate) struct Args {
     json: bool,
 }
 
-/// What is searched for.
+/// The value of `--goal`: an adversary's goal, or the search for tactics.
 #[derive(Clone, Copy)]
 enum Aim {
     Attack(Goal),
@@ -150,7 +168,8 @@ enum Aim {
 
 pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 
-/// Searches for attacks and mitigations, or checks the limits of `--gate`.
+/// Runs `folkmoot stress`: searches for attacks and remedies or for tactics, or checks the limits
+/// of `--gate`.
 ///
 /// # Errors
 /// If the arguments or the scenario are invalid, the folder cannot be written, or the search is
@@ -277,7 +296,8 @@ fn goal_parser() -> impl TypedValueParser<Value = Aim> {
         .map(aim)
 }
 
-/// A shorter search would not tell a better plan from a lucky one.
+/// Parses `--search-runs`, which is 0 or at least 100. A shorter search would not tell a better
+/// plan from a lucky one.
 fn parse_search_runs(text: &str) -> Result<u64, &'static str> {
     match text.parse() {
         Ok(runs @ (0 | 100..=10_000_000)) => Ok(runs),

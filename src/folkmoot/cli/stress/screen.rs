@@ -13,10 +13,10 @@ use crate::stress::{LeftOut, Remedies, Vulnerabilities};
 use crate::text::{capital, visible, width};
 use folkmoot_base::format::{count, count_of, words};
 
-/// The lines of the screen, without the command that reproduces it.
+/// The most lines of the screen, not counting the command that reproduces it.
 const MAX_LINES: usize = 38;
 
-/// The columns of a row of the table, without its margin.
+/// The width of a row of the table in characters, without its margin.
 const TABLE_WIDTH: usize = 98;
 
 impl<'a> Renderer<'a> {
@@ -176,7 +176,8 @@ impl<'a> Renderer<'a> {
     }
 }
 
-/// Drops the least needed detail, and returns whether there was one. Changed rows go together: some would read as all.
+/// Drops the least needed detail from the summary, and returns whether there was one. The changed
+/// rows are dropped together, because a few would be taken for all.
 fn shorten(summary: &mut Summary) -> bool {
     if !std::mem::take(&mut summary.changed_rows).rows.is_empty() {
         return true;

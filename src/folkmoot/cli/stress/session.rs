@@ -1,4 +1,5 @@
-//! What every search of `stress` needs: its folder, its journal, and the means to stop and resume it.
+//! What every search of `stress` needs: its folder, its journal, and the means to stop and resume
+//! it.
 
 use super::{Args, CHECKPOINT_FILE};
 use crate::cli::run_options::{self, STOP};
@@ -11,7 +12,7 @@ use indicatif::ProgressBar;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
-/// A search in a folder.
+/// The result folder and the checkpoint of one search.
 pub(super) struct Session<'s> {
     args: &'s Args,
     scenario: &'s Scenario,
@@ -23,8 +24,8 @@ pub(super) struct Session<'s> {
 }
 
 impl<'s> Session<'s> {
-    /// Opens the folder of a search that will write `table`; by default its name ends in `suffix`. Only a
-    /// search with the same `terms` can be resumed.
+    /// Opens the folder of a search that will write `table`; by default its name ends in `suffix`.
+    /// Only a search with the same `terms` can be resumed.
     ///
     /// # Errors
     /// If the folder is in use, or cannot be written.
@@ -67,7 +68,8 @@ impl<'s> Session<'s> {
         Ok(Session { args, scenario, folder, is_resumed, journal, earlier })
     }
 
-    /// Runs a search of about so many runs. If it is interrupted, `keep` may write what it has found.
+    /// Runs `search` with a progress bar for about `expected_runs` runs. If it is interrupted,
+    /// `keep` is called to report what was found so far.
     ///
     /// # Errors
     /// If the search fails or is interrupted.

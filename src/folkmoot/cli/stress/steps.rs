@@ -1,4 +1,5 @@
-//! Shows and saves each answer of `stress` when it is known, so that an interruption leaves a report.
+//! Shows and saves each answer of `stress` when it is known, so that an interruption leaves a
+//! report.
 
 use super::tables;
 use super::text::{Renderer, paragraph};
@@ -14,10 +15,12 @@ use folkmoot_base::format::list;
 use indicatif::ProgressBar;
 use std::cell::RefCell;
 
-/// A search, with the last screen that it has saved.
+/// Drives the search for attacks and remedies, saves each interim report, and remembers the last
+/// one's screen.
 pub(super) struct Steps<'r> {
     renderer: &'r Renderer<'r>,
-    /// A resumed search that has not caught up knows less than the folder does.
+    /// Whether the search was resumed. Until it has caught up, it knows less than the files in the
+    /// folder do.
     is_resumed: bool,
     screen: RefCell<String>,
 }
@@ -73,7 +76,8 @@ impl<'r> Steps<'r> {
         ))
     }
 
-    /// Writes the files of a report so far. If that fails, the last write will, and says why.
+    /// Writes the files of an interim report. A failure is ignored, because the final write will
+    /// fail too and say why.
     fn save(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) {
         let renderer = self.renderer;
         report_cards("attacks", renderer.words().attack_cards(found));

@@ -19,7 +19,8 @@ pub(super) const REMEDY: &str = "remedy.toml";
 pub(super) const FAILED_PLAN: &str = "failed-plan.toml";
 pub(super) const INVALID_PLAN: &str = "invalid-plan.toml";
 
-/// Adds the first plan that failed and, if the report `tells_all`, the first that was refused.
+/// Adds the scenario of the first plan whose run failed and, in the full report of `--all`, of the
+/// first plan that was invalid.
 pub(super) fn with_left_out<'a, F>(
     mut output: Output<'a>,
     report: &StressReport<F>,
@@ -44,6 +45,7 @@ pub(crate) fn attach<'a>(
     let Some(remedies) = remedies else { return with_attacks(output, &attacks) };
     let left = remedies.recommended().into_iter().flat_map(|it| &it.rows);
     attacks.extend(left.zip(1..).map(|(attack, n)| (format!("remedy-attack-{n}"), attack)));
+
     let row = |(letter, remedy): (String, &Remedy)| {
         let burden = remedy.burden;
         let [modest, new] = remedy.new_plans.each_ref().map(Option::as_ref);
@@ -72,12 +74,14 @@ pub(crate) fn attach<'a>(
             burden.wait_by_money_days,
             burden.good_blocked_by_money_share,
         ];
+
         let sets = Line::new("stress FILE").sets(&remedy.change.edits).0;
         [letter, name(remedy), sets]
             .into_iter()
             .chain(attacked.into_iter().chain(unattacked).flat_map(interval_cells))
             .collect()
     };
+
     let means = "old_damage,same_means_damage,damage,price,relief,\
         delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share,\
         unfunded_share,delivered_value_per_month,delivery_delay_median_days,control_cost,dismissed_honest,suspended_days_honest,\
@@ -89,7 +93,8 @@ pub(crate) fn attach<'a>(
     )
 }
 
-/// Adds the table of the lines, today and with the remedy, and the plan of each.
+/// Adds `lines.csv`, the table of the ways to steal under the present rules and with the remedy,
+/// and the scenario of each attack.
 fn with_lines<'a>(
     mut output: Output<'a>,
     found: &Vulnerabilities,
@@ -167,6 +172,7 @@ pub(crate) fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]
             )
             .collect()
     };
+
     let output = output.file(
         ATTACKS,
         csv_table(
@@ -183,6 +189,7 @@ pub(crate) fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]
                 .chain(attacks.iter().map(row)),
         ),
     );
+
     attacks.iter().fold(output, |output, (stem, attack)| {
         output.file(&format!("{stem}.toml"), attack.scenario.clone().into_bytes())
     })

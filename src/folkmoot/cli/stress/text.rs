@@ -1,4 +1,5 @@
-//! The words that all output of `stress` shares, and what `--all` adds on attacks and on the search.
+//! The wording that all output of `stress` shares, and the details on attacks and on the search
+//! that `--all` adds.
 
 use super::tables::{INVALID_PLAN, named_attacks};
 use crate::cli::Output;
@@ -21,9 +22,9 @@ pub(crate) struct Renderer<'a> {
     pub folder: &'a std::path::Path,
     /// The command that reproduces the report.
     pub command: &'a str,
-    /// That command without the scenario's folder, as printed on plots.
+    /// The reproducing command without the scenario's folder, as printed on plots.
     pub plot_command: &'a str,
-    /// What follows "Check against your records:".
+    /// The simulated habits, which are printed after "Check against your records:".
     pub habits: &'a folkmoot_study::facts::Habits,
     pub json: bool,
     /// Whether everything is printed, not one screen.
@@ -66,7 +67,8 @@ impl<'a> Renderer<'a> {
     /// Describes who attacks, how, at what cost and when it is noticed, with the commands that show
     /// it.
     fn describe_attack(&self, opening: &str, attack: &Attack, stem: &str) -> String {
-        // Members who pay themselves buy nobody, and an outsider's prices would make their theft look unprofitable.
+        // Members who pay themselves buy nobody, and an outsider's prices would make their theft
+        // look unprofitable.
         let is_priced = self.terms.goal != Goal::Money
             || self.terms.budget.is_some()
             || attack.row == Row::Stranger
@@ -167,10 +169,12 @@ impl<'a> Renderer<'a> {
             let [kind, stage] = [&bound.kind, &bound.stage].map(|name| self.scenario.called(name));
             vec![format!("  {kind}: {stage}"), cell(bound.against_all), cell(bound.unopposed)]
         };
+
         let head =
             header_row("Cost of buying a stage,if all others oppose,if nobody else takes part");
         let text =
             format!("\n{}\n", aligned_table(std::iter::once(head).chain(bounds.iter().map(row))));
+
         let prices = &self.scenario.organisation.prices;
         let funds = prices.base(Money((found.funds * Money::MAJOR as f64) as u64));
         let [insider, request, bribe] = [prices.insider, prices.request, prices.bribe]
@@ -185,6 +189,7 @@ impl<'a> Renderer<'a> {
              What members notice depends on their `attention` and `context`: rerun a plan with other values \
              before you rely on the result."
         );
+
         let mut not_tried = format!(
             "{} runs in all. Each figure rests on {} runs that the search did not use; 95 % intervals are in brackets.",
             format::count(report.runs),
@@ -210,6 +215,7 @@ impl<'a> Renderer<'a> {
                 found.moves_not_tried.join(", ")
             );
         }
+
         not_tried += &format!(" Not tried: {}.", not_simulated(self.scenario, self.terms));
         text + &paragraph(&assumed, "") + &paragraph(&not_tried, "")
     }
@@ -241,7 +247,7 @@ pub(crate) fn not_simulated(scenario: &Scenario, terms: &SearchOptions) -> Strin
     all.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }
 
-/// `take more than 10 % of the money`.
+/// Says what an attack must do to succeed: `take more than 10 % of the money`.
 pub(crate) fn describe_success(goal: Goal, threshold: f64) -> String {
     let share = number(100.0 * threshold);
     match goal {
@@ -252,7 +258,7 @@ pub(crate) fn describe_success(goal: Goal, threshold: f64) -> String {
     }
 }
 
-/// A text broken into lines behind a mark or a margin, never within a number.
+/// Wraps a text after a mark or a margin, with later lines indented to match.
 pub(crate) fn paragraph(text: &str, mark: &str) -> String {
     wrapped_after(mark, text.trim_start(), &" ".repeat(mark.chars().count()))
 }

@@ -90,13 +90,13 @@ pub(crate) struct Args {
     pub json: bool,
 }
 
-/// Prints what [`analyse`] gives, and fails as that does.
+/// Runs `folkmoot summarize`: calls [`analyse`] and prints its output.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     messages::print(&analyse(args, None)?)
 }
 
-/// Summarises the results, writes the tables into their folder, and returns the output. A sweep passes
-/// its context, which is otherwise read from the folder.
+/// Summarises the results, writes the tables into their folder, and returns the output. A sweep
+/// passes its context, which is otherwise read from the folder.
 ///
 /// # Errors
 /// When it is no finished result folder, or an axis or a metric is not there.

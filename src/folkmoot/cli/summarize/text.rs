@@ -60,7 +60,8 @@ fn confounding_note(report: &SummaryReport) -> String {
     )
 }
 
-/// Which setting is the safest choice, where that is not the one with the best mean.
+/// Names the setting with the least regret across worlds; empty if that setting also has the best
+/// mean.
 fn regret_note(report: &SummaryReport, answer: &Answer) -> String {
     let differing = answer
         .least_regret()
@@ -93,12 +94,14 @@ fn describe_runs(report: &SummaryReport) -> String {
         String::new()
     };
     let beside = prefixed(", ", &settings.beside());
+
     let mut text =
         format!("{}: {of}{worlds}{beside}, {} in all. ", tables.about.name, count_runs(runs));
     if tables.failed > 0 {
         let are = if tables.failed == 1 { "is" } else { "are" };
         text += &format!("{} failed and {are} not counted. ", count_runs(tables.failed as usize));
     }
+
     if report.answers.iter().any(|answer| has_replicates(&answer.sights)) {
         let over = match settings.over {
             Over::Draws => "draws of the other levers, which are held at their mean",
@@ -106,6 +109,7 @@ fn describe_runs(report: &SummaryReport) -> String {
         };
         text += &format!("In brackets: 95 % intervals of the mean over {over}.");
     }
+
     if n > 1
         && (report.has_chosen_baseline
             || report.answers.iter().any(|answer| has_replicates(&answer.sights)))
@@ -143,13 +147,15 @@ fn metric_heading(measure: &Measure) -> String {
     format!("{}{unit}{way}", measure.id)
 }
 
-/// A row per setting. Columns that need several runs are omitted if there is only one.
+/// Returns a metric's table, with a row for each setting. Columns that need several runs are
+/// omitted if there is only one.
 fn setting_rows(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
     let measure = &report.tables.metrics[answer.metric];
     let n = report.settings.len();
     let several = has_replicates(&answer.sights);
     let has_best = n > 1 && several && !answer.near.is_empty();
     let differs = n > 1 && (several || report.has_chosen_baseline);
+
     let mut header: Vec<String> =
         report.settings.by.iter().map(|&axis| report.tables.axes[axis].name.clone()).collect();
     let names: &[&str] = if several {
@@ -172,6 +178,7 @@ fn setting_rows(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
                 .map(str::to_owned),
         );
     }
+
     let mut rows = vec![header];
     for (setting, mut row) in
         shown_settings(&report.settings.cells[..n_listed(n)]).into_iter().enumerate()

@@ -8,7 +8,7 @@ use crate::plan::Plan;
 use crate::scenario::in_bytes;
 use folkmoot_base::format::{self, count_of};
 
-/// Points that are listed.
+/// The most design points that are listed.
 const MAX_LISTED_POINTS: usize = 20;
 
 /// The bytes of `summary.csv` from which a shorter one is suggested.
@@ -27,6 +27,7 @@ pub(crate) fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
         std::iter::once(header.collect::<Vec<String>>()).chain(listed.map(Iterator::collect));
     let mut text = format!("{}\n{}\n\n{}", plan.name, plan.question, aligned_table(rows));
     text += &more_line(plan.points.len(), MAX_LISTED_POINTS, "more");
+
     let [points, most, runs] = [
         format::count(plan.points.len()),
         format::count(plan.replicates.most()),
@@ -48,6 +49,7 @@ pub(crate) fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
             "{n} of the points exceed the size limit of a run: their rows will have the status `too_large`\n"
         );
     }
+
     let each = probe.seconds_each * 1e3;
     let time = format_duration(probe.seconds);
     let size = in_bytes(probe.bytes as f64);
@@ -59,6 +61,7 @@ pub(crate) fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
                 "a pilot run had not finished after {enough} s: more than {time} on {threads}\n"
             );
     }
+
     text += &format!(
         "{} pilot runs: {each:.1} ms each; about {time} on {threads}, {size} of tables\n",
         probe.tried

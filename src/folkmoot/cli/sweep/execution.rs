@@ -1,10 +1,10 @@
 //! Runs a sweep or a merge, then the final analysis that its design and experiment file require.
 //!
 //! ```text
-//!   walks or blocks      what outcomes depend on          as `folkmoot sensitivity DIR`
-//!   `cases`              where they happen                as `folkmoot discover DIR --where CASES`
-//!   `baseline`           what differs from it             as `folkmoot summarize DIR`
-//!   none of these        what the levers do               the tables of the sweep itself
+//!   walks or blocks   what outcomes depend on   as `folkmoot sensitivity DIR`
+//!   `cases`           where they happen         as `folkmoot discover DIR --where CASES`
+//!   `baseline`        what differs from it      as `folkmoot summarize DIR`
+//!   none of these     what the levers do        the tables of the sweep itself
 //! ```
 
 use super::notices;

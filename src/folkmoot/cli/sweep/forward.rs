@@ -16,9 +16,9 @@ const UNFORWARDED_ARGUMENTS: [&str; 6] =
 /// Options as shell words, each with a space before it.
 #[derive(Default)]
 pub(crate) struct Forwarded {
-    /// For `sweep --shard`.
+    /// The options for the array job, which runs `sweep --shard`.
     pub array: String,
-    /// For `merge`.
+    /// The options for the job that runs `merge`.
     pub merge: String,
 }
 

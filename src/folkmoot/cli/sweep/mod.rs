@@ -109,7 +109,7 @@ With --json: {experiment, scenario, seed, model_version, runs, runs_failed, valu
 
 On a cluster, use --shard or --slurm, then `folkmoot merge`; see `folkmoot sweep --help`.";
 
-/// For `--help` alone.
+/// The instructions for clusters, which `--help` shows and `-h` does not.
 const CLUSTER_HELP: &str = "\
 Running on a cluster
   With any job scheduler, --shard I/N runs shard I of N, counted from 0, and `folkmoot merge`
@@ -187,7 +187,8 @@ pub(crate) struct Args {
     pub json: bool,
 }
 
-/// Runs it.
+/// Runs `folkmoot sweep`: the whole sweep or one shard. With `--dry-run` it only estimates, and
+/// with `--slurm` it only writes scripts.
 ///
 /// # Errors
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
@@ -240,7 +241,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .flag("--honest", args.honest)
         .0;
     let how = args.running.how(&command, &out);
-    // A part that was lost is run again by the same line.
+    // Repeating the command of a lost shard continues that shard.
     let mode =
         if args.shard.is_some() && how.mode == Mode::Fresh { Mode::Resume } else { how.mode };
     let request = SweepRequest {

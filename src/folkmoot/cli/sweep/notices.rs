@@ -17,8 +17,9 @@ use folkmoot_study::facts::Habits;
 use folkmoot_study::rights::{DisputeRunner, describe_fixed_power, describe_full_turnout};
 use std::num::NonZeroUsize;
 
-/// Warns of settings that do not mean what they say. That is known before the first run. A warning belongs in the
-/// report, which may be passed on; without one, it is a message.
+/// Warns of settings that do not mean what they say, which is known before the first run. With
+/// `has_report` the warnings are part of the report, which may be passed on; otherwise they go to
+/// standard error.
 pub(crate) fn report_caveats(plan: &Plan, has_report: bool) -> Result<(), Failure> {
     let further = [unshared_values(plan), missing_sides(plan), overloaded_teams(plan)];
     for Caveat { problem, fix } in plan.caveats.iter().chain(further.iter().flatten()) {
@@ -34,7 +35,8 @@ pub(crate) fn report_caveats(plan: &Plan, has_report: bool) -> Result<(), Failur
     Ok(())
 }
 
-/// Counts the habits under the present rules, if facts are stated or the report shows the assumed ones.
+/// Counts the habits under the present rules, if facts are stated or the report shows the assumed
+/// habits.
 pub(crate) fn count_habits(
     request: &SweepRequest,
     finished: &SweepResults,
@@ -48,7 +50,8 @@ pub(crate) fn count_habits(
     habits_text::count_for_sweep(request.plan, NonZeroUsize::new(request.how.threads))
 }
 
-/// Names the facts that differ, and the axes that changed no result: above the report, or beside JSON as a warning.
+/// Names the facts that the simulation contradicts, and the axes that changed no result: above the
+/// report or, with `json`, on standard error.
 pub(crate) fn report_doubts(
     request: &SweepRequest,
     finished: &SweepResults,

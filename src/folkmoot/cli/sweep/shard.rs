@@ -3,14 +3,15 @@
 use crate::cli::terminal::environment_variable;
 use crate::plan::Shard;
 
-/// Where engines say which job this is: Slurm, Kubernetes, AWS Batch, HyperQueue.
+/// The environment variables in which schedulers give a job's index: Slurm, Kubernetes, AWS Batch
+/// and HyperQueue.
 const JOB_INDEX_VARIABLES: [&str; 4] =
     ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_INDEX", "AWS_BATCH_JOB_ARRAY_INDEX", "HQ_TASK_ID"];
 
-/// Reads a part.
+/// Parses the value of `--shard`: `I/N`, or `env/N` to take the index from the scheduler.
 ///
 /// # Errors
-/// In words, when it is none, or no engine says which.
+/// When the text is no valid shard, or no scheduler's variable is set for `env/N`.
 pub(crate) fn parse(text: &str) -> Result<Shard, String> {
     let Some(of) = text.strip_prefix("env/") else { return Shard::parse(text) };
     let number =

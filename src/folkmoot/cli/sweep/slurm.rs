@@ -2,7 +2,8 @@
 //! shards.
 //!
 //! ```text
-//!   sbatch NAME.sbatch        N tasks, each `sweep --shard env/N`; a task that is lost is queued again and goes on
+//!   sbatch NAME.sbatch        N tasks, each `sweep --shard env/N`; a lost task is queued again
+//!                             and goes on
 //!   sbatch NAME-merge.sbatch  `merge`, once all of them have ended well
 //! ```
 
@@ -16,7 +17,7 @@ use std::path::{Path, PathBuf};
 /// Time limit of each job unless `--slurm-time` gives one.
 const DEFAULT_TIME_LIMIT: &str = "04:00:00";
 
-/// What both scripts are made from.
+/// The inputs from which the scripts of the array job and the merge job are rendered.
 struct JobScripts<'a> {
     args: &'a Args,
     forwarded_options: Forwarded,
@@ -37,16 +38,19 @@ pub(crate) fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(
         .try_get_matches_from(crate::cli::embedding::arguments())
         .expect("the same line was parsed before");
     let jobs = JobScripts::new(args, &given, name, out, parts)?;
+
     let files = [format!("{name}.sbatch"), format!("{name}-merge.sbatch")].map(PathBuf::from);
     let force = args.running.folder_options.force;
     let hint = "submit it as it is, or delete it; `--force` replaces it, and makes the jobs replace their results too";
     let claim = NewFiles::claim(Path::new(""), &files, force, hint)?;
     claim.write(&[jobs.array_script().as_bytes(), jobs.merge_script().as_bytes()])?;
+
     let [array, merge] = files.map(|path| shell_quoted_path(&path));
     // `--parsable` prints `ID;CLUSTER` on a site with several clusters.
     messages::print(&format!(
         "job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"
     ))?;
+
     messages::say(&format!("written: {array} and {merge}; the line above submits both"));
     messages::say(&format!(
         "each job has a time limit of {} (`--slurm-time` sets it)",
@@ -212,6 +216,7 @@ mod tests {
         let merge = merge::Args::augment_args(Command::new("merge"));
         let plain = scripts(&[]).unwrap();
         let mut rejected = Vec::new();
+
         for arg in sweep.get_arguments() {
             let Some(long) = arg.get_long().filter(|long| *long != "slurm") else { continue };
             let choice = arg.get_possible_values().pop().map(|value| value.get_name().to_owned());
@@ -226,6 +231,7 @@ mod tests {
                 "slurm-time" => "--time=7".to_owned(),
                 _ => option.join(" "),
             };
+
             match scripts(&option) {
                 Err(error) if error.kind() == ErrorKind::ArgumentConflict => rejected.push(long),
                 Err(error) => panic!("{error}"),
@@ -245,6 +251,7 @@ mod tests {
                 }
             }
         }
+
         assert_eq!(rejected, ["resume", "shard", "dry-run", "json"]);
     }
 

@@ -38,8 +38,8 @@ pub(super) struct SweepScreen<'a> {
 }
 
 impl SweepScreen<'_> {
-    /// Renders the requested analyses, or else a finding per metric; then the table unless an analysis has its own,
-    /// and the design.
+    /// Renders the requested analyses, or else a finding per metric; then the table of settings,
+    /// unless an analysis has its own; and then the design.
     pub(super) fn render(&self, again: &str) -> String {
         let SweepScreen { plan, survey, answers, habits, .. } = self;
         let mut text = if answers.is_empty() { self.render_findings() } else { answers.join("\n") };
@@ -48,7 +48,7 @@ impl SweepScreen<'_> {
             text.insert_str(0, &render_refusals(survey));
         }
 
-        // The differences from a baseline come with both.
+        // The analysis of a baseline has its own conditions and table.
         if answers.is_empty() || plan.asked.baseline.is_empty() {
             text += &render_conditions(survey);
             if answers.is_empty() || !plan.asked.depends {
@@ -97,8 +97,8 @@ impl SweepScreen<'_> {
     }
 }
 
-/// Runs of a setting: those with a value in a column, and those with one in any, which are all that
-/// did not fail.
+/// Counts a setting's runs that have a value in `column`, and those that have a value in any
+/// column, which are all that did not fail.
 fn run_counts(swept: &SweepSummary, setting: usize, column: usize) -> [usize; 2] {
     let n = |answer: &Statistics| answer.summary.map_or(0, |summary| summary.n);
     let of = |count: &dyn Fn(&Vec<Statistics>) -> usize| {

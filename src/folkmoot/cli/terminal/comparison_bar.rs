@@ -1,5 +1,5 @@
-//! The progress of `compare` and `brief`. Their first runs are a small part of the work, so whoever
-//! waits for the rest sees the figures of those. They come without a verdict or advice.
+//! The progress bar of `compare` and `brief`. Their first runs are a small part of the work, so the
+//! figures of those runs are shown during the wait, without a verdict or advice.
 
 use super::{messages, progress};
 use crate::experiment::robustness::SampleSize;
@@ -8,7 +8,8 @@ use folkmoot_study::experiment::authority::Authority;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::IsTerminal;
 
-/// Before a shorter wait, the first figures would only be clutter.
+/// The remaining time above which first figures are shown. Before a shorter wait they would only be
+/// clutter.
 const MIN_WAIT_SECONDS: f64 = 5.0;
 
 /// One bar for a whole comparison, which is cleared when it is dropped.
@@ -36,7 +37,7 @@ impl ComparisonBar {
         self.bar.inc(n_runs);
     }
 
-    /// Counts one of so many steps, for work that does not report its runs.
+    /// Advances the bar by one of `n_steps` steps, for work that does not report its runs.
     pub(crate) fn advance_among(&self, n_steps: usize) {
         if self.bar.position() == 0 {
             self.bar.set_message("steps");
@@ -45,8 +46,8 @@ impl ComparisonBar {
         self.bar.inc(1);
     }
 
-    /// Prints the waits of the changed rows in the honest runs, if somebody is watching and the rest
-    /// will take long. So many blocks have been run as stated.
+    /// Prints the waits of the changed rows in the honest runs, if standard error is a terminal and
+    /// the rest will take long. `n_blocks` blocks of runs are complete.
     pub(crate) fn show_first_figures(&self, n_blocks: u64, authority: &dyn Fn() -> Authority) {
         let n_done = n_blocks * self.n_replicates;
         let seconds_a_run = self.bar.elapsed().as_secs_f64() / n_done as f64;

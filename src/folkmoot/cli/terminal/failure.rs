@@ -13,14 +13,14 @@ use std::io::{self, ErrorKind, IsTerminal};
 pub struct Failure {
     /// The exit code.
     pub(super) exit_code: u8,
-    /// Text for people, harmless for a terminal and without colour unless it shows that.
+    /// The message for people. It is safe to print, and coloured only if the terminal allows that.
     pub(super) text: String,
     /// The error object, or null for an interruption.
     pub(super) json: Value,
 }
 
 impl Failure {
-    /// The request makes no sense as it stands.
+    /// Creates the failure for invalid arguments or input, with exit code 2.
     pub fn wrong(place: &str, found: &str, expected: &str, hint: &str) -> Failure {
         // Line by line, so that a long value is shortened and the hint after it is not.
         let lines = [
@@ -36,7 +36,7 @@ impl Failure {
         }
     }
 
-    /// The command line has an option or command that does not exist; `what` is the noun for it.
+    /// Creates the failure for an option or command that does not exist. `what` is the noun for it.
     pub fn unknown(what: &str, name: &str, hint: &str) -> Failure {
         let place = "the command line";
         let lines = [
@@ -52,23 +52,26 @@ impl Failure {
         }
     }
 
-    /// The machine did not do what it should.
+    /// Creates the failure for a fault of the system, such as an I/O error, with exit code 1.
     pub fn machine(place: &str, what: &str, hint: &str) -> Failure {
         let text = message(&format!("error: {what}\n  --> {place}\nhint: {hint}"));
         Failure { exit_code: 1, text, json: error_json(place, what, "it to work", hint) }
     }
 
-    /// Somebody stopped it: people read what is kept, programs the exit code.
+    /// Creates the failure for an interruption, with exit code 130 and no JSON object. `text` says
+    /// what was kept.
     pub fn interrupted(text: &str) -> Failure {
         Failure { exit_code: 130, text: visible_lines(text).into_owned(), json: Value::Null }
     }
 
-    /// Whether the request made no sense, rather than the machine failed.
+    /// Returns whether the cause is invalid arguments or input, rather than the system or an
+    /// interruption.
     pub fn is_wrong_request(&self) -> bool {
         self.exit_code == BAD_REQUEST_EXIT_CODE
     }
 
-    /// The same for people, where what else was asked for was done.
+    /// Returns the message with `warning:` in place of `error:`, for a failure that does not stop
+    /// the command.
     pub fn as_warning(&self) -> String {
         self.text.replacen("error:", "warning:", 1)
     }
@@ -93,13 +96,15 @@ impl From<Error> for Failure {
                         size.hint,
                     );
                 }
+
                 let hint = io_hint(doing, source.kind());
                 let failure = Failure::machine(
                     &path.display().to_string(),
                     &format!("could not {doing}: {source}"),
                     hint,
                 );
-                // A file that should be there and is not is a matter of what was asked.
+
+                // A missing input file counts as a fault of the request.
                 let missing = doing.starts_with("read") && source.kind() == ErrorKind::NotFound;
                 Failure {
                     exit_code: if missing { BAD_REQUEST_EXIT_CODE } else { failure.exit_code },
@@ -145,7 +150,7 @@ impl From<Problems> for Failure {
     }
 }
 
-/// Whether messages may be coloured: on a terminal, unless the user opts out
+/// Returns whether messages may be coloured: on a terminal, unless the user opts out
 /// (<https://no-color.org>).
 pub(crate) fn colour() -> bool {
     io::stderr().is_terminal() && super::environment_variable("NO_COLOR").is_none()

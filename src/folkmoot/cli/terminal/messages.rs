@@ -9,7 +9,7 @@ use std::process::ExitCode;
 
 pub(crate) use super::failure::colour;
 
-/// Data, to standard output; gives the exit code of a verb that has no more to do.
+/// Writes data to standard output, and returns the exit code for success.
 ///
 /// # Errors
 /// When it cannot be written, unless the reader has seen enough and closed the pipe.
@@ -25,13 +25,14 @@ pub(crate) fn print(text: &str) -> Result<ExitCode, Failure> {
     }
 }
 
-/// Words, to standard error. Nobody can be told when they cannot be written.
+/// Writes a message to standard error, with control characters escaped. A failure to write is
+/// ignored, since it could not be reported.
 pub(crate) fn say(text: &str) {
     say_rendered(&visible_lines(text));
 }
 
-/// The same of words that are harmless already and may have colours, as those of
-/// [`Problem::render`](crate::scenario::Problem::render).
+/// Writes a message to standard error without escaping it. The text must be safe already and may
+/// have colours, like that of [`Problem::render`](crate::scenario::Problem::render).
 pub(crate) fn say_rendered(text: &str) {
     if embedding::has_parent() {
         return say_json(&json!({ "message": text }));

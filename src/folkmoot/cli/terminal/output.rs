@@ -1,7 +1,10 @@
 //! The output of a command: text or one line of JSON, and the accompanying tables and plots.
 //!
 //! ```text
-//!   Output::new(args.json, || words, || object).file("table.csv", bytes).picture("stem", picture).deliver(folder, folder)
+//!   Output::new(args.json, || words, || object)
+//!       .file("table.csv", bytes)
+//!       .picture("stem", picture)
+//!       .deliver(folder, folder)
 //! ```
 
 use crate::cli::{Failure, NewFiles, messages, plot_option, result_folders};
@@ -11,7 +14,7 @@ use serde::Serialize;
 use std::path::Path;
 use std::process::ExitCode;
 
-/// An answer that is not yet printed, drawn or written.
+/// A command's text, files and plots, collected before they are printed, written and drawn.
 #[must_use]
 pub(crate) struct Output<'a> {
     /// What goes to standard output.
@@ -23,7 +26,7 @@ pub(crate) struct Output<'a> {
 }
 
 impl<'a> Output<'a> {
-    /// Words for people or, with `json`, an object for programs.
+    /// Creates an output whose text is `words()` or, with `json`, `object()` as one line of JSON.
     pub(crate) fn new<J: Serialize>(
         json: bool,
         words: impl FnOnce() -> String,
@@ -37,25 +40,26 @@ impl<'a> Output<'a> {
         })
     }
 
-    /// Of a verb that only people ask.
+    /// Creates an output with this text, and no files or plots.
     pub(crate) fn from_text(text: String) -> Self {
         Output { text, files: Vec::new(), plots: Vec::new(), earlier: &[], claim: None }
     }
 
-    /// The same with a table or a page.
+    /// Adds a file to write, such as a table or a page. Empty `bytes` remove an earlier file of
+    /// that name.
     pub(crate) fn file(mut self, name: &str, bytes: Vec<u8>) -> Self {
         self.files.push((name.to_owned(), bytes));
         self
     }
 
-    /// The same with `plots/STEM.svg` and `.png`, as far as `--plots` asks for them.
+    /// Adds a plot, to be written as `plots/STEM.svg` and `.png` as far as `--plots` asks for them.
     pub(crate) fn picture(mut self, stem: &str, picture: Picture<'a>) -> Self {
         self.plots.extend(cfg!(feature = "plots").then(|| (format!("plots/{stem}"), picture)));
         self
     }
 
-    /// Takes away the files of an earlier answer whose names begin in one of these ways, unless
-    /// this one has them too.
+    /// Makes saving remove the files of an earlier output whose names begin with one of these
+    /// prefixes, unless this output has them too.
     pub(crate) fn superseding(self, earlier: &'static [&'static str]) -> Self {
         Output { earlier, ..self }
     }
@@ -65,7 +69,7 @@ impl<'a> Output<'a> {
         Output { claim: Some(claim), ..self }
     }
 
-    /// Draws the pictures, and gives all files by their names in a folder.
+    /// Draws the plots, and returns all files with their names relative to the result folder.
     pub(crate) fn draw(&mut self) -> &[(String, Vec<u8>)] {
         let files = |(stem, picture): (String, Picture)| match plot_option::chosen_plots() {
             // An empty file removes the one from an earlier run.
@@ -86,7 +90,7 @@ impl<'a> Output<'a> {
         messages::print(&self.text)
     }
 
-    /// Replaces the files in a folder of their own, and prints nothing.
+    /// Writes the files and plots into `folder`, replacing earlier ones, without printing the text.
     ///
     /// # Errors
     /// When the disk refuses; the old files are then still there.
@@ -101,8 +105,8 @@ impl<'a> Output<'a> {
         Ok(())
     }
 
-    /// Prints the text, replaces the files in a folder of their own, and points to `entry`, where
-    /// to look first.
+    /// Prints the text, writes the files and plots into `folder`, and tells the user to look at
+    /// `entry`.
     ///
     /// # Errors
     /// When nothing can be printed or the disk refuses; the old files are then still there.

@@ -11,14 +11,14 @@ use std::path::Path;
 use std::sync::Once;
 use std::time::Duration;
 
-/// Failed runs that are listed one by one.
+/// The most failed runs that are listed one by one.
 const MAX_LISTED_FAILURES: usize = 3;
 
 /// How long work must last to count as slow. The number of runs would not tell, because a run of a
 /// large organisation takes as long as thousands of a small one.
 const LONG_WAIT: Duration = Duration::from_secs(2);
 
-/// What a person sees while runs go by.
+/// A progress bar for runs, which also collects the failed runs to report at the end.
 pub(crate) struct Bar {
     bar: ProgressBar,
     n_failed_runs: u64,
@@ -28,7 +28,7 @@ pub(crate) struct Bar {
 }
 
 impl Bar {
-    /// A bar for this many runs.
+    /// Creates a bar for a total of `runs` runs.
     pub(crate) fn new(runs: u64) -> Bar {
         let bar = new_bar(
             runs,
@@ -38,7 +38,7 @@ impl Bar {
         Bar { bar, n_failed_runs: 0, listed_failures: Vec::new(), n_unlisted_oversized: 0 }
     }
 
-    /// Takes in what happened.
+    /// Advances the bar by a progress event, and records a failed run.
     pub(crate) fn update(&mut self, progress: Progress) {
         match progress {
             Progress::There(counts) => {
@@ -54,6 +54,7 @@ impl Bar {
                 if run.status != Status::Ok {
                     self.n_failed_runs += 1;
                     self.bar.set_message(self.n_failed_runs.to_string());
+
                     let is_listed = |listed: &(usize, u64, Status, String)| {
                         (listed.0, listed.2) == (run.point, Status::TooLarge)
                     };
@@ -72,13 +73,13 @@ impl Bar {
         }
     }
 
-    /// Clears the bar and tells of failed runs: what happened, and the line that makes it happen
-    /// again, by id of the point (given its number) and folder.
+    /// Clears the bar, and reports the failed runs with the commands that reproduce them.
+    /// `point_id` gives the id of a design point from its index.
     pub(crate) fn end(self, point_id: impl Fn(usize) -> String, folder: &Path) {
         self.bar.finish_and_clear();
         for (point, replicate, status, note) in &self.listed_failures {
             if *status == Status::TooLarge {
-                // Again, it would be as large.
+                // No command is offered: a replay would be just as large.
                 messages::say(&format!("warning: a design point was skipped: {note}"));
                 continue;
             }
@@ -99,7 +100,7 @@ impl Bar {
     }
 }
 
-/// A bar that only counts: replicates, `done` of which are done.
+/// Creates a plain progress bar for `all` replicates, of which `done` are finished.
 pub(crate) fn replicate_bar(all: u64, done: u64) -> ProgressBar {
     let bar = new_bar(all, PROGRESS_BAR_TEMPLATE, "runs");
     bar.set_position(done);
@@ -107,7 +108,7 @@ pub(crate) fn replicate_bar(all: u64, done: u64) -> ProgressBar {
     bar
 }
 
-/// A bar for runs whose number is not known exactly.
+/// Creates a progress bar for a number of runs that is only an estimate.
 pub(crate) fn approximate_bar(runs: u64) -> ProgressBar {
     new_bar(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
 }
@@ -115,8 +116,8 @@ pub(crate) fn approximate_bar(runs: u64) -> ProgressBar {
 const PROGRESS_BAR_TEMPLATE: &str =
     "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
 
-/// Shows a bar during work that simulates variants of a scenario, and reports their total after
-/// each.
+/// Calls `work` with a progress bar over variants of a scenario. After each variant, `work` calls
+/// its argument with the total number of variants.
 pub(crate) fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
     let mut bar: Option<ProgressBar> = None;
     let done = work(&mut |all| {
@@ -126,7 +127,7 @@ pub(crate) fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T)
     done
 }
 
-/// A bar, if there is a terminal to draw it on.
+/// Creates a progress bar, which is hidden unless standard error is a terminal.
 fn new_bar(steps: u64, template: &str, message: &'static str) -> ProgressBar {
     let terminal = std::io::stderr().is_terminal();
     let target = if terminal { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };

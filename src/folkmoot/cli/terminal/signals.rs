@@ -8,7 +8,7 @@ use std::ffi::c_int;
 use std::sync::Once;
 use std::sync::atomic::AtomicBool;
 
-/// Set by the first signal.
+/// The flag that asks running work to stop. The first signal sets it.
 pub(crate) static STOP: AtomicBool = AtomicBool::new(false);
 
 /// Installs the handlers, once.

@@ -42,8 +42,8 @@ pub(crate) fn report_to_parent() {
     });
 }
 
-/// Reports answers that a page can show as cards, in place of any earlier ones on this topic, if the
-/// command is supervised.
+/// Reports answers that a page can show as cards, in place of any earlier ones on this topic, if
+/// the command is supervised.
 pub(crate) fn report_cards(topic: &str, list: serde_json::Value) {
     if IS_SUPERVISED.load(Ordering::Relaxed) {
         messages::say_json(&serde_json::json!({ "cards": topic, "list": list }));

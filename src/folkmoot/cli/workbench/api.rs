@@ -1,4 +1,5 @@
-//! The server as a host of the workbench: its threads, and the requests that need the opened folder.
+//! The server as a host of the workbench: its threads, and the requests that need the opened
+//! folder.
 
 use super::board::Board;
 use super::folder;
@@ -111,7 +112,8 @@ pub(crate) struct Workbench {
 }
 
 impl Workbench {
-    /// `program` is started for jobs.
+    /// Creates the workbench and starts its worker threads. `program` is the executable that runs
+    /// jobs.
     pub(crate) fn new(program: PathBuf, threads: usize) -> Workbench {
         let board = Board::default();
         board.publish("editor", &Value::Null);
@@ -119,6 +121,7 @@ impl Workbench {
         let shared = runner.clone();
         let results = board.clone();
         let warnings = board.clone();
+
         let checks = Worker::spawn(move |Pair { revision, path, sides: [_, draft] }, stop| {
             std::thread::sleep(CHECK_DELAY);
             if stop.load(Ordering::Relaxed) {
@@ -128,9 +131,11 @@ impl Workbench {
                 warnings.publish("warnings", &json!({ "revision": revision, "problems": editor::problems(&found, &draft.text) }));
             }
         });
+
         let trials = Worker::spawn(move |task, stop| {
             shared.run(&task, stop, &|topic, data| results.publish(topic, &data));
         });
+
         let jobs = Jobs::new(board.clone(), program, threads);
         Workbench {
             app: App::new(Server { board, trials, checks, runner }),
@@ -155,6 +160,7 @@ impl Workbench {
     /// Answers `POST /api/ACTION`.
     pub(crate) fn post(&self, action: &str, body: &[u8]) -> Result<Reply, Rejection> {
         let fitted = |(path, notice): start::record::Started| Ok(self.open_file(&path, &notice)?);
+
         let answer = match action.split('/').collect::<Vec<&str>>()[..] {
             ["open"] => match parse(body) {
                 Ok(Local::File(name)) => Ok(self.open_file(folder::scenario_path(&name)?, "")?),

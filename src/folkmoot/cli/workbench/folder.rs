@@ -14,10 +14,11 @@ use folkmoot_workbench::take_home::is_page;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The limit of a scenario that a user has written.
+/// The largest size of a scenario file that a user has written.
 const MAX_SCENARIO_BYTES: usize = 2_000_000;
 
-/// Changes to the folder, or to that of the file, and returns the name of the file.
+/// Makes `path`, or the folder of a file at `path`, the working directory. Returns the file's name,
+/// if `path` is a file.
 ///
 /// # Errors
 /// When there is no such file or folder.
@@ -83,12 +84,14 @@ pub(crate) fn scenarios() -> Vec<PathBuf> {
 /// Writes a new scenario as `STEM.toml`, or with a number if that name is taken. A file that has
 /// this text already is reused.
 pub(crate) fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
-    // Only a file that is listed as Folkmoot's own may be that large, and a space would split its entry.
+    // Only a file that is listed as Folkmoot's own may be that large, and a space would split its
+    // entry.
     let is_large = text.len() > MAX_SCENARIO_BYTES;
     let stem = if is_large { stem.replace(' ', "-") } else { stem.to_owned() };
     let names = (1..).map(|n| {
         PathBuf::from(if n == 1 { format!("{stem}.toml") } else { format!("{stem}-{n}.toml") })
     });
+
     let is_free = |path: &Path| fs::symlink_metadata(path).is_err();
     let has_text = |path: &Path| {
         contains(path)
@@ -97,10 +100,12 @@ pub(crate) fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
     };
     let choose =
         || names.clone().find(|path| is_free(path) || has_text(path)).expect("numbers do not end");
+
     // A file that is reused needs no lock, which a read-only folder would refuse.
     if let Some(path) = Some(choose()).filter(|path| !is_free(path)) {
         return Ok(path);
     }
+
     let mut writer = Writer::lock(Path::new(""))?;
     let path = choose();
     if is_free(&path) {

@@ -1,5 +1,6 @@
-//! The stress test, the brief and the searches for tactics and for better rules, as child processes that work on a
-//! snapshot of the rules, one at a time.
+//! Runs the workbench's long jobs: the stress test, the brief and the searches for tactics and for
+//! better rules. Jobs run one at a time, each as a child process that works on a snapshot of the
+//! rules.
 //!
 //! A child stops when its standard input closes (`--supervised`). That cancels it, and also ends it
 //! if the server is killed.
@@ -52,8 +53,10 @@ impl Jobs {
         if job.is_running.load(Ordering::SeqCst) {
             return Err(Rejection::invalid("Another job is running. Wait for it, or cancel it."));
         }
+
         // The end of the last job is published before the start of this one.
         drop(job.follower.take().map(JoinHandle::join));
+
         let out = job_folder(kind, pair)?;
         let (verb, mut words) = match kind {
             JobKind::Stress | JobKind::Tactics => ("stress", stress_arguments(kind, pair, &out)?),
@@ -61,6 +64,7 @@ impl Jobs {
             JobKind::Suggest => ("sensitivity", suggest_arguments(pair, &out)?),
         };
         words.extend(["--out".to_owned(), out.display().to_string()]);
+
         let mut command = Command::new(&self.program);
         command.arg(verb).args(&words).args([
             "--supervised",
@@ -68,14 +72,18 @@ impl Jobs {
             &self.threads.to_string(),
         ]);
         if matches!(kind, JobKind::Stress | JobKind::Tactics) {
-            // Only the search can tell whether a checkpoint is its own, and the page has no `--force`.
+            // Only the search can tell whether a checkpoint is its own, and the page has no
+            // `--force`.
             command.arg("--or-restart");
         }
+
         let started =
             command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
         let mut child = started.map_err(Error::io("start", &self.program))?;
+
         let status = first_status(kind, job.id + 1, pair, &Line::new(verb).words(&words).0);
         self.board.publish(kind.name(), &status);
+
         let stdin = child.stdin.take();
         let board = self.board.clone();
         job.is_running.store(true, Ordering::SeqCst);
@@ -85,6 +93,7 @@ impl Jobs {
             is_running.store(false, Ordering::SeqCst);
             board.publish(kind.name(), &last_status);
         });
+
         job.id += 1;
         job.stdin = stdin;
         job.follower = Some(follower);
@@ -126,6 +135,7 @@ fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String
         && std::fs::read(&file).is_ok_and(|old| old == text.as_bytes());
     let can_resume = is_same && out.join(crate::cli::stress::CHECKPOINT_FILE).exists();
     write_snapshots(out, vec![(name.to_owned(), text)])?;
+
     let goal = match goal(&draft.scenario) {
         _ if kind == JobKind::Tactics => "tactics",
         Goal::Money => "money",
@@ -146,13 +156,15 @@ fn suggest_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> 
     Ok([files, ["--rules", "--front"].map(str::to_owned).to_vec()].concat())
 }
 
-/// Writes texts beside a result folder, and returns their paths. They are listed as Folkmoot's own, since a table
-/// that is written out can exceed the limit for files that people write.
+/// Writes scenario snapshots beside the result folder `out`, and returns their paths. They are
+/// listed as written by Folkmoot, since a snapshot with its tables inlined can exceed the size
+/// limit for hand-written files.
 fn write_snapshots(out: &Path, texts: Vec<(String, String)>) -> Result<Vec<String>, Rejection> {
     let folder = out.parent().unwrap_or(out);
     let files: Vec<_> =
         texts.iter().map(|(name, text)| (name.as_str(), text.clone().into_bytes())).collect();
     let mut writer = Writer::create(folder)?;
+
     // The snapshots of the other jobs stay listed.
     let earlier = Limit::SMALL.read_text(&folder.join(WRITTEN)).unwrap_or_default();
     let others = earlier
@@ -163,6 +175,7 @@ fn write_snapshots(out: &Path, texts: Vec<(String, String)>) -> Result<Vec<Strin
         (others.collect::<String>() + &written_list(&files)).as_bytes(),
         Existing::Remove,
     )?;
+
     for (name, bytes) in &files {
         writer.put(name, bytes, Existing::Remove)?;
     }
@@ -173,6 +186,7 @@ fn write_snapshots(out: &Path, texts: Vec<(String, String)>) -> Result<Vec<Strin
 /// Publishes the progress and output of a child until it ends, and returns its last status.
 fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &Path) -> Value {
     let status = Mutex::new(status);
+
     let update = |change: &dyn Fn(&mut Value)| {
         let mut status = lock(&status);
         change(&mut status);
@@ -183,6 +197,7 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
             status[key] = format!("{}{line}\n", status[key].as_str().unwrap_or_default()).into()
         });
     };
+
     let stdout = child.stdout.take();
     let stderr = child.stderr.take();
     std::thread::scope(|scope| {
@@ -202,6 +217,7 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
             }
         }
     });
+
     let state = match child.wait().ok().and_then(|status| status.code()) {
         Some(0) => "done",
         Some(130) => "cancelled",

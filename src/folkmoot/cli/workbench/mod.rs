@@ -1,13 +1,15 @@
 //! The workbench: a local web page on which people edit a scenario and watch the results change.
 //!
 //! ```text
-//!   page --POST--> http --> api --> session (texts, undo, save) --> editor (map, what-ifs, ...) -+
-//!                             \--> results (trials, on a thread) ---------------------------------+--> board --stream--> page
-//!                              \-> jobs (child processes) ----------------------------------------+
+//!   page --POST--> http --> api
+//!     api --> session (texts, undo, save) --> editor (map, what-ifs) --+
+//!     api --> results (trials, on a thread) ---------------------------+--> board --stream--> page
+//!     api --> jobs (child processes) ----------------------------------+
 //! ```
 //!
-//! The requests, `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and compute every
-//! number and sentence. This module gives them a server and threads; `web/` only lays out.
+//! The requests, `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and
+//! compute every number and sentence. This module gives them a server and threads; `web/` only lays
+//! out.
 
 mod api;
 mod board;
@@ -52,12 +54,14 @@ pub(crate) fn run(
             "choose another, or omit --port to use any",
         )
     })?;
+
     install_handlers();
     let workbench = Arc::new(Workbench::new(program, threads));
     if let Some(file) = file {
         let answer = workbench.open_file(&file, "")?;
         answer["notice"].as_str().filter(|it| !it.is_empty()).into_iter().for_each(messages::say);
     }
+
     let link =
         http::start(listener, workbench.clone()).map_err(Error::io("start the server in", path))?;
     messages::print(&format!("{link}\n"))?;
@@ -67,6 +71,7 @@ pub(crate) fn run(
     messages::say(
         "The workbench is running. If no browser shows it, open the link above. Press Ctrl-C to stop.",
     );
+
     while !STOP.load(Ordering::Relaxed) {
         std::thread::sleep(POLL_INTERVAL);
         workbench.app.check_file();

@@ -41,7 +41,7 @@ impl Condition {
     /// with its unit if that is known.
     ///
     /// # Errors
-    /// What cannot be understood, with its place in the text.
+    /// When the text is not a valid comparison. The error points to the faulty part.
     pub(crate) fn parse(
         text: &str,
         place: &str,
@@ -53,6 +53,7 @@ impl Condition {
             let hint = "write one metric, an operator and a number, as in `drained_share > 10%`";
             return Err(invalid(place, &found, &expected, hint).into());
         }
+
         let wrong = |span: Range<usize>, message: &str, hint: &str| {
             let problem = Problem {
                 text: text.to_owned(),
@@ -61,6 +62,7 @@ impl Condition {
             };
             OriginError::from(Problems::from(problem.hint(hint)))
         };
+
         let Some((at, (sign, relation))) = find_operator(text) else {
             let message = "expected a comparison such as `drained_share > 10%`, found none";
             return Err(wrong(
@@ -71,6 +73,7 @@ impl Condition {
         };
         let id = text[..at].trim();
         let word = text[at + sign.len()..].trim();
+
         let Some(metric) = metrics.iter().position(|(known, _)| *known == id) else {
             let known: Vec<&str> = metrics.iter().map(|(id, _)| *id).collect();
             let fallback = "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them";
@@ -81,6 +84,7 @@ impl Condition {
                 &suggest_similar(id, &known, fallback),
             ));
         };
+
         let unit = metrics[metric].1;
         let wrong_value = |message: String, hint: &str| {
             wrong(word_span(text, word, at + sign.len()), &message, hint)
@@ -93,22 +97,24 @@ impl Condition {
                 &hint,
             ));
         }
+
         let Some(threshold) = parse_value(word, unit) else {
             let found = if word.is_empty() { "none".to_owned() } else { format!("`{word}`") };
             let (expected, hint) = describe_accepted_values(unit);
             return Err(wrong_value(format!("expected {expected}, found {found}"), hint));
         };
+
         let shown = text.split_whitespace().collect::<Vec<&str>>().join(" ");
         Ok(Condition { metric, relation, threshold, shown })
     }
 
-    /// Whether a value is a case.
+    /// Returns whether a run with this value of the metric meets the condition.
     pub(crate) fn holds(&self, value: f64) -> bool {
         (self.relation)(value, self.threshold)
     }
 }
 
-/// The first sign of the text and its place.
+/// Finds the first comparison operator in `text`, and returns it with its byte offset.
 fn find_operator(text: &str) -> Option<(usize, (&'static str, Relation))> {
     let first = |(sign, relation)| text.find(sign).map(|at| (at, (sign, relation)));
     OPERATORS
@@ -117,7 +123,7 @@ fn find_operator(text: &str) -> Option<(usize, (&'static str, Relation))> {
         .reduce(|best, next| if next.0 < best.0 { next } else { best })
 }
 
-/// A word as a number in the metric's unit.
+/// Parses a quantity such as `10%` or `2 days` into a number in the metric's unit.
 fn parse_value(word: &str, unit: Option<Unit>) -> Option<f64> {
     if unit == Some(Unit::YesNo) && ["yes", "no"].contains(&word) {
         return Some(if word == "yes" { 1.0 } else { 0.0 });

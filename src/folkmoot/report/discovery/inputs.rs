@@ -5,18 +5,18 @@ use crate::discovery::{Cases, Input, InputValues, Limit};
 use crate::tables::{Axis, Levels, Tables, scale};
 use folkmoot_base::format;
 
-/// Distinct values up to which limits go by the values themselves.
+/// An axis with at most this many distinct values is treated as discrete.
 const MAX_DISCRETE_LEVELS: usize = 12;
-/// Range of whole numbers up to which they do too.
+/// An axis of whole numbers that span at most this range is treated as discrete.
 const MAX_INTEGER_RANGE: f64 = 60.0;
 
 /// The cases to search, and the axes that their inputs come from.
 pub(crate) struct SearchSpace {
-    /// The points.
+    /// The inputs of each design point, with its numbers of runs and cases.
     pub cases: Cases,
-    /// Number of the axis of each input.
+    /// The index of the axis of each input.
     pub axes: Vec<usize>,
-    /// Runs without a value.
+    /// The number of runs without a value of the metric.
     pub absent: usize,
 }
 
@@ -36,6 +36,7 @@ pub(crate) fn search_space(
             hits[point] += u64::from(condition.holds(*value));
         }
     }
+
     let points: Vec<usize> = (0..n).filter(|&point| runs[point] > 0).collect();
     let input = |&axis: &usize| {
         let axis = &tables.axes[axis];
@@ -54,6 +55,7 @@ pub(crate) fn search_space(
             shown: if is_discrete(axis) { 0.0 } else { scale(axis).0 },
         }
     };
+
     let cases = Cases {
         inputs: axes.iter().map(input).collect(),
         runs: points.iter().map(|&point| runs[point]).collect(),
@@ -68,7 +70,8 @@ pub(crate) fn search_space(
     }
 }
 
-/// Whether limits of an axis name its values: few of them, or whole numbers in a short range.
+/// Returns whether an axis is discrete: it has words, few values, or whole numbers in a short
+/// range. Limits on a discrete axis are described by values that were actually run.
 fn is_discrete(axis: &Axis) -> bool {
     let (factor, _) = scale(axis);
     let whole = |number: &f64| (factor * number - (factor * number).round()).abs() < 1e-9;
@@ -114,7 +117,7 @@ pub(crate) fn short_name(axis: &Axis) -> &str {
     &axis.short
 }
 
-/// A limit in words: `window at most 72 hours`.
+/// Describes a limit on an axis, such as `window at most 72 hours`.
 pub(crate) fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
     let name = name(axis);
     let (low, high) = match limit {
@@ -124,6 +127,7 @@ pub(crate) fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
         }
         Limit::Between { low, high } => (*low, *high),
     };
+
     if is_discrete(axis) {
         let cells = admitted_values(axis, limit);
         let first = cells.first().copied().unwrap_or("none");
@@ -135,6 +139,7 @@ pub(crate) fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
             _ => format!("{name} from {first} to {last}"),
         };
     }
+
     match [low, high].map(|end| end.map(|end| format_axis_value(axis, end))) {
         [Some(low), None] => format!("{name} above {low}"),
         [None, Some(high)] => format!("{name} below {high}"),

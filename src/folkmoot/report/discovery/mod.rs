@@ -51,9 +51,11 @@ impl<'a> DiscoveryReport<'a> {
             tables.metrics.iter().map(|metric| (metric.id.as_str(), metric.unit)).collect();
         let condition = Condition::parse(condition, "--where", &metrics)?;
         let axes = varying_axes(tables, folder, axes)?;
+
         let values = tables.values(&[condition.metric])?.remove(0);
         ensure_some_cases(tables, &condition, &values)?;
         check_peeling_share(search.patience.alpha)?;
+
         let search_space = inputs::search_space(tables, &axes, &condition, &values);
         let found = discover(&search_space.cases, search);
         let tree = tree(
@@ -65,6 +67,7 @@ impl<'a> DiscoveryReport<'a> {
                 seed: search.seed,
             },
         );
+
         let n_held_out = found.searched.iter().filter(|search_space| !**search_space).count();
         Ok(DiscoveryReport {
             tables,
@@ -104,10 +107,12 @@ impl<'a> DiscoveryReport<'a> {
                 "coverage": held.coverage(),
             })
         });
+
         let limits = found.restrictions.iter().map(|limit| {
             let test = json!({ "p": limit.p, "density_without": limit.density_without });
             merge(self.limit_json(limit.input, &found.bounds.0[limit.input]), test)
         });
+
         json!({
             "words": self.describe_box(&found.bounds, short_name),
             "coverage": found.step.coverage,
@@ -182,7 +187,8 @@ fn varying_axes(tables: &Tables, folder: &Path, named: &[String]) -> Result<Vec<
     Ok(varying)
 }
 
-/// There is nothing to search where all runs are cases, or none is.
+/// Checks that some runs meet the condition and others do not. Otherwise there is nothing to search
+/// for.
 fn ensure_some_cases(
     tables: &Tables,
     condition: &Condition,
@@ -194,6 +200,7 @@ fn ensure_some_cases(
     if cases > 0 && cases < known.len() {
         return Ok(());
     }
+
     let expected = "a condition that some runs meet and others do not";
     if known.is_empty() {
         return Err(invalid(
@@ -203,6 +210,7 @@ fn ensure_some_cases(
             "choose another metric",
         ));
     }
+
     let found = if cases == 0 {
         format!("none of {} runs", known.len())
     } else {

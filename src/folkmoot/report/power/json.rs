@@ -20,6 +20,7 @@ impl Serialize for Sheet {
                 json!({ "name": "sampled", "draws": draws, "level": 0.95, "seed": self.seed.to_string() })
             }
         };
+
         json!({
             "rule": self.rule(),
             "acts": match self.body.acts { Acts::Carry => "carry", Acts::Stop => "stop" },
@@ -56,8 +57,8 @@ pub(crate) fn power_or_reason<S: Serializer>(
 
 fn seats_json(sheet: &Sheet) -> Vec<Value> {
     let power = &sheet.power;
-    // Seats with equally many swings share the texts of theirs, because lowest terms of long
-    // numbers take time.
+
+    // Cache the fractions by number of swings, because reducing large fractions is slow.
     let mut texts: BTreeMap<&BigUint, [Option<String>; 4]> = BTreeMap::new();
     let mut exact = |seat: usize| {
         let counts = power.banzhaf.counts.as_ref();
@@ -77,6 +78,7 @@ fn seats_json(sheet: &Sheet) -> Vec<Value> {
             power.minimal.as_ref().map(to_text).unwrap_or_default();
         [absolute, normalised, shapley, prevent, initiate, deegan_packel, holler, johnston]
     };
+
     let one = |seat: usize| {
         let mut object = json!({
             "name": sheet.names[seat],

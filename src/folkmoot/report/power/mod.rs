@@ -44,8 +44,8 @@ pub struct PowerReport {
     pub rights: Rights,
 }
 
-/// Voting power while a change and its prerequisites are in force, among the members whom they
-/// leave.
+/// Voting power while a change and its prerequisites are in force, among those who are then
+/// members.
 #[derive(Serialize)]
 pub struct PowerUnderChange {
     /// The name of the change.
@@ -59,8 +59,8 @@ pub struct PowerUnderChange {
     /// Who can have a member dismissed, as sentences, if that needs no motion.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dismissal: Option<String>,
-    /// The places in `whole_way` and in `stages` of what is not the same under the prerequisites
-    /// alone.
+    /// The indices of the entries in `whole_way` and in `stages` that differ from the report under
+    /// the prerequisites alone.
     #[serde(skip)]
     pub(crate) altered: [Vec<usize>; 2],
     /// The kind and name of each stage that the change removes.
@@ -68,7 +68,7 @@ pub struct PowerUnderChange {
     pub(crate) removed_stages: Vec<[String; 2]>,
 }
 
-/// What a report says, in a form that can be compared.
+/// The content of a report in comparable form, for detecting whether a change affects it.
 #[derive(Clone, Default, PartialEq)]
 struct Fingerprint {
     /// The routes and the stages.
@@ -87,10 +87,12 @@ impl PowerReport {
         if scenario.changes.is_empty() {
             return PowerReport::at_the_start(scenario);
         }
+
         let none = ChangeSet::default();
         let under =
             |set| scenario.snapshot(set, set).map(|frozen| PowerReport::at_the_start(&frozen));
         let mut report = under(none).unwrap_or_else(|| PowerReport::at_the_start(scenario));
+
         // A set of prerequisites is usually that of an earlier change, and a large game takes
         // seconds.
         let mut known = vec![(none, report.fingerprint())];
@@ -105,6 +107,7 @@ impl PowerReport {
             let old = known.iter().find(|(set, _)| *set == without).map(|(_, old)| old.clone());
             let old = old.or_else(|| Some(under(without)?.fingerprint())).unwrap_or_default();
             let now = new.fingerprint();
+
             if old != now {
                 let name = |id: crate::units::ChangeId| scenario.changes[id.idx()].name.clone();
                 let altered = [0, 1].map(|part| {

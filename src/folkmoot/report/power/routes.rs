@@ -27,7 +27,7 @@ pub struct RoutePower {
     pub in_words: String,
     /// The indices, if the route is a voting game.
     pub power: Option<GamePower>,
-    /// Why it is not one.
+    /// Why the route is not a voting game, if `power` is `None`.
     pub no_power_because: Option<&'static str>,
     /// Power through elections, if an elected body takes part.
     pub election: Option<ElectionPower>,
@@ -99,7 +99,7 @@ pub struct SmallestCoalition {
     pub is_proven: bool,
 }
 
-/// A member, or all members of a group who have a say.
+/// A member, or all members of a group who take part in the decision.
 #[derive(Serialize)]
 pub struct Player {
     /// The group's name.
@@ -119,6 +119,7 @@ pub struct Player {
 /// Computes the power over every route, in the order of the file and then by cost.
 pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
     let procedures = control::procedures(scenario);
+
     // Kinds and sizes often share a game, and a large one takes seconds.
     let mut known: Vec<(&Control, PowerTable)> = Vec::new();
     for control in
@@ -130,6 +131,7 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
             same_game.map_or_else(|| control.power(scenario), |(_, table)| table.clone()),
         ));
     }
+
     let with_table = |control: &Result<Control, &str>| {
         known
             .iter()
@@ -138,6 +140,7 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
     let power =
         |control| with_table(control).map(|(control, table)| game_power(scenario, control, table));
     let tables = |sitting, electing| with_table(sitting).zip(with_table(electing));
+
     let routes = procedures.iter().map(|procedure| {
         let Procedure { kind, band, own, proposer, stages, notes, control, by_election, .. } =
             procedure;
@@ -190,7 +193,8 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
     routes.collect()
 }
 
-/// See [`ElectionPower::electors_shapley_shubik`].
+/// Computes [`ElectionPower::electors_shapley_shubik`] from the games without and with the
+/// election.
 fn elector_power(scenario: &Scenario, games: [&(&Control, PowerTable); 2]) -> [f64; 2] {
     let [sitting, electing] = games.map(|(control, _)| &control.bodies);
     let elected = || {
@@ -219,6 +223,7 @@ fn game_power(scenario: &Scenario, control: &Control, table: &PowerTable) -> Gam
         smallest: can.smallest.iter().map(|party| member_name(scenario, *party)).collect(),
         is_proven: can.is_proven,
     };
+
     let player = |group: usize, party: Option<PartyId>, indices: Indices| {
         let is_enough = |can: &Coalitions| {
             party.map_or(can.groups.contains(&group), |party| {
@@ -233,6 +238,7 @@ fn game_power(scenario: &Scenario, control: &Control, table: &PowerTable) -> Gam
             indices,
         }
     };
+
     let mut groups = control.groups(scenario);
     groups.dedup();
     let parties = control.game.parties().iter().zip(&table.parties);

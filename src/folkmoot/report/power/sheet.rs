@@ -11,22 +11,23 @@ use folkmoot_base::format;
 /// What one unit of weight is.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Unit {
-    /// So many votes: one, unless all seats have more in common than can be counted one by one.
+    /// A unit is a lot of votes. A lot is one vote, unless the weights were divided by a common
+    /// factor to keep them countable.
     Lots {
         /// Votes in a unit.
         votes: BigUint,
-        /// Votes that win, which need not be whole lots.
+        /// The number of votes needed to win, which need not be a whole number of lots.
         quota: BigUint,
-        /// Decimal places of both numbers.
+        /// The number of decimal places in `votes` and `quota`.
         places: u32,
     },
     /// A millionth of a vote, as in most scenarios.
     Millionths,
-    /// A vote is so many units, in a scenario that counts more finely or in larger lots.
+    /// The number of units per vote, in a scenario that counts more finely or in larger lots.
     Parts(f64),
 }
 
-/// The indices of power, as tables and programs call them.
+/// The names of the power indices in tables and JSON.
 pub const INDICES: [&str; 8] = [
     "banzhaf_absolute",
     "banzhaf",
@@ -40,40 +41,40 @@ pub const INDICES: [&str; 8] = [
 
 /// Seats of a body that one group holds.
 pub struct Group {
-    /// Its name.
+    /// The group's name.
     pub name: String,
-    /// Its seats, consecutive.
+    /// The indices of the group's seats, which are consecutive.
     pub seats: std::ops::Range<usize>,
 }
 
 /// The seats, weights and power indices of one voting body. Serialises to the output of
 /// `power --weights --json`.
 pub struct Sheet {
-    /// One per seat.
+    /// The name of each seat.
     pub names: Vec<String>,
-    /// One per seat.
+    /// The weight of each seat.
     pub weights: Vec<u64>,
-    /// What they are counted in.
+    /// The unit of the weights.
     pub unit: Unit,
-    /// Groups in order of seats; empty where seats stand alone.
+    /// The groups, in the order of their seats; empty if the seats are not grouped.
     pub groups: Vec<Group>,
-    /// Who wins together.
+    /// The voting game, which defines the winning coalitions.
     pub body: Body,
-    /// By seat.
+    /// The power indices of the seats.
     pub power: Power,
     /// Weight of all seats.
     pub total: u128,
-    /// Of weight; `None` where nobody has any.
+    /// How concentrated the weights are; `None` if all are zero.
     pub concentration: Option<Concentration>,
-    /// Root of the randomness of what is sampled.
+    /// The seed for indices that are estimated by sampling.
     pub seed: u64,
     /// The seat that has a casting vote beside its weight.
     pub casting_vote: Option<usize>,
 }
 
 impl Sheet {
-    /// The power of a body whose seats stand alone; `subject` is where it stands, for what has to
-    /// be drawn.
+    /// Computes the power indices of a body with ungrouped seats. `seed` and `subject` select the
+    /// random stream for indices that have to be sampled.
     pub fn of(
         names: Vec<String>,
         weights: Vec<u64>,
@@ -86,6 +87,7 @@ impl Sheet {
         let power = Power::of(&body, &mut stream);
         let concentration = Concentration::of(weights.as_slice());
         let total = weights.iter().copied().map(u128::from).sum();
+
         Sheet {
             names,
             weights,
@@ -100,17 +102,18 @@ impl Sheet {
         }
     }
 
-    /// A seat's share of the weight; `None` where nobody has any.
+    /// Returns a seat's share of the total weight, or `None` if the total is zero.
     pub fn share(&self, seat: usize) -> Option<f64> {
         (self.total > 0).then(|| self.weights[seat] as f64 / self.total as f64)
     }
 
-    /// A seat's share of all swings; `None` where none was seen.
+    /// Returns a seat's normalised Banzhaf index, its share of all swings. Returns `None` if no
+    /// swing was found.
     pub fn banzhaf(&self, seat: usize) -> Option<f64> {
         self.power.banzhaf.normalised.as_ref().map(|shares| shares[seat].value)
     }
 
-    /// What a seat has by every one of [`INDICES`]; `None` where that is not known.
+    /// Returns a seat's value of each of the [`INDICES`], with `None` for those that are unknown.
     pub fn indices(&self, seat: usize) -> [Option<Estimate>; 8] {
         let banzhaf = &self.power.banzhaf;
         let minimal = self.power.minimal.as_ref();
@@ -130,16 +133,16 @@ impl Sheet {
         ]
     }
 
-    /// What the seats of a group have together: shares of weight, of swings and of orders; `None`
-    /// where that is not known.
+    /// Sums the weight shares, the Banzhaf indices and the Shapley-Shubik indices of a group's
+    /// seats. A sum is `None` if it is unknown.
     pub fn together(&self, group: &Group) -> [Option<f64>; 3] {
         let sum = |share: &dyn Fn(usize) -> Option<f64>| group.seats.clone().map(share).sum();
         let shapley = |seat: usize| Some(self.power.shapley.index[seat].value);
         [sum(&|seat| self.share(seat)), sum(&|seat| self.banzhaf(seat)), sum(&shapley)]
     }
 
-    /// Half the width of the widest interval of the two shares of power; `None` where both are
-    /// exact.
+    /// Returns the sampling margin: half the width of the widest interval of any Banzhaf or
+    /// Shapley-Shubik index. Returns `None` if both indices are exact.
     pub fn margin(&self) -> Option<f64> {
         let widest = |shares: &[Estimate]| {
             shares.iter().map(|share| (share.high - share.low) / 2.0).fold(0.0, f64::max)
@@ -148,8 +151,9 @@ impl Sheet {
         self.draws().map(|_| banzhaf.max(widest(&self.power.shapley.index)))
     }
 
-    /// How many coalitions and orders were drawn; `None` for either where it was counted. `None`
-    /// where both were.
+    /// Returns the numbers of coalitions sampled for the Banzhaf index and of orders sampled for
+    /// the Shapley-Shubik index. A number is `None` if its index is exact, and the whole result is
+    /// `None` if both are.
     pub fn draws(&self) -> Option<(Option<u32>, Option<u32>)> {
         let drawn = |method| match method {
             Method::Exact => None,
@@ -159,7 +163,7 @@ impl Sheet {
         (both != (None, None)).then_some(both)
     }
 
-    /// What wins, in words: `carried by 8 or more of 12 votes`.
+    /// Describes the decision rule, such as `carried by 8 or more of 12 votes`.
     pub fn rule(&self) -> String {
         let done = match self.body.acts {
             Acts::Carry => "carried by",
@@ -168,20 +172,23 @@ impl Sheet {
         let Form::Weights(game) = &self.body.form else {
             return format!("{done} enough groups, each by its own weight");
         };
+
         let quotas = game.quotas();
         let total = game.total();
         let n = game.n_players();
         // The game counts a casting vote as a fraction of a vote.
         let total = if self.casting_vote.is_some() { self.total } else { total };
+
         if quotas[0] == quotas[n] {
             let quota = match &self.unit {
                 Unit::Lots { quota, places, .. } => format_decimal(quota.clone(), *places),
-                // The least above a half may be too little more to be seen.
+                // One unit more than half may look like exactly half once it is rounded.
                 Unit::Parts(_) if quotas[0] == total / 2 + 1 => {
                     return format!("{done} more than half of {} votes", self.fmt_ceiling(total));
                 }
                 Unit::Millionths | Unit::Parts(_) => self.fmt_ceiling(quotas[0]),
             };
+
             if n == 1 && quota == "1" && self.fmt_ceiling(total) == "1" {
                 return format!("{done} the only vote");
             }
@@ -194,6 +201,7 @@ impl Sheet {
             };
             return format!("{done} {quota} or more of {} votes{tie}", self.fmt_ceiling(total));
         }
+
         let heads = quotas.iter().position(|&quota| quota <= total).unwrap_or(n);
         if quotas[heads..].iter().all(|&quota| quota == 0) {
             format!("{done} {heads} or more of {n} seats")
@@ -205,7 +213,8 @@ impl Sheet {
         }
     }
 
-    /// The votes that win whatever the number of heads; `None` where there is no such number.
+    /// Formats the number of votes needed to win. Returns `None` if the rule has no single quota,
+    /// as when it also counts heads.
     pub fn quota(&self) -> Option<String> {
         let Form::Weights(game) = &self.body.form else { return None };
         let quotas = game.quotas();
@@ -216,7 +225,7 @@ impl Sheet {
         })
     }
 
-    /// Weight in votes, exactly.
+    /// Formats a weight as a number of votes, without rounding to whole votes.
     pub fn votes(&self, weight: u128) -> String {
         match &self.unit {
             Unit::Lots { votes, places, .. } => format_decimal(votes * weight, *places),
@@ -225,7 +234,7 @@ impl Sheet {
         }
     }
 
-    /// Weight in votes, up to the next whole vote where only whole votes are held.
+    /// Formats a weight as a number of votes, rounded up if all seats hold whole votes.
     fn fmt_ceiling(&self, weight: u128) -> String {
         let one = u128::from(Weight::ONE.0);
         let whole = self.unit == Unit::Millionths

@@ -11,20 +11,21 @@ use crate::scenario::Scenario;
 use crate::units::{BodyId, PartyId, SourceId, StageId, Weight};
 use crate::world::World;
 
-/// A stage of a kind of decision, before one body.
+/// Voting power in one stage of a kind of decision, for one deciding body, at the start of a run.
 #[derive(serde::Serialize)]
 pub struct AtRest {
-    /// Kind of decision.
+    /// The name of the kind of decision.
     pub kind: String,
-    /// Stage.
+    /// The name of the stage.
     pub stage: String,
-    /// Body; `None` where time alone decides.
+    /// The name of the deciding body; `None` if time alone decides, or the deciding cell has not
+    /// formed yet.
     pub body: Option<String>,
-    /// The rule's word in a scenario file.
+    /// The keyword of the stage's mechanism in a scenario file.
     pub mechanism: &'static str,
     /// What the numbers leave out.
     pub notes: Vec<&'static str>,
-    /// Power, or why nobody has any.
+    /// The power indices, or the reason why the stage has none.
     #[serde(flatten, serialize_with = "super::json::power_or_reason")]
     pub found: Result<Sheet, &'static str>,
 }
@@ -36,8 +37,8 @@ impl AtRest {
     }
 }
 
-/// Every stage of every kind that somebody proposes, in the order of the file; one for each cell
-/// where cells decide themselves.
+/// Computes the power in every stage of every kind of decision that somebody proposes, in file
+/// order. A stage in which cells decide their own proposals has one entry per cell.
 pub fn of(scenario: &Scenario) -> Vec<AtRest> {
     let sim = Simulation::new(scenario, 0);
     let mut all = Vec::new();
@@ -50,6 +51,7 @@ pub fn of(scenario: &Scenario) -> Vec<AtRest> {
             {
                 let row = sim.world().seats().row_of(SourceId(source), stage_id);
                 let body = sim.world().seats().row(row).body;
+
                 // Cells that have not formed share one entry, and need none once any has.
                 let is_waiting = |body: &BodyId| {
                     stage.decider == Decider::OwnCell && is_empty(sim.world(), *body)
@@ -64,6 +66,7 @@ pub fn of(scenario: &Scenario) -> Vec<AtRest> {
                 {
                     continue;
                 }
+
                 if seen.insert(body) {
                     all.push(stage_power(scenario, sim.world(), stage, row, &kind.name));
                 }
@@ -88,6 +91,7 @@ fn stage_power(
     let body = seats.row(row).body;
     let is_waiting = body.is_some_and(|body| is_empty(world, body));
     let runs = body.map_or(&[][..], |body| seats.runs(body));
+
     let holders: Vec<(usize, PartyId, Weight)> =
         seats.holders(row, world.parties().active()).collect();
     let place_of = |at: usize| holders.partition_point(|(run, ..)| *run < at);
@@ -102,16 +106,19 @@ fn stage_power(
     let voters: Vec<Seat> =
         holders.iter().map(|(group, _, weight)| Seat { group: *group, weight: *weight }).collect();
     let groups = groups.filter(|group| !scenario.evolves() || !group.seats.is_empty());
+
     let body = body
         .filter(|_| !is_waiting || stage.decider != Decider::OwnCell)
         .map(|body| scenario.bodies[body.idx()].name.clone());
     let address = format!("{kind}/{}/{}", stage.name, body.as_deref().unwrap_or_default());
+
     let per_vote = scenario.per_vote(stage);
     let unit = if (per_vote - Weight::ONE.0 as f64).abs() < 1.0 {
         Unit::Millionths
     } else {
         Unit::Parts(per_vote)
     };
+
     let game = if is_waiting {
         Err("the body has no members yet")
     } else {
@@ -126,6 +133,7 @@ fn stage_power(
             Sheet::of(names.collect(), weights, unit, game, (scenario.seed, Key::of(&address)));
         Sheet { groups: groups.collect(), casting_vote, ..sheet }
     });
+
     let notes = stage_caveats(scenario, stage);
     AtRest {
         kind: kind.to_owned(),

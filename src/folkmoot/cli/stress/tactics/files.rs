@@ -43,12 +43,14 @@ pub(super) fn attach<'a>(output: Output<'a>, scenario: &Scenario, found: &Tactic
     let table = csv_table(
         csv_header("file,who,how", "own,others,losers,value").chain(rows.iter().map(row)),
     );
+
     let remedies = (1..).zip(&found.tactics).filter_map(|(n, it)| {
         Some((format!("remedy-{n}"), &it.remedies.as_ref()?.first()?.change.edits))
     });
     let output = output.superseding(&["tactic-", "advice-", "reply.", "threat-", "remedy-"]);
     let mut output =
         output.file(TABLE, table).file("sincere.toml", found.sincere.clone().into_bytes());
+
     for (stem, edits) in rows.into_iter().map(|(stem, it)| (stem, &it.edits)).chain(remedies) {
         let title = toml_title(&format!("{}, {}", scenario.display_name(), stem.replace('-', " ")));
         if let Some(edited) = found.scenario_with(&stem, &[&edits[..], &[title]].concat()) {
@@ -70,10 +72,12 @@ pub(super) fn plot<'a>(screen: &Screen, command: &'a str) -> Picture<'a> {
         own: in_percent(it.own),
         others: others.map(in_percent),
     };
+
     let paying = found.tactics.iter().chain(&found.advice).take(MAX_ROWS);
     let tactics = paying.map(|it| {
         row(it, &format!("{}, {}", it.tactic.who, it.tactic.how), it.losers.or(it.others))
     });
+
     let threats = notable_threats(found);
     let threats = if threats.is_empty() { Vec::from_iter(&found.threats) } else { threats };
     let threats = threats.into_iter().take(MAX_ROWS).map(|it| row(it, &it.tactic.who, it.others));
@@ -82,6 +86,7 @@ pub(super) fn plot<'a>(screen: &Screen, command: &'a str) -> Picture<'a> {
         ("If a bloc refused all other work", threats.collect()),
     ];
     panels.retain(|(_, rows)| !rows.is_empty());
+
     Picture {
         title: screen.title(),
         question: scenario.display_name(),

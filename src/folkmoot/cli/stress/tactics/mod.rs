@@ -16,7 +16,8 @@ use crate::stress::words::tactics as words;
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
-/// About how many runs a search makes besides its verdicts, and how many verdicts.
+/// Estimates for the progress bar: the fixed number of runs of a search, and the number of
+/// verdicts, each of which takes `--replicates` runs.
 const EXPECTED_RUNS: [u64; 2] = [5_000, 25];
 
 /// Searches for tactics, threats and remedies.

@@ -13,7 +13,7 @@ use folkmoot_base::format::{count_of, percent};
 use folkmoot_study::quantity::{duration_words, quoted};
 use std::path::Path;
 
-/// The lines of the screen, without the command that reproduces it.
+/// The most lines of the screen, not counting the command that reproduces it.
 const MAX_LINES: usize = 38;
 /// The most rows of each table.
 pub(super) const MAX_ROWS: usize = 4;
@@ -101,6 +101,7 @@ impl Screen<'_> {
             &tactics.iter().take(n_rows).collect::<Vec<_>>(),
             |it| it.losers,
         );
+
         let first = self.found.most_profitable().filter(|it| it.others.is_some());
         let is_harmful_first = first.is_some_and(|it| it.losers.is_some());
         let reply = first.map_or_else(String::new, |first| {
@@ -110,6 +111,7 @@ impl Screen<'_> {
         if is_harmful_first {
             text += &reply;
         }
+
         text += &self.render_table(
             "Advice: tactics that harm no group",
             "the others",
@@ -119,6 +121,7 @@ impl Screen<'_> {
         if !is_harmful_first {
             text += &reply;
         }
+
         let heading = "Threats: the change in benefit if a bloc refused all other work";
         text += &self.render_table(
             heading,
@@ -142,6 +145,7 @@ impl Screen<'_> {
         if rows.is_empty() {
             return String::new();
         }
+
         let row = |it: &&Outcome| {
             let value = if self.all { with_interval(it.value) } else { signed(it.value.mean) };
             vec![
@@ -151,10 +155,12 @@ impl Screen<'_> {
                 "|".to_owned(),
             ]
         };
+
         let head = header_row(&format!("the bloc,{others_label},useful work,who and how"));
         let table = aligned_table([head].into_iter().chain(rows.iter().map(row)));
         let mut lines = table.lines();
         let mut text = format!("\n{heading}\n  {}\n", lines.next().unwrap_or_default());
+
         for (figures, outcome) in lines.zip(rows) {
             let how = match (outcome.pays, outcome.tactic.boycotts) {
                 (true, _) => &outcome.tactic.how,

@@ -5,7 +5,7 @@ use crate::export::brief::FONTS;
 use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 
-/// What only the server's page has.
+/// The files that the served page needs in addition to those of the take-home page.
 const OWN_FILES: [(&str, &str); 2] = [
     ("index.html", include_str!("../web/index.html")),
     ("icon.svg", include_str!("../web/icon.svg")),

@@ -67,6 +67,7 @@ impl Guard {
         };
         let path = request.uri().path();
         let is_post = request.method() == Method::POST;
+
         // A site that has made its own name resolve to this machine sends that name.
         if header("host") != Some(&self.host) {
             return Err(forbidden("The Host header is not that of the workbench."));
@@ -76,6 +77,7 @@ impl Guard {
         {
             return Err(forbidden("The Origin header is not that of the workbench."));
         }
+
         if is_post
             && header("content-type").and_then(|kind| kind.split(';').next())
                 != Some("application/json")
@@ -85,6 +87,7 @@ impl Guard {
                 "The body must be application/json.".to_owned(),
             ));
         }
+
         let token = header("authorization")
             .and_then(|value| value.strip_prefix("Bearer "))
             .unwrap_or_default();
@@ -98,7 +101,8 @@ impl Guard {
     }
 }
 
-/// The middleware around every route.
+/// Rejects a request that the guard does not admit, and adds the security headers to every
+/// response. This middleware wraps every route.
 pub(crate) async fn check(
     State(guard): State<Arc<Guard>>,
     request: Request,
@@ -127,7 +131,7 @@ fn new_secret() -> std::io::Result<String> {
     Ok(bytes.map(|byte| format!("{byte:02x}")).concat())
 }
 
-/// Compares in a time that does not depend on where the texts differ.
+/// Compares two secrets in a time that does not depend on where they differ.
 fn are_equal(one: &str, other: &str) -> bool {
     one.len() == other.len()
         && one

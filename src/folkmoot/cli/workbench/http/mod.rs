@@ -27,7 +27,7 @@ use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 
 const MAX_HEADER_BYTES: usize = 16 * 1024;
-/// The largest body, and the largest that carries exports of votes, in MB.
+/// The size limit of a request body, in MB. Uploads of exported votes have `MAX_IMPORT_MB` instead.
 const MAX_BODY_MB: usize = 1;
 const MAX_IMPORT_MB: usize = 40;
 const MAX_CONNECTIONS: usize = 32;
@@ -42,6 +42,7 @@ pub(crate) fn start(
 ) -> std::io::Result<String> {
     let guard = Arc::new(Guard::new(listener.local_addr()?)?);
     let link = guard.link();
+
     let router = Router::new()
         .route("/api/session", post(exchange_code).with_state(guard.clone()))
         .route("/api/library", get(async || answer(|| Ok(Reply::Json(library()))).await))
@@ -55,6 +56,7 @@ pub(crate) fn start(
         .fallback(get(assets::serve))
         .with_state(workbench)
         .layer(axum::middleware::from_fn_with_state(guard, guard::check));
+
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     listener.set_nonblocking(true)?;
     let listener = runtime.block_on(async { TcpListener::from_std(listener) })?;
@@ -69,6 +71,7 @@ async fn accept_connections(listener: TcpListener, router: Router) {
         .timer(TokioTimer::new())
         .header_read_timeout(READ_TIMEOUT)
         .max_buf_size(MAX_HEADER_BYTES);
+
     loop {
         let Ok((stream, _)) = listener.accept().await else {
             // Such as too many open files, which retrying at once would not cure.
@@ -146,7 +149,7 @@ impl IntoResponse for Reply {
     }
 }
 
-/// A status, and a sentence for the user.
+/// An error response: the HTTP status, and a sentence for the user.
 pub(crate) struct HttpError(StatusCode, String);
 
 impl From<Rejection> for HttpError {

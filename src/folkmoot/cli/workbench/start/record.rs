@@ -12,18 +12,18 @@ use serde::Deserialize;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Notes and warnings of an import that the page shows.
+/// The maximum number of an import's notes and warnings that the page shows.
 const MAX_REMARKS: usize = 3;
 
 /// A file that the user has chosen.
 #[derive(Deserialize)]
 pub(crate) struct Upload {
     name: String,
-    /// In Base64.
+    /// The file's bytes, in Base64.
     content: String,
 }
 
-/// A fitted scenario, and what the user should know about it.
+/// The path of a fitted scenario, and a notice about the fit for the user.
 pub(crate) type Started = (PathBuf, String);
 
 /// Lists the records directly in the folder, by name.
@@ -42,7 +42,7 @@ pub(crate) fn records() -> Vec<String> {
     records
 }
 
-/// Fits a record of the folder.
+/// Fits a scenario to a voting record in the opened folder, and saves the scenario.
 pub(crate) fn from_folder(name: &str, threads: usize) -> Result<Started, Rejection> {
     if !records().iter().any(|known| known == name) {
         return Err(Rejection::invalid(format!("There is no record {name} in the opened folder.")));
@@ -53,7 +53,8 @@ pub(crate) fn from_folder(name: &str, threads: usize) -> Result<Started, Rejecti
     Ok((save(&fitted, &stem, Vec::new())?, notice(&fitted, "")))
 }
 
-/// Imports exports into a new record, and fits it. Nothing is written unless both succeed.
+/// Imports uploaded exports of votes as a new record, and fits a scenario to it. Nothing is written
+/// unless both steps succeed.
 pub(crate) fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Started, Rejection> {
     let decode =
         |Upload { name, content }| BASE64_STANDARD.decode(content).map(|bytes| (name, bytes));
@@ -65,6 +66,7 @@ pub(crate) fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Start
     let imported = import_contents(files).map_err(with_place)?;
     let stem = free_stem("our-record", true);
     let fitted = fit_as(&imported.record, &stem, threads)?;
+
     let summary = &imported.summary;
     let dropped = match summary.ballots_read - summary.ballots {
         0 => String::new(),
@@ -96,8 +98,8 @@ fn with_place(problems: Problems) -> Rejection {
     Rejection::invalid(format!("{}: {}", crate::text::capital(&place), Rejection::from(problems).1))
 }
 
-/// Returns a name, with a number if need be, under which there is no scenario and no table of
-/// voters yet, nor a folder if asked.
+/// Returns `name`, with a number appended if necessary, such that no scenario and no table of
+/// voters has that stem yet. With `needs_folder`, no folder may have the name either.
 fn free_stem(name: &str, needs_folder: bool) -> String {
     let is_free = |stem: &String| {
         let names = [format!("{stem}.toml"), format!("{stem}_voters.csv")]
@@ -128,6 +130,7 @@ fn save(fitted: &Fit, stem: &str, mut record: Vec<(&str, Vec<u8>)>) -> Result<Pa
             "Another command has just written {stem}.toml or its tables. Try again."
         )));
     }
+
     let scenario = PathBuf::from(format!("{stem}.toml"));
     writer.put(&scenario, fitted.scenario.as_bytes(), Existing::SetAside)?;
     writer.put(format!("{stem}_voters.csv"), &fitted.voter_table, Existing::SetAside)?;
@@ -138,6 +141,7 @@ fn save(fitted: &Fit, stem: &str, mut record: Vec<(&str, Vec<u8>)>) -> Result<Pa
     for (name, bytes) in &record {
         writer.put(Path::new(stem).join(name), bytes, Existing::SetAside)?;
     }
+
     report_set_aside(&writer.commit()?);
     Ok(scenario)
 }
