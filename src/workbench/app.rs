@@ -1,4 +1,5 @@
-//! The requests of the page that need no folder, which the server and the browser answer alike.
+//! Answers the page's requests that need no file system. The server and the browser share this
+//! code.
 
 use crate::edit::{Tree, transfer};
 use crate::editor::{self, Operation, Selection};
@@ -16,11 +17,11 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 /// The address at which this build is published as a page, for links.
 const SITE: Option<&str> = option_env!("FOLKMOOT_SITE");
 
-/// Where the workbench runs.
+/// The environment that the workbench runs in: the local server or a browser.
 pub trait Host {
-    /// Whether the pages that it saves have the engine.
+    /// Returns whether the pages that this host saves include the simulation engine.
     fn has_engine(&self) -> bool;
-    /// Returns what computes its results, and has their runs.
+    /// Returns the runner that computes results and caches their runs.
     fn runner(&self) -> &results::Runner;
 
     fn publish(&self, topic: &'static str, data: &Value);
@@ -45,11 +46,11 @@ pub enum Source {
         stem: String,
         setup: Box<Setup>,
     },
-    /// The two tables, as a spreadsheet copies them; empty for some to start from.
+    /// The two authority tables as tab-separated text. An empty text gives starter tables.
     Tables(String),
 }
 
-/// The body of `POST /api/meeting`, and a part of that of `POST /api/export`.
+/// The privacy options in the body of `POST /api/meeting` and of `POST /api/export`.
 #[derive(Default, Deserialize)]
 pub struct Privacy {
     #[serde(default)]
@@ -157,7 +158,8 @@ impl<H: Host> App<H> {
         }
     }
 
-    /// Replaces the session with one that starts at the given revision, and answers with a notice about it.
+    /// Replaces the session with the one that `open` creates from the current revision number.
+    /// Answers with `notice` and the new revision.
     pub fn start<E>(
         &self,
         notice: &str,
@@ -197,7 +199,7 @@ impl<H: Host> App<H> {
         }
     }
 
-    /// A panic fails only its own request.
+    /// Locks the state even if the mutex is poisoned, so that a panic fails only its own request.
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -208,6 +210,7 @@ impl<H: Host> App<H> {
         if std::mem::replace(dispatched, session.revision) != session.revision {
             self.host.simulate(session);
         }
+
         let mut view = editor::view(session, selection);
         view["answers"] = json!(session.answers);
         (view["site"], view["has_engine"]) = (json!(SITE), json!(self.host.has_engine()));

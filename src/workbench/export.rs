@@ -13,12 +13,12 @@ pub enum Format {
     /// Numbered articles, as `explain --markdown` prints them.
     Rules,
     Trials,
-    /// Only the host knows where a job has left the brief.
+    /// The brief as HTML. The host serves it, because only the host knows where a job has left it.
     BriefHtml,
     BriefPdf,
     /// A saved meeting with its results and slides.
     TakeHome,
-    /// One without them, which is ready at once.
+    /// A saved meeting without results or slides, which is ready at once.
     Meeting,
 }
 

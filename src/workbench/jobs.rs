@@ -1,4 +1,4 @@
-//! What each job of the background is about, whoever runs it.
+//! The kinds of background job and their inputs, shared by the server and the browser.
 
 use crate::edit::{apply, quoted};
 use crate::editor;
@@ -20,7 +20,7 @@ pub enum JobKind {
 }
 
 impl JobKind {
-    /// The topic of its messages, and the name of the result folder.
+    /// Returns the job's name, which is both the topic of its messages and its result folder.
     pub fn name(self) -> &'static str {
         match self {
             JobKind::Stress => "stress",
@@ -49,7 +49,7 @@ pub fn first_status(kind: JobKind, id: u64, pair: &Pair, command: &str) -> Value
     })
 }
 
-/// Returns a text that needs no other file.
+/// Returns a side's scenario as a self-contained text that refers to no other file.
 pub fn snapshot(side: &Side) -> String {
     portable(&side.text, &side.scenario.resolved)
 }
@@ -59,12 +59,13 @@ pub fn goal(scenario: &Scenario) -> Goal {
     if SearchOptions::usual(scenario).check(scenario).is_ok() { Goal::Money } else { Goal::Harm }
 }
 
-/// Returns the file name and the text of each rule set of the brief: the baseline, the named proposals, and
-/// the draft if it is none of those.
+/// Returns the file name and the text of each rule set in the brief: the baseline, the named
+/// proposals, and the draft if it differs from all of them.
 pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection> {
     let pair = session.valid_pair()?;
     let [baseline, draft] = pair.sides.clone();
     let [mut now, proposed] = brief_titles(pair);
+
     let named = session.named.iter().zip(1..).filter_map(|(proposal, n)| {
         let [_, side] = session.named_sides(proposal)?;
         Some((format!("proposal-{n}.toml"), side, proposal.name.clone()))
@@ -79,6 +80,7 @@ pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection
     if sides.iter().all(|(_, side, _)| side.scenario.resolved != draft.scenario.resolved) {
         sides.push(("draft.toml".to_owned(), draft, proposed));
     }
+
     let mut files = Vec::new();
     for (name, side, title) in sides {
         let mut edits = side.shared_defaults.clone();
@@ -92,8 +94,9 @@ pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection
     Ok(files)
 }
 
-/// Names the rule sets by their own titles, by the one value in which they differ, or by the common
-/// title: the first that is distinct and fits.
+/// Chooses titles for the baseline and the draft. Tries their own titles, then the one value in
+/// which they differ, then the draft's title with "now" and "proposed". Takes the first pair that
+/// is distinct and short enough.
 fn brief_titles(pair: &Pair) -> [String; 2] {
     let by_value = match &editor::changes(pair)[..] {
         [only] => {

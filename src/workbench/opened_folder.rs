@@ -23,7 +23,7 @@ pub fn contains(path: &Path) -> bool {
 /// Returns the paths of a scenario's tables.
 ///
 /// # Errors
-/// When one lies outside the folder, or the text is not TOML.
+/// When a table lies outside the opened folder, or the text is not TOML.
 pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
     let name = path.display().to_string();
     let folder = path.parent().unwrap_or(path);
@@ -41,7 +41,7 @@ pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
     groups.filter_map(|(group, keys)| Some((group, keys.at("table")?.plain()))).map(check).collect()
 }
 
-/// The time of the last change and the size of each of some files.
+/// The modification time and size of each of a list of files; `None` for a missing file.
 pub type Stamps = Vec<Option<(SystemTime, u64)>>;
 
 pub fn stamps<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Stamps {

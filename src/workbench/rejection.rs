@@ -9,7 +9,7 @@ use folkmoot_study::stress::Halt;
 pub enum Cause {
     /// The request is at fault.
     Invalid,
-    /// It would reach what the workbench must not touch.
+    /// The request would reach something that the workbench must not touch.
     Forbidden,
     /// There is no such request.
     Unknown,
@@ -17,7 +17,7 @@ pub enum Cause {
     Failed,
 }
 
-/// The cause, and a sentence for the user.
+/// A refused or failed request: the cause, and a sentence for the user.
 #[derive(Debug)]
 pub struct Rejection(pub Cause, pub String);
 

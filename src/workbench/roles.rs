@@ -13,7 +13,8 @@ use folkmoot_study::export::brief::numbers::duration_words;
 /// A stage, and the body that decides it.
 pub type Step<'s> = (&'s Stage, &'s Body);
 
-/// From so many on, those who pay are members, who do not act as one funder would.
+/// The size from which a paying group counts as a membership, which does not act as one funder
+/// would.
 pub(crate) const MANY_MEMBERS: u32 = 20;
 
 /// The title that the tables give a new scenario.
@@ -44,12 +45,12 @@ pub fn is_team(scenario: &Scenario, group: &Group) -> bool {
     scenario.cells.iter().any(|cell| cell.name == group.name)
 }
 
-/// Returns the groups that pledge money and are no teams, in the order of the file.
+/// Returns the groups that pledge money and are not teams, in file order.
 pub fn funders(scenario: &Scenario) -> impl Iterator<Item = &Group> {
     scenario.groups.iter().filter(|group| pledged(group) > 0.0 && !is_team(scenario, group))
 }
 
-/// Returns the groups that pledge money or pay dues, and are no teams.
+/// Returns the groups that pledge money or pay dues, and are not teams.
 pub(crate) fn payers(scenario: &Scenario) -> impl Iterator<Item = &Group> {
     scenario
         .groups
@@ -88,7 +89,7 @@ pub(crate) fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item 
     usual.filter_map(|stage| Some((stage, body_of(scenario, stage)?)))
 }
 
-/// Returns the step that most money passes through; of equals, the first.
+/// Returns the step that most money passes through. The earlier step wins a tie.
 pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     let cost = &scenario.sources[scenario.dearest_source()?.idx()].cost;
     let costs: Vec<_> = (0..100).map(|at| cost.quantile((f64::from(at) + 0.5) / 100.0)).collect();
@@ -100,7 +101,8 @@ pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     usual_steps(scenario).rev().max_by(|one, other| money(one).total_cmp(&money(other)))
 }
 
-/// Returns the last step whose body is not elected, consists mostly of funders, and has most of their money.
+/// Returns the last step whose body is not elected, consists mostly of funders, and represents most
+/// of the funding.
 pub fn funders_step(scenario: &Scenario) -> Option<Step<'_>> {
     let funding = |group: &Group| {
         if group.count < MANY_MEMBERS { paid_by(scenario, group) } else { pledged(group) }
@@ -120,12 +122,14 @@ pub(crate) fn step_of<'s>(scenario: &'s Scenario, key: &str) -> Option<Step<'s>>
     usual_steps(scenario).find(|(_, body)| body.name == key)
 }
 
-/// Returns whether a stage is what a team decides alone, which the map shows as a limit and not as a step.
+/// Returns whether a stage lets a team decide alone up to some cost. The map shows such a stage as
+/// a limit, not as a step.
 pub(crate) fn is_own_limit(stage: &Stage) -> bool {
     stage.decider == Decider::OwnCell && stage.guard.cost_at_most.is_some()
 }
 
-/// Returns whether a scenario says that it knows a value, or gives it a range of its own.
+/// Returns whether an entry in the scenario's `ranges` covers `path`, declaring its value known or
+/// giving it a range.
 pub(crate) fn is_known(scenario: &Tree, path: &str) -> bool {
     let covers = |pattern: &str| {
         let words: Vec<&str> = path.split('.').collect();
@@ -137,7 +141,8 @@ pub(crate) fn is_known(scenario: &Tree, path: &str) -> bool {
     ranges.iter().any(|(pattern, _)| covers(pattern))
 }
 
-/// Returns the name of a group in a sentence: `the core team`, but `City` for a funder of that name.
+/// Returns the name of a group as used in a sentence: `the core team`, but `City` for a funder of
+/// that name.
 pub fn in_sentence(scenario: &Scenario, key: &str) -> String {
     let Some(at) = scenario.groups.iter().position(|group| group.name == key) else {
         return with_article(&scenario.called(key));
@@ -152,7 +157,7 @@ pub fn with_article(name: &str) -> String {
     if name.to_lowercase().starts_with("the ") { name.to_owned() } else { format!("the {name}") }
 }
 
-/// Returns whether a name stands for several, which `Congress` and `campus` do not.
+/// Returns whether a name is plural. `Congress` and `campus` are not, despite their final `s`.
 pub fn is_plural(name: &str) -> bool {
     text::is_plural(name) && !["ss", "us", "is"].iter().any(|end| name.ends_with(end))
 }
@@ -201,7 +206,7 @@ pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
     format::distinct(lines)
 }
 
-/// Words only the steps of a row that a proposal changes.
+/// Describes only those steps of a row that a proposal changes.
 fn describe_changed_steps(row: &authority::Row) -> String {
     let [old, new] = [0, 1].map(|set| {
         let changed = row.ways[set].iter().filter(|cell| cell.is_changed);
@@ -216,7 +221,7 @@ fn describe_changed_steps(row: &authority::Row) -> String {
     }
 }
 
-/// Words the way of a row without arrows, which on a slide mean "becomes".
+/// Describes the route of a row under one rule set. Avoids arrows, which on a slide mean "becomes".
 pub(crate) fn way_aloud(row: &authority::Row, set: usize) -> String {
     let cells: Vec<&str> = row.ways[set].iter().map(|cell| cell.text.as_str()).collect();
     cells.join("; then ")

@@ -1,4 +1,5 @@
-//! The jobs as a worker runs them: those of the commands with their defaults, but without files.
+//! Runs background jobs in a web worker, like the corresponding commands with their defaults but
+//! without files.
 
 use super::{NEVER, Publish};
 use crate::export::USUAL_EXTENT;
@@ -22,7 +23,8 @@ use serde_json::{Value, json};
 /// The runs of each rule set in a brief.
 const BRIEF_RUNS: u64 = 1_000;
 
-/// Publishes each list of cards when it is known. Only the brief has an answer: its `output` and `html`.
+/// Runs a job, and publishes each list of cards as soon as it is known. Only the brief returns
+/// content: its `output` and `html`.
 pub(super) fn run(
     kind: JobKind,
     setup: &Setup,
@@ -48,12 +50,14 @@ fn stress(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt>
     terms.check(scenario)?;
     let words = Wording { scenario, terms };
     let lab = &mut PlanEvaluator::new(scenario, 1, &NEVER, &|_| ())?;
+
     let attacks = find_attacks_in_steps(lab, scenario, terms, &|step| {
         if let Step::NamedAttacks(found) = step {
             report("attacks", words.attack_cards(found));
         }
     })?;
     report("attacks", words.attack_cards(&attacks));
+
     if let Some(found) = remedies(lab, scenario, terms, &attacks)? {
         report("changes", words.remedy_cards(&attacks, &found));
     }
@@ -80,7 +84,7 @@ fn suggest(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt
     Ok(())
 }
 
-/// The brief of the present rules alone is their meeting view.
+/// Computes the brief. If there is only one rule set, the brief is its meeting view.
 fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejection> {
     let files = brief_files(session)?;
     if let [(_, only)] = &files[..] {
@@ -89,12 +93,14 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
             Page::new(Setup::new([only, only], Vec::new()), extent, shell, 1, &NEVER)?;
         return Ok(json!({ "output": summary.headline.join("\n"), "html": html }));
     }
+
     let scenarios =
         files.iter().map(|(name, text)| Scenario::parse(name.trim_end_matches(".toml"), text));
     let scenarios = &scenarios.collect::<Result<Vec<_>, _>>()?;
     let organisation = scenarios[0].names.get("organisation").map(|name| format!("{name} \u{b7} "));
     let counter = Counter { threads: 1, stop: &NEVER };
     let mut habits = Habits::of(&scenarios.iter().collect::<Vec<_>>(), BRIEF_RUNS, counter)?;
+
     let options = PageOptions {
         habits: String::new(),
         differs_from_facts: habits.has_disagreement(),
@@ -113,6 +119,7 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
         screened: 0,
         threads: 1,
     };
+
     let report = BriefReport::compute_with(
         &request,
         AnalysisOptions {

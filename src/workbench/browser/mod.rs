@@ -1,12 +1,13 @@
-//! The workbench without a server: what the workers of a saved page are asked, as JSON.
+//! The workbench without a server: answers the JSON requests that a saved page sends to its
+//! workers.
 //!
 //! ```text
 //!   page --post--> editor worker --task--> page --steps, slides--> results worker
 //!            \--job, export--> a worker of its own
 //! ```
 //!
-//! A worker hears nothing while it computes. So results come in steps, and the page ends a worker whose
-//! work is obsolete and long.
+//! A worker receives no messages while it computes. So results come in steps, and the page
+//! terminates a worker that is busy with a long, obsolete step.
 
 mod jobs;
 
@@ -30,10 +31,10 @@ use serde_json::{Value, json};
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 
-/// Nothing sets it: the page ends a worker instead.
+/// A stop flag that is never set: the page terminates a worker instead.
 static NEVER: AtomicBool = AtomicBool::new(false);
 
-/// A link is opened unasked if one run needs no more memory than this.
+/// The memory per run up to which a meeting from a link opens without asking the user first.
 const MODEST_BYTES: f64 = 5e6;
 
 /// Hands a message to the page.
@@ -42,7 +43,7 @@ pub type Publish = fn(&str, &Value);
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Request {
-    /// As `POST /api/ACTION`.
+    /// Performs an action, as `POST /api/ACTION` does on the server.
     Post {
         action: String,
         body: Value,
@@ -52,7 +53,8 @@ enum Request {
         name: String,
         content: String,
     },
-    /// What to ask before a meeting of unknown origin is run; null if nothing.
+    /// Returns the question to ask before running a meeting of unknown origin, or null if none is
+    /// needed.
     Question(Setup),
     /// The first message about a job, with the meeting that it works on.
     Prepare {
@@ -134,7 +136,7 @@ impl Host for Page {
     }
 }
 
-/// One worker. Each uses only the fields of its own work.
+/// The state of one web worker. Each worker uses only the fields that its role needs.
 pub struct Worker {
     app: App<Page>,
     /// The meeting of the latest task, and its revision on the page.
@@ -160,6 +162,7 @@ impl Worker {
     fn carry_out(&mut self, request: Request) -> Result<Value, Rejection> {
         let publish = self.app.host.publish;
         let runner = self.app.host.runner.clone();
+
         match request {
             Request::Post { action, body } => self.app.post(&action, body.to_string().as_bytes(), &NEVER),
             Request::Upload { name, content } => self.app.open(uploaded(&name, &content)?),
@@ -196,7 +199,7 @@ impl Worker {
         }
     }
 
-    /// Publishes the results of a step, and answers with the next, or null.
+    /// Publishes the results of a step, and answers with the next step, or null after the last.
     fn advance(&mut self, step: Step) -> Result<Value, Rejection> {
         let (session, revision) =
             self.task.as_ref().ok_or_else(|| Rejection::invalid("There is no task."))?;

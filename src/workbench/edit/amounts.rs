@@ -2,7 +2,8 @@
 
 use folkmoot_base::format;
 
-/// Endings and their factors. A longer one comes before one that it ends with.
+/// Suffixes of amounts, with their factors. A suffix comes before any shorter one that it ends
+/// with.
 #[rustfmt::skip]
 const MULTIPLES: [(&str, f64); 10] = [
     ("thousand", 1e3), ("millions", 1e6), ("million", 1e6), ("billion", 1e9), ("mio.", 1e6),
@@ -11,7 +12,8 @@ const MULTIPLES: [(&str, f64); 10] = [
 
 /// Reads `900 000`, `900.000`, `€900,000.50`, `900k` or `1.2 million`; `None` for anything else.
 ///
-/// Money has no three decimals, so a point or comma before exactly three digits separates thousands.
+/// Money is not written with three decimals, so a point or comma before exactly three digits
+/// normally separates thousands.
 pub fn read_amount(typed: &str, currency: &str) -> Option<f64> {
     let mut text = typed.to_lowercase().replace(&currency.trim().to_lowercase(), "");
     text.retain(|letter| !letter.is_whitespace() && !"_'\u{2019}".contains(letter));
@@ -19,8 +21,10 @@ pub fn read_amount(typed: &str, currency: &str) -> Option<f64> {
         .strip_suffix(['-', '\u{2013}'])
         .and_then(|it| it.strip_suffix(['.', ',']))
         .unwrap_or(&text);
+
     let multiple = |(end, factor): (&str, f64)| Some((text.strip_suffix(end)?, factor));
     let (digits, factor) = MULTIPLES.into_iter().find_map(multiple).unwrap_or((text, 1.0));
+
     let marks: Vec<_> = digits.matches(['.', ',']).collect();
     let mut groups: Vec<_> = digits.split(['.', ',']).collect();
     let is_digits = |group: &&str| group.bytes().all(|byte| byte.is_ascii_digit());
@@ -30,6 +34,7 @@ pub fn read_amount(typed: &str, currency: &str) -> Option<f64> {
         [.., before, last] => before != last,
     };
     let decimals = if has_decimals { groups.pop()? } else { "0" };
+
     // In India, all groups but the last have two digits.
     let is_grouped = match &groups[..] {
         [first, middle @ .., last] => {
@@ -40,6 +45,7 @@ pub fn read_amount(typed: &str, currency: &str) -> Option<f64> {
         }
         _ => digits.contains(|letter: char| letter.is_ascii_digit()),
     };
+
     let number: f64 = format!("0{}.{decimals}", groups.concat()).parse().ok()?;
     (is_grouped && groups.iter().chain([&decimals]).all(is_digits) && number.is_finite())
         .then_some(number * factor)

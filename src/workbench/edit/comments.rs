@@ -3,7 +3,7 @@
 use toml_edit::visit_mut::{self, VisitMut};
 use toml_edit::{DocumentMut, Item, KeyMut, Table, Value};
 
-/// Returns the text in the usual layout, which has no place for a comment. An invalid text gives none.
+/// Returns a TOML text without comments, in the default layout. Invalid TOML gives an empty text.
 pub(crate) fn without_comments(text: &str) -> String {
     let mut document: DocumentMut = text.parse().unwrap_or_default();
     Plain.visit_document_mut(&mut document);

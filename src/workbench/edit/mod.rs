@@ -1,7 +1,7 @@
 //! Edits the text of a scenario and keeps its comments and layout.
 //!
 //! ```text
-//!   text --> Tree --> the edit, as `--set` makes it --> differences --> the same text, changed only there
+//!   text --> Tree --> edit as `--set` does --> differences --> the text, changed only there
 //! ```
 //!
 //! So an edit means the same in a file as on the command line.
@@ -39,14 +39,15 @@ pub fn apply(name: &str, text: &str, edits: &[Edit]) -> Result<String, Problems>
         && Tree::parse(name, text)?.child("names").is_none();
     let edits =
         &[lacks_names.then(|| ("names".to_owned(), "{}".to_owned())).as_slice(), edits].concat();
-    // The spans of the edits point behind the text, into their own words.
+
+    // The spans of edited values point past the end of the text, into the `--set` arguments.
     let source = edits
         .iter()
         .fold(text.to_owned(), |source, (path, value)| format!("{source}\n--set {path}={value}"));
     rewrite(name, text, Tree::of_table(&edited(name, text, edits)?.root, &source))
 }
 
-/// Makes in a text the edits that lead from one content to another.
+/// Applies to `text` the edits that turn the tree `from` into the tree `to`.
 ///
 /// # Errors
 /// When the text is not TOML, or a path leads nowhere in it.
@@ -97,6 +98,7 @@ fn drop_dangling_references(before: &Tree, after: &mut Tree) {
     if kept.len() < without.len() {
         after.put("without", (!kept.is_empty()).then_some(Tree::List(kept)));
     }
+
     let remaining = part_names(after);
     for name in part_names(before).into_iter().filter(|name| !remaining.contains(name)) {
         after.put(&tree::join("names", &name), None);

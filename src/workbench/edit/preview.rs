@@ -16,10 +16,10 @@ pub struct Preview {
 
 #[derive(Serialize)]
 pub struct Mention {
-    /// In the new text, from 1.
+    /// The line number in the new text, counted from 1.
     pub line: usize,
     pub value: String,
-    /// A sentence about it.
+    /// A sentence that points the user to the outdated mention.
     pub message: String,
 }
 

@@ -6,7 +6,8 @@ use toml_edit::{
     Array, ArrayOfTables, Decor, Document, DocumentMut, InlineTable, Item, RawString, Table, Value,
 };
 
-/// Returns the text without this difference; `None` if its path is not in the text.
+/// Edits the text to have the new value of a difference. Returns `None` if the path of the
+/// difference is not in the text.
 pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<String> {
     let lists =
         difference.old.and_then(Tree::elements).zip(difference.new.and_then(Tree::elements));
@@ -23,6 +24,7 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
         }
         _ => {}
     }
+
     let mut document: DocumentMut = text.replace("\r\n", "\n").parse().ok()?;
     let banners = detach_banners(document.as_table_mut());
     let ((key, _), way) = difference.steps.split_last()?;
@@ -31,6 +33,7 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
             Some(index) => item.get_mut(*index),
             None => item.get_mut(word),
         })?;
+
     match (lists, parent) {
         (Some((old, new)), parent) => match parent.get_mut(key)? {
             Item::ArrayOfTables(tables) if !new.is_empty() => {
@@ -49,6 +52,7 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
         },
         (None, _) => return None,
     }
+
     attach_banners(&mut document, banners);
     Some(if text.contains("\r\n") {
         document.to_string().replace('\n', "\r\n")
@@ -57,8 +61,8 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
     })
 }
 
-/// Returns the bytes of the old value if it is written in one piece, and whether its key has those
-/// lines to itself.
+/// Returns the byte range of the old value if it is written in one piece, and whether its entry has
+/// its lines to itself.
 fn value_span(text: &str, difference: &Difference) -> Option<(std::ops::Range<usize>, bool)> {
     let document = Document::parse(text).ok()?;
     let (item, has_own_lines) = difference.steps.iter().try_fold(
@@ -114,12 +118,14 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
             .to_owned()
             + text_or_empty(Some(table.trailing())),
     );
+
     match new {
         Some(new) => {
             drop(table.insert(key, new.inline().parse::<Value>().ok()?.decorated(" ", "")))
         }
         None => drop(table.remove(key)),
     }
+
     let origins: Vec<_> =
         table.iter().map(|(key, _)| old.iter().position(|old| old == key)).collect();
     let mut gaps = rearrange_gaps(&gaps, &origins, " ");
@@ -129,6 +135,7 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
         key.leaf_decor_mut().set_prefix(gap);
         value.decor_mut().set_suffix("");
     }
+
     // Dotted keys have no brace of their own.
     if is_dotted {
         table
@@ -150,6 +157,7 @@ fn rearrange_values(values: &mut Array, origins: &[Option<usize>], new: &[Tree])
         old.last().map_or("", |last| text_or_empty(last.decor().suffix())).to_owned()
             + text_or_empty(Some(values.trailing())),
     );
+
     let mut gaps = rearrange_gaps(&gaps, origins, "");
     values.clear();
     values.set_trailing(gaps.pop()?);
@@ -197,6 +205,7 @@ fn rearrange_tables(
     old.iter_mut()
         .for_each(|table| visit_headers(table, &mut |table| positions.extend(table.position())));
     positions.sort_unstable();
+
     // Headers are written in the order of their positions, and those with the same position in the
     // order of the list.
     let mut last = None;

@@ -15,8 +15,9 @@ pub(crate) fn route_path(kind: &str) -> String {
     kind_path(kind) + ".route"
 }
 
-/// If `path` is the upper limit of a stage and the next stage begins there, returns the lower limit of
-/// that, and the reverse. They are one boundary, so they move together.
+/// Returns the path of the neighbouring stage's cost limit, if it adjoins the cost limit at `path`.
+/// One stage's upper limit and the next stage's equal lower limit are one boundary, so they move
+/// together.
 pub(crate) fn adjoining_limit(path: &str, authored: &Tree) -> Option<String> {
     let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     let ["decisions", kind, "route", stage, "when", key] = words[..] else { return None };

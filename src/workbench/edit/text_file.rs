@@ -15,7 +15,7 @@ pub fn is_page(path: &Path) -> bool {
         .is_some_and(|it| it.eq_ignore_ascii_case("html") || it.eq_ignore_ascii_case("htm"))
 }
 
-/// Refuses a page where a scenario is expected, and says what opens it.
+/// Rejects an HTML page where a scenario is expected, with a hint on how to open the page.
 pub fn refuse_page(path: &Path) -> Result<(), Problems> {
     if !is_page(path) || !path.is_file() {
         return Ok(());
@@ -41,7 +41,7 @@ pub struct TextFile {
 
 impl TextFile {
     /// # Errors
-    /// When the file is missing, too large or no text.
+    /// When the file is missing, too large or not text.
     pub fn read(path: &Path) -> Result<TextFile, Problems> {
         refuse_page(path)?;
         let read = || {
@@ -66,8 +66,9 @@ impl TextFile {
         &self.bytes
     }
 
-    /// Replaces the file atomically, or its target if it is a link, provided that it still has the
-    /// bytes `seen`; `None` stands for a file that is missing or no text. Returns whether it had.
+    /// Atomically replaces the file's content with `text`, provided that it still has the bytes
+    /// `seen`, and returns whether it did. A link is followed. `seen` is `None` for a file that was
+    /// missing or not text.
     ///
     /// # Errors
     /// When the file is read-only or cannot be written. It is then unchanged.
@@ -81,6 +82,7 @@ impl TextFile {
                 "edit a copy",
             ));
         }
+
         // Renaming needs no right to write the file, so ask the system whether this user has it.
         if fs::File::options()
             .write(true)
@@ -94,11 +96,13 @@ impl TextFile {
                 "allow writing, or edit a copy",
             ));
         }
+
         let (folder, name) = folder_and_name(&target);
         let mut writer = Writer::create(folder)?;
         if TextFile::read(&self.path).ok().as_ref().map(TextFile::bytes) != seen {
             return Ok(false);
         }
+
         let bytes = self.encode(text);
         writer.put(name, &bytes, Existing::Overwrite)?;
         writer.commit()?;
@@ -106,8 +110,8 @@ impl TextFile {
         Ok(true)
     }
 
-    /// Encodes a text in the first way that reproduces the old bytes from the old text, and can
-    /// hold the new text; else as UTF-8.
+    /// Encodes `text` with the file's original encoding and byte order mark, which are found by
+    /// re-encoding the old text. Falls back to UTF-8 if that encoding cannot represent `text`.
     fn encode(&self, text: &str) -> Vec<u8> {
         let encode = |encoding, text: String| match encoding {
             _ if encoding == UTF_16LE => {
@@ -120,6 +124,7 @@ impl TextFile {
                 .filter(|it| !it.2)
                 .map(|it| it.0.into_owned()),
         };
+
         let mut ways = [UTF_8, UTF_16LE, UTF_16BE, WINDOWS_1252]
             .into_iter()
             .flat_map(|encoding| [(encoding, ""), (encoding, "\u{FEFF}")]);

@@ -4,7 +4,7 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Document, Node, Problems, split_path};
 use toml::de::{DeTable, DeValue};
 
-/// A TOML value. Two are equal whatever their spelling and the order of their keys.
+/// A TOML value. Equality ignores spelling and the order of keys.
 #[derive(Clone, Debug)]
 pub enum Tree {
     /// `plain` is the content of a string, or the digits of a number; `toml` is the author's
@@ -19,7 +19,7 @@ pub enum Tree {
 }
 
 impl Tree {
-    /// Parses a scenario. A stage without a name gets that of its mechanism.
+    /// Parses a scenario. An unnamed stage is named after its mechanism.
     ///
     /// # Errors
     /// When the text is not TOML.
@@ -104,7 +104,7 @@ impl Tree {
         self.put_at(&split_path(path).map(|(_, word)| word).collect::<Vec<_>>(), value);
     }
 
-    /// Sets a key to a value that is written as TOML, and adds the tables on its way.
+    /// Sets the key at `path` to the TOML value `toml`, creating any missing parent tables.
     pub(crate) fn set(&mut self, path: &str, toml: &str) {
         let value =
             Tree::parse("", &format!("it = {toml}")).ok().and_then(|it| it.child("it").cloned());
@@ -181,7 +181,7 @@ impl PartialEq for Tree {
     }
 }
 
-/// Returns the content of a value that is no table or list, and whether it is a string.
+/// Returns the content of a scalar value, and whether it is a string.
 fn content(value: &DeValue) -> (String, bool) {
     match value {
         DeValue::String(text) => (text.to_string(), true),
@@ -213,7 +213,7 @@ pub(crate) fn key_of(path: &str) -> &str {
 /// A place where two trees differ: in a leaf, in a key that only one has, or in the elements of a
 /// list.
 pub struct Difference<'t> {
-    /// Each key on the way, or the name and index of an element.
+    /// The path from the root. Each step is a key, or the name and index of a list element.
     pub steps: Vec<(String, Option<usize>)>,
     pub old: Option<&'t Tree>,
     pub new: Option<&'t Tree>,
@@ -242,6 +242,7 @@ fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>
         old,
         new,
     };
+
     match (here.old, here.new) {
         (old, new) if old == new => {}
         (Some(old @ Tree::Table(before)), Some(new @ Tree::Table(after))) => {
@@ -265,8 +266,8 @@ fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>
     }
 }
 
-/// Returns, for each new element, the index of the old one that it continues: an equal one, one of
-/// its name, or the one in its place.
+/// Matches each element of `new` to the index of an element of `old`. Prefers an equal element,
+/// then one with the same name, then the one at the same index if the lists are equally long.
 pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
     let mut origins = vec![None; new.len()];
     let mut is_free = vec![true; old.len()];
@@ -275,6 +276,7 @@ pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
         &|from, to| old[from].name().is_some() && old[from].name() == new[to].name(),
         &|from, to| from == to && old.len() == new.len(),
     ];
+
     for continues in tests {
         for (to, origin) in origins.iter_mut().enumerate().filter(|(_, origin)| origin.is_none()) {
             *origin = (to..old.len())

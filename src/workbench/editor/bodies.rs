@@ -31,7 +31,7 @@ impl BodyRule {
         (BodyRule::Advises, "It only advises"),
     ];
 
-    /// `None` for any other rule.
+    /// Classifies a stage's way of deciding. Returns `None` if the map does not offer it.
     pub(crate) fn of(stage: &Stage) -> Option<BodyRule> {
         match stage.mechanism.key() {
             _ if stage.on_block == Next::Continue && stage.on_pass == Next::Continue => {
@@ -47,6 +47,7 @@ impl BodyRule {
 
 pub(super) fn set_rule(session: &mut Session, path: &str, rule: BodyRule) -> Result<(), Rejection> {
     let [_, key] = existing(session, path)?;
+
     let edits = |side: &Side| {
         let step @ (stage, body) = step_of(&side.scenario, key)?;
         let written = match rule {
@@ -68,6 +69,7 @@ pub(super) fn set_rule(session: &mut Session, path: &str, rule: BodyRule) -> Res
         };
         replace_rule(side, step, &written)
     };
+
     correct_control(
         session,
         Some(format!("rule {path}")),
@@ -87,6 +89,7 @@ pub(super) fn seat(
     let found = scenario.groups.iter().find(|it| it.name == group);
     let found = found.ok_or_else(|| Rejection::invalid(format!("There is no group `{group}`.")))?;
     let table = join(if is_team(scenario, found) { "cells" } else { "people" }, group);
+
     let edit = |side: &Side| {
         side.authored.at(path)?;
         let seats =
@@ -95,6 +98,7 @@ pub(super) fn seat(
         let seats: Vec<_> = others.chain(sits.then(|| quoted(body))).collect();
         Some((format!("{table}.seats"), format!("[{}]", seats.join(", "))))
     };
+
     correct_control(
         session,
         Some(format!("seat {path} {group}")),
@@ -103,7 +107,8 @@ pub(super) fn seat(
     )
 }
 
-/// Returns the place of a body's step on the main route, and that of the step before or after it on the map.
+/// Returns the index of a body's step in the main route, and the index of the previous
+/// (`is_earlier`) or next step that the map shows.
 pub(super) fn places_to_swap(
     scenario: &Scenario,
     body: &str,

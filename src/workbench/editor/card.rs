@@ -1,4 +1,4 @@
-//! What a click on a part of the map opens.
+//! The card that opens when the user clicks a funder, body or team on the map.
 
 use super::bodies::{BodyRule, places_to_swap};
 use super::controls::{Control, Form, Scope};
@@ -17,11 +17,11 @@ pub(crate) struct Card {
     path: String,
     name: String,
     controls: Vec<Control>,
-    /// `None` for a funder or a team.
+    /// The details of a body; `None` for a funder or a team.
     body: Option<BodyCard>,
-    /// What else its controls change, and which are left out.
+    /// Notes on side effects of the controls, and on controls that are left out.
     notes: Vec<String>,
-    /// What else is removed with it.
+    /// A sentence on what else is removed together with this part, if anything.
     removal: Option<String>,
 }
 
@@ -29,24 +29,27 @@ pub(crate) struct Card {
 struct BodyCard {
     /// The key and the name of each group, and whether it sits here.
     seats: Vec<(String, String, bool)>,
-    /// Empty if it has no step on the map.
+    /// The ways of deciding on offer, with their labels; empty if the body has no step on the map.
     rules: &'static [(BodyRule, &'static str)],
     rule: Option<BodyRule>,
-    /// Whether its step can come earlier, and later.
+    /// Whether the body's step can move earlier, and whether it can move later.
     can_move: [bool; 2],
 }
 
-/// It shows the facts, which are the baseline's values, unless only the draft has the part.
+/// Builds the card of the part at `path`. It shows the facts, which are the baseline's values,
+/// unless only the draft has the part.
 pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
     let side = pair.sides.iter().find(|side| side.authored.at(path).is_some())?;
     let facts = Pair { sides: [side.clone(), side.clone()], ..pair.clone() };
     let form = Form::new(&facts, &side.text);
     let scenario = &side.scenario;
     let part @ [table, key] = table_and_key(side, path)?;
+
     let is_shown =
         |it: &Control| it.is_common && !it.text.is_empty() && !it.path.ends_with(".seats");
     let mut controls: Vec<_> =
         form.controls(path, Scope::All).into_iter().filter(is_shown).collect();
+
     let mut notes = Vec::new();
     let body = scenario.bodies.iter().find(|body| table == "bodies" && body.name == key);
     if let Some(body) = body {
@@ -58,6 +61,7 @@ pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
             );
         }
     }
+
     let adjoining = controls.iter().filter_map(|it| adjoining_limit(&it.path, &side.authored));
     notes.extend(adjoining.filter_map(|limit| {
         let step = scenario.called(split_path(&limit).nth(3)?.1);
@@ -65,6 +69,7 @@ pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
             "Its limit is where the step \u{2018}{step}\u{2019} ends, so both move together."
         ))
     }));
+
     let (_, also) = without(side, part);
     Some(Card {
         path: path.to_owned(),
@@ -77,7 +82,8 @@ pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
     })
 }
 
-/// Puts the numbers of a body's own members before its controls, and its limits behind them.
+/// Returns a body's controls in order: the sizes of its groups that pledge nothing, its `own`
+/// controls, then the cost limits of its stages.
 fn body_controls(form: &Form, scenario: &Scenario, body: &Body, own: Vec<Control>) -> Vec<Control> {
     let find = |section: &str, end: &str| {
         let path = format!("{section}.{end}");
@@ -85,6 +91,7 @@ fn body_controls(form: &Form, scenario: &Scenario, body: &Body, own: Vec<Control
             .into_iter()
             .find(|it| it.path == path && !it.text.is_empty())
     };
+
     let counts = groups_of(scenario, body).filter(|it| pledged(it) <= 0.0).filter_map(|group| {
         let mut control = find(&join("people", &group.name), "count")?;
         if group.name != body.name {
@@ -92,6 +99,7 @@ fn body_controls(form: &Form, scenario: &Scenario, body: &Body, own: Vec<Control
         }
         Some(control)
     });
+
     let limits = main_kind(scenario).into_iter().flat_map(|kind| {
         let stages = kind
             .route

@@ -35,7 +35,8 @@ pub fn changes(pair: &Pair) -> Vec<Change> {
     found.filter(matters).map(|found| describe(&found, pair)).collect()
 }
 
-/// Adds to a difference in the stages of a route those inside the stages that both sides have.
+/// Returns a difference in a route's list of stages, followed by the differences inside the stages
+/// that both sides have.
 fn with_changes_of_stages(route: Difference) -> Vec<Difference> {
     let stages = route.old.and_then(Tree::elements).unwrap_or_default().iter();
     let kept = stages.filter_map(|old| Some((old.name()?, old, route.new?.child(old.name()?)?)));
@@ -55,6 +56,7 @@ fn describe(difference: &Difference, pair: &Pair) -> Change {
     let scenario = &pair.sides[1].scenario;
     let term = term_at(&path);
     let trees = pair.sides.each_ref().map(|side| side.resolved.at(&path));
+
     let is_option = |tree: &Tree| {
         tree.entries().len() == 1 && term.is_some_and(|term| !term.options.is_empty())
     };
@@ -63,6 +65,7 @@ fn describe(difference: &Difference, pair: &Pair) -> Change {
             .map(|(term, it)| display(term, it, scenario))
     });
     let values = old.clone().zip(new.clone()).map(<[String; 2]>::from);
+
     let what = match (trees, &values) {
         (_, Some([old, new])) => format!("{new} instead of {old}"),
         ([Some(Tree::List(old)), Some(Tree::List(new))], _) if path.ends_with(".route") => {
@@ -72,6 +75,7 @@ fn describe(difference: &Difference, pair: &Pair) -> Change {
         ([_, None], _) => "removed".to_owned(),
         _ => "changed".to_owned(),
     };
+
     let added = scenario.changes.iter().filter(|change| {
         let own = join("changes", &change.name);
         [own.as_str(), "changes"].contains(&path.as_str())
@@ -80,6 +84,7 @@ fn describe(difference: &Difference, pair: &Pair) -> Change {
     let events: Option<Vec<_>> = added.map(|change| describe_event(scenario, change)).collect();
     let events =
         events.filter(|events| !events.is_empty()).map(|events| capital(&events.join("; ")));
+
     Change {
         label: term.map_or_else(String::new, |term| term.label.clone()),
         values,
@@ -127,6 +132,7 @@ pub(crate) fn compare_command(session: &Session, pair: &Pair) -> Option<String> 
         .into_iter()
         .partition(|(path, _)| path == "seed");
     let shared = [as_edits(&Tree::parse("", saved).ok()?, &baseline.authored), seed].concat();
+
     let reproduces = |edits: &[Edit], expected: &Scenario| {
         let is_safe = crate::opened_folder::tables(&pair.path, saved).is_ok();
         is_safe
@@ -136,9 +142,11 @@ pub(crate) fn compare_command(session: &Session, pair: &Pair) -> Option<String> 
     if !(shared.is_empty() || reproduces(&shared, &baseline.scenario)) {
         return None;
     }
+
     if own.is_empty() {
         return Some(Line::new("run").words([session.name()]).sets(&shared).0);
     }
+
     let label = if pair.path.file_stem().is_some_and(|stem| stem == "draft") {
         "new_draft"
     } else {
@@ -158,6 +166,7 @@ fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
     for found in differences(old, new) {
         let (last, way) = found.steps.split_last().expect("both roots are tables");
         let parent = way.iter().fold(String::new(), |path, (word, _)| join(&path, word));
+
         let lacks_one = |(old, new): &(&[Tree], &[Tree])| {
             old.len() == new.len() + 1 && new.iter().all(|stage| old.contains(stage))
         };
@@ -168,6 +177,7 @@ fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
             .filter(lacks_one);
         let removed_stage =
             lists.and_then(|(old, new)| old.iter().find(|stage| !new.contains(stage))?.name());
+
         let (path, value) = match (removed_stage, found.new, new.at(&parent)) {
             (Some(name), ..) => (join(&found.path(), name), NONE.to_owned()),
             (_, Some(value), _) => (found.path(), value.inline()),
@@ -176,6 +186,7 @@ fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
             (_, None, Some(table)) if !way.is_empty() => (parent, table.inline()),
             _ => (found.path(), NONE.to_owned()),
         };
+
         edits.retain(|(earlier, _)| *earlier != path && !earlier.starts_with(&format!("{path}.")));
         edits.push((path, value));
     }

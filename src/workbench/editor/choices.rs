@@ -27,7 +27,7 @@ pub struct Choice {
     /// The texts with the labels of the values between them.
     pub label: String,
     pub is_event: bool,
-    /// Whether the lever table stands on the page in its place.
+    /// Whether the page shows the lever table instead of this what-if.
     pub is_lever: bool,
     pub is_chosen: bool,
     pub fields: Vec<Field>,
@@ -70,12 +70,14 @@ fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
     baseline.offers.get_or_init(|| WHAT_IFS.iter().filter_map(offer).collect())
 }
 
-/// Returns the values with which the draft has a proposal; `None` if it does not have it.
+/// Returns the field values with which the draft contains an offered proposal, or `None` if the
+/// draft does not contain it.
 fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<String>> {
     if offer.what_if.id == LIMIT {
         let [value, _] = limit_option(&draft.scenario, own_limit(&draft.scenario)?.1);
         return (value != offer.fields[0].usual).then(|| vec![value]);
     }
+
     if let [field] = &offer.fields[..] {
         let is_made = |(path, value): &Edit| {
             let wanted = Tree::parse("", &format!("it = {value}"));
@@ -92,6 +94,7 @@ fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<S
             })
         });
     }
+
     let edits = differences(&baseline.authored, &offer.edited);
     let is_made = |path: String, new: Option<&Tree>| {
         path.starts_with("names")
@@ -100,7 +103,8 @@ fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<S
     edits.iter().all(|edit| is_made(edit.path(), edit.new)).then(Vec::new)
 }
 
-/// Leaves out the time of a right to object, which stays the same right when a lever moves that.
+/// Returns a rule without its `window`, so that a right to object is still recognised after a lever
+/// has changed the time to object.
 fn without_window(rule: &Tree) -> Tree {
     let mut rule = rule.clone();
     rule.put("window", None);
@@ -114,7 +118,7 @@ pub(crate) fn settings(session: &Session, pair: &Pair) -> Settings {
     let mut settings: Settings =
         proposals.filter_map(chosen).chain(session.events.clone()).collect();
 
-    // A moved row includes its last step. Where that step is all, the older id names the change.
+    // Moving a row also moves its last step. If only that step moves, keep the older id.
     if settings.contains_key(ROW_LIMIT) {
         settings.remove(if moves_other_steps(sides[0]) { UPPER_LIMIT } else { ROW_LIMIT });
     }
@@ -166,6 +170,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
             stops.stable_sort_by(|[one, _], [other, _]| size(one).total_cmp(&size(other)));
             stops.dedup();
         }
+
         let mut labels = fields.iter().zip(&values).flat_map(|(field, value)| {
             field
                 .options
@@ -173,6 +178,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
                 .filter(move |[own, _]| own == value)
                 .map(|[_, label]| label.as_str())
         });
+
         let is_many =
             scenario.groups.iter().any(|it| it.count > 1 && values.first() == Some(&it.name))
                 && !(what_if.id == NOTICE && leaves_alone(scenario, &values[0]));
@@ -185,10 +191,12 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
             }
             _ => text.replace("BODY", &body),
         };
+
         let texts: Vec<_> = what_if.label.split("{}").map(text).collect();
         let gap = if what_if.id == LIMIT { " " } else { "" };
         let label =
             texts.iter().flat_map(|text| [text.as_str(), gap, labels.next().unwrap_or_default()]);
+
         Choice {
             id: what_if.id,
             label: label.collect(),
@@ -203,6 +211,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
             values,
         }
     };
+
     // An attack that only the draft or the stress test has is listed while it is chosen.
     let is_unlisted = |it: &&WhatIf| {
         settings.contains_key(it.id) && offers(pair).iter().all(|offer| offer.what_if.id != it.id)
@@ -236,6 +245,7 @@ pub(crate) fn choose(
             found.trim()
         )));
     }
+
     match offer.filter(|offer| offer.what_if.clause.is_none()) {
         Some(offer) => {
             let draft = propose(session, &pair, offer, values.as_deref())?;
@@ -255,7 +265,7 @@ pub(crate) fn choose(
     }
 }
 
-/// Makes these the chosen what-ifs, or changes nothing.
+/// Makes `wanted` the chosen what-ifs, as one step. Changes nothing if any of them fails.
 pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Rejection> {
     let before = settings(session, session.valid_pair()?);
     let dropped = before.keys().filter(|id| !wanted.contains_key(*id)).map(|id| (id, None));
@@ -266,7 +276,8 @@ pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Reject
     })
 }
 
-/// Returns the draft with a proposal, or without it. One that rules it out is taken back.
+/// Returns the draft's text with a proposal applied, or taken back if `values` is `None`. Another
+/// proposal that conflicts with it is taken back.
 fn propose(
     session: &Session,
     pair: &Pair,
@@ -298,8 +309,8 @@ fn propose(
     Ok(with_it(&draft.text).or_else(|error| instead.find_map(Result::ok).ok_or(error))?)
 }
 
-/// Returns the draft with one term of exit chosen or taken back. The terms share a table, which the baseline may
-/// lack, so both are written anew.
+/// Returns the draft's text with one term of exit chosen or taken back. The terms share a table,
+/// which the baseline may lack, so both are written anew.
 fn with_exit_term(
     pair: &Pair,
     offer: &Offer,

@@ -33,7 +33,7 @@ const CHOSEN_KEYS: [&str; 11] = [
 
 const GENERAL_KEYS: [&str; 6] = ["title", "summary", "question", "currency", "horizon", "seed"];
 
-/// Keys of a group, and texts of which a resolved scenario must have one for the key to matter.
+/// Keys of a group that matter only if the resolved scenario contains one of the listed texts.
 const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
     ("alone", &["alone = true"]),
     ("decimals", &["\nmembers = ["]),
@@ -125,8 +125,8 @@ pub(crate) struct Control {
 pub(crate) struct Form<'p> {
     pair: &'p Pair,
     scenario: &'p Scenario,
-    /// The draft as it is written, while it is invalid. Its values then take the place of the last
-    /// valid ones.
+    /// The draft as written, while it is invalid. The controls then show its values instead of the
+    /// last valid ones.
     invalid: Option<Tree>,
 }
 
@@ -158,10 +158,12 @@ impl<'p> Form<'p> {
             (_, None, Some(list)) => self.add_settings(list, path, "", &mut controls),
             (_, None, None) => {}
         }
+
         if scope == Scope::Assumptions && path.contains('.') {
             controls.retain(|control| control.has_assumed_default);
         }
         controls.retain(|control| !self.is_idle(&control.path));
+
         let is_short = controls.len() <= MAX_COMMON + 1
             || !controls.iter().any(|it| it.is_common && it.path != path);
         let is_unused =
@@ -191,8 +193,8 @@ impl<'p> Form<'p> {
         draft.authored.at(path).is_none() && needed.is_some_and(is_missing)
     }
 
-    /// Adds the controls for the keys of a table. Of the mechanisms of a stage, only the one in use
-    /// has any, and it comes first.
+    /// Adds the controls for the keys of a table. For a stage, the controls of its mechanism come
+    /// first, and unused mechanisms get none.
     fn add_settings(
         &self,
         term: &'static Term,
@@ -209,6 +211,7 @@ impl<'p> Form<'p> {
                 .into_iter()
                 .for_each(|_| self.add_settings(mechanism, &path, "", controls));
         }
+
         // Routes have their diagram, and tables of members are too long for a field.
         let is_elsewhere = |setting: &Term| {
             ["route", "columns"].contains(&setting.name.as_str())
@@ -229,6 +232,7 @@ impl<'p> Form<'p> {
         let chosen_option =
             |value: &Tree| term.options.iter().find(|option| value.child(&option.name).is_some());
         let has_table_options = term.options.iter().any(|option| !option.settings.is_empty());
+
         if let Some(elements) =
             value.and_then(Tree::elements).filter(|_| is_list && has_table_options)
         {
@@ -246,6 +250,7 @@ impl<'p> Form<'p> {
             }
             return;
         }
+
         if has_short_form(term) && !matches!(value, Some(Tree::Table(_))) {
             (control.widget, control.choices) = self.widget(term, path, false);
             controls.push(control);
@@ -256,6 +261,7 @@ impl<'p> Form<'p> {
                 self.add(setting, &join(path, &setting.name), &below, controls)
             });
         }
+
         if !term.settings.is_empty() && term.options.is_empty() && !is_list {
             // A table without required keys exists only if one of them is set.
             let needs_switch = term.settings.iter().any(|setting| setting.required)
@@ -277,6 +283,7 @@ impl<'p> Form<'p> {
             }
             return;
         }
+
         let option = value.and_then(chosen_option).map(|option| (option, join(path, &option.name)));
         if let Some((distribution, path)) =
             option.as_ref().filter(|(option, _)| term.is_random() && !option.settings.is_empty())
@@ -303,6 +310,7 @@ impl<'p> Form<'p> {
                 },
             ));
         }
+
         if option.is_none() || !term.is_random() {
             (control.widget, control.choices) =
                 self.widget(term, path, is_list && !has_table_options);
@@ -330,6 +338,7 @@ impl<'p> Form<'p> {
             self.value(path)
                 .is_some_and(|value| value.plain() == it.name || value.child(&it.name).is_some())
         });
+
         Control {
             path: path.to_owned(),
             label: if is_plain {
@@ -361,6 +370,7 @@ impl<'p> Form<'p> {
                 is_word(tree) || tree.elements().unwrap_or_default().iter().any(is_word)
             })
         };
+
         let options = term.options.iter().filter(|_| !term.is_random());
         let mut choices: Vec<Choice> = options
             .map(|it| {
@@ -375,6 +385,7 @@ impl<'p> Form<'p> {
                     .map(|name| word(value(name), name, self.scenario.called(name))),
             );
         }
+
         match form(term) {
             "FLAG" => (
                 Widget::Switch,
@@ -418,12 +429,14 @@ impl<'p> Form<'p> {
         }
     }
 
-    /// Returns the stops of the catalogue and the values of both sides, in ascending order.
+    /// Returns the positions of a slider or stepper in ascending order: the catalogue's suggested
+    /// values and the values of both sides.
     fn stops(&self, term: &Term, path: &str) -> Vec<Choice> {
         let own = [self.pair.sides[0].resolved.at(path), self.value(path)]
             .into_iter()
             .flatten()
             .map(Tree::plain);
+
         // A change must begin inside the run.
         let is_start = term.path == "changes.*.at";
         let horizon = self.scenario.horizon;
@@ -432,6 +445,7 @@ impl<'p> Form<'p> {
             is_start
                 && Length::parse(text).is_some_and(|it| it.ticks(self.scenario.clock) >= horizon)
         };
+
         let mut stops: Vec<(f64, &str)> = own
             .chain(term.stops.iter().copied().chain(early).filter(|text| !is_late(text)))
             .filter_map(|text| Some((number(text)?, text)))
@@ -439,6 +453,7 @@ impl<'p> Form<'p> {
         let are_equal = |one: f64, other: f64| (one - other).abs() < 1e-9;
         stops.stable_sort_by(|one, other| one.0.total_cmp(&other.0));
         stops.dedup_by(|one, other| are_equal(one.0, other.0));
+
         let stop = |(size, text): (f64, &str)| {
             self.choice(text.to_owned(), text.to_owned(), path, |tree| {
                 number(tree.plain()).is_some_and(|own| are_equal(own, size))

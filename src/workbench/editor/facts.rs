@@ -1,4 +1,5 @@
-//! Corrects a rate under "Check against your records:": states it as a fact, and matches the assumptions to it.
+//! Corrects a rate under "Check against your records:". The rate is stated as a fact, and the
+//! assumptions are fitted to that fact.
 
 use crate::edit::{Tree, apply, join, quoted, read_amount, rewrite};
 use crate::editor::authority::requests_a_year;
@@ -11,13 +12,16 @@ use folkmoot_base::text::{capital, visible};
 use folkmoot_model::scenario::{Problems, Scenario, number};
 use folkmoot_study::facts::{Counter, Habits, Rate, check_against_rules, fit_to_facts};
 
-/// What may be rarer than once a year, such as a special meeting, is stated for so many years.
+/// The period, in years, over which a fact is stated if its event may be rarer than once a year,
+/// such as a special meeting.
 const YEARS_OF_RARE_EVENTS: f64 = 10.0;
 
-/// The tables' estimate of a workload stands if the simulated one is within this share of it.
+/// The relative gap up to which the tables' estimate of a workload is used in place of the
+/// simulated workload.
 const MAX_GAP_OF_ESTIMATE: f64 = 0.15;
 
-/// States the fact at a path below those of a kind, on both sides, and returns what was matched.
+/// Writes a typed rate to `facts.KIND.PATH` in the baseline and the draft, and fits the assumptions
+/// to it. Returns sentences that describe the fit.
 pub(crate) fn state_fact(
     session: &mut Session,
     [kind, path]: [&str; 2],
@@ -41,7 +45,7 @@ pub(crate) fn state_fact(
     let fitted = fit_to_facts(scenario, &load, counter)?;
 
     correct(session, "This figure does not fit the rules.", &|side| {
-        // Another value is a part of the proposal, and stays.
+        // A value that differs from the baseline's is part of the amendment, and stays.
         let mut edits = fitted.edits();
         edits.retain(|(path, _)| side.resolved.at(path) == baseline.resolved.at(path));
         apply("", &with_fact(side, rate, value)?, &edits)
@@ -87,6 +91,8 @@ fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
     })
 }
 
+/// Returns a side's scenario text with `value` stated as the fact for `rate`.
+///
 /// Every fact needs the number of requests beside it. Until that is stated, a guess stands in.
 fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
     let mut tree = side.authored.clone();

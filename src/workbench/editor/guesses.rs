@@ -1,4 +1,5 @@
-//! The guesses that can move a headline, which the map lists until they are corrected.
+//! Lists the guessed values that can move a headline result. The map shows them until the user
+//! corrects them.
 
 use crate::edit::{Tree, join};
 use crate::roles::{funders, is_known, usual_steps, with_article};
@@ -11,17 +12,18 @@ use folkmoot_base::written::Length;
 use folkmoot_model::scenario::Body;
 use serde::Serialize;
 
-/// What the form of six questions fills in.
+/// The scenario template that the form of six questions fills in.
 const TEMPLATE: &str = include_str!("../start/template.toml");
 
 #[derive(Serialize)]
 pub struct Guess {
     pub text: String,
-    /// The part of the map at which it is corrected.
+    /// The path of the part of the map at which the user can correct the guess.
     path: Option<String>,
 }
 
-/// Lists the guesses of a rule set, which may be one that the form `has_written`.
+/// Lists the guessed values of a rule set. `has_written` says that the form of six questions wrote
+/// the scenario, so that the template's unasked values count as guesses too.
 pub(super) fn guesses(side: &Side, has_written: bool) -> Vec<Guess> {
     let scenario = &side.scenario;
     let meeting = usual_steps(scenario).filter(|(stage, _)| stage.at_meeting);
@@ -43,8 +45,8 @@ pub(super) fn guesses(side: &Side, has_written: bool) -> Vec<Guess> {
     guesses
 }
 
-/// Returns the time after which a request goes on without advice, for a body that meets every so
-/// many days: one meeting, and half as long again.
+/// Returns the time after which a request goes on without a body's advice: one and a half times the
+/// interval between the body's meetings, rounded up to days.
 pub(super) fn time_to_advise(days_between_meetings: f64) -> Length {
     Length::days((1.5 * days_between_meetings).ceil() as u64)
 }

@@ -11,7 +11,7 @@ use folkmoot_model::scenario::Problems;
 /// The value of the row that has the present rules, where the draft has other changes too.
 pub(crate) const PRESENT_RULES: &str = "present_rules";
 
-/// The value that gives an assumption back what the file states.
+/// The menu value that resets an assumption to what the saved file states.
 const AS_IN_FILE: &str = "as_in_file";
 
 fn not_offered(what: &str, found: &str, offered: &[&str]) -> Rejection {
@@ -100,8 +100,8 @@ fn with_values_of(file: &Tree, side: &Side, paths: &[String]) -> Result<String, 
     rewrite("", &side.text, tree)
 }
 
-/// Returns the value and the label of the option that leads back to the file's assumption; `None`
-/// if the menu has that assumption anyway.
+/// Returns the value and the label of the menu option that restores the saved file's assumption;
+/// `None` if the assumption is unchanged or the menu already has it.
 pub(super) fn assumption_in_file(session: &Session, pair: &Pair) -> Option<[String; 2]> {
     let levers = Lever::all_of(&pair.sides);
     let assumption = Lever::chosen(&levers, session.lever.as_deref())?.assumption()?;

@@ -13,8 +13,9 @@ use folkmoot_model::scenario::{Body, Group, Scenario};
 use folkmoot_model::story::authority::{AuthorityTable, describe_rule};
 use serde::Serialize;
 
-/// A row shows so many parts before it folds, and a body so many seats as dots.
+/// The most parts that a row of the map shows before it folds the rest away.
 const MAX_IN_ROW: usize = 8;
+/// The most seats of a body that are drawn as dots.
 const MAX_DOTS: u32 = 12;
 
 const MAX_OTHER_ROWS: usize = 4;
@@ -23,10 +24,10 @@ const MAX_OTHER_ROWS: usize = 4;
 pub struct Map {
     pub heading: &'static str,
     pub funders: Row,
-    /// The last step first.
+    /// The stages of the main route, with the last stage first.
     pub steps: Vec<Step>,
     pub teams: Row,
-    /// The rows of the other kinds of decision, each with its way.
+    /// One sentence for each table row of the other kinds of decision, saying who decides.
     pub other_kinds: Vec<String>,
     pub guesses: Vec<Guess>,
 }
@@ -35,31 +36,33 @@ pub struct Map {
 pub struct Row {
     pub parts: Vec<Part>,
     n_shown: usize,
-    /// What stands for the rest: `and 12 more`.
+    /// The label for the parts that are folded away, such as `and 12 more`.
     more: Option<String>,
     can_add: bool,
 }
 
 #[derive(Serialize)]
 pub struct Part {
-    /// `None` if it has no table of its own.
+    /// The path of the part's table in the scenario; `None` if it has no table of its own.
     path: Option<String>,
     pub name: String,
     pub detail: String,
-    /// Its money as a share of the largest funder's.
+    /// The funder's pledge as a share of the largest funder's pledge.
     bar: Option<f64>,
 }
 
 #[derive(Serialize)]
 pub struct Step {
     pub part: Part,
-    /// Its seats, and those of them that only the draft has; none if there are too many for dots.
+    /// The number of the body's seats, and how many of them are new in the draft. Both are 0 if
+    /// there are too many seats to draw as dots.
     dots: [u32; 2],
     seats: String,
-    /// Which requests come to it, and which did in the baseline if that differs.
+    /// Which requests come to this step, in words.
     pub condition: String,
+    /// Which requests come to this step in the baseline, if that differs.
     earlier_condition: Option<String>,
-    /// How it decides in the baseline, if that differs.
+    /// The step's decision rule in the baseline, if it differs from the draft's.
     earlier_rule: Option<String>,
 }
 
@@ -71,7 +74,8 @@ impl Row {
     }
 }
 
-/// Returns the map of a pair, which may be one that the form `has_written`.
+/// Builds the map of the draft, with its differences from the baseline. `has_written` says that the
+/// form of six questions wrote the scenario.
 pub(crate) fn map(pair: &Pair, has_written: bool) -> Map {
     let table = AuthorityTable::of(&pair.scenarios());
     let scenario = &pair.sides[1].scenario;
@@ -81,21 +85,25 @@ pub(crate) fn map(pair: &Pair, has_written: bool) -> Map {
         detail,
         bar,
     };
+
     let largest = funders(scenario).map(pledged).fold(0.0, f64::max);
     let givers = scenario.groups.iter().filter(|it| gives_money(it) && !is_team(scenario, it));
     let giver = |group: &Group| {
         let bar = (pledged(group) > 0.0).then(|| pledged(group) / largest);
         part("people", &group.name, describe_gift(scenario, group), bar)
     };
+
     let route = main_kind(scenario).map_or(&[][..], |kind| &kind.route[..]);
     let steps = route.iter().filter(|stage| !is_own_limit(stage)).enumerate();
     let mut steps: Vec<_> = steps.map(|(at, stage)| step(pair, &table, stage, at)).collect();
     steps.reverse();
+
     let cells = scenario.cells.iter().map(|cell| part("cells", &cell.name, String::new(), None));
     let sources = scenario.sources.iter().filter(|it| !it.is_motion && scenario.cells.is_empty());
     let askers = format::distinct(sources.map(|source| &scenario.bodies[source.body.idx()].name));
     let askers =
         askers.into_iter().map(|key| part("bodies", key, "can submit requests".to_owned(), None));
+
     let is_partnership = funders(scenario).count() > 1 && !scenario.cells.is_empty();
     Map {
         heading: if is_partnership { "Our partnership" } else { "Our organisation" },
@@ -130,7 +138,8 @@ fn describe_gift(scenario: &Scenario, group: &Group) -> String {
     }
 }
 
-/// Names the requests that take the map's route. Those of other kinds of decision do not.
+/// Returns a label for all requests on the map's route: the name of the main kind of decision, or
+/// `every request` if there is only one kind.
 fn name_all_requests(scenario: &Scenario) -> String {
     match main_kind(scenario) {
         Some(kind) if scenario.kinds.len() > 1 => {
@@ -145,21 +154,25 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
     let detail = describe_step(scenario, stage, table, 1);
     let route = main_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
     let earlier = route.into_iter().find(|other| other.name == stage.name);
+
     let arrow = |stage: &Stage| match (at, condition(stage, &scenario.currency)) {
         (0, all) if all.is_empty() => name_all_requests(scenario),
         (_, all) if all.is_empty() => "then".to_owned(),
         (0, some) => format!("requests {some}"),
         (_, some) => format!("then, {some}"),
     };
+
     let body = body_of(scenario, stage);
     let name = match (body, stage.decider) {
         (Some(body), _) => scenario.called(&body.name),
         (None, Decider::OwnCell) => "those who ask".to_owned(),
         (None, _) => scenario.called(&stage.name),
     };
+
     let n_seats = body.map_or(0, |body| body.seats(&scenario.groups));
     let before = earlier.and_then(|stage| body_of(baseline, stage));
     let n_new = n_seats.saturating_sub(before.map_or(0, |body| body.seats(&baseline.groups)));
+
     let is_cell = |body: &&Body| scenario.cells.iter().any(|cell| cell.name == body.name);
     let path = body.map(|it| join(if is_cell(&it) { "cells" } else { "bodies" }, &it.name));
     Step {
@@ -181,7 +194,8 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
     }
 }
 
-/// Words a stage as its cell in the table of a rule set, with the line of its body if it waits for a meeting.
+/// Describes a stage's rule as the table of who decides what does. Adds the terms of the body's
+/// meetings if the stage waits for one, and who elects the body.
 fn describe_step(scenario: &Scenario, stage: &Stage, table: &AuthorityTable, set: usize) -> String {
     let mut parts = vec![describe_rule(scenario, stage)];
     let Some(body) = body_of(scenario, stage) else { return parts.concat() };

@@ -14,21 +14,22 @@ use serde::Serialize;
 
 pub const MAX_NAMED_PROPOSALS: usize = 3;
 
-/// A summary must leave room on its slide.
+/// The most characters in an amendment's summary, which must leave room on its slide.
 const MAX_SUMMARY_LENGTH: usize = 300;
 
 #[derive(Serialize)]
 pub struct Meeting {
     pub map: Map,
     pub what_ifs: Vec<Choice>,
-    /// The chosen ones as sentences, for the printout.
+    /// The chosen what-ifs as sentences, for the printout.
     pub ticked: Vec<String>,
     pub settings: Settings,
     /// All that the draft changes, in words.
     pub changes: Vec<String>,
-    /// Whether some of that is no what-if.
+    /// Whether the draft has changes that no chosen what-if accounts for.
     pub has_other_changes: bool,
-    /// If so, the whole proposal in the words of the table of who decides what, as far as that shows it.
+    /// The whole amendment in words, taken from the table of who decides what where a row changes.
+    /// Empty unless `has_other_changes` is set.
     pub proposal: String,
     /// The name of each proposal, and whether it is the draft.
     named: Vec<(String, bool)>,
@@ -42,12 +43,15 @@ impl Meeting {
             let content = proposal.applied_to(&baseline.text).and_then(|it| Tree::parse("", &it));
             content.is_ok_and(|content| content == draft.authored)
         };
+
         let what_ifs = choices(pair, &settings);
         let describe = |choice: &Choice| {
             format!("{}: {}.", if choice.is_event { "Event" } else { "Amendment" }, choice.label)
         };
+
         let has_other_changes = has_other_changes(pair, &settings);
         let changes: Vec<String> = changes(pair).into_iter().map(|change| change.text).collect();
+
         Meeting {
             proposal: if has_other_changes {
                 describe_proposal(pair, &changes)
@@ -102,7 +106,8 @@ pub(crate) fn forget(session: &mut Session, name: &str) {
     session.set_named(session.named.iter().filter(|it| it.name != name).cloned().collect());
 }
 
-/// Makes the draft one of the two sides with these edits.
+/// Replaces the draft with the result of applying `edits` to the baseline (`side` 0) or to the
+/// draft (`side` 1).
 pub(crate) fn try_edits(
     session: &mut Session,
     side: usize,

@@ -1,5 +1,25 @@
-//! The left half of the page: the map and the what-ifs, or the route diagram and the sections of
-//! settings; and the problems of the draft.
+//! The left half of the page, where the user reads and edits the rules.
+//!
+//! It shows either the meeting view (the map and the what-ifs) or the route diagram with sections
+//! of settings, and also the problems of the draft. Data flows in a loop: `view` builds one JSON
+//! message from the session and the `Selection`, the page sends back an `Operation`, and that
+//! operation rewrites the scenario texts. Read `view` in this file first, then `operations.rs`.
+//!
+//! An edit is one of two kinds. A *proposal* changes only the draft. A *correction* of a fact, such
+//! as who sits in a body, changes the baseline too, so that it is not counted as an effect of the
+//! proposal. A *what-if* is a ready-made proposal, or an event that happens under both rule sets.
+//!
+//! - `meeting.rs`, `map.rs` and `card.rs`: the meeting view, its map of funders, bodies and teams,
+//!   and the card that a click on the map opens.
+//! - `parts.rs`, `bodies.rs` and `facts.rs`: corrections. `guesses.rs` lists the guesses that await
+//!   one.
+//! - `choices.rs` and `levers.rs`: choosing what-ifs, and values of a single rule.
+//! - `authority`: the editable tables "Who is there?" and "Who decides what?".
+//! - `controls.rs` and `values.rs`: form controls, generated from the catalogue of keys.
+//! - `changes.rs` and `problems.rs`: how the draft differs from the baseline, and its errors and
+//!   warnings.
+//!
+//! While the draft is invalid, the view is built from the last valid pair of rule sets.
 
 mod authority;
 mod bodies;
@@ -40,7 +60,8 @@ use folkmoot_study::runs::sha256;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-/// The tables of the tab for people and money; those with entries of the author's come first.
+/// The scenario tables whose entries the author names, with their headings. They come first in the
+/// tab for people and money.
 const NAMED_SECTIONS: [(&str, &str); 5] = [
     ("people", "Groups"),
     ("cells", "Teams"),
@@ -88,7 +109,7 @@ impl Selection {
     }
 }
 
-/// Returns the message for the page.
+/// Builds the `editor` message, from which the page draws its left half.
 pub fn view(session: &Session, selection: &mut Selection) -> Value {
     let draft = session.pair.as_ref().map(|pair| &pair.sides[1]);
     let found = if session.errors.is_empty() {
@@ -110,6 +131,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         "meeting": null,
     });
     let Some(pair) = &session.pair else { return view };
+
     let form = Form::new(pair, &session.texts[1]);
     let scenario = &pair.sides[1].scenario;
     selection.section.get_or_insert_with(|| first_section(scenario));
@@ -122,11 +144,13 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         .filter(exists)
         .cloned()
         .unwrap_or_else(|| first_section(scenario));
+
     let is_presenting = selection.is_presenting == Some(true);
     let limit = what_ifs::own_limit(scenario).filter(|_| is_presenting).and_then(|(path, _)| {
         let controls = form.controls(path.strip_suffix(".when.cost_at_most")?, Scope::All);
         controls.into_iter().find(|control| control.path == path)
     });
+
     let staged = session.staged().ok();
     view["is_presenting"] = is_presenting.into();
     view["meeting"] = json!(Meeting::of(session, pair));
@@ -136,6 +160,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         let is_proposed = side == TablesOf::Proposed;
         view["tables"] = json!(authority::view(session, pair, &selection.unwritten, is_proposed));
     }
+
     view["rules"] = json!({
         "fingerprint": fingerprint(pair),
         "changes": changes(pair),
@@ -158,7 +183,7 @@ pub fn fingerprint(pair: &Pair) -> [String; 2] {
     pair.scenarios().map(|scenario| sha256(scenario.resolved.as_bytes()))
 }
 
-/// Returns the stage that has the last word on most of the money.
+/// Returns the section to show initially: the stage that has the last word on most of the money.
 fn first_section(scenario: &Scenario) -> Section {
     let path = scenario.last_word().map(|(source, stage)| {
         let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
@@ -180,7 +205,7 @@ fn kinds(scenario: &Scenario) -> Value {
     }).collect()
 }
 
-/// Says which requests a stage applies to; empty for all.
+/// Describes which requests a stage applies to. Returns an empty string if it applies to all.
 fn condition(stage: &Stage, currency: &str) -> String {
     let limits = [
         ("above", stage.guard.cost_above.filter(|cost| cost.0 > 0)),

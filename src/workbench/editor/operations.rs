@@ -23,7 +23,8 @@ pub enum Operation {
         path: String,
         value: String,
     },
-    /// The same on both sides, because it corrects a fact; refused if a side would be invalid.
+    /// Sets a key in both the baseline and the draft, to correct a fact. It is refused if either
+    /// would become invalid.
     SetFact {
         path: String,
         value: String,
@@ -65,7 +66,7 @@ pub enum Operation {
         #[serde(flatten)]
         edit: TableEdit,
     },
-    /// Chooses a what-if with the values of its fields, or without any takes it back.
+    /// Turns a what-if on with the values of its fields, or off if `values` is `None`.
     WhatIf {
         id: String,
         values: Option<Vec<String>>,
@@ -84,7 +85,8 @@ pub enum Operation {
     Settings {
         settings: Settings,
     },
-    /// Makes the draft the baseline with these edits, or adds them to the draft.
+    /// Replaces the draft with the baseline plus these edits. With `keeps_draft`, adds the edits to
+    /// the present draft instead.
     Try {
         edits: Vec<Edit>,
         #[serde(default)]
@@ -110,7 +112,7 @@ pub enum Operation {
     Correct {
         path: String,
     },
-    /// Replaces the whole text.
+    /// Replaces the whole scenario text of the draft.
     Text {
         text: String,
     },
@@ -135,8 +137,8 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// Returns what its sender should know: what a paste leaves out, or that a line of settings of
-    /// 0.2.0 meant one objection.
+    /// Returns a notice for the user about this operation: what a paste leaves out, or that a line
+    /// of settings from version 0.2.0 meant one objection.
     pub(crate) fn notice(&self, session: &Session) -> Option<String> {
         if let Operation::Tables { edit: authority::TableEdit::PasteTables { text }, .. } = self {
             return authority::describe_left_out(text);
@@ -242,8 +244,8 @@ fn add_stage(session: &mut Session, kind: &str, key: &str) -> Result<String, Rej
         .to_owned())
 }
 
-/// Returns both texts after a key is set. A circumstance changes in the baseline too, if that stays
-/// valid.
+/// Returns the texts of the baseline and the draft after a key of the draft is set. A circumstance,
+/// as opposed to a rule, also changes in the baseline if the baseline stays valid.
 fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Rejection> {
     let draft = &session
         .pair
@@ -253,16 +255,19 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
     let term = term_at(path)
         .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
     let value = from_typed(term, typed, &draft.scenario.currency);
+
     // Returning to the value of the file restores its spelling, such as `72 hours` for `3 days`.
     let saved = Tree::parse("", &session.file.text).ok();
     let is_same =
         |old: &&Tree| quantity(old.plain()).is_some_and(|old| quantity(&value) == Some(old));
     let mut known = saved.as_ref().and_then(|tree| tree.at(path)).filter(is_same).cloned();
+
     // A rule that is switched on again gets its earlier settings.
     if !term.settings.is_empty() && term.options.is_empty() && draft.authored.at(path).is_none() {
         known = session.earlier_value(path);
     }
     let value = (!typed.trim().is_empty()).then(|| known.map_or(value, |known| known.inline()));
+
     let edit =
         |text: &str| write_value(&session.name(), text, path, value.as_deref(), &draft.resolved);
     let [old_baseline, old_draft] = session.before_edits_of(Some(path));
@@ -273,12 +278,14 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
     Ok([baseline, edit(old_draft)?])
 }
 
-/// Sets a key on each side that has its part, unless the draft proposes another value.
+/// Corrects a key in the baseline and the draft. A side stays as it is if it lacks the part that
+/// holds the key, or proposes another value.
 fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Rejection> {
     let term = term_at(path)
         .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
     let value = from_typed(term, typed, &session.valid_pair()?.sides[1].scenario.currency);
     let value = Some(value.as_str()).filter(|_| !typed.trim().is_empty());
+
     let part = split_path(path).take(2).fold(String::new(), |part, (_, word)| join(&part, word));
     let name = session.name();
     let key = Some(format!("fact {path}"));
@@ -287,6 +294,7 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
         .resolved
         .at(path)
         .cloned();
+
     parts::correct_control(session, key, &format!("{}:", term.label), &|side| {
         let is_proposal = fact.is_some() && side.resolved.at(path) != fact.as_ref();
         // The value in force keeps its spelling, such as `1 month` for `30 days`.
@@ -306,7 +314,8 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
     })
 }
 
-/// Says that a value is no guess, unless the text gives it a range.
+/// Returns a scenario text in which the value at `path` is marked `known` under `[ranges]`, unless
+/// it already has a range.
 pub(super) fn marked_as_known(text: &str, path: &str) -> Result<String, Problems> {
     let mut tree = Tree::parse("", text)?;
     if tree.at(&join("ranges", path)).is_none() {
@@ -368,7 +377,8 @@ fn required_defaults(path: &str, authored: &Tree, resolved: &Tree) -> Vec<Edit> 
     missing.filter_map(|key| resolved.at(&key).map(|value| (key, value.inline()))).collect()
 }
 
-/// Changes a route of the draft that has a stage with the index `last`.
+/// Applies `change` to the draft's route for a kind of decision. Fails if the route has no stage at
+/// index `last`.
 fn change_route(
     session: &mut Session,
     kind: &str,

@@ -37,7 +37,8 @@ pub enum PartKind {
     Team,
 }
 
-/// Returns a name without the spaces and invisible characters around it.
+/// Trims spaces and invisible characters from a typed name. Rejects a name that is empty or too
+/// long, or has an invisible character inside.
 pub(crate) fn checked_name<'t>(typed: &'t str, label: &str) -> Result<&'t str, Rejection> {
     let name = typed.trim_matches(|it: char| it.is_whitespace() || is_hidden(it));
     let is_fit = (1..=MAX_NAME_LENGTH).contains(&name.chars().count()) && !name.contains(is_hidden);
@@ -48,7 +49,8 @@ pub(crate) fn checked_name<'t>(typed: &'t str, label: &str) -> Result<&'t str, R
     })
 }
 
-/// Returns the key for a new part: its name in ASCII or else `noun`, with a number if that is taken.
+/// Returns an unused key for a new part: its name in snake case, or `noun` if that does not start
+/// with an ASCII letter. A number is added if the key is taken or reserved.
 pub(crate) fn free_key(name: &str, noun: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
     let own = snake_case(name);
     let stem = if own.starts_with(|it: char| it.is_ascii_alphabetic()) { &own } else { noun };
@@ -57,7 +59,8 @@ pub(crate) fn free_key(name: &str, noun: &str, is_taken: &dyn Fn(&str) -> bool) 
     keys.find(is_free).expect("numbers do not end")
 }
 
-/// Changes both texts, or neither if one would be invalid. `refusal` starts the message.
+/// Applies `edit` to the baseline and the draft, or to neither if one would become invalid. The
+/// error message starts with `refusal`.
 pub(crate) fn correct(
     session: &mut Session,
     refusal: &str,
@@ -66,7 +69,9 @@ pub(crate) fn correct(
     correct_control(session, None, refusal, edit)
 }
 
-/// The same for the control with this key. See [`Session::before_edits_of`].
+/// Applies `edit` to the baseline and the draft as they were before the latest consecutive edits of
+/// the control `key`. Changes neither if one would become invalid. See
+/// [`Session::before_edits_of`].
 pub(crate) fn correct_control(
     session: &mut Session,
     key: Option<String>,
@@ -93,9 +98,11 @@ pub(crate) fn add(
     amount: &str,
 ) -> Result<(), Rejection> {
     let name = checked_name(name, "Name")?;
+
     let [baseline, draft] = &session.valid_pair()?.sides;
     let taken = [baseline, draft].map(|side| crate::edit::part_names(&side.resolved)).concat();
     let key = &free_key(name, "part", &|key| taken.iter().any(|other| snake_case(other) == key));
+
     let currency = &baseline.scenario.currency;
     let edits = match kind {
         PartKind::Funder => {
@@ -108,12 +115,14 @@ pub(crate) fn add(
         PartKind::Team => new_team(baseline, key),
         PartKind::Body => new_body(&baseline.scenario, key),
     };
+
     let mut edits = edits.ok_or_else(|| Rejection::invalid("There is no such part to copy."))?;
     edits.push((join("names", key), quoted(name)));
     correct(session, "It cannot be added.", &|side| apply("", &side.text, &edits))
 }
 
-/// Returns the edits that copy a table without some keys, and list the copy wherever the original is.
+/// Returns the edits that copy the part `model` to `key` without the `dropped` keys, and add the
+/// copy to every list that names the original.
 fn copy(side: &Side, table: &str, [model, key]: [&str; 2], dropped: &[&str]) -> Option<Vec<Edit>> {
     let mut copy = side.authored.at(&join(table, model))?.clone();
     dropped.iter().for_each(|key| copy.put(key, None));
@@ -153,7 +162,8 @@ fn new_team(side: &Side, key: &str) -> Option<Vec<Edit>> {
     copy(side, "cells", [&side.scenario.cells.last()?.name, key], &["later"])
 }
 
-/// Five members who meet every month, and vote on what the last step of the route has passed.
+/// Returns the edits that add a council of five members, who meet every month and vote on what the
+/// last stage of the main route has passed.
 fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
     let kind = main_kind(scenario)?;
     let name = quoted(key);
@@ -183,7 +193,8 @@ pub(crate) fn existing<'p>(session: &Session, path: &'p str) -> Result<[&'p str;
         .ok_or_else(|| Rejection::invalid(format!("There is no part `{path}`.")))
 }
 
-/// The key stays, and with it the random numbers and every result.
+/// Changes the display name of a part on both sides. The part's key stays, and with it the random
+/// numbers and every result.
 pub(crate) fn rename(session: &mut Session, path: &str, name: &str) -> Result<(), Rejection> {
     let [_, key] = existing(session, path)?;
     let edit = [(join("names", key), quoted(checked_name(name, "Name")?))];
@@ -219,7 +230,8 @@ pub(crate) fn remove(session: &mut Session, path: &str) -> Result<(), Rejection>
     })
 }
 
-/// Returns the content of a side without a part, and in words what else goes with it.
+/// Returns a side's tree with a part removed, and descriptions of the groups, stages, requests and
+/// changes that are removed with the part.
 pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String>) {
     let Side { authored, scenario, .. } = side;
     let mut tree = authored.clone();
@@ -227,6 +239,7 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
     let mut gone = vec![key];
     tree.put(&join(table, key), None);
     remove_ranges_of(&mut tree, &join(table, key));
+
     let sits_only_here = |name: &str| {
         let seats = authored.at(&(join("people", name) + ".seats")).and_then(Tree::elements);
         table == "bodies" && matches!(seats, Some([only]) if only.plain() == key)
@@ -241,6 +254,7 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
         });
         gone.push(&group.name);
     }
+
     for path in name_lists(authored) {
         // A group may have the name of a body that stays.
         let names_bodies = path != "constituents";
@@ -253,6 +267,7 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
         };
         remove_elements(&mut tree, &path, &is_gone);
     }
+
     let is_decided_by_it = |stage: &Tree| {
         let mut bodies = MECHANISMS.iter().filter_map(|rule| stage.child(rule)?.child("body"));
         table != "people" && bodies.any(|body| body.plain() == key)
@@ -263,12 +278,14 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
         let names = stages.iter().filter_map(Tree::name).map(|name| scenario.called(name));
         also.extend(names.map(|name| format!("the step \u{2018}{name}\u{2019}")));
     }
+
     for (section, noun) in [("proposals", "the requests"), ("changes", "the change")] {
         for (name, _) in entries(authored, section).iter().filter(|(_, it)| mentions(it, &gone)) {
             tree.put(&join(section, name), None);
             also.push(format!("{noun} \u{2018}{}\u{2019}", scenario.called(name)));
         }
     }
+
     (tree, also)
 }
 

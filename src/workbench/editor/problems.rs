@@ -60,7 +60,8 @@ fn in_plain_words(problem: &Problem, text: &str) -> Option<String> {
     Some(capital(&finding.split('`').enumerate().map(piece).collect::<Option<String>>()?) + ".")
 }
 
-/// Offers the length that would do for a window that is too short.
+/// Returns the label and value of a button that lengthens a window that is too short; `None` for
+/// any other problem.
 fn window_fix(problem: &Problem) -> Option<Value> {
     let hint = problem.hint.as_ref().filter(|_| problem.flaw == Some(Flaw::ShortWindow))?;
     let length = hint.strip_prefix("write `")?.split('"').nth(1)?;

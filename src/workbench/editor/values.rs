@@ -91,7 +91,7 @@ pub(crate) fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
     if form(term).starts_with('[') { format!("[{value}]") } else { value }
 }
 
-/// Returns the size of the body whose election this is the path of.
+/// Returns the number of seats of a body, given the path of its `elected` table.
 fn present_seats(path: &str, scenario: &Scenario) -> Option<u32> {
     let mut bodies = scenario.bodies.iter();
     let body = bodies.find(|body| crate::edit::join("bodies", &body.name) + ".elected" == path)?;

@@ -1,5 +1,6 @@
-//! Makes the runs behind every result, and keeps those of recent rule sets. So an undo runs nothing, an edit of
-//! the same rows only the draft, and a slide only what the meeting view has not run.
+//! Makes the runs behind every result, and caches the runs of recent rule sets. An undo therefore
+//! runs nothing, a further edit of the same rows reruns only the draft, and a slide runs only what
+//! the meeting view has not.
 
 use super::course::{Course, N_CHARTED_RUNS, N_DATES, run_trials};
 use super::findings::LOOKS;
@@ -24,10 +25,11 @@ use std::sync::atomic::AtomicBool;
 
 const MAX_TRIAL_BYTES: usize = 64_000_000;
 
-/// A logged request takes about 1 kB.
+/// The most logged requests that the cache keeps. Each takes about 1 kB.
 const MAX_LOGGED_REQUESTS: usize = 40_000;
 
-/// Enough for a deck with three amendments and every event.
+/// The most pairs of rule sets whose results are cached: enough for a deck with three amendments
+/// and every event.
 const MAX_PAIRS: usize = 16;
 
 /// Trials are run in batches of at most this many, which is all that a cancellation loses.
@@ -66,7 +68,8 @@ pub(super) fn halt_of(halt: StudyHalt) -> Halt {
     }
 }
 
-/// Gives a rule set without a scope the one that it has by itself, so that both share their runs.
+/// Returns the scenario with its default scope if it has none, so that it shares its cached runs
+/// with the scoped copy.
 fn with_any_scope(scenario: &Scenario) -> Cow<'_, Scenario> {
     let mut scenario = Cow::Borrowed(scenario);
     if scenario.scope.is_none() {
@@ -164,7 +167,8 @@ impl Cache {
         self.sections.get(&key_of(sets), stop, &|| Ok(sections_from_rules(sets)))
     }
 
-    /// Returns the sides of some rule sets, with the figures that a depth includes.
+    /// Returns the power balance between the sides under each rule set. `depth` decides whether it
+    /// includes the figures from runs and from staged disputes.
     pub(super) fn rights(
         &self,
         sets: &[&Scenario],
@@ -194,7 +198,8 @@ impl Cache {
         self.worlds.peek(&key_of(&pair), Option::clone)?
     }
 
-    /// Makes those runs, unless they are known or the rule sets are the same.
+    /// Runs a pair of rule sets under other assumptions, unless those runs are cached or the rule
+    /// sets are equal.
     pub(super) fn check(&self, pair: [&Scenario; 2], stop: &AtomicBool) -> Result<(), Halt> {
         if pair[0].resolved == pair[1].resolved {
             return Ok(());
@@ -209,7 +214,7 @@ impl Cache {
         Ok(())
     }
 
-    /// Counts the habits of the first of two rule sets in so many runs.
+    /// Counts the habits of the first of two rule sets over `n` runs.
     pub(super) fn habits(
         &self,
         pair: [&Scenario; 2],

@@ -11,24 +11,27 @@ use folkmoot_study::runs::{Pool, Run, Worker};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
-/// The money left is noted in so many runs, on about so many days.
+/// The number of runs in which the money left is recorded for the chart.
 pub(crate) const N_CHARTED_RUNS: usize = 200;
+/// The approximate number of days in a run on which the money left is recorded.
 pub(crate) const N_DATES: u32 = 104;
 
-/// What the meeting view needs of a run, besides its trial.
+/// The money and the counts of one run that the meeting view needs, beyond the trial's metrics.
 #[derive(Default)]
 pub(crate) struct Course {
-    /// `money_spent`, without that on dishonest requests; `None` if the run failed.
+    /// The metric `money_spent`, less the spending on dishonest requests; `None` if the run failed.
     pub spent: Option<f64>,
-    /// All that was paid on dishonest requests, and the part of it that `money_spent` includes.
+    /// All money paid on dishonest requests, whether stolen or spent.
     pub dishonest: Money,
+    /// The part of `dishonest` that was not stolen, and that `money_spent` includes.
     spent_on_cover: Money,
-    /// `money_withdrawn`.
+    /// The money that leaving members took with them: the metric `money_withdrawn`.
     pub withdrawn: Option<f64>,
-    /// `money_committed` and `money_uncommitted` at the end.
+    /// The metric `money_committed` at the end of the run.
     pub promised: Option<f64>,
+    /// The metric `money_uncommitted` at the end of the run.
     pub left: Option<f64>,
-    /// Honest requests that were carried out, and the harmful ones among them.
+    /// The number of honest requests that were carried out.
     pub n_funded: u32,
     pub n_harmful: u32,
     /// `money_uncommitted` after each tick of [`charted_ticks`].
@@ -68,7 +71,8 @@ impl Course {
             .collect();
     }
 
-    /// A thief keeps only a part of a request. The rest is spent, but is no work that anybody wanted.
+    /// Sums what was paid on dishonest requests after the warm-up. A thief keeps only part of a
+    /// request; the rest is spent on work that nobody wanted.
     fn add_up_dishonest_requests(&mut self, scenario: &Scenario, world: &World) {
         let table = world.proposals();
         for at in (0..table.count()).filter(|at| table.diverted()[*at] > Money(0)) {
@@ -87,7 +91,7 @@ impl Course {
     }
 }
 
-/// Runs these replicates; `None` if `stop` was set.
+/// Runs a range of replicates, and returns their trials and courses; `None` if `stop` was set.
 pub(crate) fn run_trials(
     scenario: &Scenario,
     replicates: Range<u64>,

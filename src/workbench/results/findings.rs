@@ -17,12 +17,13 @@ use folkmoot_study::experiment::view::SignificanceTest;
 pub(crate) const LOOKS: [usize; 6] = [25, 50, 100, 200, 400, MAX_TRIALS];
 pub const MAX_TRIALS: usize = 1_000;
 
-/// Below this, there is no finding.
+/// The fewest trials from which a difference can be significant.
 pub(crate) const MIN_TRIALS: usize = 50;
 
-/// The level of each of the four looks from 50 to 400 trials, which is about three standard errors,
-/// and that of the last.
+/// The significance level of each of the four looks from 50 to 400 trials: about three standard
+/// errors.
 const INTERIM_LEVEL: f64 = 0.0025;
+/// The significance level of the last look, which brings the total to 5 %.
 const FINAL_LEVEL: f64 = 0.04;
 
 /// Returns the findings of `compare` from the baseline to the draft, at the level of this look.
@@ -47,14 +48,15 @@ pub(crate) fn findings_of(
     findings.iter().filter(applies).cloned().chain(total).collect()
 }
 
-/// Returns the finding on a criterion: that on the scope, if one takes its place.
+/// Returns the finding for a criterion, preferring the variant that is restricted to the
+/// comparison's scope.
 pub(crate) fn finding_on(findings: &Findings, row: Criterion) -> Option<&Finding> {
     row.in_scope()
         .and_then(|metric| findings.get(&metric.id()))
         .or_else(|| findings.get(row.finding_id()))
 }
 
-/// Returns the criterion of a finding, or the one whose place it takes; `None` for any other.
+/// Returns the criterion that a finding measures or stands in for; `None` if there is none.
 pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
     let id = &finding.quantity.id;
     if finding.quantity.is_theft() || id == id::MONEY_DIVERTED || id == AUDIT_FEES {
@@ -92,7 +94,7 @@ pub(crate) fn level(
     quoted.or_else(alone).unwrap_or_else(|| "\u{2013}".to_owned())
 }
 
-/// Returns the test of the look after so many trials.
+/// Returns the significance test for the look at `n_trials` trials.
 fn test_after(n_trials: usize) -> SignificanceTest {
     let level = match n_trials {
         ..MIN_TRIALS => 0.0,

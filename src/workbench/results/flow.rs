@@ -45,6 +45,7 @@ fn kind_flow(
     let last = kind.route.len() + 1;
     let mut counts = vec![StationCounts::default(); last + 1];
     let mut arrows = BTreeMap::<String, f64>::new();
+
     for request in requests {
         let mut from = 0;
         let mut go_to = |to: usize| {
@@ -68,6 +69,7 @@ fn kind_flow(
             counts[last].arrived += 1.0;
         }
     }
+
     let horizon = scenario.clock.days(scenario.horizon);
     let per_run = |n: f64| format::short(n / n_runs);
     let text = |(at, StationCounts { arrived, stopped, lapsed, days }): (usize, &StationCounts)| {
@@ -104,6 +106,7 @@ fn kind_flow(
             ),
         }
     };
+
     arrows.values_mut().for_each(|n| *n = (*n / requests.len() as f64).min(1.0));
     json!({ "texts": counts.iter().enumerate().map(text).collect::<Value>(), "arrows": arrows })
 }

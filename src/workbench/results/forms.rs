@@ -11,7 +11,8 @@ use std::sync::atomic::AtomicBool;
 /// The name of a draft that has not been kept.
 pub(crate) const DRAFT: &str = "The amendment";
 
-/// Makes forms from a number of runs. With no runs, a form has its lines but no simulated figure.
+/// Builds comparison forms from `n_runs` cached runs. With no runs, a form has its lines but no
+/// simulated figure.
 #[derive(Clone, Copy)]
 pub(crate) struct FormMaker<'a> {
     pub(super) cache: &'a Cache,
@@ -34,7 +35,7 @@ pub(super) fn title_of(task: &Staged) -> String {
     }
 }
 
-/// Returns a form whose columns are headed by their sides alone.
+/// Returns an empty comparison form with an unnamed column for each rule set.
 fn blank(sets: &[&Scenario]) -> ComparisonForm {
     ComparisonForm::of_columns(sets, &vec![String::new(); sets.len()])
 }

@@ -1,5 +1,5 @@
-//! One look at the trials: the headline, the table of criteria, the balance of power and the
-//! timeline.
+//! Builds the `results` message for the trials so far: the headline, the table of criteria, the
+//! balance of power and the timeline.
 
 use super::findings::{LOOKS, MAX_TRIALS, MIN_TRIALS, level, row_of};
 use crate::session::Pair;
@@ -26,13 +26,14 @@ const USUAL_ROWS: [Criterion; 6] = [
     Criterion::WaitByMoney,
 ];
 
-/// Any other row is shown if it differs by this part of its threshold, or is named in the headline.
+/// The fraction of its threshold by which a criterion outside `USUAL_ROWS` must differ to get a
+/// row, unless the headline names it.
 const MIN_FURTHER_ROW_SIZE: f64 = 0.5;
 
 /// A difference below this part of its threshold reads as "too small" even if it is significant.
 const NEGLIGIBLE_SIZE: f64 = 0.01;
 
-/// The rows of the presentation.
+/// The number of criteria that the presentation shows.
 const N_PRESENTED: usize = 3;
 
 pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value {
@@ -43,6 +44,7 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
             trials.typical(set, *row).is_some_and(|mean| *row != Criterion::Taken || mean > 0.0)
         })
     };
+
     let main = findings.quotable().next();
     let extremes = [true, false].into_iter().filter_map(|is_gain| findings.largest(is_gain));
     let leading: Vec<_> = main.into_iter().chain(extremes).filter_map(row_of).collect();
@@ -52,12 +54,14 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
             .is_some_and(|it| it.is_significant && it.size() > MIN_FURTHER_ROW_SIZE)
     };
     let differing = Criterion::EVERY.iter().copied().filter(differs);
+
     let is_common =
         |row: &Criterion| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
     let failures = [Criterion::RunsOut, Criterion::Quorum]
         .into_iter()
         .filter(|row| trials.is_for_pages(*row))
         .filter(is_common);
+
     // Without funders, nobody is counted among those who leave.
     let is_usual = |row: &Criterion| {
         has_value(row) && (*row != Criterion::Shortfall || has_value(&Criterion::Left))
@@ -70,6 +74,7 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
             .chain(differing)
             .chain(leading.clone()),
     );
+
     // The room must see a clear change in the value delivered, whatever else changes.
     let value = findings.get(Criterion::Value.id()).filter(|it| it.counts()).and_then(row_of);
     let presented = distinct(
@@ -80,10 +85,12 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
             .filter(|it| rows.contains(it))
             .chain(rows.clone()),
     );
+
     let first_look = Trials::side_by_side(&[trials], LOOKS[0]);
     let n = trials.n();
     let n_failed = trials.n_failed(0) + trials.n_failed(1);
     let days = scenarios[1].clock.days(scenarios[1].horizon);
+
     json!({
         "n": n,
         "progress": n as f64 / MAX_TRIALS as f64,
@@ -100,8 +107,8 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
     })
 }
 
-/// Puts first that the money runs out, or that meetings hardly ever reach their quorum, and the
-/// main sentence below it.
+/// Moves the headline down a line to make room for any alerts: that the money runs out, or that
+/// meetings hardly ever reach their quorum.
 fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> [String; 2] {
     let scenarios = pair.scenarios();
     let names = ["the baseline", "the draft"].map(str::to_owned);
@@ -147,14 +154,16 @@ pub(crate) fn assumption(scenario: &Scenario) -> String {
     )
 }
 
-/// The scale of the bars comes from the first look, so that it stays fixed while trials arrive.
+/// Builds one criterion's row of the results table. The scale of the bars comes from the first
+/// look, so that it stays fixed while trials arrive.
 fn table_row(
     row: Criterion,
     [trials, first_look]: [&Trials; 2],
     findings: &Findings,
     scenario: &Scenario,
 ) -> Value {
-    // `mean` and `values` stay those of the metric which `id` names, whatever the page shows in its place.
+    // `mean` and `values` belong to the metric that `id` names, whatever the page shows in its
+    // place.
     let stand_in = findings.get(row.finding_id()).filter(|it| it.quantity.id != row.id());
     let quantity =
         stand_in.map_or_else(|| trials.quantity(row, scenario), |it| it.quantity.clone());
@@ -215,8 +224,8 @@ fn difference_cell(finding: &Finding, n_trials: usize) -> Value {
     json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": interval, "robustness": robustness })
 }
 
-/// Maps a difference in thresholds to 0 to 1. The middle half is linear and holds the minor
-/// differences.
+/// Maps a difference, in multiples of its threshold, to a position from 0 to 1. The middle half of
+/// the axis is linear and holds the minor differences.
 fn axis_position(size: f64) -> f64 {
     0.5 + 0.25 * if size.abs() <= 1.0 { size } else { size.signum() * (2.0 - 1.0 / size.abs()) }
 }
@@ -237,8 +246,8 @@ fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
         .collect()
 }
 
-/// Returns, for each group, the money given, formal power, decisions swung and influence on direction on
-/// both sides.
+/// Returns, for each group, the money given, formal power, decisions swung and influence on
+/// direction, under the baseline and the draft.
 fn power_rows(balances: &[PowerBalance; 2]) -> Value {
     let all = || balances.iter().rev().flat_map(|balance| &balance.groups);
     let shares =

@@ -1,5 +1,5 @@
-//! A store of recent results that threads share. Whoever asks for one that is being computed waits for it, so
-//! that it is not computed twice.
+//! A least-recently-used cache that threads share. A thread that asks for a result in progress
+//! waits for it, so that nothing is computed twice.
 
 use super::Halt;
 use folkmoot_model::scenario::Scenario;
@@ -11,20 +11,21 @@ use std::sync::{Arc, Mutex, PoisonError, TryLockError};
 pub(super) type Pause = fn();
 
 pub(super) struct Memo<T> {
-    /// The most recently used comes last.
+    /// The cached results with their keys, the most recently used last.
     slots: Mutex<Vec<(String, Arc<Mutex<T>>)>>,
     capacity: usize,
     size_of: fn(&T) -> usize,
     pause: Pause,
 }
 
-/// Returns the key of some rule sets with their scopes.
+/// Returns a cache key that hashes the resolved text and the scope of each rule set.
 pub(super) fn key_of(scenarios: &[&Scenario]) -> String {
     scenarios.iter().map(|it| sha256(format!("{}{:?}", it.resolved, it.scope).as_bytes())).collect()
 }
 
 impl<T: Default> Memo<T> {
-    /// Keeps results while their sizes add up to at most `capacity`.
+    /// Creates a cache that evicts its oldest results once their sizes add up to more than
+    /// `capacity`.
     pub(super) fn new(capacity: usize, size_of: fn(&T) -> usize, pause: Pause) -> Memo<T> {
         Memo { slots: Mutex::default(), capacity, size_of, pause }
     }
@@ -47,14 +48,16 @@ impl<T: Default> Memo<T> {
         slot
     }
 
-    /// Reads a result as far as it is known; `None` if it is not, or while another thread works on it.
+    /// Reads a cached result without waiting; `None` if the key is absent, or another thread is
+    /// working on its result.
     pub(super) fn peek<R>(&self, key: &str, read: fn(&T) -> R) -> Option<R> {
         let slots = self.slots.lock().unwrap_or_else(PoisonError::into_inner);
         let (_, slot) = slots.iter().find(|(own, _)| own == key)?;
         slot.try_lock().ok().map(|result| read(&result))
     }
 
-    /// Works on a result as soon as no other thread does.
+    /// Runs `work` on the entry for `key`, as soon as no other thread holds it. Gives up when
+    /// `stop` is set.
     pub(super) fn update<R>(
         &self,
         key: &str,
@@ -73,7 +76,7 @@ impl<T: Default> Memo<T> {
 }
 
 impl<T: Clone> Memo<Option<T>> {
-    /// Returns a result, which is computed unless it is known.
+    /// Returns the cached result for `key`, computing it first if necessary.
     pub(super) fn get(
         &self,
         key: &str,

@@ -1,5 +1,21 @@
-//! The right half of the page: compares the baseline and the draft on common random numbers, and
-//! publishes each result when it is ready.
+//! Computes the right half of the page: compares the baseline and the draft on common random
+//! numbers, and publishes each result when it is ready.
+//!
+//! A *task* is a `Staged`: the session's rule sets with the chosen events. Start with
+//! `Runner::compute`, which works through a task in `Step`s, the quickest first. A *trial* is one
+//! run of a rule set, and a *look* evaluates the trials so far, from 25 up to 1 000. Each result is
+//! published as JSON under a topic, with the task's revision. Nothing is published once a newer
+//! task has set the stop flag.
+//!
+//! - `cache` makes and keeps the runs, in the thread-safe stores of `memo`. `course` records the
+//!   money during each run.
+//! - `findings` decides which differences are significant, allowing for repeated looks.
+//! - `forms` fills in the comparison form, and `meeting` builds the meeting view and the slides.
+//! - `frame` (headline and criteria), `flow` (route diagram), `robustness` and `story` (one
+//!   request) fill the Details view. `table` exports the trials as CSV.
+//!
+//! In arrays of two, index 0 is the baseline and index 1 the draft. The meeting view stops at
+//! `TRIALS_BEFORE_CHECK` runs, so that it agrees with a saved page.
 
 mod cache;
 mod course;
@@ -36,36 +52,38 @@ use serde_json::{Value, json};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Why a task ended early: `None` if a newer one has replaced it.
+/// The reason why a task ended early: an error, or `None` if a newer task has replaced it.
 pub type Halt = Option<Error>;
 
 /// Receives a result: its topic, and the message for the page.
 pub type Publish<'a> = &'a dyn Fn(&'static str, Value);
 
-/// Computes the results of tasks. Its copies share their runs.
+/// Computes the results for the page. Clones share one cache of runs.
 #[derive(Clone)]
 pub struct Runner {
     cache: Arc<Cache>,
 }
 
-/// The look after which other assumptions are checked.
+/// The number of runs after which the findings are checked under other assumptions. The meeting
+/// view shows no more runs than this.
 pub const TRIALS_BEFORE_CHECK: usize = 200;
 
-/// One step adds at most so many runs to each row of the lever table.
+/// The most runs that one step adds to each row of the lever table.
 const LEVER_BATCH: usize = 60;
 
 /// How much of a task is compared.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Depth {
-    /// The first figures wait for nothing but their trials.
+    /// Only the metrics of the runs, so that the first figures come quickly.
     Trials,
-    /// Also where requests go, and the quorums that they miss.
+    /// The metrics, plus where requests go and the quorums that they miss.
     Requests,
-    /// Also the staged disputes.
+    /// Everything in `Requests`, plus the staged disputes.
     Disputes,
 }
 
-/// A part of a task, with its number of runs. A browser's worker hears of a newer task only between two.
+/// One step in computing a task's results, with its number of runs. A browser's worker learns of a
+/// newer task only between steps.
 #[derive(Clone, Copy, serde::Deserialize, serde::Serialize)]
 pub(crate) enum Step {
     First,
@@ -80,29 +98,31 @@ pub(crate) enum Step {
 }
 
 impl Step {
-    /// Returns whether only Details show its results.
+    /// Returns whether only the Details view shows this step's results.
     pub(crate) fn is_for_details(self) -> bool {
         self.is_long() && !matches!(self, Step::Check(_))
     }
 
-    /// Returns whether a newer task should not wait for it.
+    /// Returns whether this step takes so long that a newer task should not wait for it.
     pub(crate) fn is_long(self) -> bool {
         !matches!(self, Step::First | Step::Lever { .. } | Step::Look(..=TRIALS_BEFORE_CHECK))
     }
 
-    /// Returns the look that follows one at so many runs, or the last step.
+    /// Returns the next look with more than `n` runs, or the search for tipping points if none is
+    /// left.
     fn after_look(n: usize) -> Step {
         LOOKS.into_iter().find(|later| *later > n).map_or(Step::TippingPoints, Step::Look)
     }
 }
 
 impl Runner {
-    /// Returns one whose copies stay on one thread.
+    /// Creates a runner whose clones are all used from one thread. Its runs use `threads` threads.
     pub fn new(threads: usize) -> Runner {
         Runner::for_sharing(threads, std::hint::spin_loop)
     }
 
-    /// Returns one whose copies call `pause` while they wait for each other's runs.
+    /// Creates a runner to share between threads. Its clones call `pause` while they wait for each
+    /// other's runs.
     pub fn for_sharing(threads: usize, pause: fn()) -> Runner {
         Runner { cache: Arc::new(Cache::new(threads, pause)) }
     }
@@ -177,7 +197,7 @@ impl Runner {
             publish("meeting", json!(look.summary()));
             shown = Some(look.proposal);
         }
-        // For other clients of the server, the same goes on to the last run.
+        // Other clients of the server get the summary at every look, up to the last run.
         let has_clients = !cfg!(target_family = "wasm");
         if has_clients {
             publish("summary", json!(self.look(task, n, stop)?.summary()));
@@ -255,7 +275,8 @@ impl Runner {
         })
     }
 
-    /// Returns the table of the chosen lever from so many runs a row; `None` without a lever.
+    /// Returns the table of the chosen lever, with `n_runs` runs for each row; `None` without a
+    /// lever.
     pub fn lever(
         &self,
         task: &Staged,
@@ -283,7 +304,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Returns the results of the meeting view from so many runs.
+    /// Returns the summary and the picture of requests for the meeting view, from `n` runs.
     pub fn meeting(
         &self,
         task: &Staged,
@@ -294,7 +315,8 @@ impl Runner {
         Ok((look.summary(), RequestPicture::of_proposal(&look.proposal)))
     }
 
-    /// Runs the proposal under other assumptions.
+    /// Runs the baseline and the draft under other plausible assumptions, and caches the runs for
+    /// later verdicts.
     pub fn check(&self, task: &Staged, stop: &AtomicBool) -> Result<(), Halt> {
         self.cache.check(task.pair.scenarios(), stop)
     }
@@ -330,7 +352,8 @@ impl Runner {
         }
     }
 
-    /// Returns all that the meeting view shows after so many runs, of which no more follow.
+    /// Returns the meeting view's complete results from `n` runs, including the habits and the
+    /// staged disputes.
     fn last_look<'t>(
         &self,
         task: &'t Staged,

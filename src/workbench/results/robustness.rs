@@ -8,7 +8,7 @@ use folkmoot_study::experiment::brief::{Criterion, Trials};
 use folkmoot_study::experiment::finding::Findings;
 use serde_json::{Value, json};
 
-/// The baseline and the draft.
+/// The indices of the baseline and the draft among the rule sets of the trials.
 pub(crate) const SIDES: [usize; 2] = [0, 1];
 
 /// Returns the criteria that may get a tipping point, the most important first.
@@ -16,8 +16,8 @@ pub(crate) fn ranked_rows(findings: &Findings) -> Vec<Criterion> {
     distinct(findings.iter().filter_map(row_of))
 }
 
-/// Returns in how many sets each side leads in the main difference, a tipping point, and what to
-/// find out first.
+/// Builds the panel "Does it hold?": in how many sets of assumptions each rule set leads in the
+/// main difference, a tipping point, and what to find out first.
 pub(crate) fn panel(
     trials: &Trials,
     findings: &Findings,
@@ -40,13 +40,16 @@ pub(crate) fn panel(
             (format!("{} under other plausible assumptions", capital(&main.quantity.label)), cells)
         },
     );
+
     let tipping = ranked_rows(findings).into_iter().find_map(|row| {
         let (label, text) = trials.describe_tipping_point(row, SIDES, baseline)?;
         Some(format!("{}: {text}", capital(&label)))
     });
+
     let unused = (draft.ranges != baseline.ranges)
         .then_some("The [ranges] of the baseline apply; pin the draft to use its own");
     let warning = trials.coverage().and_then(|coverage| coverage.warning.as_deref());
+
     json!({
         "question": question,
         "cells": cells,

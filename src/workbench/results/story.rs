@@ -1,4 +1,4 @@
-//! One request under both rule sets.
+//! Picks example requests, and describes what happens to one request under both rule sets.
 
 use crate::rejection::Rejection;
 use crate::session::Pair;
@@ -47,11 +47,13 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
                 .filter_map(|request| Some((replicate, [request, *by_name.get(&request.name)?]))),
         );
     }
+
     let kind = |both: &[&Request; 2]| {
         (both[0].diverted > Money(0), both.map(|it| it.fate.outcome.map(|outcome| outcome as u8)))
     };
     let mut frequencies = BTreeMap::new();
     matched.iter().for_each(|(_, both)| *frequencies.entry(kind(both)).or_insert(0) += 1);
+
     matched.sort_by_cached_key(|(_, both)| {
         let (is_dishonest, [before, after]) = kind(both);
         let [wait, other] =
@@ -71,6 +73,7 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
             change.map_or((wait.abs_diff(other), both[1].fate.passages.len()), |_| (0, 0)),
         ))
     });
+
     let subject = |(replicate, both): &(usize, [&Request; 2])| Subject {
         replicate: *replicate as u32,
         proposal: both[0].name.clone(),
@@ -101,7 +104,7 @@ fn reaches_changed_stage(request: &Request, own: &Scenario, other: &Scenario) ->
         .any(|stage| !has(stage))
 }
 
-/// Tells a request day by day, with the names of the map; `None` if it was not submitted.
+/// Narrates a request's history day by day, with display names; `None` if it was not submitted.
 fn trace(scenario: &Scenario, Subject { replicate, proposal, .. }: &Subject) -> Option<String> {
     let mut named = scenario.clone();
     let rename = |name: &mut String| *name = scenario.called(name);
@@ -126,7 +129,7 @@ fn trace(scenario: &Scenario, Subject { replicate, proposal, .. }: &Subject) -> 
     narrator.chosen.and(Some(text))
 }
 
-/// Tells what happens to one request under both rule sets.
+/// Reruns a replicate, and describes what happens to one of its requests under both rule sets.
 pub(crate) fn story(pair: &Pair, subject: &Subject, stop: &AtomicBool) -> Result<Value, Rejection> {
     let runs = pair.scenarios().map(|scenario| {
         LoggedRun::record(scenario, subject.replicate.into(), stop).unwrap_or_default().requests
@@ -154,6 +157,7 @@ fn describe(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Val
             subject.replicate, subject.proposal
         )));
     };
+
     let money = |amount| format::money(&scenario.currency, amount);
     let intent = match request.diverted {
         Money(0) if request.fate.harmful => {
@@ -162,11 +166,13 @@ fn describe(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Val
         Money(0) => ", for useful work".to_owned(),
         diverted => format!(", of which {} would be stolen", money(diverted)),
     };
+
     let earlier = runs.map(|run| {
         let decided =
             run.iter().filter(|other| other.decided.is_some_and(|day| day < request.submitted));
         decided.map(|other| (&other.name, other.fate.outcome, other.decided)).collect::<Vec<_>>()
     });
+
     let days = |side: usize| {
         both[side].map_or(0.0, |it| scenarios[side].clock.days(end(it).since(it.submitted)))
     };
@@ -176,6 +182,7 @@ fn describe(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Val
     } else {
         " Earlier decisions of this run already differed."
     };
+
     Ok(json!({
         "revision": pair.revision,
         "subject": subject,
@@ -194,11 +201,12 @@ fn end(request: &Request) -> Tick {
         .unwrap_or(request.submitted)
 }
 
-/// Returns the way of a request under one rule set; times are shares of `span` days.
+/// Returns the timeline of a request under one rule set. Times are shares of `span` days.
 fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
     let Some(request) = request else {
         return json!({ "outcome": NOT_SUBMITTED, "detail": "", "steps": [], "objections": [] });
     };
+
     let days = |tick: Tick| scenario.clock.days(tick.since(request.submitted));
     let when = Some(days(end(request)))
         .filter(|days| *days > 0.0)
@@ -208,6 +216,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
         Some(outcome) => format!("{} {when}.", capital(words::outcome(outcome))),
         None => "Not decided by the end of the run.".to_owned(),
     };
+
     let passages = &request.fate.passages;
     let last = passages
         .last()
@@ -225,6 +234,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
     let noticed = request.discovered.map_or_else(String::new, |at| {
         format!(" The theft is noticed after {}.", format_wait(days(at)))
     });
+
     let steps = passages.iter().map(|passage| {
         let label = capital(&scenario.called(&request.stage(scenario, passage).name));
         let answer = match passage.ending {
@@ -239,6 +249,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
             "sentence": format!("Day {}. {label}: {answer}.", format::fixed(days(passage.at), 0)),
         })
     });
+
     let objections: Value =
         request.objections.iter().map(|at| (days(*at) / span).min(1.0)).collect();
     json!({ "outcome": outcome, "detail": reason + &grounds + &noticed, "steps": steps.collect::<Value>(), "objections": objections })

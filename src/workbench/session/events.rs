@@ -15,7 +15,8 @@ use folkmoot_study::command_line::Edit;
 use folkmoot_study::export::brief::numbers::duration_words;
 use folkmoot_study::rights::leaving_edit;
 
-/// A tenth of each large group that pays gives notice, when a quarter of the time has passed.
+/// Returns the edits by which a tenth of each large paying group gives notice, a quarter of the way
+/// through the run.
 pub(super) fn members_leave(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
     let scenario = &side.scenario;
     let groups = scenario.groups.iter().filter(|it| gives_money(it) && it.count >= MANY_MEMBERS);
@@ -39,7 +40,8 @@ pub(super) fn funder_field(Side { scenario, .. }: &Side, label: &'static str) ->
     Field { label, options: named.collect(), usual }
 }
 
-/// Returns whether only one member of a group gives notice: each of those who pay dues decides for itself.
+/// Returns whether the event "gives notice" applies to only one member of a group. That is so where
+/// members pay dues, since each decides for itself.
 pub(crate) fn leaves_alone(scenario: &Scenario, key: &str) -> bool {
     payers(scenario).any(|group| group.name == key && group.count > 1 && pledged(group) <= 0.0)
 }
@@ -137,7 +139,8 @@ pub(super) fn half_stay_away(
     .map(|edits| edits.into_iter().map(|(path, value)| (path + ".attendance", value)).collect())
 }
 
-/// Says how the exit terms keep a funder who wants to leave after so many days, or its money.
+/// Describes how the terms of exit hold back a funder who wants to leave, or its money. `values`
+/// holds the funder's key and the day of the notice.
 pub(crate) fn describe_exit_terms(scenario: &Scenario, values: &[String]) -> Option<String> {
     let [funder, days] = values else { return None };
     let exit = &scenario.organisation.exit;
@@ -162,7 +165,8 @@ pub(crate) fn describe_exit_terms(scenario: &Scenario, values: &[String]) -> Opt
     })
 }
 
-/// Lists the groups that share a step's body with others, since a body without anybody decides nothing.
+/// Returns the menu of groups that can stay away. It lists only groups that share a deciding body
+/// with others, since an empty body decides nothing.
 pub(super) fn absent_field(Side { scenario, .. }: &Side) -> Vec<Field> {
     let bodies = usual_steps(scenario).map(|(_, body)| body).filter(|body| body.groups.len() > 1);
     let option = |group: &Group| [group.name.clone(), capital(&scenario.called(&group.name))];

@@ -1,4 +1,17 @@
 //! The open scenario: the texts of the baseline and the draft, their history, and the file on disk.
+//!
+//! The *baseline* (index 0) has the present rules, and the *draft* (index 1) the proposed rules.
+//! Each is a *side*. Their two TOML texts are the source of truth. Start with `Session::change`,
+//! which replaces the texts, records the step for Undo, raises the revision and parses them into a
+//! `Pair`. While the draft is invalid, the last valid pair stays. Both sides share a seed, a unit
+//! of value and prices, so that their runs are comparable.
+//!
+//! `staging` then applies the chosen events to both sides, giving the `Staged` rule sets that are
+//! run. Events are never written into the session's texts.
+//!
+//! `what_ifs` is the table of ready-made changes. Their edits are in `proposals` and `terms` for
+//! changes of the rules, and in `events` and `overcharging` for events. `levers` finds the rules
+//! with a single value that a meeting can negotiate.
 
 pub(crate) mod events;
 pub(crate) mod levers;
@@ -33,20 +46,20 @@ pub struct Side {
     pub text: String,
     pub scenario: Scenario,
     pub authored: Tree,
-    /// With every default.
+    /// The scenario as a tree, with every default filled in.
     pub resolved: Tree,
     pub warnings: Vec<Problem>,
     /// The edits by which `scenario` differs from the text, to have the baseline's unit of value
     /// and prices.
     pub shared_defaults: Vec<Edit>,
-    /// The what-ifs that suit it, once they have been asked for.
+    /// The what-ifs that apply to this rule set, computed on first use.
     pub(crate) offers: OnceLock<Vec<Offer>>,
-    /// Its worst plan of overcharging, once that has been asked for.
+    /// The most damaging plan of overcharging against this rule set, computed on first use.
     worst_plan: OnceLock<Option<overcharging::Plan>>,
     /// The seed that the text gives; `scenario` may have another.
     own_seed: u64,
     tables: Vec<PathBuf>,
-    /// Of `tables`, when they were read.
+    /// The stamps of the files in `tables` when they were read, to detect changes on disk.
     stamps: Stamps,
 }
 
@@ -80,25 +93,26 @@ pub struct Session {
     pub conflict: Option<String>,
     /// The texts of the baseline and the draft.
     pub texts: [String; 2],
-    /// Rises with every change of `texts`, also from one file to the next.
+    /// A counter that rises with every change of `texts`, and continues when another file is
+    /// opened.
     pub revision: u64,
     /// The rule sets of the last valid revision.
     pub pair: Option<Pair>,
-    /// Those rule sets with the chosen events.
+    /// The rule sets of `pair` with the chosen events applied.
     staged: Option<Staged>,
     pub events: Settings,
     pub named: Vec<NamedProposal>,
     /// The id of the lever that the user has chosen.
     pub(crate) lever: Option<String>,
-    /// Those from which the scenario was written.
+    /// The answers on the start page from which the scenario was written, if it was.
     pub answers: Option<Answers>,
-    /// Empty if the draft is valid.
+    /// The errors of the draft; empty if it is valid.
     pub errors: Vec<Problem>,
     /// The key of the last edit; empty for the whole text. Further edits of it are undone together
     /// with that one.
     pub last_key: Option<String>,
     history: VecDeque<[String; 2]>,
-    /// Of the tables of `pair`, when the texts were last read.
+    /// The stamps of the table files that `pair` uses, from when the texts were last loaded.
     stamps: Stamps,
 }
 
@@ -156,18 +170,21 @@ impl Session {
         !self.history.is_empty()
     }
 
-    /// Returns the texts before the latest edits of a control, if no other has followed. An edit that
-    /// starts from them leaves no trace of the values in between, such as a limit that moved along.
+    /// Returns the texts from before the latest consecutive edits of the control `key`, or the
+    /// current texts if the last edit was of another control. An edit that starts from them leaves
+    /// no trace of the values in between, such as a limit that moved along.
     pub(crate) fn before_edits_of(&self, key: Option<&str>) -> &[String; 2] {
         let is_repeated = key.is_some() && key == self.last_key.as_deref();
         self.history.back().filter(|_| is_repeated).unwrap_or(&self.texts)
     }
 
-    /// Replaces the texts, as an edit of `key` if that is given.
+    /// Replaces the texts of the baseline and the draft, and reloads them. Consecutive changes with
+    /// the same `key` form one step of Undo.
     pub fn change(&mut self, texts: [String; 2], key: Option<String>) {
         if texts == self.texts {
             return;
         }
+
         // An edit that reverses the last one of a control restores the text, with any comments that
         // were removed, and without a default that was written out.
         let are_controls =
@@ -186,6 +203,7 @@ impl Session {
             .filter(is_reversed)
             .cloned()
             .unwrap_or(texts);
+
         let before = std::mem::replace(&mut self.texts, texts);
         if key.is_none() || key != self.last_key {
             self.history.push_back(before);
@@ -194,11 +212,13 @@ impl Session {
         if self.history.back() == Some(&self.texts) {
             (_, self.last_key) = (self.history.pop_back(), None);
         }
+
         while self.history.len() > 1
             && self.history.iter().flatten().map(String::len).sum::<usize>() > MAX_HISTORY_BYTES
         {
             self.history.pop_front();
         }
+
         self.load();
     }
 
@@ -228,7 +248,7 @@ impl Session {
         }
     }
 
-    /// Returns what the latest earlier draft that had a value at this path had there.
+    /// Returns the value at `path` in the most recent earlier draft that had one.
     pub fn earlier_value(&self, path: &str) -> Option<Tree> {
         self.history
             .iter()
@@ -250,6 +270,7 @@ impl Session {
         }) {
             return Ok(side.clone());
         }
+
         let tables = opened_folder::tables(&self.path, text)?;
         let stamps = opened_folder::stamps(&tables);
         let (mut scenario, warnings) = Scenario::load_text(&self.path, text, &[])?;
@@ -257,6 +278,7 @@ impl Session {
         if seed.is_some_and(|seed| seed != own_seed) {
             (scenario, _) = Scenario::load_text(&self.path, text, &with_seed(&[], seed))?;
         }
+
         let authored = Tree::parse("", text)?;
         let resolved = Tree::parse("", &scenario.resolved)?;
         Ok(Arc::new(Side {

@@ -13,18 +13,19 @@ use std::sync::atomic::AtomicBool;
 /// The replicates by which the plans are ranked. The page shows none of them.
 const PILOT_RUNS: std::ops::Range<u64> = 100_000..100_006;
 
-/// The share of a request that is kept, and its words.
+/// The shares of a request that the thief may keep, each as a percentage and in words.
 const SHARES_KEPT: [(&str, &str); 2] = [("50%", "half"), ("25%", "a quarter")];
 
 #[derive(Clone)]
 pub(crate) struct Plan {
-    /// What follows "If".
+    /// The plan in words, as the clause after "If" in a headline.
     pub clause: String,
     pub edits: Vec<Edit>,
 }
 
-/// Lists the plans of one member of the committee, of a team or of those who ask: a request each month,
-/// or one each week just below a limit. They use the kind of decision on which most money is asked.
+/// Lists the plans by which one member of the committee, of a team or of the proposers can
+/// overcharge: a request each month, or one each week just below a limit. The plans use the kind of
+/// decision on which most money is asked.
 pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
     let Some(kind) = main_kind(scenario) else { return Vec::new() };
     let seated = committee(scenario).into_iter().flat_map(|(_, body)| groups_of(scenario, body));
@@ -69,7 +70,8 @@ pub(crate) fn monthly_theft(share_kept: &str) -> String {
     )
 }
 
-/// Returns the edits by which so many members of a group steal in this way.
+/// Returns the edits that add an adversary with `n_seats` insiders from `group`, whose plan is the
+/// move `theft`.
 pub(crate) fn edits(group: &str, n_seats: u32, kind: &str, theft: &str) -> Vec<Edit> {
     let insiders = format!("{{ group = {}, seats = {n_seats} }}", quoted(group));
     vec![
@@ -82,7 +84,8 @@ pub(crate) fn edits(group: &str, n_seats: u32, kind: &str, theft: &str) -> Vec<E
 }
 
 impl Side {
-    /// Returns the plan that takes most from these rules; of equals, the first.
+    /// Returns the overcharging plan that steals most under these rules in a few pilot runs. A tie
+    /// goes to the first plan.
     pub(crate) fn worst_plan(&self) -> Option<&Plan> {
         let never = AtomicBool::new(false);
         let metrics = [id::MONEY_DIVERTED.to_owned()];

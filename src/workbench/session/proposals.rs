@@ -19,7 +19,7 @@ pub(super) fn step_path(scenario: &Scenario, (stage, _): Step) -> Option<String>
     Some(stage_path(&main_kind(scenario)?.name, &stage.name))
 }
 
-/// Returns the path of the most that a team decides alone, and that sum.
+/// Returns the path and the amount of the cost limit up to which a team decides alone.
 pub(crate) fn own_limit(scenario: &Scenario) -> Option<(String, f64)> {
     let kind = main_kind(scenario)?;
     let stage = kind.route.iter().find(|stage| stage.decider == Decider::OwnCell)?;
@@ -57,7 +57,8 @@ pub(super) fn team_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     Some([path].into_iter().chain(later).map(|path| (path, amount_as_toml(amount))).collect())
 }
 
-/// One more seat means something only where seats count, and are neither elected nor drawn.
+/// Returns the edits that add a community representative to the committee. Returns `None` unless
+/// votes count by seat and the seats are few and neither elected nor drawn.
 pub(super) fn community_seat(
     Side { scenario, resolved, .. }: &Side,
     _: &[String],
@@ -141,7 +142,8 @@ fn halve_interval(Side { scenario, resolved, .. }: &Side, body: &Body) -> Option
     (days >= 2.0).then(|| vec![(path, format!("{} days", (days / 2.0).round()))])
 }
 
-/// One of the committee's own members takes the role, so nobody's knowledge is added.
+/// Returns the edit that gives the committee a facilitator. One of its own members takes the role,
+/// so no knowledge is added.
 pub(super) fn facilitator(Side { scenario, .. }: &Side, _: &[String]) -> Option<Vec<Edit>> {
     let (stage, body) = committee(scenario)?;
     let group = quoted(&groups_of(scenario, body).next()?.name);
@@ -205,7 +207,8 @@ pub(super) fn limits_at(scenario: &Scenario, sum: f64) -> Vec<String> {
     paths
 }
 
-/// Moves the boundary between two rows of who decides what. The first edit is that of [`row_step`].
+/// Returns the edits that move the cost boundary between two rows of the table of who decides what.
+/// The first edit sets the limit of [`row_step`].
 pub(super) fn row_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     let step = row_step(side)?;
     let amount = amount_as_toml(read_amount(values.first()?, "")?);
@@ -230,8 +233,8 @@ pub(super) fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
     Some(step_path(scenario, step)? + ".vote.quorum.participation")
 }
 
-/// Returns the last body that decides a step with a quorum, or else could have one, with the path of that and its
-/// share of the seats.
+/// Returns the last body on the main route that has a quorum, or else could have one. Also returns
+/// the quorum's path, and its value as a share of the seats.
 pub(super) fn quorum_of(side: &Side) -> Option<(&Body, String, f64)> {
     let mut candidates = Vec::new();
     for step @ (stage, body) in usual_steps(&side.scenario).rev() {
@@ -273,7 +276,8 @@ pub(super) fn funders_only_object(side: &Side, _: &[String]) -> Option<Vec<Edit>
     replace_rule(side, step, &objection_rule(&side.scenario, step.1))
 }
 
-/// Among many, two objections would stop nearly everything.
+/// Returns whether the funders' body is small enough for an objection rule. Among many funders, two
+/// objections would stop nearly everything.
 pub(super) fn has_few_funders(Side { scenario, .. }: &Side) -> bool {
     funders_step(scenario).is_some_and(|(_, body)| body.seats(&scenario.groups) < MANY_MEMBERS)
 }
@@ -284,7 +288,7 @@ pub(super) fn funders_approve(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
     replace_rule(side, step, &vote_rule(step.1))
 }
 
-/// Returns the objections that stop a request, where only the number of members is known.
+/// Returns the default number of objections that stop a request in a body of `n_members`.
 pub(crate) fn usual_objections(n_members: u32) -> u32 {
     if n_members > 3 { 2 } else { 1 }
 }

@@ -10,19 +10,20 @@ use folkmoot_study::command_line::honest_edits;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A draft that is kept. Only what it changes counts, so it follows later corrections of facts.
+/// An amendment kept under a name. Only its difference from its baseline counts, so it follows
+/// later corrections of facts.
 #[derive(Clone, Deserialize, Serialize)]
 pub struct NamedProposal {
     pub name: String,
-    /// Its author's description; may be empty.
+    /// The author's description of the amendment; may be empty.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
-    /// The baseline and the draft at that time.
+    /// The texts of the baseline and the draft when the amendment was kept.
     pub texts: [String; 2],
 }
 
 impl NamedProposal {
-    /// Returns a baseline with the changes.
+    /// Returns the scenario text `baseline` with this amendment's changes applied.
     pub fn applied_to(&self, baseline: &str) -> Result<String, Problems> {
         let mut from = Tree::parse("", &self.texts[0])?;
         let to = Tree::parse("", &self.texts[1])?;
@@ -61,16 +62,17 @@ fn removed_steps(from: &Tree, to: &Tree, corrected: &Tree) -> Vec<String> {
     paths
 }
 
-/// All that is compared. An event is measured from the reference to the baseline, and a proposal
-/// from the baseline to the draft.
+/// The rule sets to run, with the chosen events applied. An event is measured from the reference to
+/// the baseline, and a proposal from the baseline to the draft.
 #[derive(Clone)]
 pub struct Staged {
     pub pair: Pair,
     /// The baseline without the events; `None` if there are none.
     pub reference: Option<Arc<Side>>,
-    /// Each event as what follows "If".
+    /// Each chosen event in words, as the clause after "If" in a headline.
     pub events: Vec<String>,
-    /// The baseline and the draft without the events, with the scope of the two; `None` without events.
+    /// The baseline and the draft without the events, with the scope of their comparison; `None` if
+    /// there are no events.
     pub(crate) calm: Option<[Arc<Side>; 2]>,
     /// The named proposals that are still valid.
     pub(crate) named: Vec<StagedProposal>,
@@ -78,7 +80,7 @@ pub struct Staged {
     pub(crate) lever: Option<String>,
 }
 
-/// A named proposal with the events.
+/// A kept amendment, whose rule set has the chosen events applied.
 #[derive(Clone)]
 pub(crate) struct StagedProposal {
     pub name: String,
@@ -126,7 +128,7 @@ impl Session {
         Ok(())
     }
 
-    /// Replaces the events with those of these that fit the rules.
+    /// Replaces the chosen events, silently dropping any that do not fit the rules.
     pub(crate) fn set_fitting_events(&mut self, events: Settings) {
         self.events = events;
         self.load();
@@ -160,9 +162,11 @@ impl Session {
         self.load_sides(&[self.texts[0].clone(), draft]).ok()
     }
 
-    /// Drops the events that no longer fit, such as the notice of a funder who was removed.
+    /// Rebuilds `staged` by applying the chosen events to the rule sets. Drops the events that no
+    /// longer fit, such as the notice of a funder who was removed.
     pub(super) fn stage(&mut self) {
         let Some(pair) = self.pair.clone() else { return };
+
         let mut sides = self.with_events(&self.texts, &self.events);
         if sides.is_err() {
             for (id, values) in std::mem::take(&mut self.events) {
@@ -173,6 +177,7 @@ impl Session {
             }
             sides = self.with_events(&self.texts, &self.events);
         }
+
         let clause = |(id, values): (&String, &Vec<String>)| {
             Some(what_ifs::find(id)?.clause?(&pair.sides[0], values))
         };
@@ -185,9 +190,11 @@ impl Session {
                 side,
             })
         };
+
         let calm = (!self.events.is_empty()).then(|| {
             self.with_events(&self.texts, &Settings::new()).unwrap_or_else(|_| pair.sides.clone())
         });
+
         self.staged = Some(Staged {
             lever: self.lever.clone(),
             reference: calm.as_ref().map(|[baseline, _]| baseline.clone()),
@@ -198,7 +205,8 @@ impl Session {
         });
     }
 
-    /// `None` if the rules mean nothing without their attack.
+    /// Returns the baseline and the draft with their adversary removed; `None` if either is invalid
+    /// without it.
     fn without_attack(&self, sides: &[Arc<Side>; 2]) -> Option<[Arc<Side>; 2]> {
         let honest = |side: &Side| apply(&self.name(), &side.text, &honest_edits()).ok();
         let texts = [honest(&sides[0])?, honest(&sides[1])?];
@@ -214,6 +222,7 @@ impl Session {
             Some(pair) => pair.sides.clone(),
             None => self.load_sides(texts)?,
         };
+
         let is_attacked =
             [ASSUMED_ATTACK, ATTACK, OVERCHARGING].iter().any(|id| events.contains_key(*id));
         let has_attack = plain.iter().any(|side| side.resolved.at("adversary").is_some());
@@ -222,12 +231,14 @@ impl Session {
         if events.is_empty() {
             return Ok(plain);
         }
+
         let misfit = || Rejection::invalid("This event does not fit both rule sets.");
         let staged = |side: &Side| {
             let edits = events.iter().map(|(id, values)| (what_ifs::find(id)?.edits)(side, values));
             let edits = edits.collect::<Option<Vec<_>>>().ok_or_else(misfit)?.concat();
             Ok::<_, Rejection>(apply(&self.name(), &side.text, &edits)?)
         };
+
         let texts = [staged(&plain[0])?, staged(&plain[1])?];
         Some(self.load_sides(&texts)?).filter(|sides| sides[0].text == texts[0]).ok_or_else(misfit)
     }

@@ -1,4 +1,5 @@
-//! The what-ifs that set one term of the rules: a limit, the time to object, the notice or the refund.
+//! The what-ifs that set one term of the rules: a limit, the time to object, the notice or the
+//! refund.
 
 use super::Side;
 use super::proposals::{limit_option, own_limit, step_path};
@@ -12,7 +13,7 @@ use folkmoot_study::command_line::Edit;
 use folkmoot_study::experiment::{NOTICE_DAYS, WINDOW_DAYS};
 use serde_json::json;
 
-/// Returns a choice among some values, of which the second is the usual one.
+/// Returns a single menu of `options`, whose default is the second option.
 fn choice(label: &'static str, options: Vec<[String; 2]>) -> Vec<Field> {
     vec![Field { label, usual: options[1][0].clone(), options }]
 }
@@ -24,15 +25,16 @@ fn multiples(side: &Side, label: &'static str, sum: f64) -> Vec<Field> {
     )
 }
 
-/// Returns a choice among the days of a sweep and one longer time, without the present one.
+/// Returns a menu of lengths in days: the `swept` values and `longest`, without the present length
+/// `now`.
 fn other_lengths(label: &'static str, now: f64, swept: [u32; 4], longest: u32) -> Vec<Field> {
     let others =
         swept.into_iter().chain([longest]).filter(|days| (f64::from(*days) - now).abs() > 0.5);
     choice(label, others.map(|days| [(); 2].map(|()| with_noun(days, "day"))).collect())
 }
 
-/// Returns the last vote that all requests reach after another body has approved them. Where teams have a limit,
-/// a lever moves that instead.
+/// Returns the last vote that all requests reach after another body has approved them. Returns
+/// `None` if teams have a limit, because a lever moves that limit instead.
 pub(super) fn delegating_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     if own_limit(scenario).is_some() {
         return None;
@@ -67,7 +69,7 @@ pub(super) fn delegation(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     Some(vec![(path, amount_as_toml(read_amount(values.first()?, "")?))])
 }
 
-/// Returns the first body that has a limit, with the path and the sum of that.
+/// Returns the first body that has a spending limit, with the limit's path and amount.
 pub(super) fn body_limit_of(side: &Side) -> Option<(&Body, String, f64)> {
     for body in &side.scenario.bodies {
         for key in ["amount", "request"] {
@@ -113,7 +115,7 @@ pub(super) fn has_funders(side: &Side) -> bool {
     has_pledges(side) || !are_all_payers_members(&side.scenario)
 }
 
-/// Returns whether anybody could get a refund, which dues never give.
+/// Returns whether any group has pledged money, and so could get a refund. Dues are never refunded.
 pub(super) fn has_pledges(side: &Side) -> bool {
     funders(&side.scenario).next().is_some()
 }

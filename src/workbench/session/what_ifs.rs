@@ -15,22 +15,24 @@ use folkmoot_study::command_line::Edit;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// One what-if.
+/// A ready-made change of the rules, or an event, that the user can tick.
 pub struct WhatIf {
     pub id: &'static str,
-    /// Each `{}` stands for a field, and `BODY` for the name of `body`.
+    /// The template of the label. Each `{}` stands for a field, and `BODY` for the name of `body`.
     pub label: &'static str,
     pub body: fn(&Side) -> Option<&Body>,
     pub fields: fn(&Side) -> Vec<Field>,
-    /// Takes the value of each field; `None` if the what-if does not apply.
+    /// Computes the scenario edits from the value of each field; `None` if the what-if does not
+    /// apply.
     pub edits: fn(&Side, &[String]) -> Option<Vec<Edit>>,
-    /// One without any effect is not listed, but a line of settings may still choose it.
+    /// Tests whether the what-if can affect a rule set. If not, it is not listed, but a line of
+    /// settings may still choose it.
     pub has_effect: fn(&Side) -> bool,
-    /// What follows "If" in a headline; `None` for a proposal.
+    /// Describes an event as the clause after "If" in a headline; `None` for a change of the rules.
     pub clause: Option<fn(&Side, &[String]) -> String>,
 }
 
-/// A choice among some values.
+/// A menu for one parameter of a what-if.
 #[derive(Clone, Serialize)]
 pub struct Field {
     pub(super) label: &'static str,
@@ -48,19 +50,21 @@ pub type Settings = BTreeMap<String, Vec<String>>;
 pub struct Offer {
     pub what_if: &'static WhatIf,
     pub fields: Vec<Field>,
-    /// The baseline with it, but still with the `removed_steps`, so that routes compare by step.
+    /// The baseline with the what-if applied. It still has the `removed_steps`, so that routes can
+    /// be compared step by step.
     pub edited: Tree,
     /// The paths of the steps that no request would reach any more.
     pub(crate) removed_steps: Vec<String>,
 }
 
 pub const LIMIT: &str = "team_limit";
-/// The limit of a whole row of who decides what, and that of its last step alone.
+/// The id of the what-if that moves the cost limit of a whole row of who decides what.
 pub(crate) const ROW_LIMIT: &str = "row_limit";
+/// The id of the what-if that moves the cost limit of the last step alone.
 pub(crate) const UPPER_LIMIT: &str = "upper_limit";
 pub(crate) const FUNDERS_OBJECT: &str = "funders_only_object";
 pub const NOTICE: &str = "funder_leaves";
-/// The proposals on the notice and the refund, in the order in which they edit `[exit]`.
+/// The ids of the what-ifs on the notice and the refund, in the order in which they edit `[exit]`.
 pub(crate) const EXIT_TERMS: [&str; 2] = ["notice_period", "refund"];
 pub const OVERCHARGING: &str = "overcharging";
 

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use std::ops::RangeInclusive;
 
-/// The most rows of a list.
+/// The most rows in the form's list of funders, or of teams.
 pub(crate) const MAX_ROWS: usize = 30;
 
 /// Each question, the noun and the sentence of each of its rows, and a further sentence. `{ID}`
@@ -68,7 +68,7 @@ pub fn describe() -> Value {
 }
 
 impl Answers {
-    /// Returns those with which the form starts.
+    /// Returns the default answers with which the form starts.
     pub fn first() -> Answers {
         let entries = FIELDS.into_iter().flat_map(|(id, _, values, _)| {
             let id = move |n| if values.len() > 1 { format!("{id}_{n}") } else { id.to_owned() };
@@ -112,7 +112,8 @@ impl Answers {
         })
     }
 
-    /// As [`Answers::count`], but the least value if the field is blank, or a program has left it out.
+    /// Parses a whole number as [`Answers::count`] does, but returns the start of `range` if the
+    /// field is blank or absent.
     pub(crate) fn optional_count(
         &self,
         id: &str,

@@ -16,7 +16,7 @@ const ROUTE: &str = "decisions.operational.route";
 const MAX_AMOUNT: f64 = 1e11;
 const YEARS: std::ops::RangeInclusive<f64> = 0.25..=30.0;
 
-/// A row of the form, for one funder or many equal ones.
+/// One row of the form's list of funders: a single funder, or `count` equal funders.
 struct Funder {
     name: String,
     count: u32,
@@ -62,6 +62,7 @@ fn team_names(answers: &Answers) -> Result<Vec<String>, Rejection> {
 pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
     let funders = funders(answers)?;
     let teams = team_names(answers)?;
+
     let mut names: Vec<(String, &str)> = Vec::new();
     let rows =
         funders.iter().map(|it| (&it.name, "funder")).chain(teams.iter().map(|it| (it, "team")));
@@ -71,6 +72,7 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
         names.push((free_key(name, noun, &is_taken), name));
     }
     let (funder_keys, team_keys) = names.split_at(funders.len());
+
     let tranches = tranches(answers)?;
     let funder_table = |(at, Funder { count, pledge, .. }): (usize, &Funder)| {
         let key = &funder_keys[at].0;
@@ -79,6 +81,7 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
             "[people.{key}]\narchetype = \"institutional_funder\"      # assumed\ncount     = {count}\nseats     = [\"funders\"]\npledge    = {pledge}{tranches}"
         )
     };
+
     let money = funders.iter().map(|it| f64::from(it.count) * it.pledge).sum();
     let team = team_settings(answers, teams.len(), money)?;
     let text = TEMPLATE
@@ -94,12 +97,14 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
                 .collect::<Vec<_>>()
                 .join("\n\n"),
         );
+
     let mut edits = rule_edits(answers, funders.iter().map(|it| it.count).sum())?;
     if !tranches.is_empty() && answers.count("exit", 0..=2)? == 0 {
         // No question asks about this clause, so the file shows what is assumed.
         edits.push(("exit.tranches_stay_due".to_owned(), "false".to_owned()));
     }
     edits.extend(names.iter().map(|(key, name)| (format!("names.{key}"), quoted(name))));
+
     let text = apply("our-rules.toml", &text, &edits)?;
     Scenario::parse("our-rules", &text)?;
     Ok(text)
@@ -117,9 +122,11 @@ fn tranches(answers: &Answers) -> Result<String, Rejection> {
     })
 }
 
-/// Returns the lines of a team's table. Its members earn enough to do the work that it asks for.
+/// Returns the TOML lines of a team's table. The day rate is raised if necessary, so that the team
+/// can do the work that it asks for.
 fn team_settings(answers: &Answers, n_teams: usize, money: f64) -> Result<String, Rejection> {
-    /// What five members do in a month at the default day rate, with time to spare.
+    /// The cost of the work that five members do in a month at the default day rate, with time to
+    /// spare.
     const USUAL_CAPACITY: f64 = 12_500.0;
     const USUAL_DAY_RATE: f64 = 150.0;
     let n_requests = answers.number("requests", 0.1..=300.0)? / n_teams as f64;
@@ -144,6 +151,7 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
     let mut edits = Vec::new();
     let mut set =
         |path: &str, value: &str| edits.push((path.replace("ROUTE", ROUTE), value.to_owned()));
+
     let currency = answers.text("currency");
     let gap = if currency.len() > 1 && currency.ends_with(char::is_alphabetic) { " " } else { "" };
     set("currency", &quoted(&format!("{currency}{gap}")));
@@ -156,6 +164,7 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
             set(path, &quoted(&answers.name(id)?));
         }
     }
+
     if answers.optional_count("rule", 0..=1)? == 1 && core > 1 {
         set("ROUTE.core.consent", "none");
         set("ROUTE.core.vote", "{ body = \"core\" }");
@@ -167,12 +176,14 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
     if answers.has("meets") {
         set("bodies.core.meets.every", &format!("{} days", answers.count("meets", 1..=366)?));
     }
+
     set("ROUTE.small.when.cost_at_most", &amount_as_toml(small));
     set("ROUTE.core.when.cost_above", &amount_as_toml(small));
     set(
         "ROUTE.large.when.cost_above",
         &amount_as_toml(answers.number("large", small..=MAX_AMOUNT)?),
     );
+
     match answers.count("say", 0..=3)? {
         0 => {
             set("ROUTE.large.optimistic.objections.seats", &usual_objections(n_funders).to_string())
@@ -184,12 +195,14 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
             set("ROUTE.large.vote", &format!("{{ body = \"funders\"{period} }}"));
         }
     }
+
     match answers.count("exit", 0..=2)? {
         0 => {}
         1 => set("exit.notice.length", "0 days"),
         _ => set("exit", "none"),
     }
-    // The form no longer asks, but programs may still say so.
+
+    // The form no longer asks about dishonesty, but programs may still send that answer.
     match if answers.has("dishonest") { answers.count("dishonest", 0..=2)? } else { 0 } {
         0 => {}
         choice => edits.extend(overcharging::edits(
@@ -223,6 +236,7 @@ mod tests {
             &[("funder_name_2", ""), ("funder_amount_2", ""), ("funder_name_3", ""), ("funder_amount_3", ""), ("core", "1"), ("funder_amount_1", "1m")],
             &[("funder_amount_1", "90m"), ("cost", "80k"), ("small", "30k"), ("large", "150k"), ("requests", "12"), ("meets", "30")],
         ];
+
         for (size, (id, _, _, choices)) in sizes.iter().flat_map(|size| FIELDS.map(|it| (size, it)))
         {
             let text = |at: usize| {
@@ -276,6 +290,7 @@ mod tests {
             ("funder_name_2", "Top"), ("funder_name_3", "市政府"), ("team_name_1", "Foundation"), ("team_name_5", "Core"),
         ]);
         let tree = Tree::parse("", &text.expect("valid answers")).expect("TOML");
+
         for (path, value) in [
             ("people.foundation.pledge", "1200000"),
             ("people.top_2.pledge", "250000"),
@@ -285,6 +300,7 @@ mod tests {
         ] {
             assert_eq!(tree.at(path).map(Tree::plain), Some(value), "{path}");
         }
+
         for (id, answer, label) in [
             ("funder_amount_2", "a lot", "Amount of funder 2: expected a number"),
             ("funder_name_3", " ", "Name of funder 3: expected 1 to 60"),

@@ -1,4 +1,5 @@
-//! The order of a presentation, which follows the hour of the guide for facilitators.
+//! Builds the slides of a presentation, in the order of the one-hour meeting in the guide for
+//! facilitators.
 
 use super::{Presenter, Setup};
 use crate::edit::Tree;
@@ -12,7 +13,7 @@ use crate::session::{NamedProposal, Session, Settings, Staged};
 use crate::start::{Answers, scenario_text};
 use std::sync::atomic::AtomicBool;
 
-/// The runs of the result on the start page.
+/// The number of runs behind the sample result on the start page.
 const N_SAMPLE_RUNS: usize = 25;
 
 /// The body of `POST /api/slide`.
@@ -51,7 +52,8 @@ impl Topic {
 }
 
 impl Presenter {
-    /// Returns the slide on today for the first answers of the form, with their lever table.
+    /// Returns the start page's sample: the slide "Today" for the form's default answers, with
+    /// their lever table.
     pub(crate) fn sample(threads: usize, stop: &AtomicBool) -> Result<Slide, Rejection> {
         let text = scenario_text(&Answers::first())?;
         let mut presenter = Presenter::new(&Setup::new([&text, &text], Vec::new()), threads)?;
@@ -101,7 +103,8 @@ impl Presenter {
         Ok(topics)
     }
 
-    /// Returns a slide from so many runs. The last one stands for any beyond it.
+    /// Computes the slide at index `at` from `n` runs. An index beyond the deck gives the last
+    /// slide.
     pub fn slide(
         &mut self,
         at: usize,
@@ -203,7 +206,8 @@ impl Presenter {
         })
     }
 
-    /// Returns the slide of one event, given the `calm` task of all rule sets without any.
+    /// Returns the slide of the event `id`. `calm` holds the same rule sets without any event, for
+    /// comparison.
     fn slide_of_event(
         &mut self,
         id: &str,

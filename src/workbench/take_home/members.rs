@@ -1,4 +1,5 @@
-//! The lists of members in the texts of a meeting: they are stored once, and their names can be left out.
+//! Handles the lists of members in a saved meeting: stores each list once, and can leave out the
+//! members' names.
 
 use crate::rejection::Rejection;
 use folkmoot_base::format::count;
@@ -6,13 +7,14 @@ use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 use toml_edit::{Document, Item, Value};
 
-/// A meeting with so many takes about 800 MB to prepare and to edit.
+/// The most listed members in a saved meeting. This many take about 800 MB to prepare and to edit.
 const MAX_LISTED_MEMBERS: usize = 20_000;
 
-/// The most that the lists of one text may take.
+/// The most bytes to which the lists of members in one scenario text may unpack.
 const MAX_LIST_BYTES: usize = 100_000_000;
 
-/// Replaces each list of members in a text; `None` leaves one as it is.
+/// Replaces each list of members in a scenario text with the result of `replace`. A list stays if
+/// that is `None`.
 fn replace_lists(text: &str, replace: &mut dyn FnMut(&Item, &str) -> Option<String>) -> String {
     let Ok(document) = Document::parse(text) else { return text.to_owned() };
     let people = document.get("people").and_then(Item::as_table_like);
@@ -39,7 +41,8 @@ fn spliced(text: &str, mut replacements: Vec<(Range<usize>, String)>) -> String 
     result + &text[end..]
 }
 
-/// Returns a text that has, in place of each list, the place of that list in `tables`.
+/// Moves a scenario text's lists of members into `tables`, and returns the text with each list
+/// replaced by its index there.
 pub(super) fn without_lists(text: &str, tables: &mut Vec<String>) -> String {
     replace_lists(text, &mut |_, list| {
         let at = tables.iter().position(|known| known == list).unwrap_or_else(|| {
@@ -50,7 +53,8 @@ pub(super) fn without_lists(text: &str, tables: &mut Vec<String>) -> String {
     })
 }
 
-/// Puts the lists back, up to a limit, so that a small file cannot unpack to a huge one.
+/// Replaces the indices in a packed scenario text with their lists of members. Stops at
+/// `MAX_LIST_BYTES`, so that a small file cannot unpack to a huge one.
 pub(super) fn with_lists(text: &str, tables: &[String]) -> String {
     let mut n_bytes = 0;
     replace_lists(text, &mut |place, _| {

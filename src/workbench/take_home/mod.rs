@@ -1,5 +1,5 @@
-//! A saved meeting: one value, and the HTML file that holds it. Where the build has the engine as
-//! WebAssembly, that file is the whole workbench; otherwise it has stored results.
+//! Saves a meeting: `Setup` holds it as one value, and `Page` as an HTML file. If the build has the
+//! engine as WebAssembly, that file is the whole workbench; otherwise it has stored results.
 
 mod deck;
 mod members;

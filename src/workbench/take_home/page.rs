@@ -27,7 +27,8 @@ const MAX_STORED_STATES: usize = 64;
 /// The most that the data of a page may take when it is unpacked.
 const MAX_DATA_BYTES: u64 = 500_000_000;
 
-/// What all pages of one build share, as it stands in their elements. A page hands its own on.
+/// The styles, scripts and engine that all saved pages of one build embed. A page that saves
+/// another page passes on its own shell.
 #[derive(serde::Deserialize)]
 pub struct Shell {
     pub style: String,
@@ -51,7 +52,8 @@ impl Shell {
         )
     }
 
-    /// Takes the styles, each ES module with the name by which it is imported, and the module as it was built.
+    /// Builds the shell from the style sheet, the ES modules with their import names, and the built
+    /// WebAssembly module. `library` is called only if there is an engine.
     pub fn new(
         style: &str,
         modules: &[(&str, &str)],
@@ -61,11 +63,13 @@ impl Shell {
         let data_url =
             |kind: &str, bytes: &[u8]| format!("data:{kind};base64,{}", STANDARD.encode(bytes));
         let fonts = ["regular.ttf", "bold.ttf"].into_iter().zip(FONTS);
+
         // A module in a data URL cannot resolve `./`, so the import map gives each a bare name.
         let module = |(name, text): &(&str, &str)| {
             let text = text.replace("from './", "from 'folkmoot/");
             (format!("folkmoot/{name}"), data_url("text/javascript", text.as_bytes()))
         };
+
         Shell {
             style: fonts.fold(style.to_owned(), |style, (name, (_, font))| {
                 style.replace(name, &data_url("font/ttf", font))
@@ -98,23 +102,23 @@ impl Shell {
     }
 }
 
-/// How much a page holds.
+/// How much a saved page includes: its number of runs, and whether it has verdicts and controls.
 #[derive(Clone, Copy)]
 pub struct Extent {
     pub n_runs: usize,
     pub has_verdicts: bool,
-    /// Otherwise it has no script and no controls.
+    /// Whether the page has scripts and controls.
     pub is_interactive: bool,
 }
 
-/// A page with a meeting.
+/// A saved meeting as a self-contained HTML page.
 pub struct Page {
-    /// What it shows first.
+    /// The results that the page shows when it is opened.
     pub summary: Summary,
     pub html: String,
 }
 
-/// What the results of a page are computed with.
+/// The runner, the stop flag and the progress callback for computing a saved page.
 pub struct Preparation<'p> {
     pub runner: Runner,
     pub stop: &'p AtomicBool,
@@ -123,7 +127,8 @@ pub struct Preparation<'p> {
 }
 
 impl Page {
-    /// Computes the state at export and, for an interactive page without the engine, those that are stored with it.
+    /// Runs a meeting's simulations and renders its page. An interactive page without the engine
+    /// also stores the results of other what-ifs.
     pub fn new(
         setup: Setup,
         extent: Extent,
@@ -207,7 +212,8 @@ impl Page {
     }
 }
 
-/// Returns the name of a meeting, and what every page stores of it.
+/// Returns a meeting's title, and the data that every page embeds: the packed setup and the metrics
+/// of the first run.
 fn title_and_data(setup: &Setup) -> Result<(String, Value), Rejection> {
     let session = setup.session("rules.toml", 0)?;
     let title = title_of(&session.valid_pair()?.sides[0].scenario).unwrap_or(UNTITLED).to_owned();
@@ -252,7 +258,8 @@ pub fn read_page(name: &str, html: &str) -> Result<Setup, Problems> {
     data.setup.ok_or_else(none)
 }
 
-/// Returns the content of the rest of a script element, up to one byte beyond the limit.
+/// Decodes and decompresses the content of a script element, given the HTML from inside its opening
+/// tag. Reads at most one byte beyond `MAX_DATA_BYTES`.
 fn unpacked(element: &str) -> Option<Vec<u8>> {
     let (packed, _) = element.split_once('>')?.1.split_once("</script")?;
     let packed = STANDARD.decode(packed.split_whitespace().collect::<String>()).ok()?;
@@ -262,9 +269,9 @@ fn unpacked(element: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// Returns the settings to store besides the chosen ones: each row of the lever with each
-/// combination of the chosen what-ifs if those are few enough, each what-if switched alone, and each
-/// event for each group.
+/// Returns the further settings whose results a page stores: each row of the lever with each
+/// combination of the chosen what-ifs if those are few enough, each what-if switched alone, and
+/// each event for each group.
 fn other_settings(
     Meeting { what_ifs, settings, .. }: &Meeting,
     lever: Option<LeverRule>,
@@ -320,12 +327,12 @@ struct PageTemplate<'p> {
     state: Option<&'p State>,
     shell: &'p Shell,
     is_interactive: bool,
-    /// Packed.
+    /// The page's data as JSON, compressed and encoded in Base64.
     data: String,
 }
 
 impl PageTemplate<'_> {
-    /// The sections of the form above the pictures of the requests and the money, and below them.
+    /// The sections of the form that stand above the pictures of the requests and the money.
     const BEFORE_PICTURES: &'static [&'static str] =
         &["overall", "changes", "rules", "dispute", "throughput"];
     const AFTER_PICTURES: &'static [&'static str] = &["assumptions"];

@@ -1,7 +1,9 @@
-//! A meeting as one value: the data of a saved page, a link, the autosave and the message to a worker.
+//! A meeting as one value, which serves as the data of a saved page, a link, the autosave and the
+//! message to a worker.
 //!
 //! # Why
-//! It is made to be sent to others. So it holds no comment, and nothing that was removed or replaced.
+//! A setup is made to be sent to others. So it holds no comment, and nothing that was removed or
+//! replaced.
 
 use super::members::{with_lists, without_lists, without_names};
 use crate::edit::{Difference, Tree, differences, without_comments};
@@ -25,7 +27,7 @@ const PACKED_FORMAT: u32 = 2;
 #[derive(Clone, Deserialize, Serialize)]
 #[serde(from = "Stored")]
 pub struct Setup {
-    /// The baseline and the draft, which need no other file.
+    /// The scenario texts of the baseline and the draft, which need no other file.
     pub texts: [String; 2],
     pub events: Settings,
     pub named: Vec<NamedProposal>,
@@ -33,12 +35,12 @@ pub struct Setup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) lever: Option<String>,
     answers: Option<Answers>,
-    /// The pages of 0.2.0 have neither.
+    /// The version of the storage format. Pages of 0.2.0 lack both this and `model_version`.
     format: Option<u32>,
     model_version: Option<String>,
 }
 
-/// A meeting in any format.
+/// A serialised meeting, in either the plain or the packed format.
 #[derive(Deserialize, Serialize)]
 struct Stored {
     texts: [String; 2],
@@ -58,7 +60,7 @@ struct Stored {
 #[serde(untagged)]
 enum StoredProposal {
     Plain(NamedProposal),
-    /// Its baseline is that of the meeting.
+    /// An amendment stored as its draft text alone. Its baseline is the meeting's baseline.
     Packed {
         name: String,
         #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -67,7 +69,8 @@ enum StoredProposal {
     },
 }
 
-/// Returns whether the rules differ from the answers in more than what earlier forms wrote otherwise.
+/// Returns whether a difference from the scenario that the answers describe contradicts those
+/// answers. Added keys do not, nor do keys that earlier versions of the form wrote differently.
 fn contradicts_an_answer(difference: &Difference) -> bool {
     let path = difference.path();
     let is_of_the_form = path.ends_with(".archetype")
@@ -97,7 +100,8 @@ impl From<Stored> for Setup {
 }
 
 impl Setup {
-    /// Takes the present rules, the draft, and the name and the whole text of each kept proposal.
+    /// Creates a meeting from the present rules, the draft, and the name and scenario text of each
+    /// kept proposal. Comments are removed.
     pub fn new(texts: [&str; 2], named: Vec<(String, String)>) -> Setup {
         let texts = texts.map(without_comments);
         let kept = |(name, text): (String, String)| NamedProposal {
@@ -116,7 +120,8 @@ impl Setup {
         }
     }
 
-    /// Leaves out the kept proposals that no longer apply, and answers that the map has corrected.
+    /// Captures a session as a meeting. Leaves out the kept proposals that no longer apply, and the
+    /// form's answers if later corrections contradict them.
     pub fn of(session: &Session) -> Result<Setup, Rejection> {
         let text = |side: &Side| portable(&side.text, &side.scenario.resolved);
         let [baseline, draft] = &session.valid_pair()?.sides;
@@ -144,7 +149,8 @@ impl Setup {
         Ok(setup)
     }
 
-    /// Returns it in the format of pages and of the browser's storage.
+    /// Serialises the meeting for a page or the browser's storage, with each list of members stored
+    /// once.
     pub fn packed(&self) -> Value {
         let Setup { texts, events, named, lever, answers, format: _, model_version } = self.clone();
         let mut tables = Vec::new();
@@ -167,13 +173,14 @@ impl Setup {
         })
     }
 
-    /// Numbers the members of every list instead of naming them. No result depends on their names.
+    /// Replaces the names in every list of members with numbers. No result depends on the names.
     pub fn leave_out_names(&mut self) {
         let kept = self.named.iter_mut().flat_map(|proposal| &mut proposal.texts);
         self.texts.iter_mut().chain(kept).for_each(|text| *text = without_names(text));
     }
 
-    /// Refuses the format of a later version, and otherwise returns what a reader should know.
+    /// Returns a notice if the meeting was saved with another version of the model, and otherwise
+    /// an empty text. Rejects a later format, and too many kept amendments.
     pub fn notice(&self) -> Result<String, Rejection> {
         if let Some(format) = self.format.filter(|format| *format > PACKED_FORMAT) {
             return Err(Rejection::invalid(format!(
@@ -194,14 +201,15 @@ impl Setup {
         })
     }
 
-    /// Opens it without a file.
+    /// Opens this meeting as a session that has no file on disk.
     pub(crate) fn session(&self, name: &str, revision: u64) -> Result<Session, Rejection> {
         let mut session = Session::of_texts(name, self.texts.clone(), revision);
         self.put_into(&mut session)?;
         Ok(session)
     }
 
-    /// Says which of its events a session has had to leave out; empty for none.
+    /// Describes the events of this meeting that `session` has had to leave out; empty if there are
+    /// none.
     pub(crate) fn describe_lost_events(&self, session: &Session) -> String {
         let lost = self.events.keys().filter(|id| !session.events.contains_key(*id));
         let lost: Vec<String> = lost.map(|id| format!("\u{2018}{}\u{2019}", visible(id))).collect();
@@ -211,7 +219,7 @@ impl Setup {
         format!("It is opened without the event {}, which does not fit its rules.", list(&lost))
     }
 
-    /// Gives a session these texts, proposals and events.
+    /// Loads this meeting's texts, proposals and events into a session.
     pub(crate) fn put_into(&self, session: &mut Session) -> Result<(), Rejection> {
         self.notice()?;
         // A session would put the draft in the place of an invalid baseline.

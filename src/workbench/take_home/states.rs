@@ -11,17 +11,17 @@ use serde::Serialize;
 use serde_json::Value;
 use std::sync::atomic::AtomicBool;
 
-/// All that the meeting view shows with some settings.
+/// Everything that the meeting view shows for one choice of what-ifs.
 #[derive(Serialize)]
 pub struct State {
     pub meeting: Meeting,
     pub summary: Summary,
-    /// `None` if the rules have no lever, and outside a saved page.
+    /// The lever table; `None` if the rules have no lever, and outside a saved page.
     pub lever: Option<LeverTable>,
     pub requests: Option<RequestPicture>,
 }
 
-/// Tries the what-ifs of one meeting, and keeps the runs of earlier ones.
+/// Computes the states and slides of one meeting, and caches their runs.
 pub struct Presenter {
     pub(super) runner: Runner,
     pub(super) session: Session,
@@ -34,7 +34,7 @@ impl Presenter {
         Presenter::with_runner(setup, Runner::new(threads))
     }
 
-    /// Returns one that shares the runs of the meeting view.
+    /// Creates a presenter that shares the cached runs of `runner`.
     pub(crate) fn with_runner(setup: &Setup, runner: Runner) -> Result<Presenter, Rejection> {
         let session = setup.session("rules.toml", 0)?;
         let mut setup = setup.clone();
@@ -50,7 +50,8 @@ impl Presenter {
         self.session.set_fitting_events(self.setup.events.clone());
     }
 
-    /// Returns the state with these settings or the meeting's own, from so many runs, with its verdicts or without.
+    /// Computes the meeting view with the what-ifs in `settings`, or with the meeting's own.
+    /// `extent` gives the number of runs, and whether to compute verdicts.
     pub fn state(
         &mut self,
         settings: Option<&Settings>,
@@ -90,7 +91,8 @@ impl Presenter {
         Ok(State { lever: self.runner.lever(self.session.staged()?, n_runs, stop)?, ..state })
     }
 
-    /// Adds to the lever table of the state that was computed last one for each other assumption.
+    /// Adds to `table` an alternative for each other value of its assumption. The table must belong
+    /// to the state that was computed last.
     pub(super) fn add_alternatives(
         &mut self,
         table: &mut LeverTable,

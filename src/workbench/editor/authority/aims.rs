@@ -10,7 +10,7 @@ pub(super) struct Aims {
 pub(super) const SAME_AIMS: &str = "same aims";
 
 impl Aims {
-    /// The scale of the manual, which is assumed and not measured.
+    /// The manual's scale of distances from the purpose. The distances are assumed, not measured.
     pub(super) const SCALE: [Aims; 5] = [
         Aims { words: SAME_AIMS, distance: 0.0 },
         Aims { words: "a nuance", distance: 0.5 },
@@ -19,7 +19,8 @@ impl Aims {
         Aims { words: "opposed", distance: 3.0 },
     ];
 
-    /// Reads words in lower case, in which `a` and `aims` are optional.
+    /// Parses the lower-case name of a step on the scale. A leading `a` and a trailing `aims` are
+    /// optional.
     pub(super) fn read(text: &str) -> Option<Aims> {
         Aims::SCALE.into_iter().find(|aims| essence(aims.words) == essence(text))
     }

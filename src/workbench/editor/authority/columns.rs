@@ -10,7 +10,8 @@ use folkmoot_base::format::distinct;
 /// How the cell `decides` begins for a group that only sits in other bodies.
 pub(super) const SITS_AS: &str = "as ";
 
-/// Returns whether a row is a body. A group that only asks, or sits in other bodies, is none.
+/// Returns whether a row is a body, and not a group that only brings requests or sits in other
+/// bodies.
 pub(super) fn is_body(row: &Row) -> bool {
     let decides = row.get(Field::Decides);
     match Manner::read(decides) {
@@ -19,7 +20,8 @@ pub(super) fn is_body(row: &Row) -> bool {
     }
 }
 
-/// Returns the names of the columns, those in `preferred` first. A team has one only if a stage names it.
+/// Returns the names of the bodies' columns, with the `preferred` names first. A team gets a column
+/// only if a stage names the team.
 pub(super) fn listed(tables: &Tables, preferred: &[String]) -> Vec<String> {
     let is_used = |name: &str| tables.words_of(name).next().is_some();
     let is_team = |row: &Row| row.path.starts_with("cells.");
@@ -35,7 +37,8 @@ pub(super) fn listed(tables: &Tables, preferred: &[String]) -> Vec<String> {
     distinct(preferred.iter().filter(|name| names.contains(name)).chain(&names).cloned())
 }
 
-/// Orders columns as the routes do, and otherwise leaves them as they are.
+/// Returns the column names in the order in which the routes visit their bodies. Columns that no
+/// route orders keep their present order.
 pub(super) fn in_order_of_routes(tables: &Tables, scenario: &Tree) -> Vec<String> {
     let mut successions = Vec::new();
     for kind in &tables.kinds {

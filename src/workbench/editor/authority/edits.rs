@@ -11,12 +11,13 @@ use folkmoot_base::format::{joined, list};
 use folkmoot_base::units::Money;
 use serde::Deserialize;
 
-/// How the name of a decision begins that removes somebody from a body.
+/// The prefix of the name of a decision that removes a member from a body.
 pub(super) const REMOVE_FROM: &str = "Remove from ";
 
 const MAX_CURRENCY_LENGTH: usize = 8;
 
-/// A row is named by its path, and a band by the hundredths above which it begins.
+/// An edit of the two tables. `row` is the row's path in the scenario, and `above` identifies a
+/// cost band by its lower limit, in hundredths of the currency.
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case", tag = "edit")]
 pub enum TableEdit {
@@ -46,7 +47,7 @@ pub enum TableEdit {
     AddDecision {
         name: String,
     },
-    /// With `above`, joins that band to the one before it.
+    /// Removes a row. With `above`, merges only that cost band into the band before it.
     RemoveRow {
         row: String,
         above: Option<u64>,
@@ -61,7 +62,8 @@ pub enum TableEdit {
 }
 
 impl TableEdit {
-    /// Returns the control that it comes from, if a later edit of that takes its place.
+    /// Returns a key for the input field that made this edit, so that consecutive edits of the
+    /// field replace each other; `None` for edits that never do.
     pub(super) fn control(&self) -> Option<String> {
         match self {
             TableEdit::SetRow { row, field, .. } => Some(format!("{row} {field:?}")),
@@ -72,7 +74,8 @@ impl TableEdit {
         }
     }
 
-    /// Returns, as a text, what it replaces; `None` for an edit that concerns no rule of its own.
+    /// Returns the value in `tables` that this edit would replace, as text for comparison; `None`
+    /// if the edit replaces no single value.
     pub(super) fn target(&self, tables: &Tables) -> Option<String> {
         let band = |path: &str, above: Option<u64>| {
             let kind = tables.kinds.iter().find(|kind| kind.row.path == path)?;
@@ -96,7 +99,7 @@ impl TableEdit {
         }
     }
 
-    /// Returns whether the tables have the row that it names.
+    /// Returns whether the tables have the row that this edit names. True if it names no row.
     pub(super) fn fits(&self, tables: &Tables) -> bool {
         match self {
             TableEdit::SetRow { row, .. }
@@ -114,7 +117,7 @@ fn no_such_row() -> Rejection {
 }
 
 impl Tables {
-    /// Finds a row by its path; the empty one is that of the general values.
+    /// Finds a row by its path. The empty path names the general values above the tables.
     fn row(&self, path: &str) -> Option<&Row> {
         let kinds = self.kinds.iter().map(|kind| &kind.row);
         [&self.general].into_iter().chain(&self.people).chain(kinds).find(|row| row.path == path)
@@ -178,7 +181,8 @@ impl Tables {
         Ok(())
     }
 
-    /// Refuses a proposal that differs in something that is no rule, since the comparison would credit it with that.
+    /// Rejects proposed tables that differ from `old` in a circumstance, such as the workload. The
+    /// comparison would credit the amendment with that difference.
     pub(super) fn refuse_other_circumstances(&self, old: &Tables) -> Result<(), Rejection> {
         let kinds = self.kinds.iter().map(|kind| &kind.row);
         let rows = self.people.iter().chain(kinds).filter(|row| !row.path.is_empty());
@@ -281,7 +285,8 @@ impl Tables {
         Ok(())
     }
 
-    /// Moves the limit of a band. A neighbour that the limit reaches is taken over.
+    /// Moves the boundary between two cost bands from `old` to the typed sum. The growing band
+    /// absorbs any band that the boundary passes.
     pub(super) fn set_limit(
         &mut self,
         path: &str,
@@ -424,7 +429,8 @@ pub(super) fn read_value(
     }
 }
 
-/// Reads the cell of a row and a column. A stage that no word fits stays if it is `known` there.
+/// Parses a body's cell; `None` if it is empty. `known` is the cell's present word, which is kept
+/// for "see Details" and supplies an omitted objection window.
 pub(super) fn read_cell(
     [row, column]: [&str; 2],
     typed: &str,

@@ -4,17 +4,17 @@ use crate::rejection::Rejection;
 
 const MAX_LISTED: usize = 12;
 
-/// Each message, after the name of its row.
+/// The errors found in the tables, as pairs of row name and message.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Faults(Vec<(String, String)>);
 
 impl Faults {
-    /// Returns what was read from a cell of a row, or notes why it could not be.
+    /// Returns the value of `result`, or records its error under the name of `row`.
     pub(super) fn note<T>(&mut self, row: &str, result: Result<T, Rejection>) -> Option<T> {
         result.map_err(|Rejection(_, message)| self.0.push((row.to_owned(), message))).ok()
     }
 
-    /// Notes that the cells of a row do not fit together, unless that may follow from an earlier error in it.
+    /// Records the error of `result`, unless the row already has an error that may have caused it.
     pub(super) fn note_if_first(&mut self, row: &str, result: Result<(), Rejection>) {
         if self.0.iter().all(|(own, _)| own != row) {
             self.note(row, result);

@@ -1,4 +1,5 @@
-//! What people add to the tables in a spreadsheet, and is no rule: remarks and totals.
+//! Strips the columns of remarks and the rows of totals that people add to the tables in a
+//! spreadsheet.
 
 use super::tables::{Field, is_same_name};
 use super::text::{Grid, find_field};
@@ -33,7 +34,7 @@ fn total_label(row: &[String]) -> Option<&String> {
     (texts.next().is_none() && is_total_label(label)).then_some(label)
 }
 
-/// Returns whether a cell is a name, or a list with that name in it.
+/// Returns whether a cell is `name`, or a list that contains `name`.
 fn lists(cell: &str, name: &str) -> bool {
     let mut parts = cell.split([',', ';', '&', '+']).flat_map(|part| part.split(" and "));
     parts.any(|part| is_same_name(part.trim(), name))

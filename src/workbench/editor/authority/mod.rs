@@ -1,10 +1,26 @@
-//! The two tables, "Who is there?" and "Who decides what?": a view of a scenario's text that can be edited.
+//! The two tables, "Who is there?" and "Who decides what?": an editable view of a scenario's text.
 //!
 //! ```text
 //!   text --read--> Tables --edit or paste--> Tables --write what differs--> text
 //! ```
 //!
-//! Its rows, and the words in which a row is read back, are those of the reports' table of who decides what.
+//! The first table has a row for each group or body. The second has a row for each *band*, a range
+//! of costs within a kind of decision, and a column for each body. A cell holds a *word*, such as
+//! "two sign", which stands for a stage of the route. These rows, and the sentences that describe
+//! them, match the reports' table of who decides what.
+//!
+//! Start with `tables`, the data model, and then `apply` in this file.
+//!
+//! - `read` builds the tables from a scenario, with `stages`, `columns` and `seats`.
+//! - `edits` applies one edit from the page. `text` copies and pastes tab-separated text; `margins`
+//!   drops its remarks and totals, and `faults` collects its errors.
+//! - `values`, `word`, `shares`, `payments`, `exit` and `aims` parse and format cells.
+//! - `write` changes the scenario, and `view` builds the JSON for the page.
+//!
+//! Every value has one standard spelling, so equal rows mean that nothing changed. Only differences
+//! are written, which preserves comments and the keys that no cell shows. A *circumstance*, such as
+//! turnout, is not a rule: editing it corrects the present rules, so that no amendment is credited
+//! with it.
 
 mod aims;
 mod columns;
@@ -51,15 +67,17 @@ decision\tasked by\ta year\ttypically\tBoard\tMembers
 Purchase\tBoard\tabout 24\t300\tmajority
 ";
 
-/// The tables as they were last edited. They have what a scenario cannot hold yet: the terms of a ballot
-/// in which nothing is decided, a band that is like its neighbour, and the order of empty columns.
+/// The tables as they were last edited. They keep what a scenario cannot hold yet: the terms of a
+/// ballot in which nothing is decided, a band that is like its neighbour, and the order of empty
+/// columns.
 #[derive(Default)]
 pub(super) struct Unwritten {
     tables: Tables,
     revision: u64,
 }
 
-/// Returns the scenario that pasted tables describe; for an empty text, one to start from.
+/// Returns the scenario text that pasted tables describe, or a starter scenario if `pasted` is
+/// empty.
 pub(crate) fn scenario_text(pasted: &str) -> Result<String, Rejection> {
     let pasted = if pasted.is_empty() { FIRST_TABLES } else { pasted };
     let mut tables = text::paste(pasted, &Tables::default())?;
@@ -70,8 +88,9 @@ pub(crate) fn scenario_text(pasted: &str) -> Result<String, Rejection> {
     Ok(text)
 }
 
-/// Makes an edit in the draft if it `is_proposed`. Otherwise it corrects the present rules, and with
-/// them the draft and the kept proposals.
+/// Applies an edit of the tables. A proposed edit changes only the draft. Any other edit, or an
+/// edit of a circumstance, corrects the present rules, and with them the draft and the kept
+/// proposals.
 pub(super) fn apply(
     session: &mut Session,
     unwritten: &mut Unwritten,
@@ -121,14 +140,16 @@ pub(super) fn apply(
     Ok(())
 }
 
-/// Returns the table of who decides what of two sides and the kept proposals, whose bands all of them share.
+/// Builds one table of who decides what for the baseline, the draft and the kept proposals, so that
+/// all of them share the same cost bands.
 fn common_table(session: &Session, sides: &[Arc<Side>; 2]) -> AuthorityTable {
     let kept = session.named.iter().filter_map(|proposal| session.named_sides(proposal));
     let all: Vec<Arc<Side>> = sides.iter().cloned().chain(kept.map(|[_, side]| side)).collect();
     AuthorityTable::of(&all.iter().map(|side| &side.scenario).collect::<Vec<_>>())
 }
 
-/// One edit, and what it is made against.
+/// An edit of the tables, with the session and the shared rows that are needed to apply it to each
+/// rule set.
 struct Editor<'e> {
     session: &'e Session,
     unwritten: &'e Unwritten,
@@ -141,8 +162,9 @@ impl Editor<'_> {
         shown(side, &self.rows, self.unwritten, self.session.revision)
     }
 
-    /// Returns whether the tables are all that a scenario says, and nothing refers to its keys. It is then
-    /// written anew, so that its text does not depend on the order of the edits.
+    /// Returns whether the scenario may be regenerated from the tables: it says nothing beyond
+    /// them, and nothing refers to its keys. A regenerated text does not depend on the order of the
+    /// edits.
     fn may_start_afresh(&self, [baseline, draft]: &[Arc<Side>; 2], tables: &Tables) -> bool {
         // Written anew under another name, a motion would become an ordinary request.
         let renames_motion = matches!(self.edit, TableEdit::SetRow { row, field: Field::Decision, .. }
@@ -156,7 +178,8 @@ impl Editor<'_> {
             && scenario_text(&text::copy(tables)).is_ok_and(|text| text == baseline.text)
     }
 
-    /// Returns the text of a proposal after a correction of the `present` tables. What it proposes stays.
+    /// Returns an amendment's scenario text after the same correction as was made to the `present`
+    /// tables. A value that the amendment changes is left alone.
     fn follow(&self, present: &Tables, proposal: &Side) -> Result<String, Rejection> {
         if matches!(self.edit, TableEdit::PasteTables { .. }) {
             return Err(Rejection::invalid(
@@ -171,7 +194,7 @@ impl Editor<'_> {
         written(self.session, proposal, &old, &edited(&old, self.edit)?)
     }
 
-    /// Returns the kept proposals as they are beside a corrected baseline.
+    /// Returns the kept proposals, rebased on the corrected `baseline` text.
     fn kept_proposals(&self, baseline: &str) -> Result<Vec<NamedProposal>, Rejection> {
         let mut all = self.session.named.clone();
         for proposal in &mut all {
@@ -211,7 +234,8 @@ fn edited(old: &Tables, edit: &TableEdit) -> Result<Tables, Rejection> {
     Ok(tables)
 }
 
-/// Returns the text of a side with other tables, after checking that it is valid and has their cells.
+/// Returns a side's scenario text with the `old` tables changed to `new`. Checks that the text is
+/// valid, and that each band reads back with as many cells as were wanted.
 fn written(
     session: &Session,
     side: &Side,

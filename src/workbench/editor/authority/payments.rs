@@ -36,7 +36,8 @@ impl Payments {
         Some(payments)
     }
 
-    /// Words the payments; `None` if a cell cannot say the time between the parts of the pledge.
+    /// Formats the payments for a cell; `None` if the time between the pledge's parts cannot be
+    /// expressed there.
     pub(super) fn in_words(&self, currency: &str) -> Option<String> {
         let mut words = Vec::new();
         if let Some(pledge) = &self.pledge {

@@ -20,13 +20,15 @@ use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Body, Group, Pays, Source, number};
 use folkmoot_model::story::authority;
 
-/// The share of ideas that members submit, with the default merit: they withhold those that they judge bad.
+/// The share of ideas that members submit, with the default merit. Members withhold the ideas that
+/// they judge bad.
 pub(super) const SUBMITTED_SHARE: f64 = 0.7;
 
-/// Stands for what a cell cannot hold.
+/// The text of a cell whose value is too complex for the tables to show.
 const SEE_DETAILS: &str = "see Details";
 
-/// Reads a rule set. Its bands are those of the `rows` of the table of who decides what.
+/// Builds the two tables from a rule set. The cost bands come from `rows`, the rows of the reports'
+/// table of who decides what.
 pub(super) fn tables(side: &Side, rows: &[authority::Row]) -> Tables {
     let mut reader = Reader { side, tables: Tables::default() };
     reader.read_general();
@@ -439,7 +441,7 @@ fn describe_quorum(quorum: &Tree) -> String {
     }
 }
 
-/// Keeps the share 1 from being read as one person.
+/// Returns the text of a share, with `1` written as `100%` so that it is not read as one person.
 fn as_share(share: &Tree) -> String {
     if share.plain() == "1" { "100%" } else { share.plain() }.to_owned()
 }

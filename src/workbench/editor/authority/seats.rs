@@ -1,4 +1,5 @@
-//! Bodies whose members come from other rows: either all of those sit, or some are elected.
+//! Handles bodies whose members come from other rows. Either all people of those rows have a seat,
+//! or some are elected.
 
 use super::columns::{SITS_AS, is_body};
 use super::tables::{Field, Row, Tables};
@@ -6,7 +7,8 @@ use super::values::{Manner, read_count};
 use folkmoot_base::format;
 
 impl Tables {
-    /// Counts the people that a row is chosen from; `None` if there are none, or the tables do not tell.
+    /// Counts the people that a row's members are chosen from; `None` if the row has no source
+    /// rows, or the tables do not give their size.
     pub(super) fn n_candidates(&self, row: &Row) -> Option<u32> {
         let mut n_all = None;
         for source in self.sources_of(row) {
@@ -61,15 +63,17 @@ impl Tables {
         }
     }
 
-    /// Gives the row in some place a seat for everybody that it is chosen from.
+    /// Sets the number of seats of the row at index `at` to the number of people that it is chosen
+    /// from.
     pub(super) fn seat_all(&mut self, at: usize) {
         if let Some(n) = self.n_candidates(&self.people[at]) {
             self.people[at].set(Field::People, format::count(n));
         }
     }
 
-    /// Makes a body of each group that elects, or that sits beside the members of a body from other rows. A scenario can say
-    /// neither of a mere group. Its column stays empty, so it still decides nothing.
+    /// Turns a group into a body if it elects, or shares a body with members who themselves come
+    /// from other rows. A scenario can express neither for a mere group. The new body's column
+    /// stays empty, so it still decides nothing.
     pub(super) fn add_needed_bodies(&mut self) {
         let mut needed = Vec::new();
         for row in &self.people {

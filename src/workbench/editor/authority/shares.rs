@@ -6,7 +6,8 @@ use folkmoot_base::format;
 /// The denominators up to twelve whose fractions no percentage gives exactly.
 const RECURRING: [u32; 6] = [3, 6, 7, 9, 11, 12];
 
-/// A decimal this near to a fraction stands for it. A stated `66.67 %` is further from two thirds.
+/// The tolerance within which a decimal is read as a fraction. A stated `66.67 %` is further than
+/// this from two thirds.
 const MAX_ROUNDING: f64 = 5e-6;
 
 pub(super) struct Share {

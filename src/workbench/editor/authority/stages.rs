@@ -1,4 +1,4 @@
-//! The stages of a route as the second table sees them.
+//! Maps the stages of a route to the columns and cost bands of the table "Who decides what?".
 
 use super::values::in_hundredths;
 use super::word::mechanism_of;
@@ -36,8 +36,9 @@ pub(super) fn body_of(stage: &Tree) -> Option<&str> {
     Some(mechanism_of(stage)?.1.child("body")?.plain())
 }
 
-/// Returns, for each stage, the key of the body whose cells it fills. It fills none if it has no body,
-/// is only entered by escalation, or follows a stage of the same body for the same costs.
+/// Returns, for each stage, the key of the body whose column shows the stage. The entry is `None`
+/// if the stage has no body, is only entered by escalation, or follows a stage of the same body for
+/// the same costs.
 pub(super) fn columns_of(route: &[Tree]) -> Vec<Option<&str>> {
     let mut columns: Vec<Option<&str>> = Vec::new();
     for stage in route {
@@ -57,7 +58,7 @@ pub(super) fn route_of<'t>(scenario: &'t Tree, kind_path: &str) -> &'t [Tree] {
     scenario.at(&format!("{kind_path}.route")).and_then(Tree::elements).unwrap_or_default()
 }
 
-/// Returns the stages in which a body votes, in all routes.
+/// Returns the `vote` tables of the stages in which a body votes, in all routes.
 pub(super) fn votes_of<'t>(scenario: &'t Tree, body: &str) -> Vec<&'t Tree> {
     let kinds = scenario.child("decisions").map_or(&[][..], Tree::entries);
     let routes = kinds.iter().filter_map(|(_, kind)| kind.child("route")?.elements());

@@ -1,4 +1,5 @@
-//! The two tables as values. Each value is in its standard spelling, so a row that is equal is unchanged.
+//! The data model of the two tables. Each value is kept in its standard spelling, so equal rows
+//! mean that nothing has changed.
 
 use super::faults::Faults;
 use super::word::Word;
@@ -11,7 +12,7 @@ use std::collections::BTreeMap;
 /// The name of the column for stages that the asking team decides itself.
 pub(super) const OWN_TEAM: &str = "Own team";
 
-/// A column that is no body, or a line above the tables.
+/// A fixed column of the tables, as opposed to a body's column, or a line above the tables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Field {
@@ -102,12 +103,13 @@ impl Field {
         }
     }
 
-    /// Returns whether its value is the name of a row of the first table.
+    /// Returns whether this field holds names of rows of the first table.
     pub(super) fn is_reference(self) -> bool {
         matches!(self, Field::From | Field::By | Field::AskedBy)
     }
 
-    /// Returns whether it is no rule, so that a proposal cannot change it.
+    /// Returns whether this field is a circumstance and not a rule, so that an amendment cannot
+    /// change it.
     pub(super) fn is_circumstance(self) -> bool {
         Field::GENERAL.contains(&self)
             || matches!(
@@ -124,9 +126,10 @@ impl Field {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Row {
-    /// Its table in the scenario; empty until it is written.
+    /// The path of the row's table in the scenario; empty until the row is written.
     pub path: String,
-    /// The table of the group whose members are its own.
+    /// The path of the group that holds this row's own members; `None` if they all come from other
+    /// rows.
     pub group: Option<String>,
     values: BTreeMap<Field, String>,
 }
@@ -154,12 +157,13 @@ impl Row {
         name.map_or("", String::as_str)
     }
 
-    /// Refuses its own value of a field.
+    /// Returns an error that this row's value of `field` is not what was `expected`.
     pub(super) fn refusal(&self, field: Field, expected: &str) -> Rejection {
         refusal(self.name(), field.heading(), expected, self.get(field))
     }
 
-    /// Refuses to change a value that stands for more than a cell can hold.
+    /// Returns an error that sends the user to Details, for a value that is too complex to change
+    /// in a cell.
     pub(super) fn needs_details(&self, field: Field, reason: &str) -> Rejection {
         let place = place(self.name(), field.heading());
         Rejection::invalid(format!("{place}: {reason}. Change it under Details."))
@@ -170,14 +174,14 @@ impl Row {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Kind {
     pub row: Row,
-    /// By rising cost. Each ends where the next begins.
+    /// The cost bands, in ascending order. Each ends where the next begins.
     pub bands: Vec<Band>,
     pub streams: Vec<Stream>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Band {
-    /// `None` for the first.
+    /// The cost above which the band begins; `None` for the first band.
     pub above: Option<Money>,
     /// The filled cells, by the name of their column.
     pub cells: BTreeMap<String, Word>,
@@ -187,7 +191,7 @@ pub(super) struct Band {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Stream {
     pub path: String,
-    /// `None` if they come on fixed dates.
+    /// The yearly rate of ideas; `None` if requests come on fixed dates.
     pub ideas_a_year: Option<f64>,
     pub requests_a_year: f64,
 }
@@ -198,7 +202,7 @@ impl Kind {
         self.bands.get(band + 1)?.above
     }
 
-    /// Returns the lowest cost of a band, which is only nothing if it has no other.
+    /// Returns the lowest positive cost in a band, or zero if the band contains only zero.
     pub(super) fn cost_in(&self, band: usize) -> Money {
         let least = Money(self.bands[band].above.map_or(1, |above| above.0 + 1));
         self.top_of(band).map_or(least, |top| least.min(top))
@@ -208,7 +212,8 @@ impl Kind {
         self.bands.iter().rposition(|band| band.above < Some(cost)).unwrap_or(0)
     }
 
-    /// Lets a band begin above an amount, with the cells of the one that it is cut from.
+    /// Splits a cost band at `above`, unless a band already begins there. The new band copies the
+    /// cells of the old.
     pub(super) fn split(&mut self, above: Money) {
         if self.bands.iter().all(|band| band.above != Some(above)) {
             let at = self.band_of(above);
@@ -225,7 +230,8 @@ pub(super) struct Tables {
     /// The names of the bodies, in the order in which a request meets them.
     pub columns: Vec<String>,
     pub kinds: Vec<Kind>,
-    /// What is wrong with them so far. Writing them adds the rest, and refuses.
+    /// The errors found in the tables so far. Writing the tables adds any further errors, and then
+    /// rejects them with the whole list.
     pub faults: Faults,
 }
 
@@ -266,7 +272,8 @@ impl Tables {
         Some(rows)
     }
 
-    /// Returns the rows that another is chosen from.
+    /// Returns the rows from which the members of `row` are chosen, or else the row that elects
+    /// them.
     pub(super) fn sources_of(&self, row: &Row) -> Vec<&Row> {
         let field = if row.get(Field::From).is_empty() { Field::By } else { Field::From };
         self.people_in(row.get(field)).unwrap_or_default()

@@ -63,7 +63,8 @@ fn as_cell(text: &str) -> String {
     }
 }
 
-/// Reads pasted tables. A row continues the one of its name in `old`, and a column that is absent is empty.
+/// Parses pasted tables. A row keeps the identity of the row with its name in `old`. An absent
+/// column counts as empty, except that aims and yearly counts are kept.
 pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
     let sheet = Sheet::read(text)?;
     let mut tables =
@@ -181,7 +182,7 @@ impl Sheet {
     }
 }
 
-/// Returns whether the filled cells of a line below some headings state a field, and are no row.
+/// Returns whether a line inside a table states the general `field`, and is not a row of the table.
 fn is_line_of(field: Field, filled: &[&String]) -> bool {
     if Field::OF_EXIT.contains(&field) {
         // A decision may be called `Refund`.
@@ -190,7 +191,8 @@ fn is_line_of(field: Field, filled: &[&String]) -> bool {
     filled.len() <= 2
 }
 
-/// Returns whether the only cell of a first line is a title, and no row that has lost its tabs.
+/// Returns whether the only cell of the first line is a title, and not a row that has lost its
+/// tabs.
 fn is_title(cell: &str) -> bool {
     !Field::GENERAL.iter().chain(&[Field::Name]).any(|field| cell.starts_with(field.heading()))
 }
@@ -282,7 +284,7 @@ struct Line<'g> {
 }
 
 impl Line<'_> {
-    /// Returns `None` if the table lacks the column.
+    /// Returns this row's cell in a column; `None` if the table lacks the column.
     fn cell(&self, column: &Column) -> Option<&str> {
         let at = self.columns.iter().position(|own| own == column)?;
         Some(self.cells.get(at).map_or("", String::as_str))

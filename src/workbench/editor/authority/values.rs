@@ -11,11 +11,11 @@ use folkmoot_base::text::count;
 use folkmoot_base::units::Money;
 use std::fmt;
 
-/// What stands before a value that nobody has supplied.
+/// The prefix that marks a value as a guess.
 pub(super) const GUESS: &str = "about ";
 pub(super) const PROXIES: &str = "allowed";
 
-/// The length of a ballot or a window for objections that nobody has supplied.
+/// The default length of a ballot or an objection window.
 pub(super) const USUAL_PERIOD: &str = "7 days";
 
 /// Codes of currencies, and the sign that a spreadsheet may put before their sums.
@@ -29,7 +29,8 @@ const MONTHS: [&str; 12] = [
     "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December",
 ];
 
-/// A length of time, how a sum that recurs after it is called, and the key of that period of the calendar.
+/// The common periods: each has its length, its noun and adverb, and its key as a calendar period,
+/// if any.
 const PERIODS: [(&str, [&str; 2], Option<&str>); 5] = [
     ("1 week", ["week", "weekly"], None),
     ("1 month", ["month", "monthly"], Some("month")),
@@ -169,7 +170,7 @@ pub(super) fn limits_in_words(sums: &[Sum], currency: &str) -> String {
 pub(super) enum Manner {
     NoVote,
     AnyDay,
-    /// With its length.
+    /// The body decides by a ballot that is open for this length of time.
     Ballot(String),
     Meets(Meetings),
 }
@@ -179,7 +180,7 @@ pub(super) struct Meetings {
     pub every: Option<String>,
     pub months: Vec<String>,
     pub when_called: bool,
-    /// The members who can call one, if the bylaws say so.
+    /// How many members can call a special meeting, if the bylaws state it.
     pub called_by: Option<Quorum>,
     pub notice: Option<String>,
 }
@@ -268,7 +269,7 @@ impl fmt::Display for Manner {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Quorum {
     People(u32),
-    /// As a scenario writes it.
+    /// A share of the members, as a scenario writes it, such as `25%` or `> 50%`.
     Share(String),
 }
 
@@ -342,7 +343,8 @@ pub(super) fn read_yearly(text: &str) -> Option<f64> {
     read_amount(text, "").filter(|n| (0.1..=20_000.0).contains(n))
 }
 
-/// Returns the standard spelling of a value that is no name; `None` if it cannot be read.
+/// Returns the standard spelling of a typed value, for fields other than names; `None` if it cannot
+/// be parsed.
 pub(super) fn spelled(field: Field, typed: &str, currency: &str) -> Option<String> {
     let text = in_lower_case(typed);
     if text.is_empty()
@@ -383,7 +385,7 @@ pub(super) fn spelled(field: Field, typed: &str, currency: &str) -> Option<Strin
     }
 }
 
-/// Says what a field allows.
+/// Describes the values that a field accepts, for hints and error messages.
 pub(super) fn allowed(field: Field, currency: &str) -> String {
     let quoted = |examples: &[&str]| {
         let all: Vec<String> = examples.iter().map(|it| format!("\u{2018}{it}\u{2019}")).collect();
@@ -391,6 +393,7 @@ pub(super) fn allowed(field: Field, currency: &str) -> String {
     };
     let sum =
         |examples| format!("a sum in the currency of the tables, such as {}", quoted(examples));
+
     match field {
         Field::People => format!("a whole number from 1 to {}", format::count(MAX_COUNT)),
         Field::Pays => {

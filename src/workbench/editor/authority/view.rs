@@ -17,7 +17,7 @@ use folkmoot_model::control::CostBand;
 use folkmoot_model::story::authority::{AuthorityTable, describe_band, describe_rule};
 use serde::Serialize;
 
-/// The seats of a team, for the words that its column offers.
+/// The number of seats assumed for a team when choosing the rules that its column offers.
 const SEATS_OF_A_TEAM: u32 = 3;
 
 #[derive(Serialize)]
@@ -27,9 +27,9 @@ pub(crate) struct View {
     people: Vec<Person>,
     columns: Vec<String>,
     decisions: Vec<Decision>,
-    /// What a cell ends with if whoever asks has no say.
+    /// The phrase that ends a cell if the proposer may not take part in the decision.
     recusal: &'static str,
-    /// Both tables, to copy.
+    /// Both tables as tab-separated text, for the clipboard.
     text: String,
 }
 
@@ -42,8 +42,9 @@ struct Value {
     /// The value under the present rules, if the proposal has another.
     now: Option<String>,
     allowed: String,
-    /// What to offer, and whether nothing else is allowed.
+    /// The values that the field's menu offers.
     options: Vec<String>,
+    /// Whether only the `options` are allowed.
     is_closed: bool,
 }
 
@@ -54,25 +55,26 @@ struct Person {
     values: Vec<Value>,
 }
 
-/// A band of a kind of decision.
+/// One row of the table "Who decides what?": a cost band of a kind of decision.
 #[derive(Serialize)]
 struct Decision {
     path: String,
-    /// Its name with its costs.
+    /// The name of the kind of decision, followed by the band's range of costs.
     label: String,
-    /// The hundredths above which it begins, and that sum; `None` for the first band.
+    /// The cost above which the band begins, in hundredths; `None` for the first band.
     above: Option<u64>,
     limit: String,
     costs: String,
     can_split: bool,
-    /// Whether a cell can exclude whoever asks. In a motion, the accused never has a say.
+    /// Whether a cell can exclude the proposer. False for a motion, in which the accused never
+    /// votes anyway.
     can_recuse: bool,
-    /// Those of its kind.
+    /// The fields of the kind of decision, which all of its bands share.
     values: Vec<Value>,
     cells: Vec<Cell>,
-    /// Its stages that have no column.
+    /// The band's stages that no column shows.
     others: Vec<FixedStage>,
-    /// Its way and the bodies on it, as reports word them.
+    /// The stages that a request in this band passes, as reports describe them.
     way: String,
     bodies: Vec<String>,
     warning: Option<&'static str>,
@@ -85,9 +87,10 @@ struct Cell {
     recuses: bool,
     now: Option<String>,
     options: Vec<String>,
-    /// Its stage, if no word fits that.
+    /// The cell's stage, if no word of the tables can express its rule.
     fixed: Option<FixedStage>,
-    /// Its place on the way, if that is not from left to right.
+    /// The position of the cell's stage on the route, from 1; `None` if the stages run from left to
+    /// right.
     place: Option<usize>,
 }
 
@@ -127,14 +130,14 @@ pub(crate) fn view(
 
 struct Viewer<'v> {
     side: &'v Side,
-    /// The place of that side in the table of the reports.
+    /// The index of `side` among the rule sets of `table`.
     set: usize,
     table: &'v AuthorityTable,
     tables: &'v Tables,
     now: &'v Tables,
 }
 
-/// Returns the present value if it is another.
+/// Returns the present rules' value `now`, for display, if it differs from the shown value `own`.
 fn differing(now: &str, own: &str) -> Option<String> {
     let shown = if now.is_empty() { "none" } else { now };
     (now != own).then(|| shown.to_owned())

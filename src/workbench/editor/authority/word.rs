@@ -12,7 +12,7 @@ pub(super) const ALLOWED_WORDS: &str = "\u{2018}one signs\u{2019}, \u{2018}two s
     \u{2018}two thirds of all\u{2019}, \u{2018}all agree\u{2019}, \
     \u{2018}two can object\u{2019}, \u{2018}advises\u{2019}, \u{2018}decides alone\u{2019} or nothing";
 
-/// The times to object that a cell offers.
+/// The objection windows that a cell's menu offers.
 const WINDOWS: [&str; 4] = ["3 days", USUAL_PERIOD, "14 days", "30 days"];
 
 pub(super) const RECUSAL: &str = "not one\u{2019}s own request";
@@ -20,7 +20,7 @@ pub(super) const RECUSAL: &str = "not one\u{2019}s own request";
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Word {
     pub rule: Rule,
-    /// Whether whoever asks has no say.
+    /// Whether the proposer is excluded from the decision.
     pub recuses: bool,
 }
 
@@ -30,27 +30,28 @@ pub(super) enum Rule {
     Majority,
     Share(Threshold),
     AllAgree,
-    /// With the time to object, unless that is the usual one.
+    /// This many objections stop a request. The second value is the objection window, unless that
+    /// is the default.
     Object(u32, Option<String>),
     Advises,
     Alone,
-    /// No word fits the stage of this name.
+    /// The stage with this name has a rule that no word of the tables can express.
     Other(String),
 }
 
 /// The share of votes that a request needs.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Threshold {
-    /// As a scenario writes it.
+    /// The share as a scenario writes it, such as `2/3` or `60%`.
     pub share: String,
-    /// Whether exactly that share is too little.
+    /// Whether the votes must exceed the share, and not only reach it.
     is_strict: bool,
-    /// Whether it is a share of all members, and not of those who vote.
+    /// Whether the share is of all members, and not of the votes cast.
     is_of_all: bool,
 }
 
 impl Threshold {
-    /// Returns its key under `vote.majority`.
+    /// Returns the threshold's key under `vote.majority`, such as `at_least_of_all`.
     pub(super) fn key(&self) -> String {
         let start = if self.is_strict { "above" } else { "at_least" };
         format!("{start}{}", if self.is_of_all { "_of_all" } else { "" })
@@ -104,7 +105,8 @@ impl fmt::Display for Threshold {
 }
 
 impl Rule {
-    /// Returns those to offer for a body of so many seats, in place of its present rule.
+    /// Returns the rules that a cell's menu offers for a body of `n_seats` seats, given the cell's
+    /// `present` rule.
     pub(super) fn offered(n_seats: u32, present: Option<&Rule>) -> Vec<Rule> {
         let signatures = (1..=n_seats.min(4)).map(Rule::Sign);
         let shares =
@@ -129,7 +131,7 @@ impl Rule {
         rules
     }
 
-    /// Returns the key of its mechanism; empty if it is not known.
+    /// Returns the scenario key of the rule's mechanism, such as `vote`; empty for `Other`.
     pub(super) fn mechanism(&self) -> &'static str {
         match self {
             Rule::Sign(_) => "council",
@@ -221,7 +223,7 @@ impl fmt::Display for Rule {
 }
 
 impl Word {
-    /// Reads a filled cell; `None` if it is no word.
+    /// Parses a filled cell; `None` if its text names no known rule.
     pub(super) fn read(typed: &str) -> Option<Word> {
         let text = in_lower_case(typed).replace('\'', "\u{2019}");
         let rule = text.strip_suffix(RECUSAL).map(|rest| rest.trim_end_matches([',', ';', ' ']));
@@ -240,7 +242,8 @@ impl Word {
         }
     }
 
-    /// Gives an objection that names no time that of the word which it replaces.
+    /// Copies the objection window from the `earlier` word, if this word is an objection rule that
+    /// names no window.
     pub(super) fn with_window_of(mut self, earlier: Option<&Word>) -> Word {
         if let Rule::Object(_, window) = &mut self.rule {
             if let (None, Some(Rule::Object(_, kept))) = (&window, earlier.map(|word| &word.rule)) {

@@ -1,4 +1,4 @@
-//! Two rule sets side by side, with each criterion as a level that a funder knows.
+//! The trials and findings of two rule sets, with their levels formatted for the meeting view.
 
 use crate::results::course::Course;
 use crate::results::findings::{MIN_TRIALS, finding_on, findings_of, level, row_of};
@@ -22,7 +22,8 @@ pub(crate) struct Comparison<'s> {
     pub trials: Trials,
     pub courses: [Vec<Arc<Course>>; 2],
     pub findings: Findings,
-    /// `None` in the first looks, which do not wait for them.
+    /// The logged requests of each rule set; `None` in the first looks, which do not wait for the
+    /// logs.
     pub logs: Option<[Arc<Log>; 2]>,
 }
 
@@ -53,7 +54,8 @@ impl<'s> Comparison<'s> {
         }
     }
 
-    /// Names in each finding the rows, the body or the people that it is about, since a room reads no small print.
+    /// Rewrites each finding's label to name the rows, the body or the people that it is about,
+    /// since an audience does not read small print.
     pub(crate) fn for_the_room(mut self) -> Self {
         let rows = Selection::name_scope(self.scenarios[0]);
         self.findings =
@@ -155,7 +157,7 @@ impl<'s> Comparison<'s> {
         money(&self.scenarios[0].currency, paid_in, paid_in / 2_000.0)
     }
 
-    /// `None` if that is rare.
+    /// Returns when and how often the money runs out under one rule set; `None` if that is rare.
     pub(crate) fn run_out(&self, side: usize) -> Option<RunOut> {
         let mean = |_, id: &str| self.trials.mean_of(side, id);
         describe_money_running_out(&[self.scenarios[side]], &[], true, &mean)?;

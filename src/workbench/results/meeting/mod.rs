@@ -1,4 +1,18 @@
 //! The results of the meeting view: the form, and the pictures of the requests and the money.
+//!
+//! The runner collects a `Look`: the comparison form and the `Comparison`s at one number of runs.
+//! Start with `Look::summary`, which turns a look into the message for the page. An amendment is
+//! measured from the baseline to the draft. An event is measured from the *reference*, the baseline
+//! without events, to the baseline.
+//!
+//! - `comparison` holds the trials and findings of two rule sets.
+//! - `lever` builds the table with a row for each value of one rule. It makes its own runs.
+//! - `picture` shows where the requests of one typical run go, and `money` charts the money left.
+//! - `rates` lists the assumed rates that users can correct.
+//! - `slides` arranges these parts for a presentation.
+//! - `released` and `year` only fill JSON keys and a topic that earlier releases promised.
+//!
+//! The figures and their words are made here, and the page lays them out.
 
 mod comparison;
 pub(crate) mod lever;
@@ -24,23 +38,25 @@ use folkmoot_study::rights::Rights;
 use released::{PowerBlock, figures, voting_power};
 use serde::Serialize;
 
-/// All comparisons at one number of runs.
+/// Everything that the meeting view compares, evaluated at one number of runs.
 pub(crate) struct Look<'t> {
     pub task: &'t Staged,
     pub form: ComparisonForm,
     /// The block "Overall" for the named proposals; `None` without any.
     pub kept: Option<ComparisonForm>,
-    /// From the baseline to the draft.
+    /// The effect of the amendment: the baseline compared with the draft.
     pub proposal: Comparison<'t>,
-    /// From the reference to the baseline.
+    /// The effect of the events: the baseline without them compared with the baseline with them;
+    /// `None` without events.
     pub event: Option<Comparison<'t>>,
     /// The power balance of `proposal`.
     pub rights: Rights,
-    /// What follows "Check against your records:"; empty before the last look.
+    /// The assumed rates shown under "Check against your records:"; empty before the last look.
     pub habits: Rates,
 }
 
-/// Lists have a value for the baseline and, if there is a proposal, for the draft.
+/// The results that the meeting view shows. A list by rule set has a value for the baseline and, if
+/// there is an amendment, for the draft.
 #[derive(Serialize)]
 pub struct Summary {
     pub n: usize,
@@ -53,7 +69,8 @@ pub struct Summary {
     pub form: ComparisonForm,
     /// The block "Overall" for the named proposals; `None` without any.
     pub kept: Option<ComparisonForm>,
-    /// The form in one plain text, an empty text, and where many requests are never answered.
+    /// Three texts: the form in plain sentences, an empty string, and a note on where many requests
+    /// are never answered.
     pub headline: [String; 3],
     pub figures: Vec<figures::Figure>,
     pub say: Vec<voting_power::Row>,
@@ -62,9 +79,10 @@ pub struct Summary {
     /// A table with a column for the present rules and for each named proposal; empty without any.
     pub named: Vec<Vec<String>>,
     pub method: String,
-    /// The rates that are assumed, and whether the present rules agree with their facts; may be empty.
+    /// Sentences on the assumed rates, and on whether the present rules agree with their facts; may
+    /// be empty.
     pub habits: String,
-    /// Those rates, to be corrected, and whether the stated ones agree.
+    /// The assumed rates, as fields that the user can correct.
     rates: Vec<rates::Rate>,
     agreement: String,
     /// The power balance; it has no lines without a proposal.

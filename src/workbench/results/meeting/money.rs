@@ -1,4 +1,5 @@
-//! The chart of the money left. Lines are in a box of 1 000 by 300, and labels at shares of it.
+//! The chart of the money left. Lines use coordinates in a box of 1 000 by 300, and labels are
+//! placed at fractions of an axis.
 
 use super::Look;
 use crate::results::course::{Course, charted_ticks};
@@ -17,11 +18,12 @@ pub struct Chart {
     pub description: String,
     /// Where the money is at the end.
     pub caption: Option<String>,
-    /// The length of the longest amount.
+    /// The number of characters in the largest amount, for the width of the axis labels.
     pub n_letters: usize,
-    /// The median of each side.
+    /// The median money left under each rule set, as the points of an SVG polyline.
     pub lines: Vec<String>,
-    /// From the 5th to the 95th percentile, of the last side.
+    /// The outline of the band from the 5th to the 95th percentile under the last rule set, as SVG
+    /// points.
     pub band: String,
     /// The median without the events, and its label.
     pub reference: Option<[String; 2]>,
@@ -51,23 +53,26 @@ fn percentiles(scenario: &Scenario, courses: &[Arc<Course>]) -> Vec<Point> {
     charted_ticks(scenario).into_iter().enumerate().filter_map(point).collect()
 }
 
-/// Returns the least of these steps that reaches `most` in at most four, after whole powers of ten.
+/// Returns the spacing of an axis: the smallest of `steps`, times a power of ten, that reaches
+/// `most` within four steps.
 fn round_step(most: f64, steps: &[f64]) -> f64 {
     let powers = std::iter::successors(Some(1.0), |power| Some(10.0 * power));
     let mut all = powers.flat_map(|power| steps.iter().map(move |step| step * power));
     all.find(|step| 4.0 * step >= most).expect("steps grow without end")
 }
 
-/// `None` if there never is any money.
+/// Builds the chart of the money left over time; `None` if there never is any money.
 pub(crate) fn chart(look: &Look) -> Option<Chart> {
     let found = &look.proposal;
     let last = look.n_sides() - 1;
     let sides: Vec<_> =
         (0..=last).map(|side| percentiles(found.scenarios[side], &found.courses[side])).collect();
     let reference = look.event.as_ref().map(|it| percentiles(it.scenarios[0], &it.courses[0]));
+
     let points = || sides.iter().chain(&reference).flatten();
     let top = points().map(|(_, [.., high])| *high).reduce(f64::max).filter(|top| *top > 0.0)?;
     let days = points().map(|(day, _)| *day).fold(1.0, f64::max);
+
     let place = |day: f64, amount: f64| {
         format!("{:.0},{:.0}", 1_000.0 * day / days, 300.0 * (1.0 - amount / top))
     };
@@ -75,18 +80,21 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
         points.iter().map(|(day, amounts)| place(*day, amounts[at])).collect::<Vec<_>>()
     };
     let band = line(&sides[last], 0).into_iter().chain(line(&sides[last], 2).into_iter().rev());
+
     let labels = |step: f64, most: f64, text: &dyn Fn(f64) -> String| {
         let values = (0..=4).map(|n| f64::from(n) * step).filter(|value| *value <= 1.01 * most);
         values
             .map(|value| Label { at: (value / most).min(1.0), text: text(value) })
             .collect::<Vec<_>>()
     };
+
     let months = days / DAYS_PER_CALENDAR_MONTH;
     let currency = &found.scenarios[last].currency;
     let month_step = [1.0, 3.0, 6.0].into_iter().find(|step| 4.1 * step >= months);
     let month_step =
         month_step.unwrap_or_else(|| 12.0 * round_step(months / 12.1, &[1.0, 2.0, 5.0]));
     let amount = |point: Option<&Point>| Some(money(currency, point?.1[1], top / 200.0));
+
     // The label names the baseline's month unless the proposal changes it.
     let is_changed = (0..2).any(|side| found.sooner_run_out(side).is_some());
     let run_out =
@@ -98,6 +106,7 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
                 format::fixed(it.month, 0)
             ),
         });
+
     Some(Chart {
         description: format!(
             "Money left starts at {} and ends at {}.",

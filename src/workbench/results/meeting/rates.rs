@@ -1,4 +1,5 @@
-//! What follows "Check against your records:": the assumed rates in words, and as figures that can be corrected.
+//! The assumed rates under "Check against your records:", in words and as figures that can be
+//! corrected.
 
 use crate::edit::key_of;
 use folkmoot_base::format::{trimmed, whole_percent};
@@ -21,7 +22,7 @@ pub(super) struct Rate {
     label: String,
     /// The stated value, or else the simulated one.
     text: String,
-    /// The simulated value, if that reads otherwise.
+    /// The simulated value, if its text differs from `text`.
     simulated: Option<String>,
     is_guess: bool,
 }
@@ -45,7 +46,7 @@ impl Rates {
         }
     }
 
-    /// Returns a message in place of any rate.
+    /// Returns an empty list of rates, with a message to show in their place.
     pub(crate) fn none(message: String) -> Rates {
         Rates { words: message.clone(), rates: Vec::new(), agreement: message }
     }

@@ -13,15 +13,16 @@ use std::sync::Arc;
 
 const MAX_LANES: usize = 8;
 
-/// Of more requests, an even sample is shown.
+/// The most requests that are drawn for a rule set. Beyond this, an even sample is shown.
 const MAX_MARKS: usize = 400;
 
-/// Returns a typical run of the baseline, under both rule sets. Times are in years, or in runs if
-/// those are shorter.
+/// Returns the requests of one replicate that is typical of the baseline, under both rule sets.
+/// Times are in years, or in fractions of the run if it is shorter than a year.
 pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
     let replicate = rank_runs(logs)[0];
     let runs = logs.each_ref().map(|log| &log.runs[replicate].requests);
     let draft = scenarios[1];
+
     let lane_name = |side: usize, request: &Request| {
         let name = &scenarios[side].sources[request.fate.source.idx()].name;
         if request.diverted > Money(0) {
@@ -37,11 +38,13 @@ pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
     if lanes.len() > MAX_LANES {
         lanes.splice(MAX_LANES - 1.., ["others".to_owned()]);
     }
+
     let horizon = draft.clock.days(draft.horizon);
     let n_months = (horizon / DAYS_PER_CALENDAR_MONTH).round().clamp(1.0, 12.0);
     let period = horizon.min(12.0 * DAYS_PER_CALENDAR_MONTH);
     let largest = used.iter().map(|(_, request)| request.cost.major()).fold(1.0, f64::max);
     let step = runs[0].len().max(runs[1].len()).div_ceil(MAX_MARKS).max(1);
+
     let mark = |side: usize, request: &Request| {
         let days = |tick: Tick| scenarios[side].clock.days(Ticks(tick.0));
         let rounded = |number: f64| (1_000.0 * number).floor() / 1_000.0;
@@ -56,11 +59,13 @@ pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
             "sentence": describe_request(scenarios[side], request),
         })
     };
+
     let n_years = (horizon / period - 0.05).ceil().max(1.0) as u32;
     let months = |year: u32| {
         (1..=n_months as u32).map(|month| (12 * year + month).to_string()).collect::<Vec<_>>()
     };
     let sample = if step > 1 { format!(" One request in {step} is shown.") } else { String::new() };
+
     json!({
         "replicate": replicate,
         "lanes": lanes.iter().map(|lane| capital(lane)).collect::<Value>(),
@@ -70,7 +75,7 @@ pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
     })
 }
 
-/// Returns the kind of a mark.
+/// Classifies a request's outcome for its mark: `open`, `paid`, `rejected` or `unaffordable`.
 fn kind_of(request: &Request) -> &'static str {
     match request.fate.outcome {
         None => "open",

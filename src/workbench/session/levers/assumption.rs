@@ -16,7 +16,7 @@ enum Input {
     Attendance,
 }
 
-/// One input of all members of a body.
+/// The attention, turnout or attendance that is assumed for all members of one body.
 pub(crate) struct Assumption {
     input: Input,
     body: String,
@@ -46,7 +46,7 @@ impl Assumption {
         self.body_in(scenario).into_iter().flat_map(|body| groups_of(scenario, body))
     }
 
-    /// Returns the words that stand before the value.
+    /// Returns the words before the assumption's menu, such as "Each member of the board attends".
     pub(crate) fn lead(&self, scenario: &Scenario) -> String {
         let name = with_article(&scenario.called(&self.body));
         let each = if is_plural(&name) { "Each" } else { "Each member" };
@@ -58,7 +58,8 @@ impl Assumption {
         format!("{each} of {name} {verb}")
     }
 
-    /// Words the values that a rule set has; `None` if it lacks the body or its meetings.
+    /// Describes the assumption's range of values in a rule set; `None` if the rule set lacks the
+    /// body or its meetings.
     pub(crate) fn describe(&self, scenario: &Scenario) -> Option<String> {
         let body = self.body_in(scenario)?;
         let mut values = Vec::new();

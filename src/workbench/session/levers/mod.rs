@@ -87,7 +87,8 @@ impl<'s> Lever<'s> {
         }
     }
 
-    /// Returns the rule set around whose value the others lie.
+    /// Returns the rule set on whose value the offered values are centred: the baseline, or the
+    /// draft if only it has the rule.
     fn origin(&self) -> &'s Side {
         if self.present.is_some() { self.baseline } else { self.draft }
     }
@@ -133,7 +134,7 @@ impl<'s> Lever<'s> {
         edits
     }
 
-    /// Writes the present value as the baseline does, which may be by leaving it out.
+    /// Returns `text` with the lever's value spelled as in the baseline, which may leave it out.
     fn in_present_spelling(&self, text: &str) -> Result<String, Problems> {
         let present = &self.baseline.authored;
         let mut tree = Tree::parse("", text)?;
@@ -155,7 +156,8 @@ impl<'s> Lever<'s> {
         if tree == *present { Ok(self.baseline.text.clone()) } else { rewrite("", text, tree) }
     }
 
-    /// Returns the input by which the members take part in the lever's step, if it uses one.
+    /// Returns the assumption on how often members read, vote or attend in the lever's step, if the
+    /// step depends on one.
     pub(crate) fn assumption(&self) -> Option<Assumption> {
         Assumption::of(&self.draft.scenario, self.step?)
     }

@@ -9,7 +9,8 @@ use folkmoot_model::scenario::number;
 use folkmoot_study::command_line::Edit;
 use serde_json::json;
 
-/// A rule with one value. The order is that of the menu.
+/// A rule that has a single value, and so can be a lever. The variants are in the order of the
+/// menu.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LeverRule {
     Window,
@@ -28,7 +29,7 @@ pub(crate) struct LeverValue {
     /// The value as a request or a line of settings gives it.
     pub text: String,
     pub label: String,
-    /// The sum, the days or the share; for a refund, its rank.
+    /// The value as a number for sorting: the sum, the days or the share, or a refund's rank.
     pub size: f64,
 }
 
@@ -58,7 +59,7 @@ impl LeverRule {
         }
     }
 
-    /// Returns the rule whose table stands on the page in place of a what-if.
+    /// Returns the lever whose table replaces the what-if `id` on the page, if there is one.
     pub(crate) fn of_what_if(id: &str) -> Option<LeverRule> {
         let id = if id == UPPER_LIMIT { ROW_LIMIT } else { id };
         LeverRule::ALL.into_iter().find(|rule| rule.id() == id)
@@ -120,6 +121,7 @@ impl LeverRule {
     /// Returns the step that the rule is about. For a team's limit, that is the step above it.
     pub(super) fn step(self, side: &Side) -> Option<Step<'_>> {
         let mut steps = usual_steps(&side.scenario);
+
         match self {
             LeverRule::Window => terms::objecting_step(side),
             LeverRule::RowLimit => proposals::row_step(side),

@@ -126,7 +126,8 @@ impl Writer<'_> {
         self.state_that_payments_stop();
     }
 
-    /// Writes out that no part of a pledge is owed during a notice, where a warning would ask.
+    /// Writes `exit.tranches_stay_due = false` if the scenario has tranches and a notice period but
+    /// leaves that key open, which would cause a warning.
     fn state_that_payments_stop(&mut self) {
         let has = |path: &str| self.tree.at(path).is_some();
         let has_parts =

@@ -14,11 +14,12 @@ use folkmoot_base::units::Money;
 const EXPEL: &str = "Expel a member";
 const DISMISSAL: &str = "sanctions.dismiss.proposed";
 
-/// The requests of a year, and the spread of their costs, where nobody has supplied them.
+/// The default number of requests a year.
 const USUAL_REQUESTS: f64 = 4.0;
+/// The default sigma of the lognormal distribution of costs.
 const USUAL_SPREAD: f64 = 0.7;
 
-/// A count that is no whole number is stated for so many years.
+/// The period, in years, over which a fractional yearly count is stated as a fact.
 const YEARS_OF_A_FRACTION: f64 = 10.0;
 
 impl Writer<'_> {
@@ -56,7 +57,7 @@ impl Writer<'_> {
             self.write_cost(&kind, &change)?;
         }
 
-        // The accused never has a say in a motion, so a recusal would only earn a warning.
+        // The accused never votes on a motion, so a recusal would only earn a warning.
         let is_motion = kind.streams.is_empty() && !self.sources_of(&kind.row).is_empty();
         if is_motion && earlier.is_none_or(|earlier| earlier.bands != kind.bands) {
             for word in kind.bands.iter_mut().flat_map(|band| band.cells.values_mut()) {
@@ -88,7 +89,8 @@ impl Writer<'_> {
         ["sanctions", "facts"].into_iter().for_each(|section| self.remove_if_empty(section));
     }
 
-    /// Writes where the requests of a new kind come from. Two names make it a motion after a theft.
+    /// Writes the source of requests for a new kind of decision. A kind named "Expel a member" or
+    /// "Remove from" a body becomes a motion that follows a theft.
     fn add_source(&mut self, kind: &mut Kind, change: &mut Change) -> Result<(), Rejection> {
         let key = key_of(&kind.row.path).to_owned();
         let asker = self.body_named_by(&kind.row, Field::AskedBy)?;
@@ -129,7 +131,8 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Scales the ideas to a number of requests, and states that as a fact unless it is a guess.
+    /// Scales a kind's arrival rates to the typed number of requests a year, and states that number
+    /// as a fact unless it is a guess.
     fn write_count(&mut self, kind: &Kind, change: &Change) -> Result<(), Rejection> {
         let row = &change.new;
         if kind.streams.is_empty() {

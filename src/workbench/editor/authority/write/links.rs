@@ -11,7 +11,8 @@ use folkmoot_base::units::Money;
 const SAME_MEETING: &str = "same_meeting";
 
 impl Writer<'_> {
-    /// Mends every route, given the scenario as it was `before` the edit.
+    /// Removes the appeal stages that the edit has made unreachable, and updates `same_meeting` on
+    /// every route. `before` is the scenario before the edit.
     pub(super) fn link_stages(&mut self, before: &Tree) {
         for kind in self.paths_in("decisions") {
             let old = Route { scenario: before, stages: route_of(before, &kind) };
@@ -52,7 +53,8 @@ impl<'t> Route<'t> {
             || is_beyond_a_limit(self.scenario, name)
     }
 
-    /// Returns a stage that is taken up at once if its body meets on the day of the one before.
+    /// Returns a copy of the stage at `at` with `same_meeting` updated: set if the stage now
+    /// follows a meeting on the same day, and removed if it no longer does.
     fn with_same_meeting(self, at: usize, old: Route) -> Tree {
         let mut stage = self.stages[at].clone();
         let origin = old.stages.iter().position(|it| it.name() == stage.name());
@@ -87,7 +89,8 @@ impl<'t> Route<'t> {
             .any(has_same_dates)
     }
 
-    /// Returns the stages that precede another for some cost, or send it what exceeds their limit.
+    /// Returns the stages that directly precede the stage at `at` for some cost, or that refer to
+    /// it the requests beyond their limit.
     fn stages_before(self, at: usize) -> Vec<&'t Tree> {
         let stage = &self.stages[at];
         let earlier = self.stages[..at].iter().filter(|it| it.child("only").is_none());

@@ -8,8 +8,9 @@ use crate::editor::authority::tables::{Field, Row};
 use crate::editor::authority::values::{Manner, Meetings, Quorum, read_count, without_guess};
 use crate::rejection::Rejection;
 
-/// Who is assumed to take part in a body of up to so many seats, and in a larger one.
+/// The most seats of a body that counts as small when its turnout is guessed.
 const MAX_SMALL_BODY: u32 = 12;
+/// The assumed turnout of a small body and of a large body.
 const TAKING_PART: [&str; 2] = ["80%", "30%"];
 
 /// The share of members who are assumed to give a proxy.
@@ -186,7 +187,8 @@ impl Writer<'_> {
         }
     }
 
-    /// Writes how many take part. A share that the user has given is marked as known.
+    /// Writes a body's attendance at meetings, or its turnout in ballots. A share that the user has
+    /// stated is marked as known.
     fn write_taking_part(
         &mut self,
         change: &Change,
@@ -223,7 +225,8 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Gives the changed terms to every vote of a body.
+    /// Writes the `changed` fields of a body's row (period, quorum, proxies) into every stage in
+    /// which the body votes.
     fn change_votes(&mut self, row: &Row, changed: &[Field]) {
         for kind in self.paths_in("decisions") {
             let mut route = route_of(&self.tree, &kind).to_vec();
@@ -247,7 +250,8 @@ fn refuse_terms(change: &Change) -> Result<(), Rejection> {
     Ok(())
 }
 
-/// Gives a new vote the terms of its body; without a row, it is a team's.
+/// Writes a body's voting period, quorum and proxies into a new vote stage. With `None`, the asking
+/// team votes, with the default period.
 pub(super) fn write_all_terms(stage: &mut Tree, body: Option<&Row>) {
     match body {
         Some(row) => write_terms(stage, row, &TERMS),

@@ -1,4 +1,19 @@
 //! Writes into a scenario what differs between two versions of its tables, and nothing else.
+//!
+//! `complete` first fills in the values that follow from others. `write`, the function to read
+//! first, then parses the scenario into a tree, gives new rows their keys, edits the tree and
+//! patches the text. A `Change` pairs a row's old and new values.
+//!
+//! - `people` writes groups, bodies, seats, elections and spending limits.
+//! - `interests` writes payments, aims and the terms of exit.
+//! - `manner` writes meetings or ballots, with their quorum, proxies and turnout.
+//! - `kinds` writes the kinds of decision and their streams of requests.
+//! - `routes` turns a kind's cells into stages.
+//! - `links` repairs the links between stages, which no cell shows.
+//!
+//! Keys that the edit does not concern stay as they are, so an amendment contains only what was
+//! proposed. Errors are collected by row and reported together. The result may still be an invalid
+//! scenario, so the caller must load it.
 
 mod interests;
 mod kinds;
@@ -17,7 +32,7 @@ use crate::rejection::Rejection;
 use folkmoot_base::text::{count, snake_case};
 use folkmoot_base::units::Money;
 
-/// What the tables are written into if there is no scenario yet.
+/// The scenario text into which the tables are written if there is no scenario yet.
 pub(super) const BLANK: &str = r#"# An organisation, written from the workbench's two tables. How its members behave is assumed.
 
 schema   = 1
@@ -27,7 +42,8 @@ horizon  = "3 years"
 seed     = 7
 "#;
 
-/// Returns a text, whose tables are `old`, with the tables `new`. It may not be a valid scenario.
+/// Edits a scenario text whose tables are `old` so that they become `new`. The result is not
+/// checked, and may be an invalid scenario.
 pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Rejection> {
     let before = Tree::parse("", text)?;
     let mut writer = Writer { tree: before.clone(), old, new: new.clone() };
@@ -108,7 +124,7 @@ struct Writer<'t> {
     new: Tables,
 }
 
-/// A row before and after. Before, a new row has no values.
+/// A row before and after an edit. For an added row, `old` is empty.
 struct Change {
     old: Row,
     new: Row,

@@ -11,8 +11,9 @@ use crate::rejection::Rejection;
 use folkmoot_base::format::distinct;
 use std::collections::BTreeSet;
 
-/// The term of an office, and the time to fill a vacancy, where nobody has supplied them.
+/// The default term of an elected office.
 const USUAL_TERM: &str = "1 year";
+/// The default time to fill a vacancy.
 const BY_ELECTION: &str = "30 days";
 
 impl Writer<'_> {
@@ -23,7 +24,8 @@ impl Writer<'_> {
             changes.push(Change { old: old.unwrap_or_default(), new });
         }
 
-        // The order of the bodies keeps that of the columns. Only an office must follow the body that fills it.
+        // Bodies are written in the order of the columns, except that an office must follow the
+        // body that fills it.
         for at in self.order_of_people(&|row| {
             self.new.sources_of(row).iter().any(|it| !source_of(it).is_empty())
         })? {
@@ -56,8 +58,8 @@ impl Writer<'_> {
         self.write_limit(change)
     }
 
-    /// Returns the places of the rows in the order of the columns, but each after those that it is chosen
-    /// from, if it `must_follow` them.
+    /// Returns the indices of the first table's rows in column order. A row for which `must_follow`
+    /// holds comes after the rows that it is chosen from. Fails on a cycle.
     fn order_of_people(&self, must_follow: &dyn Fn(&Row) -> bool) -> Result<Vec<usize>, Rejection> {
         let rows = &self.new.people;
         let mut rest: Vec<usize> = (0..rows.len()).collect();
@@ -80,7 +82,8 @@ impl Writer<'_> {
         Ok(order)
     }
 
-    /// Gives a row a body, or takes it away.
+    /// Adds a body to the scenario if the row now decides or brings requests, and removes the body
+    /// if the row no longer does either.
     fn write_body(&mut self, change: &mut Change) -> Result<(), Rejection> {
         let key = key_of(&change.new.path).to_owned();
         let body = join("bodies", &key);
@@ -255,7 +258,8 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Lets the members of other rows hold a body's seats, in place of those who did.
+    /// Replaces the groups that may hold a body's seats with the groups of the rows named under
+    /// "chosen from".
     fn write_candidates(&mut self, change: &mut Change) -> Result<(), Rejection> {
         let row = &change.new;
         let sources: Vec<String> =
@@ -376,7 +380,7 @@ impl Writer<'_> {
     }
 }
 
-/// Returns the name of the row that another is chosen from; empty if there is none.
+/// Returns a row's "chosen from" cell, or its "elected by" cell if the former is empty.
 fn source_of(row: &Row) -> &str {
     if row.get(Field::From).is_empty() { row.get(Field::By) } else { row.get(Field::From) }
 }

@@ -23,14 +23,14 @@ const LASTING_KEYS: [&str; 6] = ["name", "when", "recuse", "on_pass", "on_block"
 struct Run<'k> {
     word: &'k Word,
     costs: Costs,
-    /// The place of the earlier stage whose name, keys and comments it keeps.
+    /// The index of the old stage whose name, keys and comments the new stage keeps.
     origin: Option<usize>,
 }
 
 /// A stage of the new route.
 struct Placed {
     stage: Tree,
-    /// The place of its column; `None` if it fills no cell.
+    /// The index of the stage's column; `None` if the stage fills no cell.
     column: Option<usize>,
 }
 
@@ -137,7 +137,8 @@ impl Writer<'_> {
         stage
     }
 
-    /// Sends what exceeds a body's limit to the next body, where that is the same stage on all its routes.
+    /// Sets `limit.beyond` for each body whose limit has changed or has lost its target. Requests
+    /// over the limit go to the first later approving stage that all of the body's routes share.
     pub(super) fn link_limits(&mut self) {
         for row in self.new.people.clone() {
             let path = format!("{}.limit.beyond", row.path);
@@ -166,7 +167,8 @@ impl Writer<'_> {
         }
     }
 
-    /// Returns, for each route on which a body decides, the names of the later stages that can approve.
+    /// Returns, for each route on which a body decides, the names of the later stages that can
+    /// approve.
     fn stages_after(&self, body: &str) -> Vec<Vec<String>> {
         let after = |kind: &String| {
             let route = route_of(&self.tree, kind);
@@ -178,14 +180,16 @@ impl Writer<'_> {
     }
 }
 
-/// Returns whether a body says yes in a stage. Neither advice nor silence lifts a limit.
+/// Returns whether a stage needs a body's active approval. Neither advice nor the absence of
+/// objections lifts a spending limit.
 fn can_approve(stage: &Tree) -> bool {
     body_of(stage).is_some()
         && stage.child("optimistic").is_none()
         && Word::of_stage(stage).rule != Rule::Advises
 }
 
-/// Cuts a column into runs. `own` are the places of its stages in the `old` route.
+/// Groups a column's adjacent equal cells, each group to become one stage. `own` holds the indices
+/// of the column's stages in the `old` route.
 fn runs<'k>(kind: &'k Kind, column: &str, old: &[Tree], own: &[usize]) -> Vec<Run<'k>> {
     let mut runs: Vec<Run> = Vec::new();
     for (at, band) in kind.bands.iter().enumerate() {

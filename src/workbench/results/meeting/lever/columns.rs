@@ -72,7 +72,8 @@ impl LeverColumn {
         columns
     }
 
-    /// Returns the column on the lever's body; `None` without a body, or without money to decide on.
+    /// Returns the column that shows the power of the lever's body; `None` without a body, or
+    /// without money to decide on.
     fn of_body(lever: &Lever, draft: &Scenario) -> Option<LeverColumn> {
         let (_, body) = lever.step?;
         let name = name_of_body(lever, draft);

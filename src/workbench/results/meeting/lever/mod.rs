@@ -24,7 +24,8 @@ use std::sync::atomic::AtomicBool;
 #[derive(Serialize)]
 pub struct LeverTable {
     pub(crate) id: &'static str,
-    /// Tables with the same key have the same figures, and differ in the chosen row.
+    /// A hash of the rows' rule sets. Tables with the same key have the same figures, though their
+    /// chosen row may differ.
     key: String,
     pub(crate) question: String,
     /// The id and the question of every lever.
@@ -38,7 +39,8 @@ pub struct LeverTable {
     /// The runs of each row so far; 0 while the figures are pending.
     n_runs: usize,
     pub(crate) footnote: String,
-    /// The table under each other assumption. Only a page without the engine has them.
+    /// This table under each other value of the assumption. Filled only for a page without the
+    /// engine.
     pub(crate) alternatives: Vec<LeverTable>,
 }
 
@@ -48,7 +50,7 @@ pub(crate) struct LeverRow {
     key: String,
     value: String,
     pub label: String,
-    /// `now`, `proposed`, or empty.
+    /// The row's badge: `now` for the present rules, `proposed` for the draft, and otherwise empty.
     pub role: &'static str,
     is_chosen: bool,
     pub cells: Vec<LeverCell>,
@@ -58,7 +60,7 @@ pub(crate) struct LeverRow {
 pub(crate) struct AssumptionMenu {
     /// The words before the menu.
     pub lead: String,
-    /// The value in force, which is empty unless it is one of the usual options, and its label.
+    /// The assumption's value in force; empty unless it is one of the usual options.
     pub value: String,
     pub label: String,
     pub options: Vec<[String; 2]>,
@@ -72,7 +74,8 @@ pub(crate) struct LeverPlan {
 }
 
 impl LeverPlan {
-    /// Lays out the chosen lever of a task, without the events; `None` if the rules have no lever.
+    /// Lays out the table of a task's chosen lever, without the events; `None` if the rules have no
+    /// lever.
     pub(crate) fn of(task: &Staged) -> Option<LeverPlan> {
         let sides = task.calm.as_ref().unwrap_or(&task.pair.sides);
         let [baseline, draft] = sides.each_ref().map(|side| &side.scenario);
@@ -103,12 +106,13 @@ impl LeverPlan {
         Some(LeverPlan { table, scenarios, has_events })
     }
 
-    /// Returns whether every row has been run so many times.
+    /// Returns whether the cache has the figures of every row for `n_runs` runs.
     pub(crate) fn is_known(&self, runs: &LeverRuns, n_runs: usize) -> bool {
         self.scenarios.iter().all(|it| runs.is_known(it, &self.table.columns, n_runs))
     }
 
-    /// Returns the table with the figures of so many runs a row, which may be none.
+    /// Returns the table with figures from `n_runs` runs for each row. With 0, the cells are marked
+    /// as pending.
     pub(crate) fn fill_in(
         self,
         runs: &LeverRuns,

@@ -14,10 +14,11 @@ use folkmoot_study::runs::sha256;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
-/// A row has so many runs at first. Only its wait gets more.
+/// The number of runs behind a row's first figures. Only the mean wait gets more runs later.
 pub(crate) const N_FIRST_RUNS: usize = 20;
 
-/// Enough for every lever under every assumption. A row takes about 4 kB.
+/// The most rows that are cached: enough for every lever under every assumption. A row takes about
+/// 4 kB.
 const MAX_ROWS: usize = 256;
 
 pub(crate) struct LeverRuns {
@@ -25,7 +26,7 @@ pub(crate) struct LeverRuns {
     threads: usize,
 }
 
-/// What is known of one rule set.
+/// The cached waits and dispute results of one row's rule set.
 #[derive(Clone, Default)]
 struct RowRuns {
     /// The mean wait in each replicate, in days.

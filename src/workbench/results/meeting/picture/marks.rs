@@ -11,11 +11,11 @@ use folkmoot_study::quantity::Quantity;
 use folkmoot_study::requests::{End, LoggedRun, Request, Selection, Waits};
 use serde::Serialize;
 
-/// One run of one rule set.
+/// The logged run of one rule set that the picture animates.
 pub(super) struct ShownRun<'r> {
     pub scenario: &'r Scenario,
     pub log: &'r LoggedRun,
-    /// Those of the selected rows.
+    /// The run's requests that belong to the selected rows of the table of who decides what.
     pub requests: Vec<&'r Request>,
     pub waits: &'r Waits,
     sum: Quantity,
@@ -23,7 +23,7 @@ pub(super) struct ShownRun<'r> {
 
 #[derive(Serialize)]
 pub(super) struct Mark {
-    /// Both are empty unless it is drawn.
+    /// The request's name. Like `sentence`, it is empty unless the mark is drawn.
     name: String,
     sentence: String,
     /// The column and the first day of each stay.
@@ -35,12 +35,12 @@ pub(super) struct Mark {
     is_dishonest: bool,
 }
 
-/// A sum from some day on.
+/// An amount of money that the picture shows from `day` until the next level.
 #[derive(Serialize)]
 pub(super) struct Level {
     day: f64,
     text: String,
-    /// As a part of the largest sum in the picture.
+    /// The amount as a fraction of the largest amount on its scale.
     size: f64,
 }
 
@@ -136,7 +136,8 @@ impl<'r> ShownRun<'r> {
         self.log.money_left.iter().map(|(_, sum)| sum.major()).fold(0.0, f64::max)
     }
 
-    /// Returns the money left on each day on which its figure changes; nothing if there never is any.
+    /// Returns the money left on each day on which its displayed figure changes; empty if there
+    /// never is any money.
     pub(super) fn money_left(&self, most: f64) -> Vec<Level> {
         if self.most_money() > 0.0 { self.levels(&self.log.money_left, most) } else { Vec::new() }
     }

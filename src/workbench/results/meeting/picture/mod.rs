@@ -1,6 +1,7 @@
 //! Where requests go: the table of who decides what, with the requests of one run in it.
 //!
-//! The page draws a frame as a function of the day, and only counts. Times are days since the start.
+//! The page draws each frame of the animation as a function of the day, and computes nothing but
+//! counts. Times are days since the start.
 
 mod marks;
 mod moments;
@@ -24,10 +25,10 @@ pub(super) const PROPOSAL_SIDES: [&str; 2] = ["Now", "Proposed"];
 
 const MAX_LINES: usize = 4;
 
-/// Of more requests on a side, every nth is drawn.
+/// The most requests that are drawn for a rule set. Beyond this, only every nth request is drawn.
 const MAX_DRAWN_MARKS: usize = 200;
 
-/// A box says how often its body misses the quorum from this share of meetings on.
+/// The least share of meetings without a quorum that a body's box reports.
 const MIN_REPORTED_MISSES: f64 = 0.1;
 
 #[derive(Serialize)]
@@ -46,14 +47,14 @@ pub struct RequestPicture {
     moments: Vec<Moment>,
 }
 
-/// One rule set.
+/// The part of the picture that shows one rule set.
 #[derive(Serialize)]
 pub struct PictureSide {
     pub name: String,
     pub wait: String,
     wait_days: Option<f64>,
     lines: Vec<Line>,
-    /// By column.
+    /// The box of each body, in the order of the picture's columns.
     pub boxes: Vec<BodyBox>,
     marks: Vec<Mark>,
     paid: Vec<Level>,
@@ -71,21 +72,21 @@ struct Line {
 
 #[derive(Serialize)]
 pub struct BodyBox {
-    /// Whether any request goes there under these rules.
+    /// Whether any request goes to this body under this rule set.
     pub is_used: bool,
     rule: String,
     pub part: String,
     part_days: f64,
-    /// How often it misses its quorum; empty if that is rare.
+    /// A note on how often the body misses its quorum; empty if that is rare.
     quorum: String,
-    /// The first and the last day of each time in which its last meeting had no quorum.
+    /// The first and last day of each period in which the body's latest meeting had no quorum.
     without_quorum: Vec<[f64; 2]>,
-    /// At the end of the run.
+    /// The number of requests that the body has rejected by the end of the shown run.
     pub n_rejected: usize,
     pub n_unanswered: usize,
 }
 
-/// The wait of the shown run among those of the others, on a scale from 0 to 1.
+/// The mean wait of the shown run beside the waits of the other runs, scaled from 0 to 1.
 #[derive(Serialize)]
 struct Spread {
     own: f64,
@@ -94,7 +95,8 @@ struct Spread {
 }
 
 impl RequestPicture {
-    /// Returns the picture of the present rules, and of the proposal if there is one; `None` without the logs.
+    /// Returns the picture of the present rules, and of the amendment if there is one; `None`
+    /// without the logs.
     pub(crate) fn of_proposal(found: &Comparison) -> Option<RequestPicture> {
         let names = PROPOSAL_SIDES;
         let logs = found.logs.as_ref()?;
@@ -151,7 +153,8 @@ impl RequestPicture {
         })
     }
 
-    /// Drops the run, which takes most of the room in a stored page. The figures at rest stay.
+    /// Drops the data for animating the run, which takes most of the space in a saved page. The
+    /// static figures stay.
     pub(crate) fn without_marks(mut self) -> RequestPicture {
         self.moments.clear();
         for side in &mut self.sides {
@@ -196,8 +199,9 @@ pub(super) fn describe_lapses(waits: &Waits, names: &[&str]) -> String {
     sentences.join(" ")
 }
 
-/// Orders the runs by how near the baseline's are to the median rank, both in the sum paid and in the requests that
-/// found no money. The sum alone is often typical in a run whose money lasts, although that is rare.
+/// Returns the replicates, the most typical first: those whose baseline run is nearest to the
+/// median rank both in the sum paid and in the requests that found no money. The sum alone is often
+/// typical in a run whose money lasts, although that is rare.
 pub(super) fn rank_runs(logs: &[Arc<Log>; 2]) -> Vec<usize> {
     let measure = |run: &LoggedRun| {
         let with_end = |end| run.requests.iter().filter(move |request| request.end == end);

@@ -1,4 +1,4 @@
-//! What happens around the requests of the shown run: missed quorums, objections, and funders who leave.
+//! The incidents of the run in the picture: missed quorums, objections, and funders who leave.
 
 use super::marks::{ShownRun, month_of};
 use crate::roles::{MANY_MEMBERS, gives_money, in_sentence};
@@ -9,23 +9,24 @@ use folkmoot_base::units::Money;
 use folkmoot_study::requests::{End, Incident, Place, Request};
 use serde::Serialize;
 
-/// The first time that something happens. The clock stops there.
+/// The first occurrence of a kind of incident, such as a missed quorum. The animation pauses there.
 #[derive(Clone, PartialEq, Serialize)]
 pub(super) struct Moment {
     day: f64,
     sentence: String,
 }
 
-/// The state of the funders from some day on.
+/// A caption on the funders who have given notice or left, shown from `day` on.
 #[derive(Serialize)]
 pub(super) struct Exit {
     day: f64,
     text: String,
-    /// All that has been taken along, as a part of the largest sum in the picture.
+    /// The total refunded so far, as a fraction of the largest sum in the picture.
     size: f64,
 }
 
-/// Returns the moments of all sides by day. One that they share is told once.
+/// Returns the moments of all rule sets in order of day. A moment that all of them share is listed
+/// once.
 pub(super) fn of_sides(runs: &[ShownRun], names: &[&str]) -> Vec<Moment> {
     let by_side: Vec<Vec<Moment>> = runs.iter().map(ShownRun::moments).collect();
 
@@ -92,7 +93,7 @@ impl ShownRun<'_> {
             && request.stage(self.scenario, last).mechanism.asks() == Asks::Objection
     }
 
-    /// Returns whether any of the shown kinds of request is decided at the meetings of a column's body.
+    /// Returns whether any of the shown requests waits for the meetings of a column's body.
     pub(super) fn waits_for_meetings(&self, column: usize) -> bool {
         self.requests.iter().any(|request| {
             let source = &self.scenario.sources[request.fate.source.idx()];
@@ -130,7 +131,8 @@ impl ShownRun<'_> {
         times
     }
 
-    /// Returns the notices and exits of those who pay, unless they are so many that some always leave.
+    /// Returns the notices and exits of paying members, with their days. Skips large groups, of
+    /// which some members always leave.
     fn incidents_of_funders(&self) -> impl Iterator<Item = (f64, Incident)> {
         let is_of_funder = |incident: &Incident| match *incident {
             Incident::Meeting { .. } => false,

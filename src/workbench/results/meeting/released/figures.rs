@@ -12,15 +12,15 @@ use serde::Serialize;
 
 #[derive(Serialize)]
 pub struct Figure {
-    /// The id of its metric.
+    /// The id of the figure's metric.
     id: &'static str,
     pub label: String,
     pub values: Vec<String>,
-    /// The length of the longest value.
+    /// The number of characters in the longest of `values`.
     pub n_letters: usize,
     means: Vec<Option<f64>>,
     pub note: String,
-    /// On the proposal's difference.
+    /// The verdict on the difference that the amendment makes to this figure.
     pub verdict: Option<String>,
 }
 
@@ -57,7 +57,8 @@ impl Look<'_> {
         [first].into_iter().chain(rows.take(3).map(|row| self.figure(row))).collect()
     }
 
-    /// Spending is neither better nor worse, so it has no verdict.
+    /// Returns the figure for the money spent on work. Spending is neither better nor worse, so it
+    /// has no verdict.
     fn spending(&self) -> Figure {
         let found = &self.proposal;
         let note = match &self.event {

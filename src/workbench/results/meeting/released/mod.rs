@@ -1,4 +1,5 @@
-//! What only released keys of the routes and of `brief --json` need. Pages show the form instead.
+//! Builds values that only the released JSON keys of the server and of `brief --json` need. Pages
+//! show the form instead.
 
 pub(super) mod figures;
 pub(super) mod voting_power;

@@ -1,5 +1,5 @@
-//! Who gives the money and who has the say: formal power, by body where there are offices, and
-//! otherwise summed over four kinds of member.
+//! Who gives the money and who has the voting power. Formal power is shown by body where there are
+//! offices, and otherwise summed over four kinds of member.
 
 use super::Look;
 use crate::roles::{committee, gives_money, groups_of, is_team, main_kind, pledged};
@@ -20,11 +20,12 @@ use serde::Serialize;
 pub struct Row {
     pub label: String,
     pub money: Share,
-    /// On each side.
+    /// The share of voting power under each rule set.
     pub say: Vec<Share>,
-    /// What it can stop under the present rules, if its share would hide that: `can stop every request`.
+    /// What these members can stop under the present rules, if their share would hide that: `can
+    /// stop every request`.
     pub can: Option<String>,
-    /// The groups that it sums, if there are several.
+    /// A row for each of the groups that this row sums, if there are several.
     groups: Vec<Row>,
 }
 
@@ -52,7 +53,8 @@ enum Role {
     Other,
 }
 
-/// So many groups that neither pay, sit on the committee nor are teams keep a row each.
+/// The most groups that get a row each although they neither pay, sit on the committee nor are
+/// teams. More are summed as "others".
 const MAX_NAMED_OTHERS: usize = 3;
 
 pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
@@ -66,6 +68,7 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
     let balances = [0, 1].map(|side| found.trials.power_balance(side, found.scenarios[side]));
     let start = Simulation::new(baseline, 0);
     let committee = committee(baseline).map(|(_, body)| body);
+
     // Whoever the proposal seats is not among the committee's own members.
     let is_seated = |group: &Group| {
         committee.is_some_and(|body| groups_of(baseline, body).any(|it| it.name == group.name))
@@ -79,6 +82,7 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
     let only_before =
         baseline.groups.iter().filter(|it| draft.groups.iter().all(|own| own.name != it.name));
     let all: Vec<_> = draft.groups.iter().chain(only_before).collect();
+
     let sum = |label: String, groups: &[&Group]| {
         let share = |balance: &PowerBalance, of: fn(&GroupBalance) -> Option<f64>| {
             let own =
@@ -95,6 +99,7 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
         let money = Share::new(Some(share(&balances[0], |group| group.money_given)));
         Row { label: capital(&label), money, say, can, groups: Vec::new() }
     };
+
     let single = |group: &Group| sum(draft.called(&group.name), &[group]);
     let counts = |row: &Row| row.money.bar > 0.0 || row.say.iter().any(|share| share.bar > 0.0);
     let row = |wanted: Role| {
@@ -113,6 +118,7 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
         let parts = groups.iter().map(|group| single(group)).collect();
         vec![Row { groups: parts, ..sum(label, &groups) }]
     };
+
     [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().flat_map(row).collect()
 }
 
@@ -136,10 +142,11 @@ fn row_of_holder(holder: &Holder, n_sides: usize) -> Row {
     }
 }
 
-/// Says from which cost on some groups together can stop every request; `None` if they cannot.
+/// Describes the cost above which `groups` together can stop every request; `None` if they cannot.
 fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Option<String> {
     let source = scenario.dearest_source()?;
     let route = &main_kind(scenario)?.route;
+
     let can_stop = |(at, stage): &(usize, &Stage)| {
         let mut all = Side::default();
         let mut own = Side::default();
@@ -151,6 +158,7 @@ fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Optio
         }
         own.seats > 0 && !passes(&*stage.mechanism, all, all - own)
     };
+
     let is_final = |(at, stage): &(usize, &Stage)| {
         route[..*at].iter().all(|earlier| earlier.on_pass == Next::Continue)
             && matches!(
@@ -162,8 +170,10 @@ fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Optio
             && stage.guard.cost_at_most.is_none()
             && !stage.guard.only_escalated
     };
+
     let stopping = route.iter().enumerate().filter(is_final).filter(can_stop);
     let least = stopping.map(|(_, stage)| stage.guard.cost_above.unwrap_or(Money(0))).min()?;
+
     let above = if least.0 > 0 {
         format!(" above {}", format::money(&scenario.currency, least))
     } else {
@@ -173,7 +183,7 @@ fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Optio
     Some(format!("{together}can stop every request{above}"))
 }
 
-/// One of the bars of who pays and who decides.
+/// A stacked bar of the shares of money given, or of voting power.
 #[derive(Serialize)]
 pub struct Stack {
     pub label: &'static str,
@@ -185,11 +195,12 @@ pub struct StackSegment {
     pub name: String,
     pub text: String,
     pub share: f64,
-    /// The same for a name in every bar.
+    /// The index of the segment's colour, which is the same for a holder in every bar.
     pub colour: usize,
 }
 
-/// Returns who pays, who decides, and who would.
+/// Returns stacked bars of who pays, who has the voting power now, and who would have it under the
+/// amendment.
 pub(crate) fn stacks(look: &Look, n_sides: usize) -> Vec<Stack> {
     let found = &look.proposal;
     let power = look

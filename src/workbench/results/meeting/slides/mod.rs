@@ -17,7 +17,7 @@ pub struct Slide {
     pub question: Option<String>,
     /// What is proposed, to stand below the question.
     pub changes: Vec<String>,
-    /// The title.
+    /// The slide's title.
     pub sentence: String,
     /// The author's description of an amendment; may be empty.
     pub summary: String,
@@ -27,11 +27,12 @@ pub struct Slide {
     pub lever: Option<LeverTable>,
     pub chart: Chart,
     pub footnote: String,
-    /// Whether its differences have yet to be run under other assumptions.
+    /// Whether the slide's differences have yet to be run under other assumptions.
     pub awaits_verdicts: bool,
     /// Where requests go under the rules and the event of this slide.
     pub requests: Option<RequestPicture>,
-    /// This key and the next two are released, but no page reads them.
+    /// The form's main lines as figures. This key, `rights` and `shows_requests` are released, but
+    /// no page reads them.
     pub figures: Vec<SlideFigure>,
     pub rights: Option<PowerBlock>,
     pub shows_requests: bool,
@@ -42,7 +43,7 @@ pub struct Slide {
 pub enum Chart {
     Say(Vec<voting_power::Stack>),
     Money(Box<money::Chart>),
-    /// Its first row has the headings.
+    /// A table of texts, whose first row has the headings.
     Table(Vec<Vec<String>>),
 }
 

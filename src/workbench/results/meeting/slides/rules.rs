@@ -7,7 +7,8 @@ use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_study::form::ComparisonForm;
 
 impl Slide {
-    /// Returns the table of who decides what under the present rules, whose form this is.
+    /// Returns the slide with the table of who decides what under the present rules. Their `form`
+    /// supplies the terms of exit.
     pub(crate) fn of_rules(scenario: &Scenario, form: &ComparisonForm) -> Slide {
         let mut table = AuthorityTable::of(&[scenario]);
         table.rows.sort_by_key(|row| !row.pays);
