@@ -4,7 +4,7 @@ use folkmoot_base::units::{Ratio, Weight};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
-/// Decimal places that are kept: those of most tokens.
+/// The number of decimal places in an amount, which is what most tokens have.
 pub(crate) const PLACES: u32 = 18;
 
 /// The largest single amount, which leaves room for sums: 10^18 votes.
@@ -21,7 +21,7 @@ impl Amount {
     pub(crate) const ZERO: Amount = Amount(0);
     pub(crate) const ONE: Amount = Amount(10_u128.pow(PLACES));
 
-    /// Returns the nearest float.
+    /// Returns the number of votes as a float.
     pub fn votes(self) -> f64 {
         self.0 as f64 / Amount::ONE.0 as f64
     }

@@ -17,19 +17,21 @@ use folkmoot_base::stats::quantile;
 use folkmoot_model::scenario::Problems;
 use serde::Serialize;
 
-/// The decisions that the second baseline resamples.
+/// The number of latest fitted decisions that the second baseline resamples.
 const RECENT: usize = 20;
 
-/// Intervals come from so many resamples of blocks of so many consecutive decisions.
+/// The number of block-bootstrap resamples behind each confidence interval.
 const RESAMPLES: usize = 2_000;
+/// The number of consecutive decisions in a block of the bootstrap.
 const BLOCK: usize = 10;
 
-/// An outcome hardly varies if it, or its opposite, is rarer than this among the held-out
-/// decisions.
+/// The least share of held-out decisions that an outcome, and its opposite, must have for a ratio
+/// of scores to be reported.
 const MIN_OUTCOME_SHARE: f64 = 0.05;
 
-/// Decisions that share a forecast share its sampling error, so it gets the usual draws for each
-/// block of them, within these multiples.
+/// The least and the greatest multiple of the usual number of draws for one forecast. Decisions
+/// that share a forecast share its sampling error, so it gets the usual draws for each block of
+/// them.
 const DRAWS_MULTIPLES: [f64; 2] = [0.25, 4.0];
 
 const SCORES: [&str; 4] = ["ballots", "weight", "quorum_met", "passed"];
@@ -37,17 +39,18 @@ const SCORES: [&str; 4] = ["ballots", "weight", "quorum_met", "passed"];
 /// The result of `folkmoot backtest`.
 #[derive(Clone, Debug, Serialize)]
 pub struct Backtest {
-    /// What was fitted to the earlier decisions.
+    /// The parameters that were fitted to the earlier decisions.
     pub estimates: Estimates,
     /// The number of later decisions, which were forecast.
     pub held_out: usize,
-    /// The proposals that were not used; nor are polls.
+    /// The numbers of proposals that were left out, by reason. Polls are never used.
     pub left_out: LeftOut,
     /// The mean scores of the forecasts.
     pub scores: Vec<Score>,
-    /// How often the 80 % intervals held.
+    /// How often the held-out decisions fell inside the forecasts' 80 % intervals.
     pub coverage: Vec<Coverage>,
-    /// What the forecasts add to the fitted scenario, from the earlier decisions alone.
+    /// The drift in the weight cast that the forecasts add to the fitted scenario. It is estimated
+    /// from the earlier decisions alone.
     pub drift: Drift,
 }
 
@@ -60,13 +63,13 @@ pub struct Score {
     pub name: &'static str,
     /// The score of the fitted scenario, with the drift.
     pub model: f64,
-    /// That of resampling all fitted decisions.
+    /// The score of the baseline that resamples all fitted decisions.
     pub resampling: Comparison,
-    /// That of resampling the last twenty of them.
+    /// The score of the baseline that resamples the last twenty fitted decisions.
     pub last_20: Comparison,
 }
 
-/// A baseline beside the model.
+/// The score of a baseline forecast, and how the model's score compares with it.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Comparison {
     /// The baseline's score.
@@ -74,27 +77,27 @@ pub struct Comparison {
     /// The model's score over the baseline's; `None` where the outcome hardly varies or the
     /// baseline is exact.
     pub ratio: Option<f64>,
-    /// The 95 % interval of that ratio.
+    /// The 95 % bootstrap interval of `ratio`.
     pub interval: Option<[f64; 2]>,
 }
 
 /// The shares of held-out decisions inside the 80 % intervals of each forecast.
 #[derive(Clone, Debug, Serialize)]
 pub struct Coverage {
-    /// `ballots` or `weight`.
+    /// The measure that was forecast: `ballots` or `weight`.
     pub name: &'static str,
-    /// Of the fitted scenario, with the drift.
+    /// The share inside the intervals of the fitted scenario, with the drift.
     pub model: f64,
-    /// Of resampling all fitted decisions.
+    /// The share inside the intervals from resampling all fitted decisions.
     pub resampling: f64,
-    /// Of resampling the last twenty.
+    /// The share inside the intervals from resampling the last twenty fitted decisions.
     pub last_20: f64,
 }
 
 /// How one forecast did on one decision: the four scores, then the two coverages.
 type Marks = [f64; 6];
 
-/// Backtests the fit of a record.
+/// Fits a scenario to the first two thirds of a record, and scores its forecasts of the rest.
 ///
 /// # Errors
 /// When the record has fewer than sixty decisions between yes and no, or its rule cannot be applied
@@ -106,12 +109,14 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
     let past: Vec<_> = fitted.iter().map(|observed| observed.tally).collect();
     let cast: Vec<_> = past.iter().map(|tally| measures(tally)[1]).collect();
     let mean_weight = cast.iter().sum::<f64>() / cast.len() as f64;
+
     // A register has no date, so its names and weights may be those of the later decisions.
     let (estimates, drift, model) =
         with_model(record, fitted, Others::default(), options, |model| {
             let drift = fit_drift(&cast, &model.cast);
             (model.estimates.clone(), drift, mark_model(model, &drift, later, mean_weight))
         })?;
+
     let [resampling, last_20] = [&past[..], &past[past.len() - RECENT..]].map(|tallies| {
         let forecast = Forecast::new(tallies);
         later
@@ -119,6 +124,7 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
             .map(|observed| mark(&forecast, tallies, observed, mean_weight))
             .collect::<Vec<_>>()
     });
+
     let resamples = block_resamples(later.len(), options.seed);
     let scores = SCORES.into_iter().enumerate().map(|(at, name)| {
         let happened = |observed: &&Observed| events(observed)[at % 2];
@@ -128,11 +134,13 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
             .map(|baseline| compare(at, [&model, baseline], varies, &resamples));
         Score { name, model: mean(&model, at), resampling, last_20 }
     });
+
     let coverage = [0, 1].map(|at| {
         let [model, resampling, last_20] =
             [&model, &resampling, &last_20].map(|marks| mean(marks, SCORES.len() + at));
         Coverage { name: SCORES[at], model, resampling, last_20 }
     });
+
     Ok(Backtest {
         estimates,
         held_out: later.len(),
@@ -157,8 +165,8 @@ fn mark(forecast: &Forecast, tallies: &[Tally], observed: &Observed, mean_weight
     [ballots, weight / mean_weight, met, passed, covered[0], covered[1]]
 }
 
-/// Simulates each later decision under its own quorum and spread; those with the same share their
-/// simulations.
+/// Scores the model's forecast of each later decision, simulated under that decision's quorum and
+/// spread. Decisions with equal terms and spread share their simulations.
 fn mark_model(model: &Model, drift: &Drift, later: &[Observed], mean_weight: f64) -> Vec<Marks> {
     let spread_at = |ahead: usize| drift.spread_at(ahead, model.estimates.decisions);
     let mut keys = Vec::new();
@@ -173,6 +181,7 @@ fn mark_model(model: &Model, drift: &Drift, later: &[Observed], mean_weight: f64
             }
         }
     }
+
     let mut marks = vec![Marks::default(); later.len()];
     for (number, group) in groups.iter().enumerate() {
         let multiple =
@@ -186,6 +195,7 @@ fn mark_model(model: &Model, drift: &Drift, later: &[Observed], mean_weight: f64
             marks[*at] = mark(&forecast, &outlook.decided, &later[*at], mean_weight)
         });
     }
+
     marks
 }
 

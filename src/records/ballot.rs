@@ -11,7 +11,8 @@ pub(crate) struct Ballot {
     /// The position in the record's list of voters.
     pub voter: u32,
     pub choice: Choice,
-    /// `None` in a record without weights, where each ballot is one vote.
+    /// The ballot's voting weight; `None` in a record without weights, where each ballot is one
+    /// vote.
     pub weight: Option<Amount>,
     pub time: Option<Moment>,
 }
@@ -21,7 +22,7 @@ impl Ballot {
         self.weight.unwrap_or(Amount::ONE)
     }
 
-    /// Returns the votes that it gives to an answer.
+    /// Returns the weight that this ballot gives to an answer.
     pub(crate) fn votes_for(&self, answer: Answer) -> Amount {
         self.choice.divide(self.votes())[answer as usize]
     }
@@ -46,7 +47,7 @@ pub(crate) enum Choice {
     Unknown,
     /// The options that get the whole weight each: `3`, `1+2`.
     Approved(Vec<u32>),
-    /// The best first: `3>1>2`.
+    /// A strict ranking of options, the best first: `3>1>2`.
     Ranked(Vec<u32>),
     /// The options of each rank, the best first, where some rank has several: `3>1~2`.
     EqualRanks(Vec<Vec<u32>>),
@@ -123,7 +124,7 @@ impl Choice {
         }
     }
 
-    /// Returns the options that it names.
+    /// Returns the numbers of the options that this choice names; empty for a yes-or-no answer.
     pub(crate) fn options(&self) -> Vec<u32> {
         match self {
             Choice::Answer(_) | Choice::Unknown | Choice::Invalid | Choice::Divided(_) => {
@@ -148,8 +149,9 @@ impl Choice {
         (parts != [Amount::ZERO; 3]).then(|| Choice::Divided(Box::new(parts)))
     }
 
-    /// Returns the answer among whose voters it is counted. For a divided ballot that is its
-    /// largest part, or abstention if two tie.
+    /// Returns the answer under which the voter is counted by head; `None` unless this is a
+    /// yes-or-no choice. A divided ballot counts for its largest part, or as an abstention if two
+    /// tie.
     pub(crate) fn answer(&self) -> Option<Answer> {
         match self {
             Choice::Answer(answer) => Some(*answer),
@@ -197,6 +199,7 @@ impl fmt::Display for Choice {
                 .collect::<Vec<_>>()
                 .join(" ")
         };
+
         match self {
             Choice::Answer(answer) => out.write_str(ANSWER_WORDS[*answer as usize]),
             Choice::Unknown => Ok(()),

@@ -7,6 +7,19 @@
 //!                          +---backtest---> scores of forecasts made with the engine
 //! ```
 //!
+//! Start with `Record` in `record.rs`: proposals, their ballots, and the rule in force. A proposal
+//! is either a *decision* between yes and no, or a *poll* among options. The functions `import`,
+//! `recount`, `fit` and `backtest` are the entry points, each in the module of its name.
+//!
+//! - `table` reads CSV, JSON and workbooks, and `moment` reads times. `import` interprets them.
+//! - `store` and `folder` define the files of a saved record.
+//! - `rule` reads `rule.toml`. `count` applies it to decisions, with the engine's own quorums and
+//!   majorities, and `polls` counts polls by a `method`.
+//! - `scores` rates forecasts.
+//!
+//! Voting weight is an `Amount`, which is exact to 18 decimals. A proposal whose ballots do not add
+//! up to the totals that its source states is *incomplete*, and analyses leave it out by default.
+//!
 //! Nothing here writes a file or prints. The manual's page `docs/guides/voting-records.md`
 //! describes the formats and the methods.
 

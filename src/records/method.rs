@@ -8,15 +8,15 @@ use serde::{Deserialize, Serialize};
 pub(crate) enum Method {
     /// Adds approvals, points or shares; a ranking counts for its first preference.
     Sum,
-    /// Snapshot's: adds square roots.
+    /// Snapshot's quadratic voting, which adds the square roots of each ballot's shares.
     Quadratic,
     /// Snapshot's instant run-off.
     RunOff,
-    /// Snapshot's, which breaks ties by mean support.
+    /// Snapshot's Copeland method, which breaks ties by mean support.
     Copeland,
-    /// Snapshot's before July 2026.
+    /// Snapshot's Copeland method before July 2026, which leaves ties unbroken.
     CopelandWithTies,
-    /// Of `n` options, the first preference gets `n` points.
+    /// The Borda count: of `n` options, the first preference gets `n` points.
     Borda,
     /// The Scottish single transferable vote.
     Stv,
@@ -34,7 +34,8 @@ pub(crate) enum Method {
 }
 
 impl Method {
-    /// Returns the polls that it fits, and what it does with them.
+    /// Returns the subject and the predicate of a sentence on this method: the polls that it
+    /// applies to, and how they are counted.
     pub(crate) fn description(self) -> (&'static str, &'static str) {
         match self {
             Method::Sum => {

@@ -4,7 +4,7 @@ use crate::amount::Amount;
 use crate::record::Outcome;
 use folkmoot_base::format::{count_of, trimmed};
 
-/// A decision, as the record and the rule in force have it.
+/// A decision's recorded outcome, beside its count under the rule in force.
 pub(crate) struct Checked {
     pub recorded: Option<Outcome>,
     pub passes: bool,
@@ -24,10 +24,12 @@ pub(crate) fn describe_one_sided(decisions: &[Checked]) -> Option<String> {
                 .to_owned(),
         );
     }
+
     let mut text =
         "The record states only passes, so it cannot show that the rule is too lax.".to_owned();
     let unconfirmed = || decisions.iter().filter(|it| it.recorded.is_none() && it.passes);
     let Some(highest) = unconfirmed().map(|it| it.yes).max() else { return Some(text) };
+
     text += &format!(
         " The rule also passes {} without a recorded outcome, such as those that were never queued or executed. A quorum may be \
          missing from rule.toml.",

@@ -10,9 +10,9 @@ use serde::Serialize;
 /// An organisation's past votes.
 #[derive(Clone, Debug)]
 pub struct Record {
-    /// What messages call it.
+    /// The record's name in messages.
     pub(crate) name: String,
-    /// In the order of their opening.
+    /// The proposals, in the order in which they opened.
     pub(crate) proposals: Vec<Proposal>,
     pub(crate) voters: Vec<String>,
     /// Everybody entitled to vote, with their weight, if there is a register.
@@ -24,24 +24,25 @@ pub struct Record {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
-    /// It was accepted.
+    /// The proposal was accepted.
     Passed,
-    /// It was voted down, or missed its quorum.
+    /// The proposal was voted down, or missed its quorum.
     Failed,
     /// The vote had not ended.
     Open,
-    /// It was withdrawn or cancelled.
+    /// The proposal was withdrawn or cancelled.
     Cancelled,
 }
 
 impl Outcome {
-    /// Returns the word for it in tables.
+    /// Returns the outcome's word in tables, such as `passed`.
     pub fn word(self) -> &'static str {
         ["passed", "failed", "open", "cancelled"][self as usize]
     }
 }
 
-/// One vote. Whatever the source does not say is `None` or empty.
+/// A proposal that was put to the vote, with its ballots. Whatever the source does not state is
+/// `None` or empty.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Proposal {
     pub id: String,
@@ -49,18 +50,18 @@ pub(crate) struct Proposal {
     pub closes: Option<Moment>,
     pub kind: String,
     pub options: Vec<String>,
-    /// Its own threshold.
+    /// The quorum that the source states for this proposal, which a rule's `threshold` refers to.
     pub quorum: Option<Amount>,
     pub electorate: Option<Amount>,
     pub stated_yes: Option<Amount>,
     pub stated_no: Option<Amount>,
     pub outcome: Option<Outcome>,
     pub ballots: Vec<Ballot>,
-    /// Whether it chooses among options, rather than between yes and no.
+    /// Whether the proposal chooses among options, rather than between yes and no.
     pub is_poll: bool,
     /// Whether one of its ballots gives a rank to several options.
     pub has_equal_ranks: bool,
-    /// How the source counts it, if it is a poll.
+    /// How the source counts the proposal, if it is a poll.
     pub poll: PollTerms,
     /// The score that the source states for each option, by the poll's own method.
     pub stated_scores: Vec<Option<Amount>>,
@@ -68,7 +69,7 @@ pub(crate) struct Proposal {
     pub stated_winners: Vec<u32>,
     /// Whether the source says that no option won. Only an import knows that.
     pub states_no_winner: bool,
-    /// Why it cannot be counted, as in "the type `rank` is not known".
+    /// Why the proposal cannot be counted, as in "the type `rank` is not known".
     pub unsupported: Option<String>,
     /// Where the ballots differ from the stated totals.
     pub discrepancies: Vec<Discrepancy>,
@@ -77,9 +78,9 @@ pub(crate) struct Proposal {
 /// How a poll is counted, and what it awards.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct PollTerms {
-    /// Without one, rankings get a run-off and other ballots are added up.
+    /// The counting method. Without one, rankings get a run-off and other ballots are added up.
     pub method: Option<Method>,
-    /// The number of winners of an election; without it, one.
+    /// The number of winners of an election; `None` means one.
     pub seats: Option<u32>,
     pub budget: Option<Amount>,
     /// What each option costs, if there is a budget.
@@ -99,7 +100,7 @@ impl Proposal {
         !matches!(self.outcome, Some(Outcome::Open | Outcome::Cancelled))
     }
 
-    /// Returns whether its ballots add up to what the source states.
+    /// Returns whether the proposal's ballots add up to the totals that the source states.
     pub(crate) fn is_complete(&self) -> bool {
         self.discrepancies.is_empty()
     }
@@ -108,7 +109,7 @@ impl Proposal {
         self.ballots.iter().filter(|ballot| ballot.choice == Choice::Invalid).count()
     }
 
-    /// Names some of its options.
+    /// Returns the labels of the given options, numbered from 1, joined by vertical bars.
     pub(crate) fn labels(&self, options: &[u32]) -> String {
         let label = |option: &u32| {
             self.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string())
@@ -140,16 +141,16 @@ pub struct Discrepancy {
 /// The numbers of proposals that an analysis leaves out.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct LeftOut {
-    /// Their vote had not ended.
+    /// The proposals whose vote had not ended.
     pub open: usize,
-    /// They were cancelled.
+    /// The proposals that were cancelled.
     pub cancelled: usize,
-    /// Their ballots do not add up to the stated totals.
+    /// The proposals whose ballots do not add up to the stated totals.
     pub incomplete: usize,
-    /// Their source counts them in a way that Folkmoot cannot.
+    /// The proposals that their source counts in a way that Folkmoot cannot.
     pub unsupported: usize,
-    /// A fit leaves them out: a scenario's vote cannot state their rejection quorum, or their
-    /// quorum of voters beside weights.
+    /// The proposals that a fit leaves out because a scenario's vote cannot state their rule: a
+    /// rejection quorum, or a quorum of voters beside weights.
     pub unsimulated: usize,
 }
 

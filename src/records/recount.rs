@@ -19,7 +19,7 @@ use serde::Serialize;
 pub struct Recount {
     /// Both rules in words.
     pub rules: [String; 2],
-    /// Both in one line each.
+    /// A one-line description of each rule.
     #[doc(hidden)]
     #[serde(skip)]
     pub brief_rules: [String; 2],
@@ -27,9 +27,10 @@ pub struct Recount {
     pub left_out: LeftOut,
     /// How the rule in force agrees with the outcomes of the decisions that were counted.
     pub reproduction: Reproduction,
-    /// How it agrees with those that were left out as incomplete.
+    /// How the rule in force agrees with the outcomes of the decisions that were left out as
+    /// incomplete.
     pub reproduction_of_incomplete: Reproduction,
-    /// The numbers of decisions that pass.
+    /// The number of decisions that pass under each rule.
     pub passed: [usize; 2],
     /// The decisions between yes and no, in the order of their opening.
     pub decisions: Vec<Decision>,
@@ -37,16 +38,17 @@ pub struct Recount {
     pub polls: Vec<Poll>,
     /// The voters who were decisive at least once, the most often first.
     pub decisive: Vec<DecisiveVoter>,
-    /// Why agreement with the recorded outcomes does not confirm the rule in force, if they are all alike.
+    /// A caution that agreement with the recorded outcomes does not confirm the rule in force;
+    /// given if those outcomes are all alike.
     pub caution: Option<String>,
 }
 
 /// How a rule agrees with the recorded outcomes.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Reproduction {
-    /// Decisions with a recorded outcome, and polls with recorded winners.
+    /// The number of decisions with a recorded outcome, plus polls with recorded winners.
     pub stated: usize,
-    /// The ids of those in which the rule gives the other outcome.
+    /// The ids of the proposals for which the rule gives another result than the record.
     pub differing: Vec<String>,
 }
 
@@ -61,23 +63,23 @@ impl Reproduction {
 /// One decision between yes and no.
 #[derive(Clone, Debug, Serialize)]
 pub struct Decision {
-    /// Its id.
+    /// The proposal's id.
     pub proposal: String,
-    /// When it opened, if that is known.
+    /// When the vote opened, if that is known.
     pub opens: Option<String>,
-    /// Its outcome in the record, if that states one.
+    /// The outcome that the record states, if any.
     pub recorded: Option<Outcome>,
     /// Whether its ballots add up to the stated totals.
     pub is_complete: bool,
-    /// Its ballots for yes, no and abstain.
+    /// The numbers of ballots for yes, no and abstain.
     pub ballots: [u32; 3],
-    /// Its count under each rule.
+    /// The count under the rule in force, and under the other rule.
     pub counts: [Counted; 2],
     /// Why the outcomes differ; `None` if they do not.
     pub changed_by: Option<Cause>,
 }
 
-/// One decision under one rule.
+/// The count and the outcome of one yes-or-no decision under one rule.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Counted {
     /// The weight in favour, as the rule's majority counts it.
@@ -89,18 +91,18 @@ pub struct Counted {
     /// The votes that count towards the quorum, as a multiple of it; of several, the one furthest
     /// from being met. `None` without any.
     pub quorum_reached: Option<f64>,
-    /// Whether it meets `quorum`, `threshold` and `approval`, and is not rejected.
+    /// Whether the proposal meets `quorum`, `threshold` and `approval`, and is not rejected.
     pub meets_quorum: bool,
-    /// Whether it has its `majority`.
+    /// Whether the proposal has the `majority` that the rule requires.
     pub has_majority: bool,
-    /// Whether both hold.
+    /// Whether the proposal both meets its quorum and has its majority.
     pub passes: bool,
-    /// Whether that depends on digits beyond the eighteenth significant one.
+    /// Whether the outcome depends on digits beyond the eighteenth significant one.
     pub depends_on_rounding: bool,
     /// The votes against, as a multiple of the rejection quorum. `None` without one, or if it is
     /// zero.
     pub rejection_reached: Option<f64>,
-    /// Whether they exceed the rejection quorum.
+    /// Whether the votes against exceed the rejection quorum.
     pub is_rejected: bool,
 }
 
@@ -108,31 +110,31 @@ pub struct Counted {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
-    /// It has its majority under both rules, and its quorum under one.
+    /// The proposal has its majority under both rules, but its quorum under only one.
     Quorum,
-    /// It has its majority under one rule only, whatever its quorum.
+    /// The proposal has its majority under only one rule, whatever its quorum.
     Majority,
 }
 
-/// One choice among options, which are numbered from 1.
+/// A poll, counted under both rules. Its options are numbered from 1.
 #[derive(Clone, Debug, Serialize)]
 pub struct Poll {
-    /// Its id.
+    /// The proposal's id.
     pub proposal: String,
     /// The labels of its options.
     pub options: Vec<String>,
-    /// Its number of ballots.
+    /// The number of ballots cast.
     pub ballots: usize,
     /// Under each rule, each option with its score, the highest first.
     pub scores: [Vec<(u32, Amount)>; 2],
     /// Under each rule, the options that are elected or funded, or else those with the highest
     /// score.
     pub leaders: [Vec<u32>; 2],
-    /// Whether no option leads under both rules; with several winners, whether any of them differs. A lead that
-    /// becomes a tie shows in `ties`.
+    /// Whether the other rule changes the result: no option leads under both rules or, with several
+    /// winners, any of them differs. A lead that becomes a tie shows in `ties`.
     pub is_changed: bool,
-    /// Under each rule, whether it fills several seats or shares out a budget. If not, several
-    /// leaders are a tie.
+    /// Under each rule, whether the poll fills several seats or shares out a budget. If not,
+    /// several leaders are a tie.
     pub has_several_winners: [bool; 2],
     /// The winners in the record, if that states them.
     pub recorded: Vec<u32>,
@@ -150,9 +152,9 @@ pub struct Poll {
 pub struct DecisiveVoter {
     /// The name or address.
     pub voter: String,
-    /// The decisions that the voter took part in.
+    /// The number of decisions that the voter took part in.
     pub ballots: usize,
-    /// The number of them that the voter decided, under each rule.
+    /// The number of decisions in which the voter was decisive, under each rule.
     pub decisive: [usize; 2],
 }
 
@@ -169,6 +171,7 @@ pub fn recount(
 ) -> Result<Recount, Problems> {
     let rules = [&record.rules, other.unwrap_or(&record.rules)];
     let counters = [Counter::new(rules[0], record)?, Counter::new(rules[1], record)?];
+
     let mut decisions = Vec::new();
     let mut polls = Vec::new();
     let mut usual_turnout = [Ratio::HALF; 2];
@@ -182,6 +185,7 @@ pub fn recount(
                 .terms(proposal)
                 .map(|terms| Terms { usual_turnout: usual_turnout[at], ..terms })
         };
+
         if proposal.is_poll {
             if is_counted {
                 let in_force = counters[0].count_poll(proposal, &terms(0)?)?;
@@ -199,6 +203,7 @@ pub fn recount(
             }
             continue;
         }
+
         let terms = [terms(0)?, terms(usize::from(is_counted))?];
         let decision = count_decision(proposal, &terms);
         let agrees = proposal
@@ -207,6 +212,7 @@ pub fn recount(
         let reproduction =
             if is_counted { &mut reproduction } else { &mut reproduction_of_incomplete };
         reproduction.add(proposal, agrees);
+
         if is_counted {
             count_decisive(proposal, &terms, &mut voters);
             usual_turnout = terms.map(|terms| {
@@ -215,6 +221,7 @@ pub fn recount(
             decisions.push(decision);
         }
     }
+
     let left_out = record.decided(with_incomplete).1;
     if decisions.is_empty() && polls.is_empty() {
         let LeftOut { open, cancelled, incomplete, unsupported, .. } = left_out;
@@ -224,6 +231,7 @@ pub fn recount(
         let hint = "`--incomplete` counts proposals whose ballots do not add up to the stated totals; problems.csv lists all";
         return Err(crate::invalid(&record.name, "a decided proposal", &found, hint));
     }
+
     let decisive =
         record.voters.iter().zip(voters).filter(|(_, (_, decisive))| *decisive != [0; 2]);
     let mut decisive: Vec<_> = decisive
@@ -235,6 +243,7 @@ pub fn recount(
         .collect();
     let rank = |voter: &DecisiveVoter| std::cmp::Reverse(voter.decisive[0].max(voter.decisive[1]));
     decisive.stable_sort_by(|one, other| (rank(one), &one.voter).cmp(&(rank(other), &other.voter)));
+
     let checked = decisions.iter().map(|it| Checked {
         recorded: it.recorded,
         passes: it.counts[0].passes,
@@ -243,6 +252,7 @@ pub fn recount(
     let caution = describe_one_sided(&checked.collect::<Vec<_>>());
     let passed =
         [0, 1].map(|rule| decisions.iter().filter(|decision| decision.counts[rule].passes).count());
+
     Ok(Recount {
         rules: rules.map(|rules| describe_rule(rules, record)),
         brief_rules: rules.map(|rules| describe_rule_briefly(rules, record)),
@@ -277,11 +287,13 @@ fn count_decision(proposal: &Proposal, terms: &[Terms; 2]) -> Decision {
             is_rejected: terms.is_rejected(tally),
         }
     });
+
     let cause = if counts[0].has_majority == counts[1].has_majority {
         Cause::Quorum
     } else {
         Cause::Majority
     };
+
     Decision {
         proposal: proposal.id.clone(),
         opens: proposal.opens.map(|opens| opens.to_string()),

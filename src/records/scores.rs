@@ -9,10 +9,10 @@ use folkmoot_base::sort::sort_numbers;
 /// The ends of the central 80 % of a distribution.
 const INTERVAL: [f64; 2] = [0.1, 0.9];
 
-/// The distribution of a sample.
+/// The empirical distribution of a sample, prepared for scoring observations against it.
 pub(crate) struct Sample {
     sorted: Vec<f64>,
-    /// The sum of the first n values, from n = 0.
+    /// The prefix sums of `sorted`, starting with 0.
     sums: Vec<f64>,
     /// Half the mean distance between two values.
     half_spread: f64,

@@ -27,6 +27,7 @@ impl Imported {
     /// not need is empty.
     pub fn files(&self) -> Vec<(&'static str, Vec<u8>)> {
         let Record { proposals, voters, holders, rules, .. } = &self.record;
+
         let header = [
             "proposal",
             "opens",
@@ -62,6 +63,7 @@ impl Imported {
                 outcome,
             ]
         });
+
         let ballots = proposals.iter().flat_map(|proposal| {
             proposal.ballots.iter().map(|it| {
                 [
@@ -73,11 +75,13 @@ impl Imported {
                 ]
             })
         });
+
         let register = csv(
             ["voter", "weight"],
             holders.iter().map(|(name, weight)| [name.clone(), weight.to_string()]),
         );
-        // The first is written last, and without it a folder is no record.
+
+        // The first file is written last, because a folder without it is not a record.
         let mut files = vec![
             (PROPOSALS, csv(header, rows)),
             (BALLOTS, csv(["proposal", "voter", "choice", "weight", "time"], ballots)),
@@ -85,6 +89,7 @@ impl Imported {
             (PROBLEMS, self.problem_table()),
             (RULE, rules.to_toml(self.summary.is_rule_assumed).into_bytes()),
         ];
+
         let names = files
             .iter()
             .filter(|(_, bytes)| !bytes.is_empty())
@@ -105,6 +110,7 @@ impl Imported {
                 [proposal.clone(), format!("{result}_differs"), stated.clone(), found.clone()]
             },
         );
+
         let unsupported = self.record.proposals.iter().filter_map(|proposal| {
             Some([
                 proposal.id.clone(),
@@ -113,6 +119,7 @@ impl Imported {
                 proposal.unsupported.clone()?,
             ])
         });
+
         let invalid = self
             .record
             .proposals
@@ -122,6 +129,7 @@ impl Imported {
         let invalid = invalid.map(|(proposal, n)| {
             [proposal.id.clone(), "invalid_ballots".to_owned(), String::new(), n.to_string()]
         });
+
         let dropped = self.summary.dropped.iter().map(|((proposal, reason), n_ballots)| {
             let problem = match reason {
                 Dropped::WithoutProposal => "dropped_without_proposal",
@@ -130,6 +138,7 @@ impl Imported {
             };
             [proposal.clone(), problem.to_owned(), String::new(), n_ballots.to_string()]
         });
+
         csv(
             ["proposal", "problem", "stated", "found"],
             differing.chain(results).chain(unsupported).chain(invalid).chain(dropped),
@@ -146,6 +155,7 @@ impl Record {
     /// or an import into it was interrupted.
     pub fn open(folder: &Path) -> Result<(Record, Vec<Problem>), Problems> {
         let Imported { record, summary, mut notes } = stored::read(folder)?;
+
         if summary.repeated + summary.replaced > 0 {
             let message = format!(
                 "dropping {} ballots of voters who have another on the proposal",
@@ -157,6 +167,7 @@ impl Record {
                     .warning(),
             );
         }
+
         if summary.without_choice > 0 {
             let message = format!(
                 "not counting the ballots whose choice is encrypted or empty: {}",
@@ -168,6 +179,7 @@ impl Record {
                     .note(),
             );
         }
+
         Ok((record, notes))
     }
 }

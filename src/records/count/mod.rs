@@ -29,9 +29,10 @@ const ALL: Ratio = Ratio { num: 1, den: 1 };
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Tally {
     pub heads: [u32; 3],
-    /// By [`Weights`].
+    /// The weight of each answer, as recorded and as adjusted. The outer index is a [`Weights`].
     pub weights: [[Amount; 3]; 2],
-    /// The invalid ballots, by [`Weights`]. They count only towards a quorum of all ballots.
+    /// The weight of the invalid ballots, by [`Weights`]. It counts only towards a quorum of all
+    /// ballots.
     pub invalid: [Amount; 2],
 }
 
@@ -86,7 +87,7 @@ impl Tally {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Verdict {
-    /// Whether it meets `quorum`, `threshold` and `approval`, and is not rejected.
+    /// Whether the proposal meets `quorum`, `threshold` and `approval`, and is not rejected.
     pub meets_quorum: bool,
     pub has_majority: bool,
 }
@@ -125,7 +126,7 @@ impl<'r> Counter<'r> {
         Ok(Counter { rules, record, is_weighted: record.is_weighted(), holdings })
     }
 
-    /// Returns what the rule asks of a proposal.
+    /// Returns the threshold, electorate and cap that the rule sets for a proposal.
     ///
     /// # Errors
     /// When the rule leaves open which weights its quorum counts, or needs an electorate that the
@@ -137,6 +138,7 @@ impl<'r> Counter<'r> {
             .or(rule.electorate.map(Amount::from))
             .or(self.holdings.map(|totals| totals[0]));
         self.check_stated_electorate(rule, proposal)?;
+
         let by_heads = recorded.filter(|_| !self.is_weighted).map(|total| total.votes() as u32);
         let members =
             by_heads.or(rule.members).or(self.holdings.map(|_| self.record.holders.len() as u32));
@@ -147,6 +149,7 @@ impl<'r> Counter<'r> {
             (_, Curve::SquareRoot) if self.is_weighted => self.holdings.map(|totals| totals[1]),
             _ => recorded,
         };
+
         let threshold = rule
             .threshold
             .zip(proposal.quorum)
@@ -159,6 +162,7 @@ impl<'r> Counter<'r> {
             cap: None,
             usual_turnout: Ratio::HALF,
         };
+
         if let Some(share) = rule.cap {
             let cast = || proposal.ballots.iter().map(|ballot| terms.adjust(ballot.votes())).sum();
             let whole = if rule.cap_of == Some(CapBase::Cast) { Some(cast()) } else { uncapped };
@@ -172,6 +176,7 @@ impl<'r> Counter<'r> {
             let capped = || self.record.holders.iter().map(|(_, held)| terms.adjust(*held)).sum();
             terms.electorate[Weights::Adjusted as usize] = self.holdings.map(|_| capped());
         }
+
         if !proposal.is_poll {
             self.check(&terms, proposal)?;
         }
@@ -230,6 +235,7 @@ impl<'r> Counter<'r> {
                 hint,
             ));
         }
+
         let weighs_quorum = terms.requirements().next().is_some() || rule.can_reject();
         if weighs_quorum && rule.adjusts_weights(self.is_weighted) && rule.quorum_on.is_none() {
             let hint = "`quorum_on = \"recorded\"` keeps the quorum on the weights as recorded, so that only the majority changes; \
@@ -241,6 +247,7 @@ impl<'r> Counter<'r> {
                 hint,
             ));
         }
+
         let lacks = |weights: Weights| terms.electorate[weights as usize].is_none();
         let is_share =
             !matches!(quorum, Quorum::None | Quorum::ForWeight(_) | Quorum::ParticipationWeight(_));
@@ -265,6 +272,7 @@ impl<'r> Counter<'r> {
                     && lacks(Weights::Adjusted),
             ),
         ];
+
         missing
             .into_iter()
             .find(|(_, is_missing)| *is_missing)
@@ -294,12 +302,12 @@ fn curved(curve: Curve, amount: Amount) -> Amount {
     }
 }
 
-/// What a rule asks of one proposal.
+/// A rule as it applies to one proposal, with that proposal's threshold, electorate and cap.
 #[derive(Clone, Copy)]
 pub(crate) struct Terms<'r> {
     pub rule: &'r Keys,
     pub threshold: Option<Amount>,
-    /// By [`Weights`].
+    /// The electorate's total weight, as recorded and as adjusted, indexed by [`Weights`].
     pub electorate: [Option<Amount>; 2],
     pub members: Option<u32>,
     /// The most that a ballot counts for.
@@ -308,14 +316,14 @@ pub(crate) struct Terms<'r> {
 }
 
 impl Terms<'_> {
-    /// Returns what a recorded weight counts for.
+    /// Returns what a recorded weight counts for after the rule's weighting, curve and cap.
     pub(crate) fn adjust(&self, weight: Amount) -> Amount {
         let weight = if self.rule.weight == Some(Weighing::PerSeat) { Amount::ONE } else { weight };
         curved(self.rule.curve.unwrap_or_default(), weight)
             .min(self.cap.unwrap_or(Amount(u128::MAX)))
     }
 
-    /// Returns a ballot's weights, by [`Weights`].
+    /// Returns a ballot's recorded and adjusted weight, indexed by [`Weights`].
     pub(crate) fn weights(&self, ballot: &Ballot) -> [Amount; 2] {
         [ballot.votes(), self.adjust(ballot.votes())]
     }
@@ -331,7 +339,7 @@ impl Terms<'_> {
         self.requirements().next().is_some() || self.voters_needed().is_some()
     }
 
-    /// Returns its threshold, if that is a number of voters.
+    /// Returns the proposal's threshold, if the rule takes it as a number of voters.
     fn voters_needed(&self) -> Option<Amount> {
         self.threshold
             .filter(|amount| *amount > Amount::ZERO && self.rule.has_threshold_of(Counts::Voters))
@@ -371,8 +379,8 @@ impl Terms<'_> {
             != self.biased_verdict(tally, Bias::StatusQuo).passes()
     }
 
-    /// Returns what the ballots have of the requirement that they are furthest from meeting, as a
-    /// multiple of it.
+    /// Returns the ratio of the votes counted to the votes needed, for the quorum that is furthest
+    /// from being met; `None` without a quorum.
     pub(crate) fn quorum_reached(&self, tally: &Tally) -> Option<f64> {
         let reached = self.requirements().map(|(quorum, rounding, whole)| {
             let (quorum, facts) = self.quorum_facts(quorum, rounding, whole, tally, Bias::Neither);
@@ -429,6 +437,7 @@ impl Terms<'_> {
             let neither = &mut sums[Answer::Abstain as usize];
             neither.0 = neither.0.saturating_add(tally.invalid[self.quorum_on() as usize].0);
         }
+
         // The engine rounds to whole votes only in its usual unit.
         let finest = if rounding == Rounding::Exact { 1 } else { PER_WEIGHT };
         let amount = if let Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) = quorum {
@@ -438,6 +447,7 @@ impl Terms<'_> {
         };
         let (helps, hinders) =
             rounders(sums.into_iter().sum::<Amount>().max(whole).max(amount), finest, bias);
+
         let all =
             Facts::all_spoken(Side { seats: self.members.unwrap_or(0), weight: hinders(whole) });
         let facts = Facts {

@@ -2,7 +2,7 @@
 
 use folkmoot_base::math;
 
-/// No turnout is taken to be higher, because certainty would need unlimited attention.
+/// The cap on a voter's turnout, because certainty would need unlimited attention.
 const MAX_TURNOUT: f64 = 0.995;
 
 /// The table covers the logarithms of attention from `-STEP * HALF_WIDTH` to `STEP * HALF_WIDTH`.
@@ -16,6 +16,7 @@ pub(crate) fn attention_for(turnouts: &[f64], salience: f64) -> Vec<f64> {
         .map(|step| f64::from(step) / 5.0)
         .map(|e| (math::exp(salience * e), math::normal_pdf(e) / 5.0))
         .collect();
+
     // On this scale, turnout is nearly linear in the logarithm of attention.
     let link = |turnout: f64| math::ln(-math::ln_1p(-turnout.clamp(1e-15, 1.0 - 1e-15)));
     let table: Vec<_> = (-HALF_WIDTH..=HALF_WIDTH)
@@ -29,6 +30,7 @@ pub(crate) fn attention_for(turnouts: &[f64], salience: f64) -> Vec<f64> {
             )
         })
         .collect();
+
     let solve = |turnout: &f64| {
         let wanted = link(turnout.min(MAX_TURNOUT));
         let above = table.partition_point(|value| *value < wanted).clamp(1, table.len() - 1);

@@ -8,20 +8,24 @@ use crate::scores::Sample;
 use folkmoot_base::math;
 use serde::Serialize;
 
-/// The horizon, which is half as long as the fitted period, has this many parts with a spread each.
+/// The number of parts, each with its own spread, into which the forecast horizon is divided. The
+/// horizon is half as long as the fitted period.
 const PARTS: usize = 4;
 
 /// The spreads that are tried.
 const SPREADS: [f64; 16] =
     [0.0, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6, 0.8, 1.0, 1.25, 1.5];
 
-/// At most so many origins lie evenly in the last three quarters of the fitted period.
+/// The most origins of rolling forecasts. They are evenly spaced over the last three quarters of
+/// the fitted period.
 const ORIGINS: usize = 40;
 
-/// The recent level is the mean of the means with these half-lives, in fitted periods.
+/// The half-lives, as fractions of the fitted period, of the exponentially weighted means that are
+/// averaged into the recent level.
 const HALF_LIVES: [f64; 4] = [f64::INFINITY, 1.0 / 4.0, 1.0 / 8.0, 1.0 / 16.0];
 
-/// The recent level must beat the plain mean by so many standard errors.
+/// The standard errors by which the recent level must forecast better than the plain mean to be
+/// used.
 const MIN_STANDARD_ERRORS: f64 = 2.0;
 
 /// How the weight cast on later decisions differs from that of the fitted scenario.
@@ -36,8 +40,8 @@ pub struct Drift {
 }
 
 impl Drift {
-    /// Returns the spread for the decision that has `ahead` others between it and `n_fitted` fitted
-    /// ones.
+    /// Returns the spread for the later decision at index `ahead`, counted from the end of the
+    /// `n_fitted` fitted decisions.
     pub(crate) fn spread_at(&self, ahead: usize, n_fitted: usize) -> f64 {
         self.spread[part(ahead, n_fitted)]
     }
@@ -47,14 +51,15 @@ fn part(ahead: usize, n_fitted: usize) -> usize {
     (ahead * PARTS / n_fitted.div_ceil(2)).min(PARTS - 1)
 }
 
-/// Returns standard normal values, of which any stretch is evenly spread.
+/// Returns a low-discrepancy sequence of standard normal values: any stretch of it is evenly
+/// spread.
 pub(crate) fn normal_scores() -> impl Iterator<Item = f64> {
     let golden = (math::sqrt(5.0) - 1.0) / 2.0;
     (1..=u32::MAX).map(move |at| math::normal_quantile((f64::from(at) * golden).fract()))
 }
 
-/// Fits the drift to the weight cast on each fitted decision, in their order. `simulated` is that
-/// of the fitted scenario.
+/// Fits the drift to `cast`, the weight cast on each fitted decision in order. `simulated` is the
+/// weight cast on proposals of the fitted scenario.
 pub(crate) fn fit_drift(cast: &[f64], simulated: &[f64]) -> Drift {
     let mean = cast.iter().sum::<f64>() / cast.len() as f64;
     let scores: Vec<_> = normal_scores().take(simulated.len()).collect();
@@ -98,7 +103,8 @@ fn forecasts(n: usize) -> impl Iterator<Item = [usize; 2]> {
     })
 }
 
-/// How one way to follow the level did within the fitted period.
+/// The scores and best spreads of one estimator of the level, from rolling forecasts within the
+/// fitted period.
 struct Trial {
     last_level: f64,
     spread: [f64; PARTS],
@@ -114,6 +120,7 @@ impl Trial {
             level if level > 0.0 => level * shape.crps(cast[target] / level),
             _ => cast[target],
         };
+
         let mut sums = [[0.0; SPREADS.len()]; PARTS];
         for [origin, target] in forecasts(n) {
             let of_part = sums[part(target - origin, n)].iter_mut();
@@ -122,11 +129,13 @@ impl Trial {
         let best = sums.map(|sums| {
             (0..SPREADS.len()).min_by(|one, other| sums[*one].total_cmp(&sums[*other])).unwrap_or(0)
         });
+
         let mut scores = vec![0.0; n - n / 4];
         for [origin, target] in forecasts(n) {
             scores[target - n / 4] +=
                 crps(&shapes[best[part(target - origin, n)]], [origin, target]);
         }
+
         let spread = std::array::from_fn(|at| {
             best[..=at].iter().map(|best| SPREADS[*best]).fold(0.0, f64::max)
         });

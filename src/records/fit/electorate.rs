@@ -13,15 +13,15 @@ use folkmoot_base::units::{Ratio, Ticks, Weight};
 /// All tokens together stay below this, so that the engine counts them in its usual unit.
 const MAX_TOKENS: f64 = 1e12;
 
-/// The denominator of a share that is worked out.
+/// The denominator to which a computed share of the electorate is rounded.
 const SHARE_PARTS: u64 = 1_000_000;
 
 pub(crate) struct Electorate<'r> {
     pub members: Members<'r>,
     /// Recorded votes in one vote of the scenario: a power of ten, usually 1.
     pub unit: f64,
-    /// Where each ballot is one vote but the register has other weights, those are the tokens: so
-    /// many of them make one.
+    /// The register's weight per token of the scenario. It is set only if each ballot is one vote
+    /// but the register has other weights, which then become the tokens.
     pub holding_unit: Option<f64>,
 }
 
@@ -60,8 +60,8 @@ impl<'r> Electorate<'r> {
         Amount::from_votes(votes / self.unit).to_weight()
     }
 
-    /// Returns the vote that asks as many votes of these members as the terms ask of the real
-    /// electorate, if each of their votes stands for `factor` real ones.
+    /// Restates `terms` as a vote among the fitted members that needs as many votes as the real
+    /// rule does. Each simulated vote stands for `factor` real votes.
     pub(crate) fn vote(&self, terms: &Terms, factor: f64) -> Vote {
         let rule = terms.rule;
         let total = self.members.weight() * factor;
@@ -78,11 +78,13 @@ impl<'r> Electorate<'r> {
             }
         };
         let in_tokens = |weight: Weight| self.tokens(weight.votes() / factor);
+
         let mut quorum = with_amount(rule.required_quorum(), in_tokens);
         if let Some((counts, share)) = Counts::of(quorum).zip(quorum.share()) {
             quorum = counts.quorum(rescaled(share));
         }
         let mut approval = rule.required_approval().map(rescaled);
+
         if let Some((own, amount)) =
             rule.threshold.zip(terms.threshold).filter(|(_, amount)| *amount > Amount::ZERO)
         {
@@ -111,11 +113,13 @@ impl<'r> Electorate<'r> {
                 approval = larger(approval, fixed.or(other.share()));
             }
         }
+
         let majority = match with_margin(rule.majority.unwrap_or_default(), in_tokens) {
             Majority::AboveOfAll(share) => Majority::AboveOfAll(rescaled(share)),
             Majority::AtLeastOfAll(share) => Majority::AtLeastOfAll(rescaled(share)),
             other => other,
         };
+
         let plain = Vote::plain(Some(Ticks(1)), quorum, majority);
         Vote {
             body: "members".to_owned(),

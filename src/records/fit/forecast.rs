@@ -22,7 +22,7 @@ use rayon::prelude::*;
 pub(crate) const PROPOSALS_PER_RUN: usize = 200;
 const PROPOSALS_PER_DAY: usize = 4;
 
-/// The turnout of the fitted scenario.
+/// The parameters that determine turnout in the fitted scenario.
 #[derive(Clone)]
 pub(crate) struct Behaviour {
     pub salience: f64,
@@ -31,18 +31,19 @@ pub(crate) struct Behaviour {
     pub attention: Vec<f64>,
 }
 
-/// Proposals to simulate.
+/// A batch of proposals to simulate under one set of terms.
 pub(crate) struct Request<'r> {
     pub terms: Terms<'r>,
-    /// Each simulated vote counts for so many towards the quorum and the margin. The tallies are
-    /// not multiplied.
+    /// The number of votes that each simulated vote counts for, towards the quorum and the margin.
+    /// The tallies are not multiplied.
     pub factor: f64,
     pub n_proposals: usize,
-    /// The random numbers depend on this alone, so behaviours are compared on the same ones.
+    /// The index of the random stream. The random numbers depend on it alone, so that behaviours
+    /// are compared on common random numbers.
     pub stream: usize,
 }
 
-/// Simulated proposals.
+/// The tallies and rallies of a batch of simulated proposals.
 pub(crate) struct Draws {
     pub tallies: Vec<Tally>,
     /// How often each voter rallied.
@@ -56,7 +57,8 @@ pub(crate) struct Forecaster<'e> {
 }
 
 impl<'e> Forecaster<'e> {
-    /// Unless the quorum `counts_seats`, one member stands for all who never vote.
+    /// Builds the scenario and the thread pool for forecasts. Unless the quorum `counts_seats`, one
+    /// member stands for all who never vote.
     pub(crate) fn new(
         electorate: &'e Electorate<'e>,
         support: Support,
@@ -72,6 +74,7 @@ impl<'e> Forecaster<'e> {
                 electorate.tokens(voter.weight).votes()
             )
         };
+
         let description = Description {
             basis: String::new(),
             electorate,
@@ -91,12 +94,14 @@ impl<'e> Forecaster<'e> {
                 vote: Vote::plain(None, Quorum::None, Majority::Half),
             }],
         };
+
         let horizon = (
             "horizon".to_owned(),
             format!("\"{} days\"", PROPOSALS_PER_RUN / PROPOSALS_PER_DAY + 1),
         );
         let (scenario, _) =
             Scenario::parse_with("the fitted scenario", &description.text(), &[horizon])?;
+
         let threads = rayon::ThreadPoolBuilder::new().num_threads(options.threads).build();
         let threads = threads.map_err(|error| {
             crate::invalid(
@@ -106,6 +111,7 @@ impl<'e> Forecaster<'e> {
                 "use `--threads 1`",
             )
         })?;
+
         Ok(Forecaster {
             electorate,
             scenario: Scenario { seed: options.seed, resolved: String::new(), ..scenario },
@@ -144,6 +150,7 @@ impl<'e> Forecaster<'e> {
         let per_unit = (Amount::ONE.0 as f64 * self.electorate.unit / scenario.per_token)
             .round()
             .max(1.0) as u128;
+
         while simulation.step() {
             tallies.extend(simulation.world().closings().iter().map(|closing| {
                 let sides = [closing.count.yes, closing.count.no, closing.count.abstain];
@@ -160,13 +167,14 @@ impl<'e> Forecaster<'e> {
                 _ => None,
             }));
         }
+
         (tallies, rallied)
     }
 }
 
-/// The distributions and probabilities that a sample of tallies gives for a proposal.
+/// The forecast distributions of a proposal's turnout, from a sample of tallies.
 pub(crate) struct Forecast {
-    /// Of [`measures`].
+    /// The distribution of each of the two [`measures`] of turnout.
     pub samples: [crate::scores::Sample; 2],
 }
 

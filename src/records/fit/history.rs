@@ -10,7 +10,8 @@ use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_model::scenario::Problems;
 use std::collections::BTreeMap;
 
-/// Different thresholds that a scenario keeps apart for one kind; more are grouped.
+/// The most distinct thresholds that a scenario keeps apart for one kind of decision; more are
+/// grouped.
 const MAX_THRESHOLDS: usize = 8;
 
 /// A decision between yes and no, counted under the rule in force.
@@ -20,14 +21,15 @@ pub(crate) struct Observed<'r> {
     pub tally: Tally,
 }
 
-/// Returns the decided yes-or-no proposals in the order of their opening, and the numbers of the
-/// others but for polls.
+/// Tallies the decided yes-or-no proposals, in the order of their opening. Also returns the numbers
+/// of proposals that were left out.
 pub(crate) fn observe(
     record: &Record,
     with_incomplete: bool,
 ) -> Result<(Vec<Observed<'_>>, LeftOut), Problems> {
     let counter = Counter::new(&record.rules, record)?;
     let (mut decided, mut left_out) = record.decided(with_incomplete);
+
     let is_weighted = record.is_weighted();
     decided.retain(|proposal| {
         let is_kept = proposal.is_poll
@@ -35,6 +37,7 @@ pub(crate) fn observe(
         left_out.unsimulated += usize::from(!is_kept);
         is_kept
     });
+
     let observe = |proposal| {
         let terms = counter.terms(proposal)?;
         if terms.rule.cap.is_some()
@@ -51,6 +54,7 @@ pub(crate) fn observe(
         }
         Ok(Observed { proposal, terms, tally: terms.tally(&proposal.ballots) })
     };
+
     Ok((
         decided
             .into_iter()
@@ -67,7 +71,7 @@ pub(crate) struct Class<'r> {
     pub kind: Option<&'r str>,
     /// The terms of its median proposal, in the fitted electorate.
     pub terms: Terms<'r>,
-    /// Positions in the history.
+    /// The indices of the class's proposals in the history.
     pub members: Vec<usize>,
 }
 
@@ -81,6 +85,7 @@ pub(crate) fn classes<'r>(
     for (at, observed) in history.iter().enumerate() {
         by_kind.entry(record.rules.of_kind(&observed.proposal.kind).1).or_default().push(at);
     }
+
     let threshold = |at: &usize| history[*at].terms.threshold.unwrap_or_default();
     let mut classes = Vec::new();
     for (kind, mut members) in by_kind {
@@ -96,6 +101,7 @@ pub(crate) fn classes<'r>(
             Class { kind, terms, members: group.to_vec() }
         }));
     }
+
     classes
 }
 

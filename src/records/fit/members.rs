@@ -10,9 +10,9 @@ use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_model::scenario::repeated;
 use std::borrow::Cow;
 
-/// The most members that a scenario gets, and the most that its table names. Both are within the
-/// limits of a run.
+/// The most members that a fitted scenario gets, which is within the limits of a run.
 const MAX_MEMBERS: usize = 400_000;
+/// The most members that the table of voters names, which is within the limits of a run.
 const MAX_NAMED: usize = 200_000;
 
 /// Anonymous ballots are shared among no more members than this, unless more voted at once, because
@@ -26,21 +26,21 @@ const MIN_HELD_SHARE: f64 = 0.5;
 /// Everybody entitled to vote, with their weight.
 type Register = [(String, Amount)];
 
-/// What shows the members who voted on no fitted decision.
+/// The sources that reveal members who voted on no fitted decision: the register and the polls.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Others<'r> {
     pub register: &'r Register,
-    /// Of these, the polls are read.
+    /// The record's proposals, of which only the polls are read.
     pub proposals: &'r [Proposal],
 }
 
 pub(crate) struct Member<'r> {
     pub name: Cow<'r, str>,
-    /// The share of the proposals with a ballot of theirs.
+    /// The share of the fitted decisions on which the member voted.
     pub turnout: f64,
-    /// What their ballot counts for.
+    /// The number of votes that the member's ballot counts for.
     pub weight: f64,
-    /// Their weight in the register, if they are in it.
+    /// The member's weight in the register, if listed there.
     pub holding: Option<f64>,
 }
 
@@ -48,16 +48,16 @@ pub(crate) struct Member<'r> {
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Unnamed {
     pub count: usize,
-    /// Of all together.
+    /// The total voting weight of the unnamed members.
     pub weight: f64,
     pub is_count_known: bool,
     pub is_weight_known: bool,
 }
 
 pub(crate) struct Members<'r> {
-    /// The largest weight first.
+    /// The members who voted on a fitted decision, the largest weight first.
     pub voters: Vec<Member<'r>>,
-    /// Those who voted on no fitted decision, the largest weight first.
+    /// The named members who voted on no fitted decision, the largest weight first.
     pub non_voters: Vec<Member<'r>>,
     pub unnamed: Unnamed,
     /// The weight of the real electorate, if the record shows it.
@@ -158,8 +158,8 @@ impl<'r> Members<'r> {
         total_weight(&self.voters) + self.silent_weight()
     }
 
-    /// Returns what the stated number of members and the electorate leave over. Where one is
-    /// missing, the unnamed are like the named.
+    /// Returns the number and weight of the members beyond the named ones, from `n_members` and the
+    /// electorate. If either is unknown, the unnamed are assumed to be like the named.
     ///
     /// * `is_in_holdings`: whether the electorate may be a total of holdings, which are not what
     ///   ballots count for.
@@ -167,6 +167,7 @@ impl<'r> Members<'r> {
         let n_named = self.count();
         let named_weight = self.weight();
         let count = n_members.map(|all| all.saturating_sub(n_named));
+
         // Sums of floats differ from the exact total in their last digits.
         let left_over = |all: Amount| {
             Some(all.votes() - named_weight)
@@ -177,11 +178,13 @@ impl<'r> Members<'r> {
         if self.counts_heads {
             weight = Some(weight.unwrap_or(0.0).round().max(count.unwrap_or(0) as f64));
         }
+
         let is_count_known = count.is_some();
         let is_weight_known = weight.is_some();
         let median_voter = self.voters.get(self.voters.len() / 2).map_or(0.0, |voter| voter.weight);
         let weight = weight.unwrap_or(count.unwrap_or(0) as f64 * median_voter);
         let count = count.unwrap_or((weight / named_weight * n_named as f64).ceil() as usize);
+
         // Where every member is named, weight that is left over belongs to nobody.
         Unnamed {
             count,
@@ -191,8 +194,8 @@ impl<'r> Members<'r> {
         }
     }
 
-    /// Takes the names of the smallest non-voters, and then merges the unnamed, until a run can
-    /// hold the members.
+    /// Moves the smallest non-voters to the unnamed, and then merges unnamed members, until a run
+    /// can hold them all.
     fn keep_within_limits(&mut self) {
         let room = MAX_NAMED.saturating_sub(self.voters.len());
         if let Some(smallest) = self.non_voters.get(room..).filter(|smallest| !smallest.is_empty())
@@ -223,6 +226,7 @@ fn named_voters<'r>(
         }
         sums
     };
+
     let adjusted = |ballot: &Ballot| {
         history.last().map_or(ballot.votes(), |observed| observed.terms.adjust(ballot.votes()))
     };
@@ -230,6 +234,7 @@ fn named_voters<'r>(
         proposals.iter().filter(|proposal| proposal.is_poll).flat_map(|poll| &poll.ballots);
     let on_polls = sums(&mut on_polls.map(|ballot| (ballot, adjusted(ballot))));
     let on_decisions = sums(&mut history.iter().flat_map(counted));
+
     let mut voters = Vec::new();
     for ((name, on_decisions), on_polls) in record.voters.iter().zip(on_decisions).zip(on_polls) {
         let (n_ballots, sum) = if on_decisions.0 > 0.0 { on_decisions } else { on_polls };
@@ -289,9 +294,9 @@ fn are_delegates(members: &[Member]) -> bool {
     held < MIN_HELD_SHARE * cast
 }
 
-/// Adds members until there are `n_members`, or as many as ever voted at once. Each anonymous
-/// ballot then goes to those of the nearest weight, in proportion to the decisions on which they
-/// have no ballot.
+/// Spreads the anonymous ballots over the members' turnout. First adds members until there are
+/// `n_members`, or as many as ever voted at once. Each anonymous ballot then goes to the members of
+/// the nearest weight, in proportion to the decisions on which they have no ballot.
 fn share_anonymous_ballots(
     members: &mut Vec<Member>,
     record: &Record,
@@ -305,6 +310,7 @@ fn share_anonymous_ballots(
     };
     let secret = history.iter().filter(|observed| anonymous(observed).next().is_some());
     let Some(fullest) = secret.max_by_key(|observed| observed.tally.n_ballots()) else { return };
+
     let largest_turnout = fullest.tally.n_ballots() as usize;
     let limit = largest_turnout.max(MAX_SECRET_VOTERS);
     let mut weights: Vec<_> = anonymous(fullest).collect();
@@ -319,6 +325,7 @@ fn share_anonymous_ballots(
             holding: None,
         }
     }));
+
     sort_by_weight(members);
     let n_sharing = limit.min(members.len());
     let mut peers: Vec<_> = members[..n_sharing]
@@ -326,11 +333,13 @@ fn share_anonymous_ballots(
         .collect();
     let borders: Vec<_> =
         peers.windows(2).map(|pair| f64::midpoint(pair[0][0].weight, pair[1][0].weight)).collect();
+
     let mut per_decision = vec![0.0; peers.len()];
     for weight in history.iter().flat_map(anonymous) {
         per_decision[borders.partition_point(|border| *border > weight)] +=
             1.0 / history.len() as f64;
     }
+
     for (peers, ballots) in peers.iter_mut().zip(per_decision) {
         let free: f64 = peers.iter().map(|member| 1.0 - member.turnout).sum();
         let taken = if ballots < free { ballots / free } else { 1.0 };

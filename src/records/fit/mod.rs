@@ -1,4 +1,21 @@
 //! Fits a scenario to a record: each voter's turnout and weight, support, salience and rally.
+//!
+//! Start with `with_model`, which both `fit` and the backtest call:
+//!
+//! 1. `history` tallies the yes-or-no decisions, and groups them into *classes* with the same rule
+//!    and a similar threshold.
+//! 2. `members` works out who the members are, and `electorate` restates the rule in force as a
+//!    vote among them.
+//! 3. `support` fits how voters answer, by maximum likelihood.
+//! 4. `search` chooses salience (how much interest varies between proposals) and rally (how far
+//!    supporters turn out to meet a quorum). For each candidate, `attention` solves for the reading
+//!    rates that reproduce each voter's turnout, and `forecast` runs the engine.
+//! 5. `scenario` writes the result, and `warnings` says where the fit is bad.
+//!
+//! `drift` and `outlook` serve only the backtest, which forecasts later decisions.
+//!
+//! Candidates are compared on common random numbers, and the number of threads changes no result.
+//! Ballots show support, not merit, so the scenario marks each value as fitted or assumed.
 
 mod attention;
 pub(crate) mod drift;
@@ -36,13 +53,14 @@ const MIN_DECISIONS: usize = 10;
 /// is assumed.
 pub(crate) const MIN_RELIABLE_DECISIONS: usize = 60;
 
-/// Where a record has no dates.
+/// The voting period that is assumed if a record has no dates.
 const ASSUMED_PERIOD_DAYS: f64 = 7.0;
+/// The rate of proposals that is assumed if a record has no dates: one a week.
 const ASSUMED_ARRIVALS_PER_DAY: f64 = 52.0 / 365.0;
 
-/// Unless the user says otherwise, a forecast simulates this many pairs of voter and proposal,
-/// within these numbers of proposals.
+/// The default size of a forecast, as the number of voters times the number of simulated proposals.
 const DEFAULT_PAIRS: usize = 20_000_000;
+/// The fewest and the most proposals that a forecast simulates by default.
 const DEFAULT_DRAWS: [usize; 2] = [600, 4_000];
 
 /// How a record is fitted.
@@ -59,44 +77,44 @@ pub struct FitOptions {
     pub with_incomplete: bool,
 }
 
-/// What was fitted.
+/// The parameters that were fitted to a record, and the size of the data behind them.
 #[derive(Clone, Debug, Serialize)]
 pub struct Estimates {
-    /// The decisions that it was fitted to.
+    /// The number of decisions that the fit used.
     pub decisions: usize,
-    /// The voters on them.
+    /// The number of voters who took part in the fitted decisions.
     pub voters: usize,
     /// The scenario's `participation.salience`.
     pub salience: f64,
-    /// Its `participation.rally`; `None` if there was no quorum to rally to.
+    /// The scenario's `participation.rally`; `None` if there was no quorum to rally to.
     pub rally: Option<f64>,
-    /// How voters answer.
+    /// The fitted model of how voters choose between yes, no and abstain.
     pub support: Support,
-    /// Why the fit may be bad, in sentences: a gap between the record and the simulation, a parameter at its bound, or a rule that the recorded outcomes
-    /// do not confirm.
+    /// Why the fit may be bad, in sentences: a gap between the record and the simulation, a
+    /// parameter at its bound, or a rule that the recorded outcomes do not confirm.
     pub warnings: Vec<String>,
 }
 
 /// The result of `folkmoot fit`.
 #[derive(Clone, Debug, Serialize)]
 pub struct Fit {
-    /// What was fitted.
+    /// The fitted parameters.
     pub estimates: Estimates,
-    /// The proposals that were not used; nor are polls.
+    /// The numbers of proposals that were left out, by reason. Polls are not fitted either.
     pub left_out: LeftOut,
-    /// Whether there are too few decisions to rely on it.
+    /// Whether there are too few decisions to rely on the fit.
     pub is_small: bool,
     /// The shares of the fitted decisions that meet their quorum and that pass, under the rule in
     /// force.
     pub recorded: [f64; 2],
-    /// The shares of simulated proposals that do.
+    /// The shares of simulated proposals that meet their quorum and that pass.
     pub simulated: [f64; 2],
     /// The scenario's members with a vote, those who never voted included.
     pub members: usize,
     /// The text of the scenario.
     #[serde(skip)]
     pub scenario: String,
-    /// The CSV table of voters that it names.
+    /// The CSV table of voters that the scenario refers to.
     #[serde(skip)]
     pub voter_table: Vec<u8>,
 }
@@ -121,8 +139,8 @@ impl Model<'_> {
     }
 }
 
-/// Fits these decisions and these other members, and nothing else of the record, and hands the
-/// model to `apply`.
+/// Fits a model to the decisions in `history` and the further members in `others`, and passes it to
+/// `apply`. No other ballots of the record are used.
 pub(crate) fn with_model<T>(
     record: &Record,
     history: &[Observed],
@@ -140,11 +158,13 @@ pub(crate) fn with_model<T>(
             "check the record's `ballots.csv`",
         ));
     }
+
     let support = support::fit_support(history.iter().map(|observed| observed.tally.heads));
     let counts_seats = history
         .iter()
         .any(|observed| matches!(observed.terms.rule.required_quorum(), Quorum::SquareRoot(_)));
     let forecaster = Forecaster::new(&electorate, support, counts_seats, options)?;
+
     let classes = history::classes(record, history, electorate.members.electorate);
     let draws = options
         .draws
@@ -152,6 +172,7 @@ pub(crate) fn with_model<T>(
     let turnouts = voters.iter().map(|voter| voter.turnout).collect();
     let search = Search { forecaster: &forecaster, history, classes: &classes, turnouts, draws };
     let best = search.run();
+
     let has_quorum = search.has_quorum();
     let salience = best.behaviour.salience;
     let rally = has_quorum.then_some(best.behaviour.rally);
@@ -164,6 +185,7 @@ pub(crate) fn with_model<T>(
         warnings: Vec::new(),
     };
     estimates.warnings = warnings::of_fit(history, &estimates, best.chances);
+
     let Candidate { behaviour, chances, cast, .. } = best;
     Ok(apply(&Model {
         estimates,
@@ -177,8 +199,8 @@ pub(crate) fn with_model<T>(
     }))
 }
 
-/// Fits a scenario to the decisions of a record. `table` is the name under which it looks for its
-/// table of voters.
+/// Fits a scenario to the decisions of a record. `table` is the file name under which the scenario
+/// looks for its table of voters.
 ///
 /// # Errors
 /// When the record has fewer than ten decisions between yes and no, or its rule cannot be applied
@@ -235,7 +257,7 @@ pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Pr
     )
 }
 
-/// Names a class after its kind, with a number if that does not tell it from the others.
+/// Names a class of proposals after its kind, with a number if the name would not be unique.
 fn kind_name(classes: &[Class], at: usize) -> String {
     let stem = |class: &Class| {
         class.kind.map_or("ordinary".to_owned(), |kind| format!("{}_votes", snake_case(kind)))

@@ -27,24 +27,26 @@ pub(crate) struct Prospect<'r> {
 /// Simulated tallies of a later decision.
 #[derive(Default)]
 pub(crate) struct Outlook {
-    /// At the factors at which the engine ran, so that a rally ends at the quorum. Outcomes are
-    /// read from these.
+    /// The tallies scaled by the factors at which the engine ran, so that a rally ends at the
+    /// quorum. Outcomes are read from these.
     pub decided: Vec<Tally>,
-    /// The same, each at a factor of its own. Turnout is read from these.
+    /// The simulated tallies, each scaled by its own drift factor. Turnout is read from these.
     pub smooth: Vec<Tally>,
 }
 
 impl Model<'_> {
-    /// Simulates a prospect under its own quorum. Those with different numbers get different random
-    /// numbers.
+    /// Simulates the tallies of a prospect under its own quorum, with the weights drifting around
+    /// `level`. `number` selects the random streams.
     pub(crate) fn outlook(&self, prospect: &Prospect, level: f64, number: usize) -> Outlook {
         let factor = |e: f64| level * math::exp(prospect.spread * e);
         let nearest = |e: f64| factor((e / STEP).round().clamp(-REACH, REACH) * STEP);
+
         let mut scores: Vec<_> = normal_scores().take(prospect.draws).collect();
         sort_numbers(&mut scores);
         let strata: Vec<_> = scores
             .chunk_by(|one, other| nearest(*one).total_cmp(&nearest(*other)).is_eq())
             .collect();
+
         let requests =
             strata.iter().zip(number * (2 * REACH as usize + 1)..).map(|(scores, stream)| {
                 Request {
@@ -54,6 +56,7 @@ impl Model<'_> {
                     stream,
                 }
             });
+
         let mut outlook = Outlook::default();
         for (scores, draws) in strata
             .iter()

@@ -14,7 +14,7 @@ use serde::Serialize;
 /// The knowledge that voters are assumed to have; support is reproduced at any value.
 const CONTEXT: f64 = 0.8;
 
-/// A value, and whether the record gave it.
+/// A parameter of the written scenario, marked as fitted to the record or as assumed.
 #[derive(Clone, Copy)]
 pub(crate) enum Value {
     Fitted(f64),
@@ -57,7 +57,7 @@ pub(crate) struct Description<'d> {
     pub unnamed: Unnamed,
     pub support: Support,
     pub salience: f64,
-    /// Assumed where the record has no quorum to rally to.
+    /// The scenario's `participation.rally`. It is assumed if the record has no quorum to rally to.
     pub rally: Value,
     pub period_days: Value,
     pub arrivals_per_day: Value,
@@ -105,6 +105,7 @@ impl Description<'_> {
     fn people(&self) -> String {
         let in_merit = |value: f64| plain(value * Self::disagreement(), 4);
         let stays = line("exit_threshold", "-1_000", "assumed: nobody leaves");
+
         let Electorate { members, unit, holding_unit } = self.electorate;
         let unit = holding_unit.unwrap_or(*unit);
         let in_unit = if (unit - 1.0).abs() < 1e-9 {
@@ -120,6 +121,7 @@ impl Description<'_> {
             (false, true) => "their mean weight",
             (false, false) => "their mean weight, or to the register's if they never voted",
         };
+
         let voters = [
             "\n[people.voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n"
                 .to_owned(),
@@ -136,6 +138,7 @@ impl Description<'_> {
                 .concat(),
             stays.clone(),
         ];
+
         let proposers = [
             "\n[people.proposers]\narchetype = \"community_member\"\nseats = [\"forum\"]\n"
                 .to_owned(),
@@ -146,6 +149,7 @@ impl Description<'_> {
             ),
             stays.clone(),
         ];
+
         voters.concat() + &self.non_voters(&stays) + &proposers.concat()
     }
 
@@ -155,6 +159,7 @@ impl Description<'_> {
             return "\n# The record shows no members beyond these, so a share of the electorate is a share of their votes.\n"
                 .to_owned();
         }
+
         let of_count = if is_count_known {
             "fitted: the members beyond the table"
         } else {
@@ -165,6 +170,7 @@ impl Description<'_> {
         } else {
             "assumed: what the median voter holds"
         };
+
         let lines = [
             "\n[people.non_voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n"
                 .to_owned(),
@@ -182,6 +188,7 @@ impl Description<'_> {
         let per_year = plain(self.arrivals_per_day.number() * share * 365.0, 2);
         let rule = "assumed: the rule in force";
         let basis = if self.electorate.holding_unit.is_some() { "per_seat" } else { "tokens" };
+
         let parts = [
             format!("\n[proposals.{name}]\nbody = \"forum\"\nkind = \"{name}\"\n"),
             line(

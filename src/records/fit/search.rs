@@ -24,7 +24,7 @@ pub(crate) struct Search<'s> {
     pub forecaster: &'s Forecaster<'s>,
     pub history: &'s [Observed<'s>],
     pub classes: &'s [Class<'s>],
-    /// Each voter's, as recorded.
+    /// Each voter's recorded turnout.
     pub turnouts: Vec<f64>,
     pub draws: usize,
 }
@@ -82,6 +82,7 @@ impl Search<'_> {
                 Request { terms: class.terms, factor: 1.0, n_proposals, stream }
             })
             .collect();
+
         let mut behaviour =
             Behaviour { salience, rally, attention: attention_for(&self.turnouts, salience) };
         let mut draws = self.forecaster.simulate(&behaviour, &requests);
@@ -102,6 +103,7 @@ impl Search<'_> {
             behaviour.attention = attention_for(&own.collect::<Vec<_>>(), salience);
             draws = self.forecaster.simulate(&behaviour, &requests);
         }
+
         let resampled =
             Forecast::new(&self.history.iter().map(|observed| observed.tally).collect::<Vec<_>>());
         let mut crps = [0.0; 2];
@@ -123,6 +125,7 @@ impl Search<'_> {
             }
             all_chances = [0, 1].map(|at| all_chances[at] + share(class) * chances[at]);
         }
+
         // Where a measure never varies, resampling is exact and no ratio exists.
         let relative = |at: usize| {
             let total: f64 =
@@ -130,6 +133,7 @@ impl Search<'_> {
             crps[at] / if baseline[at] > 1e-9 * total { baseline[at] } else { total }
         };
         let turnout_score = relative(0) + relative(1);
+
         let tallies = requests
             .iter()
             .zip(&draws)

@@ -28,7 +28,8 @@ pub struct Support {
 }
 
 impl Support {
-    /// Returns the name of each parameter, and whether its search ended at a bound other than none.
+    /// Returns the name of each parameter, and whether its estimate is at a bound of the search.
+    /// The lower bounds of spread and band do not count.
     pub(crate) fn bounds_reached(&self) -> [(&'static str, bool); 3] {
         let is_near = |value: f64, bound: f64| value.abs() > bound - 0.01;
         [
@@ -43,7 +44,7 @@ fn grid() -> impl Iterator<Item = f64> + Clone {
     (-HALF_WIDTH..=HALF_WIDTH).map(|step| f64::from(step) * STEP)
 }
 
-/// Fits the numbers of ballots for yes, no and abstain on each proposal.
+/// Estimates the support from the numbers of ballots for yes, no and abstain on each proposal.
 pub(crate) fn fit_support(heads: impl Iterator<Item = [u32; 3]>) -> Support {
     let mut tallies: BTreeMap<[u32; 3], f64> = BTreeMap::new();
     heads
@@ -76,6 +77,7 @@ fn fit_with_band(tallies: &BTreeMap<[u32; 3], f64>, band: f64) -> (Support, f64)
                 .map(|chance| math::ln(chance.max(1e-300)))
         })
         .collect();
+
     // For each tally: its frequency, its greatest log likelihood, and its likelihood at each `x`
     // relative to that.
     let curves: Vec<_> = tallies
@@ -89,6 +91,7 @@ fn fit_with_band(tallies: &BTreeMap<[u32; 3], f64>, band: f64) -> (Support, f64)
             (*frequency, peak, logs.iter().map(|log| math::exp(log - peak)).collect::<Vec<_>>())
         })
         .collect();
+
     let log_likelihood = |[mean, spread]: [f64; 2]| {
         let prior: Vec<_> = grid().map(|x| math::normal_pdf((x - mean) / spread)).collect();
         let total: f64 = prior.iter().sum();
@@ -103,6 +106,7 @@ fn fit_with_band(tallies: &BTreeMap<[u32; 3], f64>, band: f64) -> (Support, f64)
             })
             .sum::<f64>()
     };
+
     let mut best = ([0.0_f64, 1.0], log_likelihood([0.0, 1.0]));
     let mut step = 0.5;
     while step > 0.001 {

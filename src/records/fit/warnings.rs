@@ -39,7 +39,8 @@ pub(crate) fn of_fit(
     gaps.chain(describe_bounds(estimates)).chain(describe_rule(history)).collect()
 }
 
-/// The lower bounds of spread, band, salience and rally mean that there is none, which is a finding.
+/// Returns a warning that names the estimates at a bound of their search. The lower bounds of
+/// spread, band, salience and rally get none: they mean that the effect is absent.
 fn describe_bounds(estimates: &Estimates) -> Option<String> {
     let turnout = [
         ("salience", estimates.salience >= MAX_SALIENCE),

@@ -11,7 +11,7 @@ use std::path::Path;
 
 pub(crate) const NAME: &str = "manifest.toml";
 
-/// The format of a record without equal ranks. One without a manifest has format 1.
+/// The format version of a record without equal ranks. A record without a manifest has format 1.
 const FORMAT_VERSION: u32 = 2;
 
 /// The format of a record with equal ranks, so that a release which cannot count them refuses it.
@@ -94,16 +94,19 @@ impl Manifest {
         struct Version {
             format_version: u32,
         }
+
         let path = folder.join(NAME);
         if !path.exists() {
             return Ok(None);
         }
+
         let name = path.display().to_string();
         let bytes = Limit::STORED
             .read(&path)
             .map_err(|error| settings::cannot_read(&path, &error, HINT))?;
         let (text, _) = folkmoot_model::input::decode(bytes)
             .map_err(|found| invalid(&name, "a manifest", &found, HINT))?;
+
         let parsed = toml::from_str::<Manifest>(&text);
         let version = match &parsed {
             Ok(manifest) => manifest.format_version,
@@ -119,6 +122,7 @@ impl Manifest {
                 hint,
             ));
         }
+
         parsed.map(Some).or_else(|_| settings::parse(&name, &text, HINT))
     }
 }

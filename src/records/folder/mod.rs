@@ -14,7 +14,7 @@ pub(crate) const HOLDERS: &str = "holders.csv";
 pub(crate) const PROBLEMS: &str = "problems.csv";
 pub(crate) const RULE: &str = "rule.toml";
 
-/// The problem of a proposal that cannot be counted.
+/// The entry in `problems.csv` for a proposal that cannot be counted.
 pub(crate) const LEFT_OUT: &str = "left_out";
 
 /// Returns the decimal mark of a stored table, unless a spreadsheet has saved it with another

@@ -22,7 +22,8 @@ use std::collections::BTreeSet;
 /// smallest units.
 const MIN_DIVISIBLE_AMOUNT: u128 = 10_u128.pow(12 + PLACES - PROVISIONAL_DECIMALS);
 
-/// Returns the proposals in the order of their opening, and counts what was dropped in `summary`.
+/// Turns the draft into proposals with their ballots, in the order of their opening, and counts
+/// what was dropped in `summary`.
 pub(crate) fn assemble(
     draft: &mut Draft,
     mapping: &Mapping,
@@ -30,6 +31,7 @@ pub(crate) fn assemble(
 ) -> Result<Vec<Proposal>, Problems> {
     settle_decimals(draft);
     spreadsheet::join_register(draft, mapping)?;
+
     let mut proposals = Vec::new();
     let mut problems = Vec::new();
     let mut unweighted = None;
@@ -55,6 +57,7 @@ pub(crate) fn assemble(
             Err(found) => problems.extend(found),
         }
     }
+
     if !problems.is_empty() {
         // An unknown word is reported once, however many proposals have it.
         let mut found = BTreeSet::new();
@@ -63,12 +66,14 @@ pub(crate) fn assemble(
         };
         return Err(Problems(problems.into_iter().filter(is_new).take(MAX_PROBLEMS).collect()));
     }
+
     let ballots = || proposals.iter().flat_map(|proposal| &proposal.ballots);
     let is_mixed = || {
         ballots().any(|ballot| ballot.weight.is_none())
             && ballots().any(|ballot| ballot.weight.is_some())
     };
     unweighted.filter(|_| is_mixed()).map_or(Ok(()), Err)?;
+
     let mut has_voted = vec![false; draft.voters.len()];
     ballots()
         .map(|ballot| ballot.voter)
@@ -76,6 +81,7 @@ pub(crate) fn assemble(
         .for_each(|voter| has_voted[voter as usize] = true);
     summary.voters = has_voted.iter().filter(|has_voted| **has_voted).count();
     super::roll::keep_as_register(draft, &has_voted);
+
     Ok(in_order(proposals))
 }
 
@@ -90,7 +96,8 @@ fn has_equal_ranks(proposal: &Proposal, readings: &Readings, mapping: &Mapping) 
     proposal.ballots.iter().any(|ballot| ballot.choice.has_equal_ranks())
 }
 
-/// Decides whether the amounts of a contract are votes or have 18 decimals.
+/// Decides whether a contract's amounts are whole votes or have 18 decimals, and rescales them
+/// accordingly.
 fn settle_decimals(draft: &mut Draft) {
     let entries = draft
         .proposals
@@ -98,6 +105,7 @@ fn settle_decimals(draft: &mut Draft) {
         .filter(|listed| listed.has_raw_amounts)
         .flat_map(|listed| &listed.entries);
     let Some(largest) = entries.filter_map(|entry| entry.weight).max() else { return };
+
     let is_divisible = largest.0 >= MIN_DIVISIBLE_AMOUNT;
     let message = format!(
         "reading amounts as {}",
@@ -108,6 +116,7 @@ fn settle_decimals(draft: &mut Draft) {
             .hint("a mapping with `decimals = 6` sets another unit")
             .note(),
     );
+
     let settled = |raw: u128| {
         if is_divisible {
             raw / 10_u128.pow(PLACES - PROVISIONAL_DECIMALS)
@@ -128,6 +137,7 @@ fn settle_decimals(draft: &mut Draft) {
         let amounts = entries.iter_mut().map(|entry| &mut entry.weight).chain(stated).flatten();
         amounts.for_each(|amount| amount.0 = settled(amount.0));
     }
+
     for (mark, _) in &mut draft.marks {
         if let Mark::Divided(parts) = mark {
             parts.iter_mut().for_each(|part| part.0 = settled(part.0));
@@ -144,6 +154,7 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
         is_decision,
         ..
     } = listed;
+
     let readable = || {
         proposal
             .ballots
@@ -162,6 +173,7 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
             readable().flat_map(Choice::options).max().unwrap_or(0).clamp(2, MAX_OPTIONS as u32);
         proposal.options = (1..=highest).map(|option| option.to_string()).collect();
     }
+
     if let Some(answers) =
         answers.filter(|_| !proposal.stated_scores.is_empty() && !proposal.is_poll)
     {
@@ -175,11 +187,13 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
         (proposal.stated_yes, proposal.stated_no) = (stated(Answer::Yes), stated(Answer::No));
         stated_abstain = stated(Answer::Abstain);
     }
+
     proposal.opens = proposal.opens.or_else(|| Moment::parse_date(&proposal.id));
     if proposal.ballots.is_empty() && [stated_weight, stated_ballots].contains(&Some(Amount::ZERO))
     {
         proposal.stated_yes.get_or_insert(Amount::ZERO);
     }
+
     if proposal.is_decided() && proposal.unsupported.is_none() {
         compare_totals(
             &mut proposal,
@@ -195,7 +209,7 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
     proposal
 }
 
-/// Finds the first row of a proposal's ballot without a weight.
+/// Returns an error that names a proposal's first ballot without a weight, if there is one.
 fn find_unweighted(listed: &ProposalDraft, readings: &Readings, draft: &Draft) -> Option<Problems> {
     let is_cast = |entry: &&Entry| matches!(readings[&entry.mark], Reading::Cast(_));
     let entry = listed.entries.iter().filter(|entry| entry.weight.is_none()).find(is_cast)?;

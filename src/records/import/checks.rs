@@ -15,7 +15,7 @@ use folkmoot_model::scenario::Problems;
 /// The step to which a computed score is rounded: a millionth of a vote.
 const SCORE_STEP: u128 = Amount::ONE.0 / 1_000_000;
 
-/// The totals that only the check needs.
+/// The totals that a source states for a proposal, which are checked on import but not stored.
 #[derive(Clone, Copy)]
 pub(crate) struct StatedTotals {
     pub abstain: Option<Amount>,
@@ -23,8 +23,8 @@ pub(crate) struct StatedTotals {
     pub ballots: Option<Amount>,
 }
 
-/// Notes a total that its reader has counted, because a record does not keep it, unless the stated
-/// one agrees.
+/// Records a discrepancy on the proposal if a `stated` total differs from the `found` one. Readers
+/// use this for totals that a record does not keep.
 pub(crate) fn compare(
     proposal: &mut Proposal,
     total: String,
@@ -41,8 +41,8 @@ pub(crate) fn agrees(stated: Amount, found: Amount) -> bool {
     adds_up(stated, found, SCORE_STEP)
 }
 
-/// Compares the ballots with each stated total. No readable ballots are no zero turnout, unless a
-/// total or a failure says so.
+/// Compares the ballots with each stated total, and records the discrepancies. Having no readable
+/// ballot is a discrepancy too, unless a stated total or a failure confirms that nobody voted.
 pub(crate) fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
     let of_answer = |name, stated: Option<Amount>, answer| {
         stated
@@ -58,6 +58,7 @@ pub(crate) fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
             ("ballots", stated, Amount(proposal.ballots.len() as u128 * Amount::ONE.0))
         }),
     ];
+
     let differing =
         totals.into_iter().flatten().filter(|(_, stated, found)| !adds_up(*stated, *found, 0));
     let mut differing: Vec<_> =
@@ -72,12 +73,14 @@ pub(crate) fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
     differing.extend(
         proposal.discrepancies.drain(..).map(|known| (known.total, known.stated, known.found)),
     );
+
     let is_unread = proposal.ballots.iter().all(|ballot| ballot.choice == Choice::Unknown);
     let may_have_none = proposal.ballots.is_empty()
         && (proposal.stated_yes.is_some() || proposal.outcome == Some(Outcome::Failed));
     if differing.is_empty() && is_unread && !may_have_none {
         differing.push(("ballots".to_owned(), None, Amount::ZERO));
     }
+
     let discrepancy = |(total, stated, found)| Discrepancy {
         proposal: proposal.id.clone(),
         total,
@@ -87,8 +90,8 @@ pub(crate) fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
     proposal.discrepancies = differing.into_iter().map(discrepancy).collect();
 }
 
-/// Returns the weight of all ballots. Snapshot leaves the invalid ones out of that of a Copeland
-/// poll.
+/// Returns the weight cast, to compare with the `stated` total. For a Copeland poll, Snapshot
+/// leaves the invalid ballots out of that total.
 fn weight_cast(proposal: &Proposal, stated: Amount) -> Amount {
     let all = proposal.ballots.iter().map(Ballot::votes).sum();
     if proposal.poll.method != Some(Method::Copeland) || adds_up(stated, all, 0) {
@@ -108,8 +111,9 @@ fn adds_up(stated: Amount, found: Amount, slack: u128) -> bool {
     stated.0.abs_diff(found.0) <= stated.0.max(found.0) / 1_000_000_000 + slack
 }
 
-/// Returns each option whose score is not the stated one, with both. The stated scores of a
-/// Copeland poll also show whether it was counted before Snapshot had a tie-break.
+/// Returns each option whose score differs from the stated one, with the stated and the counted
+/// score. Switches a Copeland poll to the method without a tie-break if only that matches the
+/// stated scores.
 fn compare_scores(proposal: &mut Proposal) -> Vec<(u32, Amount, Amount)> {
     let method = polls::own_method(proposal);
     if proposal.stated_scores.iter().all(Option::is_none)
@@ -154,6 +158,7 @@ pub(crate) fn compare_results(record: &Record) -> Result<Vec<DifferingResult>, P
     if decided.iter().all(|proposal| proposal.outcome.is_none() && !states_winners(proposal)) {
         return Ok(Vec::new());
     }
+
     let counter = Counter::new(&record.rules, record)?;
     let mut usual_turnout = Ratio::HALF;
     let mut differing = Vec::new();
@@ -181,6 +186,7 @@ pub(crate) fn compare_results(record: &Record) -> Result<Vec<DifferingResult>, P
             }
             continue;
         }
+
         let tally = terms.tally(&proposal.ballots);
         let found = if terms.verdict(&tally).passes() { Outcome::Passed } else { Outcome::Failed };
         if let Some(stated) = proposal.outcome.filter(|stated| *stated != found) {

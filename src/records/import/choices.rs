@@ -8,7 +8,7 @@ use crate::ballot::{Answer, Choice};
 use crate::record::Proposal;
 use folkmoot_model::scenario::Problem;
 
-/// What a mark turns out to be.
+/// The meaning of a mark in a file: a cast ballot, an absence, or no membership.
 #[derive(Clone)]
 pub(crate) enum Reading {
     Cast(Choice),
@@ -36,6 +36,7 @@ pub(crate) fn read(
     mapping: &Mapping,
 ) -> Result<Reading, Box<Problem>> {
     let error = |message: String, hint: &str| Box::new(Problem::of_file(place, message).hint(hint));
+
     let choice = match mark {
         Mark::Known(Known::Yes) => Choice::Answer(Answer::Yes),
         Mark::Known(Known::No) => Choice::Answer(Answer::No),
@@ -85,6 +86,7 @@ pub(crate) fn read_text(
     {
         return Some(Reading::Cast(choice));
     }
+
     let words = &mapping.words;
     let known = mapping.words.known(text);
     if let Some(meaning @ (Meaning::Absent | Meaning::NotAMember)) = known {
@@ -93,6 +95,7 @@ pub(crate) fn read_text(
     if let Some(divided) = Choice::parse_divided(text).filter(|_| !proposal.is_poll) {
         return Some(Reading::Cast(divided));
     }
+
     let by_label = || {
         let text =
             (!names_several_options(text) || answers.is_some()).then(|| text.to_lowercase())?;
@@ -102,6 +105,7 @@ pub(crate) fn read_text(
     let option = option.filter(|at| *at < proposal.options.len()).or_else(by_label);
     let approved = |at: usize| Reading::Cast(Choice::Approved(vec![at as u32 + 1]));
     let options = || Choice::parse_options(text).map(Reading::Cast);
+
     match (option, answers) {
         (Some(at), Some(answers)) => Some(Reading::Cast(Choice::Answer(answers[at]))),
         // Snapshot does not count a number that is no option.

@@ -1,5 +1,5 @@
 //! Collects proposals and ballots from the files, in any order. What a ballot means may depend on
-//! its proposal, so that is decided when all are read.
+//! its proposal, so that is decided when all files are read.
 
 use super::source::Sources;
 use crate::amount::Amount;
@@ -16,7 +16,7 @@ use unicode_normalization::UnicodeNormalization;
 /// a token's smallest units, and six decimals of amounts that turn out to be votes.
 pub(crate) const PROVISIONAL_DECIMALS: u32 = 12;
 
-/// A choice as a file has it.
+/// A ballot's choice as a file spells it, before it is interpreted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Mark {
     /// A word, or options as a record writes them.
@@ -25,7 +25,7 @@ pub(crate) enum Mark {
     Valued(String, Amount),
     /// A word that needs no mapping.
     Known(Known),
-    /// What it means depends on the type of the vote.
+    /// A choice from Snapshot, whose meaning depends on the type of the vote.
     Snapshot(super::formats::SnapshotMark),
     /// A contract's amounts for yes, no and abstain.
     Divided(Box<[Amount; 3]>),
@@ -50,7 +50,7 @@ impl From<Answer> for Mark {
     }
 }
 
-/// A ballot as a file has it.
+/// A ballot as a reader found it in a file, to be added to the draft.
 pub(crate) struct Cast<'c> {
     pub proposal: &'c str,
     pub voter: &'c str,
@@ -59,16 +59,16 @@ pub(crate) struct Cast<'c> {
     pub time: Option<Moment>,
 }
 
-/// A ballot, with positions in the lists of voters and marks.
+/// A ballot in the draft, whose voter and mark are indices into the draft's lists.
 #[derive(Clone, Copy)]
 pub(crate) struct Entry {
     pub voter: u32,
     pub mark: u32,
     pub weight: Option<Amount>,
     pub time: Option<Moment>,
-    /// Its row, among those of all [`Sources`].
+    /// The number of the ballot's row among the rows of all [`Sources`].
     pub position: u32,
-    /// A hash of the cells of its row that are not read.
+    /// A hash of the row's unread cells, which shows whether two rows are exact copies.
     pub other_cells: u32,
 }
 
@@ -89,12 +89,12 @@ pub(crate) struct Holder {
 pub(crate) struct ProposalDraft {
     pub proposal: Proposal,
     pub entries: Vec<Entry>,
-    /// Whether a table of proposals has it.
+    /// Whether a table of proposals lists this proposal.
     pub is_listed: bool,
-    /// Its first row in a home-made table of proposals.
+    /// The place of the proposal's first row in a home-made table of proposals.
     pub listed_at: Option<String>,
     pub scopes: Vec<Scope>,
-    /// The labels or numbers of the options that such a table says won.
+    /// The labels or numbers of the winning options, as a table of proposals states them.
     pub winners: Vec<String>,
     /// The options that head the columns of its ballots.
     pub headings: Vec<String>,
@@ -102,14 +102,15 @@ pub(crate) struct ProposalDraft {
     pub has_roll: bool,
     /// Whether its amounts were read with [`PROVISIONAL_DECIMALS`].
     pub has_raw_amounts: bool,
-    /// Whether a record's manifest says that it is no poll.
+    /// Whether a record's manifest says that the proposal is not a poll.
     pub is_decision: bool,
-    /// What its options mean, if the source shows that by more than their labels.
+    /// Whether each option means yes, no or abstain, if the source shows that by more than its
+    /// label.
     pub answers: Option<Vec<Answer>>,
     pub stated_abstain: Option<Amount>,
     pub stated_weight: Option<Amount>,
     pub stated_ballots: Option<Amount>,
-    /// What is still needed of its export when all files are read.
+    /// The format-specific data that is still needed when all files are read.
     pub origin: super::formats::Origin,
 }
 
@@ -128,12 +129,12 @@ pub(crate) struct Draft {
     #[expect(clippy::disallowed_types, reason = "it is only looked up, once for every ballot")]
     voter_positions: std::collections::HashMap<String, u32>,
     n_anonymous: usize,
-    /// Each with the place where it was first seen.
+    /// The distinct marks, each with the place where it was first seen.
     pub marks: Vec<(Mark, String)>,
     mark_positions: BTreeMap<Mark, u32>,
     pub holders: BTreeMap<String, Amount>,
     pub roll: super::roll::Roll,
-    /// By [`identity`].
+    /// Each holder's first row in the register, keyed by the [`identity`] of the name.
     pub holder_rows: BTreeMap<String, Holder>,
     /// The formats of the files.
     pub formats: BTreeSet<&'static str>,
@@ -146,12 +147,13 @@ pub(crate) struct Draft {
     pub is_reading_raw_amounts: bool,
     /// Ballots that the source marks as replaced or revoked.
     pub n_superseded: usize,
-    /// Whether notes have been given of which the first example is enough.
+    /// Whether identical rows have been reported. Like the next two flags, this limits a note to
+    /// its first example.
     pub has_noted_copies: bool,
     pub has_noted_lists: bool,
     pub has_noted_pause: bool,
     pub notes: Vec<Problem>,
-    /// How to read the ballots that a table seems to have, which was taken for a register.
+    /// A suggested mapping for a table that was read as a register but seems to hold ballots.
     pub suggested_mapping: Option<String>,
     /// The events of contracts, until all files are read.
     pub ledger: super::formats::Ledger,
@@ -167,7 +169,7 @@ pub(crate) fn normalised(name: &str) -> String {
     }
 }
 
-/// Returns what all spellings of a name share, whatever their case and their Unicode form.
+/// Returns the key by which names are compared: in lower case, and in Unicode form NFKC.
 pub(crate) fn identity(name: &str) -> String {
     if name.is_ascii() {
         name.to_ascii_lowercase()
@@ -212,7 +214,7 @@ impl Draft {
         })
     }
 
-    /// Puts a text before the ids of proposals from now on.
+    /// Sets the prefix for the ids of the proposals that are read from now on.
     pub(crate) fn set_prefix(&mut self, prefix: String) {
         (self.prefix, self.last_proposal) = (prefix, None);
     }

@@ -7,15 +7,16 @@ use serde::{Deserialize, Deserializer, de::Error};
 use std::borrow::Cow;
 use std::path::Path;
 
-/// The file's name without its extension.
+/// The token in an id that stands for the file's name without its extension.
 pub(crate) const FILE: &str = "{file}";
-/// The name of the file's folder.
+/// The token in an id that stands for the name of the file's folder.
 pub(crate) const FOLDER: &str = "{folder}";
-/// The file as the user named it.
+/// The token in an id that stands for the file's path, as the user gave it.
 pub(crate) const PATH: &str = "{path}";
-/// The day of the row's time.
+/// The token in an id that stands for the date of the row's time.
 pub(crate) const DAY: &str = "{day}";
-/// The id that would be read without the key, such as the heading of a wide table's column.
+/// The token that stands for the id that would be read without the key, such as the heading of a
+/// wide table's column.
 pub(crate) const OWN: &str = "{}";
 
 /// What stands between the parts of a proposal's id.
@@ -70,19 +71,22 @@ impl Key {
         self.0.iter().any(|part| part == token)
     }
 
-    /// Returns whether it gives a whole id, rather than nothing or an addition to one.
+    /// Returns whether this key defines a whole id: it is not empty, and does not merely extend the
+    /// default id `{}`.
     pub(crate) fn is_whole(&self) -> bool {
         !self.0.is_empty() && !self.has(OWN)
     }
 
-    /// Returns it made whole with the id that would be read without it.
+    /// Returns this key with `{}` replaced by the default heading `own`. An empty key becomes `own`
+    /// alone.
     pub(crate) fn around(&self, own: &str) -> Key {
         let parts =
             self.0.iter().map(|part| if part == OWN { own.to_owned() } else { part.clone() });
         if self.0.is_empty() { Key::of(own) } else { Key(parts.collect()) }
     }
 
-    /// Returns what it puts before the ids of a file that needs no mapping.
+    /// Returns the prefix, made from parts of the file's path, that this key puts before the ids of
+    /// a known export.
     pub(crate) fn prefix(&self, file: &str) -> String {
         let parts =
             self.0.iter().filter(|_| self.has(OWN)).filter_map(|part| text_of_token(part, file));
@@ -128,7 +132,8 @@ impl<'t> IdReader<'t> {
             .filter_map(|part| if let Part::Column(column) = part { Some(*column) } else { None })
     }
 
-    /// Reads a row's id. A voter's may have empty cells, such as a middle name, but not only those.
+    /// Reads a row's id by joining the key's parts. Some cells of a voter's id may be empty, such
+    /// as a middle name, but not all.
     pub(crate) fn read<'r>(
         &'r self,
         row: &'r Row,
@@ -142,6 +147,7 @@ impl<'t> IdReader<'t> {
                 && row.text(column).is_empty()
                 && self.columns().any(|other| !row.text(other).is_empty())
         };
+
         let mut id = Cow::Borrowed("");
         for part in &self.parts {
             let text: Cow<str> = match *part {
@@ -154,6 +160,7 @@ impl<'t> IdReader<'t> {
             };
             id = if id.is_empty() { text } else { format!("{id}{between}{text}").into() };
         }
+
         if id.is_empty() {
             return Err(crate::invalid(
                 &row.place(),

@@ -35,6 +35,8 @@ pub(crate) struct Mapping {
     pub is_stored: bool,
 }
 
+/// The `[ballots]` table of a mapping, which names the columns of a table of ballots.
+///
 /// With `proposal`, `voter` and `choice` a table is long. Without `choice` it is wide: each row is
 /// a `voter` or a `proposal`, and the other columns hold the choices. What is not named is guessed
 /// from the headings.
@@ -47,21 +49,24 @@ pub(crate) struct BallotColumns {
     pub weight: Option<String>,
     pub time: Option<String>,
     pub time_of_day: Option<String>,
-    /// The member for whom a proxy casts the ballot; empty for the voter's own.
+    /// The column that names the member for whom a proxy votes. Its cell is empty on a voter's own
+    /// ballot.
     pub on_behalf_of: Option<String>,
     #[serde(skip)]
     pub is_proxy_guessed: bool,
     /// The names that stand for a secret ballot.
     pub anonymous: Selection,
     pub repeats: Option<Repeats>,
-    /// What a row gives to its option, in a table with a row for each mark.
+    /// The column with the rank that a row gives to its option, in a table with a row for each
+    /// mark.
     pub rank: Option<String>,
     pub score: Option<String>,
     /// The proposals that choose among options.
     pub polls: Selection,
-    /// What stands between the options of a list; empty if no cell is one.
+    /// The separator between the options of a list in one cell; empty if no cell is a list.
     pub separator: Option<String>,
-    /// Whether lists are rankings rather than approvals. Without a separator, a ranking takes several columns.
+    /// Whether lists are rankings rather than approvals. Without a separator, a ranking takes
+    /// several columns.
     pub ranked: Option<bool>,
     /// What the cells are, if the columns of a wide table are the options of one poll.
     pub grid: Option<GridKind>,
@@ -73,7 +78,8 @@ pub(crate) struct BallotColumns {
     pub columns: Option<String>,
     /// Rows and columns of a wide table that hold no choices.
     pub ignore: Words,
-    /// Those that do, although their names or numbers suggest otherwise.
+    /// Rows and columns of a wide table that hold choices, although their names or numbers suggest
+    /// otherwise.
     pub keep: Words,
     pub decimals: Option<u32>,
 }
@@ -87,15 +93,15 @@ pub(crate) enum GridKind {
     Ticks,
 }
 
-/// What several rows of one voter on one proposal are.
+/// How to treat several rows of one voter on one proposal.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Repeats {
-    /// The last counts, by time and then by position.
+    /// Only the last row counts, by time and then by position.
     Last,
-    /// Each is a ballot of its own.
+    /// Each row is a separate ballot.
     Separate,
-    /// Each is one option of the same ballot.
+    /// Each row marks one option of the same ballot.
     Marks,
 }
 
@@ -108,7 +114,7 @@ pub(crate) struct ProposalColumns {
     pub day: Option<String>,
     pub opens: Option<String>,
     pub closes: Option<String>,
-    /// Seconds from opening to closing.
+    /// The column with the seconds from opening to closing.
     pub duration: Option<String>,
     pub kind: Option<String>,
     pub options: Option<String>,
@@ -172,7 +178,8 @@ pub(crate) struct OutcomeWords {
 }
 
 impl Mapping {
-    /// Returns whether ballots are looked for only in tables with the columns that it names.
+    /// Returns whether the mapping names ballot columns, so that ballots are read only from tables
+    /// that have them.
     pub(crate) fn names_ballot_columns(&self) -> bool {
         self.ballots.as_ref().is_some_and(BallotColumns::names_columns)
     }
@@ -211,12 +218,14 @@ impl Mapping {
         if problems.is_empty() { Ok(mapping) } else { Err(Problems(problems)) }
     }
 
-    /// Returns what is wrong beyond the types of its keys: the path, a message and a hint.
+    /// Validates the mapping beyond the types of its keys. Returns a path, a message and a hint for
+    /// each error.
     fn faults(&self) -> Vec<(String, String, &'static str)> {
         let mut faults = self.rule.iter().flat_map(|rule| rule.faults("rule.")).collect::<Vec<_>>();
         let mut fault = |path: &str, message: &str, hint| {
             faults.push((path.to_owned(), message.to_owned(), hint))
         };
+
         let decimals = [
             ("decimals", self.decimals),
             ("ballots.decimals", self.ballots.as_ref().and_then(|table| table.decimals)),
@@ -233,6 +242,7 @@ impl Mapping {
                 "most tokens have 18",
             );
         }
+
         if let Some(found) = self.decimal_mark.filter(|mark| !".,".contains(*mark)) {
             fault(
                 "decimal_mark",
@@ -240,6 +250,7 @@ impl Mapping {
                 "give the mark before the decimals",
             );
         }
+
         if let Some(ballots) = &self.ballots {
             ballots.find_faults(&mut fault);
         }
@@ -265,6 +276,7 @@ impl Mapping {
             }
             _ => {}
         }
+
         let ChoiceWords { yes, no, abstain, absent, not_a_member } = &self.words;
         let OutcomeWords { passed, failed, open, cancelled, unknown } = &self.outcomes;
         for (path, lists) in [
@@ -282,6 +294,7 @@ impl Mapping {
                 );
             }
         }
+
         faults
     }
 }
@@ -305,6 +318,7 @@ impl BallotColumns {
                 hint,
             );
         }
+
         if self.all_yes
             && (self.choice.is_some()
                 || self.agrees_with.is_some()
@@ -317,6 +331,7 @@ impl BallotColumns {
                 hint,
             );
         }
+
         let has_values = self.rank.is_some() || self.score.is_some();
         if self.rank.is_some() && self.score.is_some() {
             fault("ballots.score", "expected `rank` or `score`, found both", "remove one");
@@ -334,6 +349,7 @@ impl BallotColumns {
                 hint,
             );
         }
+
         let has_voter_rows = is_wide && !self.proposal.is_whole();
         let for_columns =
             "for ballots in several columns, name only `voter`, or add `anonymous = true`";

@@ -1,8 +1,27 @@
-//! Reads exports into a record.
+//! Reads exports of votes into a record.
 //!
 //! ```text
-//!   files -> tables -> a known format, or the mapping -> draft -> one ballot per voter, checked against the stated totals
+//!   files -> tables -> a known format, or the mapping -> draft -> checked ballots
 //! ```
+//!
+//! Start with `import` and `finish` in this file. Files may come in any order, so readers only
+//! collect rows in a `Draft`. A *mark* is a choice as a file spells it; its meaning is decided when
+//! all files are read.
+//!
+//! - `formats` reads the exports of known platforms, `spreadsheet` home-made tables, `sheets`
+//!   workbooks, and `stored` a saved record.
+//! - `mapping` is the user's TOML file that names columns and words, with `key`, `values` and
+//!   `words`.
+//! - `assemble` turns the draft into proposals. `readings`, `choices` and `options` interpret the
+//!   marks. `repeats` leaves one ballot for each voter, and `reused_ids` detects two decisions
+//!   under one id.
+//! - `checks` compares the ballots with the stated results, and `summary` counts what was read and
+//!   dropped.
+//! - `source` remembers each row's place for messages, `roll` derives a register from roll calls,
+//!   and `size` limits memory.
+//!
+//! Ambiguous input is refused, with the lines of a mapping that would settle it. A note reports an
+//! assumption; a warning reports what was not understood or does not add up.
 
 mod assemble;
 mod checks;
@@ -49,17 +68,17 @@ const EXTENSIONS: [&str; 12] =
 const ERROR_VALUES: [&str; 7] =
     ["#REF!", "#N/A", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#SPILL!"];
 
-/// Levels of a folder that are searched; links may lead in a circle.
+/// The most levels of subfolders that are searched, since links may lead in a circle.
 const MAX_FOLDER_DEPTH: usize = 4;
 
 /// A record that has been read from exports.
 #[derive(Clone, Debug)]
 pub struct Imported {
-    /// The record.
+    /// The imported proposals and ballots, with the rule in force.
     pub record: Record,
     /// What was read and dropped.
     pub summary: ImportSummary,
-    /// What was assumed or skipped.
+    /// Notes and warnings on what the import assumed or skipped.
     pub notes: Vec<Problem>,
 }
 
@@ -75,6 +94,7 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
     {
         return read_record(folder).map(with_checks);
     }
+
     let load = |path: &Path| {
         Mapping::parse(
             &path.display().to_string(),
@@ -82,6 +102,7 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
         )
     };
     let mapping = mapping.map(load).transpose()?.unwrap_or_default();
+
     let mut draft = Draft::default();
     let mut n_files = 0;
     let mut skipped = Vec::new();
@@ -99,6 +120,7 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
             }
         }
     }
+
     finish(
         paths.first().map_or_else(String::new, |path| path.display().to_string()),
         draft,
@@ -174,7 +196,8 @@ pub fn import_contents(files: Vec<(String, Vec<u8>)>) -> Result<Imported, Proble
     finish("the files".to_owned(), draft, &mapping, n_files, Vec::new()).map(with_checks)
 }
 
-/// Makes the record once all files are read. `skipped`: why some files of a folder were not.
+/// Builds the record from the draft once all files are read. `skipped` holds the reason for each
+/// file of a folder that was not read.
 fn finish(
     name: String,
     mut draft: Draft,
@@ -184,6 +207,7 @@ fn finish(
 ) -> Result<Imported, Problems> {
     let mut summary = ImportSummary { files, ..ImportSummary::default() };
     formats::finish_ledger(&mut draft, mapping, &mut summary)?;
+
     if draft.proposals.iter().all(|listed| listed.entries.is_empty()) {
         let named: Vec<_> =
             mapping.ballots.iter().flat_map(mapping::BallotColumns::headings).collect();
@@ -206,10 +230,12 @@ fn finish(
             Problems(skipped.into_iter().take(3).collect())
         });
     }
+
     check_tables_found(&name, mapping, &draft, &mut skipped)?;
     refuse_error_values(&name, &draft)?;
     formats::settle(&name, mapping, &mut draft);
     let proposals = assemble::assemble(&mut draft, mapping, &mut summary)?;
+
     let mut general = proposals
         .iter()
         .filter(|it| draft.kinds.get(&it.kind).is_none_or(|keys| keys.threshold.is_none()));
@@ -224,6 +250,7 @@ fn finish(
         .clone()
         .map_or_else(assumed, |keys| Rules::new("the mapping", keys))
         .with_kinds(draft.kinds);
+
     let record = Record {
         name,
         proposals,
@@ -231,12 +258,14 @@ fn finish(
         holders: draft.holders.into_iter().collect(),
         rules,
     };
+
     (summary.formats, summary.is_rule_assumed) =
         (draft.formats.into_iter().collect(), mapping.rule.is_none());
     record.check(&record.rules)?;
     crate::polls::check_rules(&record.rules, &record.proposals)?;
     summary.replaced += draft.n_superseded;
     summary.describe(&record);
+
     if let Some(first) = skipped.first() {
         let others = if skipped.len() > 1 {
             format!(", and {} more", skipped.len() - 1)
@@ -250,6 +279,7 @@ fn finish(
                 .warning(),
         );
     }
+
     Ok(Imported { record, summary, notes: draft.notes })
 }
 
@@ -272,6 +302,7 @@ fn check_tables_found(
             invalid(name, &expected, "none", "add the file, or remove that table from the mapping");
         return Err(Problems(missing.into_iter().chain(skipped.drain(..).take(3)).collect()));
     }
+
     match (listed().next(), draft.proposals.iter().find(|proposal| !proposal.entries.is_empty())) {
         (Some(known), Some(voted))
             if mapping.proposals.is_some()
@@ -329,7 +360,8 @@ fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
     Ok(files)
 }
 
-/// Adds a file to the draft. Returns why it is of no use, if it is readable but foreign.
+/// Adds a file to the draft. If the file is readable but of no known format, returns the problem
+/// that explains this.
 fn read_file(
     file: &str,
     bytes: Vec<u8>,
@@ -339,6 +371,7 @@ fn read_file(
     draft.sources.begin(file);
     draft.size.add_file(&bytes);
     let Some(bytes) = formats::read_text(file, bytes, draft)? else { return Ok(None) };
+
     let mut mapped = mapped_headings(mapping).concat();
     // Any row with a gap would pass for the headings.
     mapped.retain(|heading| !heading.is_empty());
@@ -349,11 +382,13 @@ fn read_file(
             usize::from(cell.len() < 20 && formats::HEADINGS.contains(&plain_name(cell).as_str()))
         }
     };
+
     let decimal_mark = if mapping.is_stored { decimal_mark(&bytes) } else { mapping.decimal_mark };
     let notation = Notation { decimal_mark, time_format: mapping.time_format.as_deref() };
     if is_workbook(&bytes) {
         return sheets::read(file, bytes, &score, notation, mapping, draft);
     }
+
     let content = Content::decode(bytes, file, &score, &mut draft.notes)?;
     let tables = content.tables(file, &score, notation)?;
     if mapping.is_stored && decimal_mark.is_some() {
@@ -362,8 +397,8 @@ fn read_file(
     read_tables(file, &tables, mapping, draft)
 }
 
-/// Adds the tables of a file or sheet to the draft. Returns why they are of no use, if none is
-/// known.
+/// Adds the tables of a file or sheet to the draft. If no table is recognised, returns the problem
+/// that explains this.
 fn read_tables(
     file: &str,
     tables: &[Table],
@@ -374,6 +409,7 @@ fn read_tables(
     let is_poll = read_export(file, mapping, draft, &|draft| {
         formats::read_loomio_poll(tables, mapping, draft)
     })?;
+
     let mut is_known = is_poll;
     for table in tables.iter().filter(|_| !is_poll) {
         is_known |= read_table(table, mapping, draft)?;
@@ -384,14 +420,15 @@ fn read_tables(
             nested.move_notes(&mut draft.notes);
         }
     }
+
     tables.iter().for_each(|table| table.move_notes(&mut draft.notes));
     let widest = tables.iter().max_by_key(|table| table.columns.len());
     Ok((!is_known && !widest.is_some_and(Table::is_empty_list))
         .then(|| foreign(file, widest, mapping)))
 }
 
-/// Reads a table as the mapping says, or else as its headings show, and returns whether either
-/// does.
+/// Reads a table by the mapping, or else as a known export, or else by guessing from its headings.
+/// Returns whether the table was read.
 fn read_table(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
     draft.sources.begin(table.file);
     Ok(spreadsheet::read_mapped(table, mapping, draft)?
@@ -399,8 +436,8 @@ fn read_table(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<boo
         || spreadsheet::read_guessed(table, mapping, draft)?)
 }
 
-/// Reads an export of a known format, unless the mapping names other columns. It may still put the
-/// file or folder before the ids.
+/// Runs `read`, the reader of a known format, unless the mapping names the ballot columns itself.
+/// The mapping may still prefix the ids with the file or folder. Returns whether anything was read.
 fn read_export(
     file: &str,
     mapping: &Mapping,
@@ -428,6 +465,7 @@ fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
     } else {
         format!("the columns {}", listed(&columns))
     };
+
     let is_missing = |heading: &&str| table.is_none_or(|table| table.column(heading).is_none());
     let closest = mapped_headings(mapping)
         .into_iter()

@@ -13,10 +13,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The most options that a poll may have.
 pub(crate) const MAX_OPTIONS: usize = 1000;
 
-/// Signs between the items of a list that labels hardly contain.
+/// Separators that reliably indicate a list, because labels rarely contain them.
 const CLEAR_SEPARATORS: [&str; 4] = [";", "|", ">", "\n"];
 
-/// Signs and words that labels contain too.
+/// Possible separators of a list that also occur inside labels.
 const OTHER_SEPARATORS: [&str; 5] = ["+", "/", " and ", "&", " "];
 
 /// Signs between options that share a rank.
@@ -84,7 +84,7 @@ fn numbered_items(text: &str) -> Option<Vec<Vec<String>>> {
     ranks.iter().flatten().all(|item| !item.is_empty()).then_some(ranks)
 }
 
-/// The options of one poll.
+/// The options of one home-made poll, and the context needed to parse its cells into choices.
 pub(crate) struct Options<'m> {
     pub labels: Vec<String>,
     by_label: BTreeMap<String, u32>,
@@ -94,7 +94,8 @@ pub(crate) struct Options<'m> {
     is_numbered: bool,
     /// Whether cells are rankings such as `1. Oak 2. Pine`, so that `1. Oak` is no label.
     has_numbered_lists: bool,
-    /// All cells and declared labels.
+    /// The normalised text of all cells and declared labels, each of which may name a single
+    /// option.
     singles: BTreeSet<String>,
     /// All items of cells and declared labels; none unless an item has one of [`EQUAL_SIGNS`].
     whole_items: BTreeSet<String>,
@@ -106,7 +107,8 @@ pub(crate) struct Options<'m> {
 }
 
 impl<'m> Options<'m> {
-    /// Decides from all the different cells of a poll what their numbers mean.
+    /// Prepares to read a poll, and decides from its distinct `cells` whether numbers are positions
+    /// or labels.
     pub(crate) fn new(labels: Vec<String>, cells: &[&str], mapping: &'m Mapping) -> Options<'m> {
         let by_label: BTreeMap<_, _> = labels
             .iter()
@@ -114,6 +116,7 @@ impl<'m> Options<'m> {
             .rev()
             .map(|(at, label)| (identity(label), at as u32 + 1))
             .collect();
+
         let all: Vec<_> = cells.iter().flat_map(|cell| items(cell, mapping)).collect();
         let is_within = |item: &String, most: usize| {
             number(item).is_some_and(|number| (1..=most).contains(&number))
@@ -129,21 +132,25 @@ impl<'m> Options<'m> {
             numbers().all(|item| is_within(item, labels.len()))
                 || numbers().any(|item| !by_label.contains_key(item))
         };
+
         let has_numbered_lists = mapping.separator().is_none()
             && cells
                 .iter()
                 .filter_map(|cell| numbered_items(cell))
                 .any(|ranks| ranks.concat().len() > 1);
+
         let mut whole_items = BTreeSet::new();
         if all.iter().any(|item| item.contains(EQUAL_SIGNS)) {
             whole_items.extend(all.iter().chain(&labels).map(|item| identity(item)));
         }
+
         let cells: BTreeSet<_> = cells.iter().map(|cell| identity(cell)).collect();
         let mut n_cells = BTreeMap::new();
         for item in cells.iter().flat_map(|cell| split(cell, ",")) {
             *n_cells.entry(item.to_owned()).or_default() += 1;
         }
         let singles = cells.into_iter().chain(by_label.keys().cloned()).collect();
+
         Options {
             is_declared: !labels.is_empty(),
             labels,
@@ -254,7 +261,8 @@ impl<'m> Options<'m> {
         Ok(Choice::of_ranks(ranks))
     }
 
-    /// Reads a ballot in several columns. An error comes with its cell.
+    /// Reads a ballot that spans several columns. An error comes with the text of the cell that
+    /// caused it.
     pub(crate) fn read_grid<'c>(
         &mut self,
         kind: GridKind,
@@ -324,6 +332,7 @@ impl<'m> Options<'m> {
         } else if let Some(separator) = self.separator_in(text).filter(|_| may_be_list) {
             return fault("one option", list_hint(separator));
         }
+
         let is_abstention = self.mapping.words.known(text) == Some(Meaning::Cast(Answer::Abstain));
         if self.is_declared && !is_abstention {
             return fault(
@@ -339,6 +348,7 @@ impl<'m> Options<'m> {
                 "check that the column holds choices, and not comments",
             );
         }
+
         if may_be_list && self.doubtful.is_none() && self.mapping.separator().is_none() {
             let has_single = |separator: &&str| {
                 split(text, separator)
@@ -350,6 +360,7 @@ impl<'m> Options<'m> {
                 .or_else(|| ["/", " and ", "&"].into_iter().find(has_single));
             self.doubtful = separator.map(|separator| (text.to_owned(), separator));
         }
+
         self.labels.push(text.to_owned());
         self.by_label.insert(identity(text), self.labels.len() as u32);
         Ok(self.labels.len() as u32)

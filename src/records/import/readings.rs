@@ -13,13 +13,13 @@ use crate::record::Proposal;
 use folkmoot_model::scenario::Problem;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What each mark of a proposal says.
+/// The meaning of each mark of a proposal, keyed by the mark's index in the draft.
 pub(crate) type Readings = BTreeMap<u32, Reading>;
 
-/// Errors that are reported at once.
+/// The most errors that are reported at once.
 pub(crate) const MAX_PROBLEMS: usize = 10;
 
-/// The words for a ballot that is cast, but for nothing.
+/// The words for a spoilt ballot, which is cast but counts for no option.
 pub(crate) const INVALID: [&str; 3] = ["invalid", "spoilt", "spoiled"];
 
 /// What marks an option on a ballot paper.
@@ -30,9 +30,9 @@ struct Seen<'d> {
     number: u32,
     mark: &'d (Mark, String),
     position: u32,
-    /// Its text, if a home-made table has it.
+    /// The mark's text, if it comes from a home-made table.
     cell: Option<&'d str>,
-    /// The ballot in several columns that its table seems to have.
+    /// The kind of multi-column ballot that the mark's table seems to hold.
     likeness: Option<Likeness>,
 }
 
@@ -50,6 +50,7 @@ pub(crate) fn read(
     let mut readings = Readings::new();
     let mut problems = Vec::new();
     let seen = first_rows(listed, draft);
+
     let proposal = &mut listed.proposal;
     proposal.is_poll |= !listed.headings.is_empty() || shows_poll(proposal, &seen, mapping);
     let answers = listed
@@ -57,6 +58,7 @@ pub(crate) fn read(
         .take()
         .or_else(|| mapping.words.answers_of(&proposal.options))
         .filter(|_| !proposal.is_poll);
+
     let cells: Vec<_> = seen
         .iter()
         .filter_map(|seen| seen.cell)
@@ -67,6 +69,7 @@ pub(crate) fn read(
     }
     let mut poll = options_of(proposal, &listed.headings, &seen, &cells, mapping)
         .map_err(|problem| vec![*problem])?;
+
     for seen in &seen {
         let unknown = |id: &str, cell: &str, fault: Fault| {
             let message = format!("expected {} on `{id}`, found `{cell}`", fault.expected);
@@ -98,6 +101,7 @@ pub(crate) fn read(
             break;
         }
     }
+
     problems.extend(find_stray_option(&seen, &readings, draft));
     let place = seen
         .first()
@@ -108,6 +112,7 @@ pub(crate) fn read(
             format!("expected at most {MAX_OPTIONS} options on `{}`, found more", proposal.id);
         problems.push(Problem::of_file(&place, message).hint("leave out this poll"));
     }
+
     if !listed.winners.is_empty() {
         let mut options =
             poll.take().unwrap_or_else(|| Options::new(proposal.options.clone(), &[], mapping));
@@ -130,6 +135,7 @@ pub(crate) fn read(
         }
         poll = Some(options);
     }
+
     if let Some(Options { labels, doubtful, .. }) = poll {
         warn_of_twins(&labels, &place, draft);
         proposal.options = labels;
@@ -143,6 +149,7 @@ pub(crate) fn read(
             );
         }
     }
+
     if problems.is_empty() { Ok(Meanings { readings, answers }) } else { Err(problems) }
 }
 
@@ -175,9 +182,11 @@ fn options_of<'m>(
             all.extend(marks.iter().map(|(label, _)| label.as_str()));
         }
     }
+
     if !proposal.is_poll || all.is_empty() {
         return Ok(None);
     }
+
     let mut options = Options::new(proposal.options.clone(), &Vec::from_iter(all), mapping);
     for heading in headings {
         options.single(heading).map_err(|fault| {
@@ -212,6 +221,7 @@ fn shows_poll(proposal: &Proposal, seen: &[Seen], mapping: &Mapping) -> bool {
         .ballots
         .as_ref()
         .is_some_and(|ballots| ballots.polls.is_all() || ballots.polls.contains(&proposal.id));
+
     let has_several = |seen: &Seen| match &seen.mark.0 {
         Mark::Text(text) => {
             names_several_options(text)
@@ -221,6 +231,7 @@ fn shows_poll(proposal: &Proposal, seen: &[Seen], mapping: &Mapping) -> bool {
         Mark::Grid(..) => true,
         _ => false,
     };
+
     let cells = || {
         seen.iter()
             .filter_map(|seen| seen.cell)
@@ -233,6 +244,7 @@ fn shows_poll(proposal: &Proposal, seen: &[Seen], mapping: &Mapping) -> bool {
         || cells().any(is_answer) || mapping.words.answers_of(&proposal.options).is_some();
     let is_of_options =
         has_options && cells().any(|cell| mapping.words.known(cell).is_none()) && !is_yes_or_no();
+
     let is_label = |text: &str| proposal.options.iter().any(|label| label == text);
     is_named
         || is_of_options
@@ -270,6 +282,7 @@ fn read_cell(
         (_, Some(poll), _) => return poll.read(cell).map(Reading::Cast),
         _ => {}
     }
+
     let n_options = if proposal.options.is_empty() { MAX_OPTIONS } else { proposal.options.len() };
     match choices::read_text(cell, proposal, answers, mapping) {
         None => {
@@ -303,8 +316,8 @@ fn unknown_word_hint(id: &str, likeness: Option<Likeness>) -> String {
     }
 }
 
-/// Finds a wide table's column of nothing but ticks. It may be a motion or an option, but is no
-/// poll with the option `x`.
+/// Returns an error if a wide table's column holds nothing but ticks. The column may be a motion or
+/// an option, but is not a poll with the option `x`.
 fn find_ticks(
     proposal: &Proposal,
     seen: &[Seen],

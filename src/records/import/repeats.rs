@@ -15,8 +15,8 @@ use crate::moment::Moment;
 use crate::table::plain_name;
 use folkmoot_model::scenario::Problems;
 
-/// Rows from which a name is taken for a placeholder, if it is on all rows of a proposal, and if it
-/// is on most.
+/// The fewest rows with one name for that name to count as a placeholder: first if it is on all
+/// rows of a proposal, then if it is on most.
 const MIN_PLACEHOLDER_ROWS: [usize; 2] = [3, 5];
 
 /// A row with a ballot.
@@ -41,6 +41,7 @@ pub(crate) fn cast_ballots(
         separate(&mut entries, draft);
     }
     entries.sort_by_key(|entry| (entry.voter, entry.time));
+
     let vote = |entry| vote_of(entry, readings);
     if matches!(repeats, None | Some(Repeats::Marks)) {
         reused_ids::check(
@@ -50,6 +51,7 @@ pub(crate) fn cast_ballots(
             draft,
         )?;
     }
+
     let mut electorate = Vec::new();
     let mut n_absent = 0;
     let mut votes = Vec::new();
@@ -76,6 +78,7 @@ pub(crate) fn cast_ballots(
         electorate.push((voter, weight));
         listed.proposal.ballots.push(Ballot { voter, choice, weight, time });
     }
+
     let proposal = &mut listed.proposal;
     proposal.ballots.sort_by_key(|ballot| ballot.time);
     summary.absent += n_absent;
@@ -86,6 +89,7 @@ pub(crate) fn cast_ballots(
             .map(|(_, weight)| weight.or(is_unweighted.then_some(Amount::ONE)))
             .sum();
     }
+
     draft.roll.add(electorate);
     Ok(())
 }
@@ -98,7 +102,8 @@ fn vote_of<'e>(entry: &'e Entry, readings: &'e Readings) -> Option<Vote<'e>> {
     }
 }
 
-/// Gives a voter's further rows to voters of their own, since a record has one ballot for each.
+/// Assigns each further row of a voter to a new, numbered voter, since a record has one ballot for
+/// each voter.
 fn separate(entries: &mut [Entry], draft: &mut Draft) {
     entries.sort_by_key(|entry| entry.voter);
     for rows in entries.chunk_by_mut(|one, other| one.voter == other.voter) {
@@ -132,7 +137,8 @@ fn is_same_weight(one: &Entry, other: &Entry) -> bool {
     one.weight == other.weight || one.weight.zip(other.weight).is_some_and(is_close)
 }
 
-/// Offers the line for a column whose heading says that it ranks or scores the option of its row.
+/// Suggests the mapping line `rank` or `score`, if an unread column's heading says that it ranks or
+/// scores its row's option.
 fn valued_marks(layout: &Layout) -> Option<String> {
     layout.unread.iter().find_map(|heading| {
         let key = match plain_name(heading).as_str() {
@@ -166,7 +172,8 @@ impl<'e> Voter<'_, 'e> {
         self.votes[self.votes.len() - 1].choice
     }
 
-    /// Returns the choice that counts, if the rows show which it is. `n_rows`: those of all voters.
+    /// Returns the choice that counts among this voter's rows, or an error if the rows do not show
+    /// which. `n_rows` is the number of rows of all voters.
     fn settle(
         &mut self,
         n_rows: usize,
@@ -177,6 +184,7 @@ impl<'e> Voter<'_, 'e> {
         if self.votes.len() == 1 {
             return Ok(last.choice);
         }
+
         let sources = &self.draft.sources;
         let is_home_made = sources.of(last.entry.position).layout.is_some();
         let is_one_table = |vote: &Vote| {
@@ -204,6 +212,7 @@ impl<'e> Voter<'_, 'e> {
             let place = self.draft.sources.place(last.entry.position);
             report(self.draft, &place, &message, &hint);
         }
+
         self.keep_last(summary);
         // One download may still have the choice encrypted that another reveals.
         let mut latest =
@@ -219,12 +228,14 @@ impl<'e> Voter<'_, 'e> {
             || [earlier.choice, later.choice].contains(&&Choice::Unknown);
         let earlier = earlier.entry;
         let later = later.entry;
+
         let is_same_time = earlier.time.is_some() && earlier.time == later.time;
         let layouts = one.layout.as_ref().zip(other.layout.as_ref());
         let differs_elsewhere = layouts.is_some_and(|(one, other)| {
             earlier.other_cells != later.other_cells && one.unread == other.unread
         });
         let has_other_weight = !is_same_weight(earlier, later);
+
         if is_later(later, earlier)
             && (is_same_choice || layouts.is_none() || !lacks_time_of_day(earlier, later))
         {
@@ -251,7 +262,8 @@ impl<'e> Voter<'_, 'e> {
         }
     }
 
-    /// Makes one choice of a row for each option: approvals, a ranking or points.
+    /// Combines the voter's rows, one for each option, into one choice: approvals, a ranking or
+    /// points.
     fn join_marks(
         &self,
         mapping: &Mapping,
@@ -280,6 +292,7 @@ impl<'e> Voter<'_, 'e> {
                 }
             }
         }
+
         marks.sort_by_key(|(option, ..)| *option);
         let table = |vote: Vote| self.draft.sources.table_of(vote.entry.position);
         for pair in marks.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
@@ -289,6 +302,7 @@ impl<'e> Voter<'_, 'e> {
             summary.drop(self.proposal, Dropped::Repeated, 1);
         }
         marks.dedup_by_key(|(option, ..)| *option);
+
         let has = |key: fn(&BallotColumns) -> bool| mapping.ballots.as_ref().is_some_and(key);
         if has(|columns| columns.score.is_some()) {
             return Ok(Choice::Points(
@@ -297,6 +311,7 @@ impl<'e> Voter<'_, 'e> {
         } else if !has(|columns| columns.rank.is_some()) || marks.len() == 1 {
             return Ok(Choice::Approved(marks.iter().map(|(option, ..)| *option).collect()));
         }
+
         marks.sort_by(|one, other| one.1.total_cmp(&other.1));
         let options = marks.iter().map(|(option, ..)| *option).collect();
         Ok(Choice::ranking(options, |at| marks[at - 1].1.total_cmp(&marks[at].1).is_eq()))
@@ -333,13 +348,14 @@ impl<'e> Voter<'_, 'e> {
         )
     }
 
-    /// Lists the lines of a mapping that say what two rows are.
+    /// Returns a hint with the mapping lines that could resolve two conflicting rows of this voter.
     fn hint(&self, one: Vote, other: Vote) -> String {
         let [one, other] = [one, other].map(|vote| self.draft.sources.of(vote.entry.position));
         let files = one.token_against(other);
         let mut lines = Vec::from_iter(
             files.map(|token| format!("{} for two decisions", other.proposal_line(token))),
         );
+
         if let Some(layout) = other.layout.as_ref().filter(|_| files.is_none()) {
             let only = if let [only] = &layout.unread[..] { Some(only) } else { None };
             let column = layout.personal.as_ref().or(only).map_or("COLUMN", String::as_str);
@@ -373,6 +389,7 @@ impl<'e> Voter<'_, 'e> {
             }
             lines.push(format!("{} for secret ballots", line("anonymous", [self.name()])));
         }
+
         lines.push("`repeats = \"separate\"` if all rows count".to_owned());
         format!(
             "under `[ballots]` in a mapping, add {}, or `repeats = \"last\"` if the last row counts",

@@ -16,9 +16,10 @@ const SECONDS_A_DAY: i64 = 86_400;
 /// The time within which a voter's rows may be the marks of one ballot.
 const QUICK_SECONDS: i64 = 600;
 
-/// Days after which a few voters' second ballots, and then a single voter's, are more likely
-/// another meeting than a change of mind.
+/// The days after which a few voters' second ballots are more likely another meeting than a change
+/// of mind.
 const WEEK: i64 = 7;
+/// The days after which even a single voter's second ballot suggests another meeting.
 const MONTH: i64 = 28;
 
 /// Two rows that seem to belong to different decisions, and why.
@@ -28,7 +29,8 @@ struct Sign<'e> {
     later: &'e Entry,
 }
 
-/// Refuses a proposal that seems to be two. `votes` are in the order of voters and times.
+/// Refuses a proposal whose ballots seem to belong to two decisions. `votes` are sorted by voter
+/// and time.
 ///
 /// * `is_one_each`: whether a voter's row is a whole ballot, rather than one of its marks.
 pub(crate) fn check(
@@ -43,6 +45,7 @@ pub(crate) fn check(
     if is_one_each && listed.proposal.is_poll && !is_hash {
         check_marks(id, votes, draft)?;
     }
+
     let roll_call = || second_roll_call(votes).filter(|_| is_one_each);
     let doubt = || two_files(votes, draft).or_else(roll_call);
     let Some(Sign { found, earlier, later }) = (!is_hash).then(doubt).flatten() else {
@@ -55,6 +58,7 @@ pub(crate) fn check(
         }
         return Ok(());
     };
+
     let together = if is_one_each { "; if it is one, `repeats = \"last\"`" } else { "" };
     let hint = format!("if it is two, {}{together}", apart(earlier, later, draft));
     let found = format!("{found}: {}", both_rows(earlier, later, draft));
@@ -79,6 +83,7 @@ fn check_marks(id: &str, votes: &[Vote], draft: &Draft) -> Result<(), Problems> 
         }
         _ => false,
     };
+
     let quick: Vec<_> = voters()
         .filter(is_quick)
         .filter(|rows| draft.sources.of(rows[0].entry.position).layout.is_some())
@@ -86,6 +91,7 @@ fn check_marks(id: &str, votes: &[Vote], draft: &Draft) -> Result<(), Problems> 
     if quick.len() < 2 || 2 * quick.len() < voters().count() {
         return Ok(());
     }
+
     let one = quick[0][0].entry;
     let other = quick[0][1].entry;
     let name = &draft.voters[one.voter as usize];
@@ -110,7 +116,7 @@ pub(crate) fn both_rows(one: &Entry, other: &Entry, draft: &Draft) -> String {
     format!("{first} and {second}")
 }
 
-/// Says how a mapping gives two rows different ids.
+/// Returns advice on a mapping that would give two rows different proposal ids.
 fn apart(earlier: &Entry, later: &Entry, draft: &Draft) -> String {
     let one = draft.sources.of(earlier.position);
     let other = draft.sources.of(later.position);
@@ -140,6 +146,7 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
     {
         return None;
     }
+
     let sign = |found: &str, earlier, later| Some(Sign { found: found.to_owned(), earlier, later });
     let is_secret = |entry: &&Entry| {
         draft.sources.of(entry.position).has_anonymous
@@ -151,6 +158,7 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
     {
         return sign("secret ballots in two files, which may be copies", first, other);
     }
+
     let tables: BTreeMap<_, _> =
         votes.iter().rev().map(|vote| (table(vote.entry), vote.entry)).collect();
     let undated = tables
@@ -163,6 +171,7 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
     {
         return sign("files with different years in their names", first, other);
     }
+
     let is_copy = |pair: &[Vote]| {
         let one = pair[0].entry;
         let other = pair[1].entry;
@@ -185,6 +194,7 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
             None
         };
     }
+
     let mut by_name = BTreeMap::new();
     tables.into_values().find_map(|entry| {
         let file = draft.sources.of(entry.position).file.as_str();
@@ -202,8 +212,8 @@ fn year_in_name(file: &str) -> Option<u32> {
     numbers.filter_map(|digits| digits.parse().ok()).find(|year| (1900..2100).contains(year))
 }
 
-/// Finds so many voters who vote again, after all of them have voted once, that it is no change of
-/// mind.
+/// Detects a second roll call under one id: so many voters vote again, after all of them have voted
+/// once, that it is not a change of mind.
 fn second_roll_call<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
     let voters = || votes.chunk_by(|one, other| one.entry.voter == other.entry.voter);
     let again = |rows: &[Vote<'e>]| {
@@ -215,6 +225,7 @@ fn second_roll_call<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
         .map(|(first, second)| (first.entry, second.entry))
         .min_by_key(|(_, second)| second.time)?;
     twice.retain(|(first, _)| first.entry.time < later.time);
+
     let n_before = voters().filter(|rows| rows[0].entry.time < later.time).count();
     let n_after = voters().filter(|rows| rows[rows.len() - 1].entry.time >= later.time).count();
     let last_day_before = twice.iter().filter_map(|(first, _)| day_of(first.entry)).max();
@@ -222,6 +233,7 @@ fn second_roll_call<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
     let is_any_unchanged = twice.iter().any(|(first, second)| first.choice == second.choice);
     let n_days =
         twice.iter().filter_map(|(_, second)| day_of(second.entry)).collect::<BTreeSet<_>>().len();
+
     let is_roll_call = match twice.len() {
         1 => days >= MONTH && n_after > 1,
         // Each changes their mind on a day of their own.
@@ -230,6 +242,7 @@ fn second_roll_call<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
         n if days > 0 => 3 * n > 2 * n_before || is_any_unchanged && 2 * n >= n_before,
         n => n > 2 && 3 * n > 2 * voters().count(),
     };
+
     let found =
         format!("a second roll call, in which {} of {n_before} voters vote again", twice.len());
     is_roll_call.then_some(Sign { found, earlier, later })

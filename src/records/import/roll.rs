@@ -8,7 +8,7 @@ use crate::amount::Amount;
 /// voters.
 pub(crate) type Call = Vec<(u32, Option<Amount>)>;
 
-/// What the proposals so far show of the members.
+/// Whether all proposals so far have had the same roll of members and weights.
 #[derive(Default)]
 pub(crate) enum Roll {
     #[default]
@@ -28,8 +28,8 @@ impl Roll {
     }
 }
 
-/// Makes a roll with weights the register, if there is none, the roll never changes, and somebody
-/// on it never voted.
+/// Uses a weighted roll as the register, if there is no register, the roll never changes, and
+/// somebody on it never voted.
 pub(crate) fn keep_as_register(draft: &mut Draft, has_voted: &[bool]) {
     let Roll::Constant(call) = &draft.roll else { return };
     if draft.holders.is_empty() && call.iter().any(|(voter, _)| !has_voted[*voter as usize]) {

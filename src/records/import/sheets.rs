@@ -9,10 +9,10 @@ use crate::table::{Content, Notation, Score};
 use folkmoot_model::scenario::{Problem, Problems, TableText};
 use folkmoot_model::table::workbook::{self, Sheet, Workbook};
 
-/// Rows in which a known heading is looked for.
+/// The number of rows at the top of a sheet that are searched for known headings.
 const HEADING_ROWS: usize = 20;
 
-/// Adds a workbook to the draft. Returns why it is of no use, if no sheet is known.
+/// Adds a workbook to the draft. If no sheet is recognised, returns the problem that explains this.
 pub(crate) fn read(
     file: &str,
     bytes: Vec<u8>,
@@ -24,10 +24,12 @@ pub(crate) fn read(
     let workbook = workbook::read(&bytes, file)?;
     drop(bytes);
     draft.size.add_workbook(file, &workbook)?;
+
     let Workbook { sheets, hidden, .. } = workbook;
     let n_sheets = sheets.len();
     let scores: Vec<usize> = sheets.iter().map(|sheet| heading_score(sheet, score)).collect();
     let n_tables = scores.iter().filter(|score| **score > 0).count();
+
     let mut skipped = Vec::new();
     for (sheet, sheet_score) in sheets.into_iter().zip(scores) {
         // The name of a file may say what its only table is about.
@@ -54,6 +56,7 @@ pub(crate) fn read(
             None => draft.notes.extend(stray_note),
         }
     }
+
     if n_sheets == 0 {
         return Err(invalid(
             file,
@@ -73,6 +76,7 @@ pub(crate) fn read(
             format!("skipping the {}, without ballots, proposals or a register", describe(&names));
         draft.warn(file, &message, "to see why a sheet is not read, save it alone and import it");
     }
+
     if !hidden.is_empty() {
         draft.note(
             file,

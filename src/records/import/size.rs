@@ -10,8 +10,9 @@ use crate::record::Proposal;
 use folkmoot_model::scenario::Problems;
 use folkmoot_model::table::workbook::Workbook;
 
-/// What any import may expand to, and what each byte of its files adds to that.
+/// The bytes to which any import may expand, however small its files are.
 const BASE_BYTES: usize = 300_000_000;
+/// The further bytes of expansion that each byte of the files allows.
 const BYTES_PER_BYTE: usize = 20;
 
 /// The bytes that are counted beside any text: for a cell of a workbook, an option of a poll, and
@@ -40,7 +41,7 @@ impl Size {
         )
     }
 
-    /// Counts the ballots of a proposal, before they are made.
+    /// Charges the estimated size of a proposal's ballots against the limit, before they are built.
     pub(crate) fn add_ballots(
         &mut self,
         listed: &ProposalDraft,

@@ -4,18 +4,19 @@
 use super::key::{FILE, FOLDER, OWN, PATH, text_of_token};
 use super::spreadsheet::Likeness;
 
-/// A table that was read.
+/// A table that the import has read, with what messages need to know about it.
 #[derive(Default)]
 pub(crate) struct Source {
     pub file: String,
     /// The position before its first row.
     start: u32,
-    /// A row's place without its number.
+    /// The prefix of a row's place in messages, to which the row's number is appended.
     place: String,
-    /// How it was read, if it is home-made.
+    /// How the table's columns were read, if it is home-made.
     pub layout: Option<Layout>,
     pub has_anonymous: bool,
-    /// The ballot in several columns that it seems to have, although the mapping asks for none.
+    /// The kind of multi-column ballot that the table seems to hold, although the mapping asks for
+    /// none.
     pub likeness: Option<Likeness>,
 }
 
@@ -63,7 +64,7 @@ impl Sources {
         position
     }
 
-    /// Returns the number of the table that has a row.
+    /// Returns the index of the table that contains the row at `position`.
     pub(crate) fn table_of(&self, position: u32) -> usize {
         self.tables.partition_point(|table| table.start <= position).saturating_sub(1)
     }

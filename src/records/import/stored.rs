@@ -38,6 +38,7 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
         let hint = "`folkmoot import FILES --out DIR` makes a record from exports";
         return Err(invalid(&name, "a folder with `proposals.csv` and `ballots.csv`", found, hint));
     }
+
     let manifest = Manifest::read(folder)?;
     let mut notes =
         manifest.as_ref().map_or_else(Vec::new, |manifest| compare_files(folder, &manifest.files));
@@ -47,19 +48,21 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
         .filter(|path| path.exists())
         .collect();
     let mut imported = read_tables(&tables, manifest.map(|manifest| manifest.polls))?;
+
     if folder.join(RULE).exists() {
         imported.record.rules = Rules::load(&folder.join(RULE), None)?;
     }
     if folder.join(PROBLEMS).exists() {
         read_problems(&folder.join(PROBLEMS), &mut imported.record.proposals)?;
     }
+
     imported.record.name = name;
     imported.summary.describe(&imported.record);
     imported.notes.append(&mut notes);
     Ok(imported)
 }
 
-/// Reads the tables of a record. `polls`: those of its manifest, if it has one.
+/// Reads the CSV tables of a saved record. `polls` lists the polls in its manifest, if it has one.
 fn read_tables(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imported, Problems> {
     let mapping = Mapping { is_stored: true, ..Mapping::default() };
     let mut draft = Draft::default();
@@ -69,6 +72,7 @@ fn read_tables(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imp
             .map_err(|error| settings::cannot_read(file, &error, "check the path"))?;
         read_file(&file.display().to_string(), bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
     }
+
     draft.proposals.iter_mut().for_each(|listed| listed.is_decision = polls.is_some());
     for poll in polls.into_iter().flatten() {
         match draft.existing(&poll.proposal) {
@@ -83,6 +87,7 @@ fn read_tables(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imp
             }
         }
     }
+
     finish(tables[0].display().to_string(), draft, &mapping, tables.len(), Vec::new())
 }
 
@@ -109,9 +114,11 @@ fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems
     let bytes = Limit::RECORD
         .read(path)
         .map_err(|error| settings::cannot_read(path, &error, "import the record again"))?;
+
     let positions: BTreeMap<String, usize> =
         proposals.iter().map(|it| it.id.clone()).zip(0..).collect();
     let notation = Notation { decimal_mark: decimal_mark(&bytes), ..Notation::default() };
+
     for table in
         Content::decode(bytes, &file, &score, &mut Vec::new())?.tables(&file, &score, notation)?
     {

@@ -9,7 +9,7 @@ use folkmoot_model::scenario::Problem;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Reasons to leave proposals out that get a warning each.
+/// The most reasons for leaving proposals out that each get a warning.
 const MAX_REASONS: usize = 10;
 
 /// Why a ballot was dropped.
@@ -29,7 +29,7 @@ pub struct DifferingResult {
     pub result: &'static str,
     /// What the source states: `passed`, `failed`, or labels of options between `|`.
     pub stated: String,
-    /// What the ballots give.
+    /// The outcome or the winners that the ballots give.
     pub found: String,
 }
 
@@ -42,7 +42,7 @@ pub struct ImportSummary {
     pub files: usize,
     /// Proposals in the record.
     pub proposals: usize,
-    /// Of those, the ones whose vote has ended and that were not cancelled.
+    /// Proposals whose vote has ended and that were not cancelled.
     pub decided: usize,
     /// Proposals whose vote had not ended.
     pub open: usize,
@@ -75,7 +75,7 @@ pub struct ImportSummary {
     pub without_choice: usize,
     /// Decided proposals whose ballots do not add up to a stated total.
     pub incomplete: usize,
-    /// Of those, the ones that have no ballots at all.
+    /// Incomplete proposals that have no ballots at all.
     pub ballots_missing: usize,
     /// Each total that the ballots do not add up to.
     pub discrepancies: Vec<Discrepancy>,
@@ -84,7 +84,7 @@ pub struct ImportSummary {
     pub weight_missing: Option<f64>,
     /// The rule in force, in words.
     pub rule: String,
-    /// Whether no mapping gave that rule.
+    /// Whether the rule in force is assumed, because no mapping gave one.
     pub is_rule_assumed: bool,
     /// Proposals that are left out, and are not among the decided, because their source counts them
     /// in a way that Folkmoot cannot.
@@ -128,6 +128,7 @@ impl ImportSummary {
             .into_iter()
             .take(MAX_REASONS)
             .map(|(reason, ids)| format!("leaving out {}: {reason}", named(&ids)));
+
         let totals = self
             .discrepancies
             .iter()
@@ -139,6 +140,7 @@ impl ImportSummary {
         differing.dedup();
         let differing = (!differing.is_empty())
             .then(|| format!("the count differs from the stated result of {}", named(&differing)));
+
         let warning = |message| {
             Problem::of_file(&record.name, message)
                 .hint("the record's problems.csv lists each")
@@ -151,12 +153,14 @@ impl ImportSummary {
     pub(crate) fn describe(&mut self, record: &Record) {
         let (decided, left_out) = record.decided(true);
         let ballots = || record.proposals.iter().flat_map(|proposal| &proposal.ballots);
+
         (self.proposals, self.decided) = (record.proposals.len(), decided.len());
         (self.open, self.cancelled) = (left_out.open, left_out.cancelled);
         self.polls = decided.iter().filter(|proposal| proposal.is_poll).count();
         self.may_have_answers = decided.iter().any(|proposal| has_single_choices(proposal));
         self.without_ballots =
             decided.iter().filter(|proposal| proposal.ballots.is_empty()).count();
+
         (self.ballots, self.holders) = (ballots().count(), record.holders.len());
         self.ballots_read = self.ballots + self.without_proposal + self.repeated + self.replaced;
         self.zero_weight = ballots().filter(|ballot| ballot.weight == Some(Amount::ZERO)).count();
@@ -167,11 +171,13 @@ impl ImportSummary {
             .count();
         (self.unsupported, self.invalid) =
             (left_out.unsupported, record.proposals.iter().map(Proposal::n_invalid).sum());
+
         let incomplete = || decided.iter().filter(|proposal| !proposal.is_complete());
         self.incomplete = incomplete().count();
         self.ballots_missing = incomplete().filter(|proposal| proposal.ballots.is_empty()).count();
         self.discrepancies =
             incomplete().flat_map(|proposal| proposal.discrepancies.clone()).collect();
+
         let stated: Amount = decided
             .iter()
             .flat_map(|proposal| [proposal.stated_yes, proposal.stated_no])
@@ -183,6 +189,7 @@ impl ImportSummary {
             .map(|total| Amount(total.stated.unwrap_or_default().0.saturating_sub(total.found.0)))
             .sum();
         self.weight_missing = (stated > Amount::ZERO).then(|| missing.votes() / stated.votes());
+
         self.rule = polls::describe_rule(&record.rules, record);
     }
 }
@@ -222,7 +229,7 @@ fn has_single_choices(proposal: &Proposal) -> bool {
     proposal.is_poll && !is_of_several && proposal.ballots.iter().all(is_single)
 }
 
-/// Names the first proposals, and counts the others.
+/// Lists the first three proposal ids for a message, and counts the rest.
 pub(crate) fn named(ids: &[&str]) -> String {
     let (first, others) = ids.split_at(ids.len().min(3));
     let more =

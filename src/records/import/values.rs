@@ -31,7 +31,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Setting<T> {
     }
 }
 
-/// `true` for all, or a list of names.
+/// A mapping value that selects everything (`true`) or a list of names.
 #[derive(Clone, Default)]
 pub(crate) struct Selection {
     is_all: bool,
@@ -43,7 +43,7 @@ impl Selection {
         self.is_all
     }
 
-    /// Returns whether it lists a name.
+    /// Returns whether the selection lists `name` explicitly. `true` for all lists no name.
     pub(crate) fn contains(&self, name: &str) -> bool {
         self.names.contains(name)
     }
@@ -62,7 +62,8 @@ impl<'de> Deserialize<'de> for Selection {
     }
 }
 
-/// Holds for the rows whose `column` is one of the words in `is`, or none of those in `is_not`.
+/// A test that holds for a row whose `column` has one of the words in `is` and none of those in
+/// `is_not`. Either list may be omitted.
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Condition {

@@ -1,4 +1,4 @@
-//! What the words for choices and outcomes mean: as the mapping says, or else as is usual.
+//! Interprets the words for choices and outcomes, by the mapping or else by their usual meaning.
 
 use super::mapping::{ChoiceWords, Mapping, OutcomeWords, Words};
 use crate::ballot::Answer;
@@ -88,14 +88,14 @@ impl ChoiceWords {
         listed(self.lists(), word).or_else(|| usual(USUAL_CHOICES, word)).map(|at| MEANINGS[at])
     }
 
-    /// Returns the meaning of the words that have no other.
+    /// Returns the meaning that the mapping gives to all unlisted words through `*`, if any.
     pub(crate) fn of_other_words(&self) -> Option<Meaning> {
         listed(self.lists(), ANY_OTHER).map(|at| MEANINGS[at])
     }
 
-    /// Returns what each option of a proposal means, if it has one for yes, any for no, and no
-    /// others but abstentions. A label counts by a first word that punctuation sets off, as in
-    /// `Yes, fund it`.
+    /// Returns the answer that each label means, if exactly one means yes, at least one means no,
+    /// and the rest are abstentions. A label may count by a first word that punctuation sets off,
+    /// as in `Yes, fund it`.
     pub(crate) fn answers_of(&self, labels: &[String]) -> Option<Vec<Answer>> {
         let answer = |(label, number): (&String, u32)| {
             let start = label.trim_start_matches(|c: char| !c.is_alphanumeric());
@@ -164,8 +164,8 @@ fn outcome_of_phrase(text: &str) -> Option<Outcome> {
 }
 
 impl Mapping {
-    /// Returns the meaning of a cell among the ballots that states an outcome, for which yes and no
-    /// will do.
+    /// Interprets a cell that states an outcome in a table of ballots. Words for yes and no count
+    /// as passed and failed.
     pub(crate) fn outcome(&self, text: &str) -> Option<OutcomeWord> {
         self.outcomes.meaning(text).or_else(|| match self.words.known(text)? {
             Meaning::Cast(Answer::Yes) => Some(OutcomeWord::States(Outcome::Passed)),

@@ -75,12 +75,12 @@ pub(crate) enum Zone<'t> {
 /// A date and time, split into its parts.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Written<'t> {
-    /// The numbers of the date, as they come.
+    /// The three numbers of the date, in the order in which they are written.
     numbers: [u32; 3],
-    /// The orders that its form allows.
+    /// The orders of day, month and year that the date's spelling allows.
     form: Orders,
     has_short_year: bool,
-    /// Since midnight.
+    /// The time of day, in seconds since midnight.
     seconds: u32,
     pub zone: Zone<'t>,
 }
@@ -114,6 +114,7 @@ impl<'t> Written<'t> {
     pub(crate) fn parse_as(text: &'t str, format: &str) -> Option<Written<'t>> {
         let mut parsed = Parsed::new();
         let mut zone = Zone::Unstated;
+
         // chrono would skip the name of a zone.
         let (before, after) =
             format.split_once("%Z").map_or((format, None), |(before, after)| (before, Some(after)));
@@ -123,12 +124,14 @@ impl<'t> Written<'t> {
             zone = zone_of(name)?;
             rest = parse_and_remainder(&mut parsed, others, StrftimeItems::new(after)).ok()?;
         }
+
         if parsed.timestamp().is_none() && parsed.minute().is_none() {
             parsed.set_minute(0).ok()?;
             if parsed.hour_mod_12().is_none() {
                 parsed.set_hour(0).ok()?;
             }
         }
+
         let time = parsed.to_naive_datetime_with_offset(parsed.offset().unwrap_or(0)).ok()?;
         let numbers = [u32::try_from(time.year()).ok()?, time.month(), time.day()];
         let seconds = time.num_seconds_from_midnight();
@@ -146,6 +149,7 @@ impl<'t> Written<'t> {
         let mut parts = [(0, 0); 3];
         let mut n_parts = 0;
         let mut named = None;
+
         for word in text
             .split([' ', '-', '/', '.', ',', '\u{A0}', '\u{202F}'])
             .chain([year])
@@ -167,6 +171,7 @@ impl<'t> Written<'t> {
             *parts.get_mut(n_parts)? = part;
             n_parts += 1;
         }
+
         let form = match (parts.map(|(_, n_digits)| n_digits), named) {
             _ if n_parts < 3 => return None,
             ([4, ..=2, 1 | 2], _) => Orders::YEAR_FIRST,
@@ -182,6 +187,7 @@ impl<'t> Written<'t> {
         } else {
             form
         };
+
         let has_short_year = parts.iter().all(|(_, n_digits)| *n_digits < 4);
         Some(Written {
             numbers: parts.map(|(number, _)| number),
@@ -215,20 +221,20 @@ impl<'t> Written<'t> {
         self.dates(Orders::ALL).next().is_some()
     }
 
-    /// Returns whether its form leaves the order open.
+    /// Returns whether the date's spelling allows several orders of day, month and year.
     fn needs_order(&self) -> bool {
         self.form.are_several()
     }
 
-    /// Returns the orders that it allows its column: all, if its own form says which one it has, or
-    /// if it is no date.
+    /// Returns the orders of day, month and year that this date allows for its column. An invalid
+    /// date, or one whose spelling fixes its own order, allows all.
     pub(crate) fn orders(&self) -> Orders {
         let bits = self.dates(Orders::ALL).map(|(bit, _)| bit).sum();
         if self.needs_order() && bits != 0 { Orders(bits) } else { Orders::ALL }
     }
 
-    /// Returns the seconds since 1970, if it is one time under these orders. Without an offset it
-    /// is taken as UTC.
+    /// Returns the seconds since 1970, if `orders` leave exactly one reading of the date. A time
+    /// without an offset is taken as UTC.
     pub(crate) fn under(&self, orders: Orders) -> Option<i64> {
         let mut dates =
             self.dates(if self.needs_order() { orders } else { Orders::ALL }).map(|(_, date)| date);
@@ -298,6 +304,7 @@ fn zone_of(text: &str) -> Option<Zone<'_>> {
             .iter()
             .find(|(_, names)| names.split(' ').any(|known| known.eq_ignore_ascii_case(name)))
     };
+
     match text {
         "" | "Uhr" => return Some(Zone::Unstated),
         "Z" | "UTC" | "+UTC" => return Some(Zone::Offset(0)),
@@ -308,6 +315,7 @@ fn zone_of(text: &str) -> Option<Zone<'_>> {
         }
         _ => {}
     }
+
     let signed = text.strip_prefix("GMT").or(text.strip_prefix("UTC")).unwrap_or(text).trim_start();
     let digits = signed.strip_prefix(['+', '-', '−'])?;
     let (number, rest) = leading_number(digits, 4)?;
@@ -316,6 +324,7 @@ fn zone_of(text: &str) -> Option<Zone<'_>> {
         None if digits.len() - rest.len() > 2 => (number / 100, (number % 100, rest)),
         None => (number, (0, rest)),
     };
+
     let seconds = (hours * 3600 + minutes * 60) as i32;
     let is_valid = hours < 24 && minutes < 60 && (rest.is_empty() || is_name(rest.trim_start()));
     is_valid.then_some(Zone::Offset(if signed.starts_with('+') { seconds } else { -seconds }))

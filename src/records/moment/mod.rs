@@ -7,10 +7,10 @@ pub(crate) use dates::{Orders, Written, Zone, time_of_day};
 use chrono::{DateTime, NaiveTime};
 use std::fmt;
 
-/// The day of a spreadsheet on which 1970 begins.
+/// The spreadsheet serial number of 1 January 1970.
 const FIRST_UNIX_DAY: f64 = 25_569.0;
 
-/// When something happened.
+/// A point in time, as a block number or a Unix time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Moment {
     Block(u64),
@@ -27,13 +27,14 @@ impl Moment {
         Moment::at(Written::parse(text)?.under(Orders::ALL)?)
     }
 
-    /// Returns the block, if the number is whole.
+    /// Converts a number to a block; `None` if it is negative or has a fraction.
     pub(crate) fn of_block(number: f64) -> Option<Moment> {
         (number >= 0.0 && number.fract() == 0.0).then_some(Moment::Block(number as u64))
     }
 
-    /// Reads seconds since 1970, or their thousandths, millionths or billionths. As one of those,
-    /// `202403141800` and `20240314180000` would lie centuries ahead.
+    /// Reads a Unix time in seconds, milliseconds, microseconds or nanoseconds. Numbers such as
+    /// `202403141800` and `20240314180000` would lie centuries ahead, so they are read as dates
+    /// without separators.
     pub(crate) fn of_unix_time(number: f64) -> Option<Moment> {
         if (1e11..1e12).contains(&number) || (1e13..1e14).contains(&number) {
             return Moment::of_digits(&number.to_string());

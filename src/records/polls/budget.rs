@@ -19,18 +19,20 @@ const MAX_APPROVAL_CELLS: usize = 40_000_000;
 /// seconds of work.
 const MAX_RAISED_CELLS: usize = 200_000_000;
 
-/// What a step costs however small the poll is.
+/// The least work, in cells, that one step of raising the shares is charged, however small the
+/// poll.
 const MIN_CELLS_PER_STEP: usize = 200;
 
-/// Money is counted in so small a unit that the budget, or a step of raising it, has up to this
-/// many.
+/// The most units into which the budget, or a step of raising it, is divided. It sets how finely
+/// money is counted.
 const MAX_UNITS: u64 = 1_000_000_000_000_000;
 
 /// Units that are added to equal shares. The engine rounds shares and payments, so supporters who
 /// have exactly a project's cost would otherwise miss it. A unit is at most a millionth.
 const TOLERANCE: u64 = 5_000;
 
-/// Returns the options that are funded, and the ties whose order decided on one.
+/// Returns the options that are funded, and the ties whose breaking affected which options those
+/// are.
 pub(crate) fn share_out(
     ballots: &Ballots,
     scores: &[(u32, Amount)],
@@ -40,8 +42,10 @@ pub(crate) fn share_out(
 ) -> Result<(Vec<u32>, Vec<Tie>), String> {
     let winners = funded(ballots, scores, terms, method, stated)?;
     let cost = |option: &u32| terms.costs[*option as usize - 1].0;
+
     if matches!(method, Method::EqualShares | Method::EqualSharesAdd1) {
-        // Of options with equal support the first is taken, so each of the others is tried in its place.
+        // Of options with equal support the first is taken, so each of the others is tried in its
+        // place.
         let mut ties = Vec::new();
         for equals in scores
             .chunk_by(|one, other| one.1 == other.1)
@@ -62,6 +66,7 @@ pub(crate) fn share_out(
         }
         return Ok((winners, ties));
     }
+
     let mut left = terms.budget.unwrap_or_default().0;
     let mut ties = Vec::new();
     for equals in scores.chunk_by(|one, other| one.1 == other.1).filter(|it| it[0].1 > Amount::ZERO)
@@ -77,6 +82,7 @@ pub(crate) fn share_out(
         }
         left = left.saturating_sub(won.iter().map(cost).sum());
     }
+
     ties.retain(|tie| tie.options.len() > 1);
     Ok((winners, ties))
 }
@@ -98,6 +104,7 @@ fn funded(
     let per_millionth = (MAX_UNITS / budget.max(step).to_weight().0.max(1)).max(1);
     let money = |amount: Amount| Money(amount.to_weight().0.saturating_mul(per_millionth));
     let is_shared_equally = matches!(method, Method::EqualShares | Method::EqualSharesAdd1);
+
     let mut table = Table::default();
     for (option, score) in scores {
         let cost = terms
@@ -112,6 +119,7 @@ fn funded(
     if is_shared_equally {
         add_approvals(ballots, scores, &mut table)?;
     }
+
     let by = if is_shared_equally { Sharing::EqualShares } else { Sharing::Greedy };
     let budget = money(budget);
     let round = Round {
@@ -127,6 +135,7 @@ fn funded(
         Money(budget.0.saturating_add(if is_shared_equally { TOLERANCE } else { 0 })),
         &mut table,
     );
+
     let mut passes = table.passes.clone();
     match method {
         Method::GreedyNoSkip => {
@@ -137,6 +146,7 @@ fn funded(
         }
         _ => {}
     }
+
     Ok(scores
         .iter()
         .zip(passes)
@@ -159,6 +169,7 @@ fn raise_shares(
     let mut passes = table.passes.clone();
     let mut shared = round.budget.0 - round.budget.0 % step.0.max(1);
     let max_steps = MAX_RAISED_CELLS / (table.requests.len() * n_lists).max(MIN_CELLS_PER_STEP);
+
     for _ in 0..max_steps {
         if table
             .requests
@@ -168,6 +179,7 @@ fn raise_shares(
         {
             return Ok(passes);
         }
+
         shared = shared.saturating_add(step.0);
         round.share_out(Money(shared.saturating_add(TOLERANCE)), table);
         let funded = table.requests.iter().zip(&table.passes).filter(|(_, passes)| **passes);
@@ -178,6 +190,7 @@ fn raise_shares(
         }
         passes.clone_from(&table.passes);
     }
+
     Err(format!("equal shares of so many ballots and options are raised at most {max_steps} times"))
 }
 

@@ -12,10 +12,10 @@ use folkmoot_base::sort::StableSort;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// The whole of a ballot.
+/// The fixed-point value of a whole ballot, with nine decimals.
 const WHOLE: u128 = 1_000_000_000;
 
-/// A change in the share that a winner keeps which no longer matters.
+/// The largest change in a winner's keep factor at which the iteration counts as converged.
 const SETTLED: u128 = 100;
 
 const MAX_ITERATIONS: usize = 1_000;
@@ -27,14 +27,15 @@ const MAX_UNITS: u128 = 1 << 56;
 struct Count {
     rankings: Vec<(Vec<usize>, u128)>,
     seats: u128,
-    /// The share of what reaches it that each option keeps: all while it continues, and none once
-    /// it is excluded.
+    /// Each option's keep factor: the share of the votes reaching it that it keeps. That is all
+    /// while the option continues, and none once it is excluded.
     keeps: Vec<u128>,
     elected: Vec<usize>,
 }
 
-/// Returns the votes of `n_options` at the end, and the positions of those who are elected, in
-/// order. Of options that tie for exclusion, one that no ballot names goes, and then the earlier, as in Loomio.
+/// Counts by Meek's method. Returns the final votes of each option, and the positions of the
+/// winners in order of election. A tie for exclusion removes an option that no ballot names, and
+/// then the earlier option, as in Loomio.
 pub(crate) fn count(
     rankings: BTreeMap<Vec<usize>, Amount>,
     n_options: usize,
@@ -47,6 +48,7 @@ pub(crate) fn count(
     while total.0 / unit > MAX_UNITS {
         unit *= 10;
     }
+
     let rankings =
         rankings.into_iter().map(|(ranking, weight)| (ranking, weight.0 / unit)).collect();
     let mut count = Count {
@@ -55,6 +57,7 @@ pub(crate) fn count(
         keeps: vec![WHOLE; n_options],
         elected: Vec::new(),
     };
+
     let mut continuing = (0..n_options).collect::<Vec<_>>();
     let mut votes = vec![0; n_options];
     while count.elected.len() < seats && !continuing.is_empty() {
@@ -73,6 +76,7 @@ pub(crate) fn count(
             count.keeps[last] = 0;
         }
     }
+
     (
         votes.into_iter().map(|votes| Amount((votes / WHOLE).saturating_mul(unit))).collect(),
         count.elected,

@@ -25,16 +25,17 @@ use ties::Lots;
 /// The result of a poll. Options are numbered from 1.
 #[derive(Clone)]
 pub(crate) struct PollResult {
-    /// The highest first.
+    /// Each option with its score, the highest first.
     pub scores: Vec<(u32, Amount)>,
-    /// Those that are elected or funded; or those that share the highest score, if that is above
-    /// zero.
+    /// The options that are elected or funded; otherwise those that share the highest score, if it
+    /// is above zero.
     pub winners: Vec<u32>,
     pub ties: Vec<Tie>,
 }
 
 impl PollResult {
-    /// Returns whether these are the winners that a source states. It may have broken a tie in its own way.
+    /// Returns whether the counted winners agree with the `stated` ones. The source may have broken
+    /// a tie in its own way.
     pub(crate) fn agrees_with(&self, stated: &[u32], terms: &PollTerms) -> bool {
         let n_certain = if terms.budget.is_some() {
             self.winners.len()
@@ -52,7 +53,8 @@ impl PollResult {
 }
 
 impl Method {
-    /// Returns whether a poll has what this method counts.
+    /// Returns whether this method can count a poll, which may need rankings, split ballots or a
+    /// budget.
     pub(crate) fn fits(self, proposal: &Proposal) -> bool {
         match self {
             Method::Sum => true,
@@ -64,7 +66,8 @@ impl Method {
         }
     }
 
-    /// Returns whether it needs one option at a time, and so ends a ballot before equal ranks.
+    /// Returns whether this method needs one option at each rank, and so ends a ballot before its
+    /// first shared rank.
     fn cuts_equal_ranks(self) -> bool {
         matches!(
             self,
@@ -148,7 +151,7 @@ pub(crate) fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
     }
 }
 
-/// Returns the number of ballots of which a count under these terms loses something to equal ranks.
+/// Returns the number of ballots that a count under these terms cuts short at a shared rank.
 pub(crate) fn n_cut_ballots(proposal: &Proposal, terms: &PollTerms) -> usize {
     if !proposal.has_equal_ranks {
         return 0;
@@ -187,6 +190,7 @@ pub(crate) fn count(
     let method = terms.method.unwrap_or_else(|| own_method(proposal));
     let seats = terms.seats.unwrap_or(1).max(1) as usize;
     let ballots = Ballots::new(proposal, method, adjust);
+
     let mut elected = None;
     let mut lots = Lots::default();
     let totals = match method {
@@ -220,11 +224,13 @@ pub(crate) fn count(
             totals
         }
     };
+
     let mut scores: Vec<_> = ballots.options.iter().copied().zip(totals).collect();
     // A tie decides what else fits a budget, so it is broken as the source broke it.
     let funded: BTreeSet<_> =
         proposal.stated_winners.iter().filter(|_| terms.budget.is_some()).collect();
     scores.stable_sort_by_key(|(option, score)| (Reverse(*score), !funded.contains(option)));
+
     let eligible = &scores
         [..scores.partition_point(|(_, score)| *score >= terms.min_score.unwrap_or_default())];
     let n_places = terms.seats.map_or(eligible.len(), |_| seats.min(eligible.len()));
@@ -243,6 +249,7 @@ pub(crate) fn count(
             (best(eligible, seats), Vec::from_iter(tie))
         }
     };
+
     ties.extend(lots.into_ties(&ballots.options, &winners));
     Ok(PollResult { scores, winners, ties })
 }

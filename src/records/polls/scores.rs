@@ -34,7 +34,7 @@ impl Ranking {
 
 /// The ballots of a poll that name options. Each method returns a score for each of `options`.
 pub(crate) struct Ballots<'p> {
-    /// In rising order.
+    /// The numbers of the options that take part in the count, in ascending order.
     pub options: Vec<u32>,
     /// Each choice with its weight.
     cast: Vec<(&'p Choice, Amount)>,
@@ -51,11 +51,13 @@ impl<'p> Ballots<'p> {
         let mut options = BTreeSet::new();
         let mut cast = Vec::new();
         let cuts_equal_ranks = method.cuts_equal_ranks();
+
         // An option that nobody names still counts for points by rank or pair, and can fill a seat.
         if !matches!(method, Method::Sum | Method::Quadratic | Method::RunOff) {
             let all = 1..=proposal.options.len() as u32;
             options.extend(all.filter(|option| !proposal.poll.withdrawn.contains(option)));
         }
+
         for ballot in &proposal.ballots {
             match &ballot.choice {
                 Choice::Approved(named) | Choice::Ranked(named) => options.extend(named),
@@ -72,6 +74,7 @@ impl<'p> Ballots<'p> {
             }
             cast.push((&ballot.choice, adjust(ballot.votes())));
         }
+
         Ballots { options: options.into_iter().collect(), cast, cuts_equal_ranks }
     }
 
@@ -126,6 +129,7 @@ impl<'p> Ballots<'p> {
     pub(crate) fn sum(&self) -> Vec<Amount> {
         let mut whole = vec![Amount::ZERO; self.options.len()];
         let mut parts = vec![0.0; self.options.len()];
+
         for (choice, weight) in &self.cast {
             match choice {
                 Choice::Approved(options) => {
@@ -143,6 +147,7 @@ impl<'p> Ballots<'p> {
                     .for_each(|(option, part)| parts[self.position(option)] += part),
             }
         }
+
         whole
             .into_iter()
             .zip(parts)
@@ -165,7 +170,7 @@ impl<'p> Ballots<'p> {
         scaled_to(total, roots.iter().map(|root| root * root).collect())
     }
 
-    /// Returns the votes of the last round.
+    /// Counts an instant run-off, and returns each option's votes in the last round.
     pub(crate) fn run_off(&self, lots: &mut Lots) -> Vec<Amount> {
         let numbered = |(list, weight): (Vec<usize>, Amount)| {
             (list.iter().map(|at| at + 1).collect::<Vec<_>>(), weight.0)
@@ -212,6 +217,7 @@ impl<'p> Ballots<'p> {
         let n = self.options.len();
         let mut support = vec![vec![Amount::ZERO; n]; n];
         let mut total = Amount::ZERO;
+
         for (ranking, weight) in self.rankings() {
             let mut is_below = vec![breaks_ties; n];
             ranking.list.iter().for_each(|at| is_below[*at] = true);
@@ -225,6 +231,7 @@ impl<'p> Ballots<'p> {
             }
             total += weight;
         }
+
         let points = |one: usize| {
             let of_pair =
                 |other: usize| f64::from(support[one][other].cmp(&support[other][one]) as i8 + 1);
@@ -237,8 +244,9 @@ impl<'p> Ballots<'p> {
         scaled_to(total.votes(), (0..n).map(|one| if n == 1 { 1.0 } else { points(one) }).collect())
     }
 
-    /// Returns the votes at the end of the count, and those who are elected, in order. A tie that
-    /// no stage breaks goes to an option that a ballot names, and then to the earlier.
+    /// Counts by the Scottish single transferable vote. Returns the final votes, and the winners in
+    /// order of election. A tie that no stage breaks goes to an option that a ballot names, and
+    /// then to the earlier option.
     pub(crate) fn stv(&self, seats: usize, lots: &mut Lots) -> (Vec<Amount>, Vec<u32>) {
         let rankings = self.lists();
         let n = self.options.len();
@@ -250,6 +258,7 @@ impl<'p> Ballots<'p> {
         } else {
             PER_WEIGHT.max(total.0 / u128::from(u64::MAX) + 1)
         };
+
         let mut count = stv::Count::default();
         count.restart(
             seats,
@@ -258,6 +267,7 @@ impl<'p> Ballots<'p> {
         for (ranking, weight) in rankings {
             count.add_ballots(u64::try_from(weight.0 / unit).unwrap_or(u64::MAX), ranking);
         }
+
         // The lowest position among the options that have had the same votes at every stage.
         let mut twins = vec![0; n];
         let mut is_transferred = vec![false; n];
@@ -278,6 +288,7 @@ impl<'p> Ballots<'p> {
             );
             is_transferred[from] = true;
         }
+
         let votes = (0..self.options.len())
             .map(|at| Amount(count.votes(at).saturating_mul(unit / stv::ONE_VOTE)));
         (votes.collect(), count.elected().iter().map(|at| self.options[*at]).collect())
@@ -289,14 +300,14 @@ fn before_equal(ranks: &[Vec<u32>]) -> impl Iterator<Item = u32> {
     ranks.iter().take_while(|equals| equals.len() == 1).map(|equals| equals[0])
 }
 
-/// Returns for each position whether a ranking has it.
+/// Returns, for each option's position, whether any ranking includes that option.
 pub(crate) fn are_named(rankings: &BTreeMap<Vec<usize>, Amount>, n_options: usize) -> Vec<bool> {
     let mut is_named = vec![false; n_options];
     rankings.keys().flatten().for_each(|at| is_named[*at] = true);
     is_named
 }
 
-/// Goes through the rounds in which these options were dropped, and notes where the lowest were equal.
+/// Replays the rounds of a run-off, and records in `lots` each tie for the lowest number of votes.
 fn note_run_off_lots(rankings: &[(Vec<usize>, u128)], dropped: &[bool], lots: &mut Lots) {
     let mut standing: BTreeMap<_, _> = (0..dropped.len()).map(|at| (at, 0_u128)).collect();
     while standing.keys().any(|at| dropped[*at]) {

@@ -1,4 +1,4 @@
-//! The ties that a count meets, so that no report passes a lot off as the ballots' decision.
+//! Records the ties in a count, so that no report presents a tie-break as the ballots' decision.
 
 use crate::amount::Amount;
 use serde::Serialize;
@@ -6,7 +6,7 @@ use serde::Serialize;
 /// Options that a count cannot tell apart.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Tie {
-    /// Their numbers, in rising order.
+    /// The numbers of the tied options, in ascending order.
     pub options: Vec<u32>,
     /// Whether the count went on as if a lot had been drawn. Otherwise all of them are among the
     /// leaders, although there are fewer seats.
@@ -27,7 +27,8 @@ impl Lots {
         }
     }
 
-    /// Leaves out the lots among losers without a vote, whose order changes nothing.
+    /// Converts the lots into ties between option numbers. Leaves out the lots among losers without
+    /// a vote, whose order changes nothing.
     pub(crate) fn into_ties(self, options: &[u32], winners: &[u32]) -> Vec<Tie> {
         let tie = |(group, have_votes): (Vec<usize>, bool)| {
             let tie = Tie::broken(group.into_iter().map(|at| options[at]));
@@ -45,7 +46,8 @@ impl Tie {
         Tie { options, is_broken: true }
     }
 
-    /// Returns the tie for the last of some places, if there is one. The highest score comes first.
+    /// Returns the tie for the last of `n_places` places, if there is one. `scores` must be sorted
+    /// with the highest first.
     pub(crate) fn for_last_place(scores: &[(u32, Amount)], n_places: usize) -> Option<Tie> {
         let last = scores.get(n_places.checked_sub(1)?)?.1;
         let next = scores.get(n_places)?.1;

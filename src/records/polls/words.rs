@@ -6,7 +6,7 @@ use crate::rule::Rules;
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
 
-/// Different terms of polls that are spelt out.
+/// The most distinct terms of polls that the description of a rule spells out.
 const MAX_DESCRIBED: usize = 3;
 
 /// Describes, line by line, only those parts of a rule that bear on the record.

@@ -25,7 +25,7 @@ use std::path::Path;
 pub(crate) const HINT: &str =
     "copy the record's `rule.toml` and change it; `folkmoot help recount` lists the keys";
 
-/// What a ballot weighs.
+/// Whether a ballot counts with its recorded weight, or as one vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Weighing {
@@ -69,14 +69,14 @@ pub(crate) enum Counts {
     Participation,
     ForAndAbstain,
     ForAndAgainst,
-    /// A rejection quorum: the proposal fails if they exceed the amount.
+    /// A rejection quorum: the proposal fails if the votes against exceed the amount.
     Against,
     /// All ballots, each as one whatever its weight.
     Voters,
 }
 
 impl Counts {
-    /// Returns the engine's quorum of these ballots.
+    /// Returns the engine's quorum that counts these ballots and requires `share`.
     pub(crate) fn quorum(self, share: Ratio) -> Quorum {
         match self {
             Counts::For => Quorum::For(share),
@@ -167,8 +167,8 @@ keys! {
 }
 
 impl Keys {
-    /// Returns what is wrong beyond the types of the keys: the path behind `prefix`, a message and
-    /// a hint.
+    /// Validates the rule beyond the types of its keys. Returns, for each error, its path after
+    /// `prefix`, a message and a hint.
     pub(crate) fn faults(&self, prefix: &str) -> Vec<(String, String, &'static str)> {
         let nested = self.kinds.iter().filter(|(_, keys)| !keys.kinds.is_empty());
         let message = || "expected the keys of a rule, found `kinds` inside a kind".to_owned();
@@ -179,19 +179,19 @@ impl Keys {
             .collect()
     }
 
-    /// Returns whether it counts anything other than the recorded weights.
+    /// Returns whether the rule counts anything other than the recorded weights.
     pub(crate) fn adjusts_weights(&self, is_weighted: bool) -> bool {
         let reshapes =
             self.weight == Some(Weighing::PerSeat) || self.curve == Some(Curve::SquareRoot);
         is_weighted && reshapes || self.cap.is_some()
     }
 
-    /// Returns its approval, unless that asks for nothing.
+    /// Returns the share of all votes that must be in favour; `None` if it is absent or zero.
     pub(crate) fn required_approval(&self) -> Option<Ratio> {
         self.approval.filter(|share| share.num > 0)
     }
 
-    /// Returns its quorum, or none if that asks for nothing.
+    /// Returns the rule's quorum; `Quorum::None` if it is absent or its share is zero.
     pub(crate) fn required_quorum(&self) -> Quorum {
         self.quorum
             .filter(|quorum| quorum.share().is_none_or(|share| share.num > 0))
@@ -225,7 +225,7 @@ impl Keys {
         table.iter().map(|(key, value)| format!("{key} = {value}\n")).collect()
     }
 
-    /// Says how it changes the recorded weights.
+    /// Describes how the rule changes the recorded weights.
     fn weighing(&self, is_weighted: bool) -> Prose {
         let whole =
             if self.cap_of == Some(CapBase::Cast) { "the weight cast" } else { "all holdings" };
@@ -240,7 +240,7 @@ impl Keys {
             }))
     }
 
-    /// Says how it decides between yes and no.
+    /// Describes how the rule decides between yes and no.
     fn describe(&self, is_weighted: bool) -> String {
         let votes = |weight: Weight| format!("{} votes", format::trimmed(weight.votes(), 6));
         let majority = match self.majority.unwrap_or_default() {
@@ -250,10 +250,12 @@ impl Keys {
             }
             majority => majority.provisions(),
         };
+
         let threshold = self.threshold.map(OwnThreshold::describe);
         let quorum = self.required_quorum();
         let approval = self.required_approval();
         let has_requirement = threshold.is_some() || approval.is_some();
+
         self.weighing(is_weighted)
             .then(majority)
             .then(
@@ -278,7 +280,7 @@ impl Keys {
 pub struct Rules {
     /// The file, as messages call it.
     pub(crate) name: String,
-    /// As written.
+    /// The general rule and its exceptions, as the file states them.
     keys: Keys,
     /// Each kind's rule, with the keys that it takes from the general one.
     kinds: BTreeMap<String, Keys>,
@@ -360,6 +362,7 @@ impl Rules {
                 &hint,
             ));
         }
+
         if !has_thresholds && self.all().any(|keys| keys.threshold.is_some()) {
             let hint = "for one amount that holds for all, write `quorum = { for_weight = 1_000 }`";
             return Err(invalid(
@@ -389,7 +392,7 @@ impl Rules {
             .collect()
     }
 
-    /// Says only how it changes the recorded weights; empty if it does not.
+    /// Describes how the general rule changes the recorded weights; empty if it does not.
     pub(crate) fn describe_weights(&self, is_weighted: bool) -> String {
         self.keys.weighing(is_weighted).text()
     }

@@ -22,6 +22,7 @@ pub(crate) fn keys_of_scenario(
             _ => None,
         })
         .collect();
+
     let is_wanted = |path: &str| {
         wanted.is_none_or(|wanted| path == wanted || path.split('.').next() == Some(wanted))
     };
@@ -36,6 +37,7 @@ pub(crate) fn keys_of_scenario(
         let n_found = votes.iter().filter(|(path, _)| is_wanted(path)).count();
         return Err(invalid(name, "one stage with a `vote`", &n_found.to_string(), &hint));
     };
+
     let unsupported = [
         ("weight.mixed", matches!(vote.weight, Basis::Mixed(_))),
         ("delegation", vote.delegation.is_some()),
@@ -52,11 +54,13 @@ pub(crate) fn keys_of_scenario(
             hint,
         ));
     }
+
     // The scenario counts tokens in a unit of its own.
     let in_votes = |weight: Weight| match vote.weight {
         Basis::Tokens => Amount::from_votes(weight.0 as f64 / scenario.per_token).to_weight(),
         _ => weight,
     };
+
     Ok(Keys {
         weight: Some(if vote.weight == Basis::PerSeat {
             Weighing::PerSeat

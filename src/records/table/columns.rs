@@ -14,7 +14,7 @@ const ENOUGH_ROWS: usize = 10_000;
 /// 1954 to 2119.
 const LIKELY_DAYS: std::ops::Range<f64> = 20_000.0..80_000.0;
 
-/// What is known of a column.
+/// Cached facts about a column's notation, each computed when an ambiguous cell first needs it.
 #[derive(Default)]
 pub(crate) struct Survey {
     numbers: OnceCell<ColumnNumbers>,
@@ -52,8 +52,9 @@ impl Table<'_> {
         holds
     }
 
-    /// Returns a cell such as `1,234` in plain digits: as the user says, as its column shows, as
-    /// the program that wrote it does, or as the table's other numbers show.
+    /// Converts a cell such as `1,234` to plain digits; `None` if it stays ambiguous. The decimal
+    /// mark comes from the mapping, or else from the column, the exporting program or the table's
+    /// other numbers.
     pub(super) fn digits(&self, column: usize, figure: Figure, cell: &str) -> Option<String> {
         let Figure::Two(_, found, _) = figure else { return figure.under(None) };
         let (is_json, has_semicolons) = match &self.body {
@@ -64,6 +65,7 @@ impl Table<'_> {
         if let Some(mark) = self.notation.decimal_mark.or(is_certain.then_some('.')) {
             return figure.under(Some(mark));
         }
+
         let own = self.surveys[column].numbers.get_or_init(|| self.numbers_in(column));
         let is_by_program =
             is_json || found == '.' && self.writer.get() == Writer::Export && !has_semicolons;
@@ -78,6 +80,7 @@ impl Table<'_> {
                 true,
             ),
         };
+
         if is_assumed && !self.surveys[column].has_note.replace(true) {
             self.note(format!("reading `{cell}` as {digits}"), THOUSANDS_HINT);
         }

@@ -1,5 +1,18 @@
 //! Rows with named columns, from CSV, a workbook or JSON. Rows are parsed one at a time, so a file
 //! takes little more memory than its size.
+//!
+//! Start with `Content::decode` and `Content::tables`, which turn a file into `Table`s.
+//! `Table::for_each` then visits each `Row`, parsing the text anew on every pass.
+//!
+//! - `sections` finds the tables in delimited text, and `json` the lists of objects in JSON.
+//! - `skipped` recognises rows of totals and footnotes.
+//! - `row` reads cells as names and amounts, and `times` as dates or blocks.
+//! - `columns` settles ambiguous cells, such as `1,234` or `03/12/2024`, by a *survey* of their
+//!   column, which is made on demand and cached.
+//!
+//! A cell that stays ambiguous is an error. Assumptions are kept as notes in the table until the
+//! caller takes them with `move_notes`. The table's `Writer` limits the guessing: no row of a saved
+//! record is skipped.
 
 mod columns;
 mod json;
@@ -18,7 +31,7 @@ use folkmoot_model::scenario::{Problem, Problems};
 use folkmoot_model::table::{Cells, DecimalMark, TableText};
 use std::cell::{Cell, OnceCell, RefCell};
 
-/// Rows of a table whose skipping is noted.
+/// The number of notes on a table after which further skipped rows get none.
 const MAX_SKIPPED_NOTES: usize = 10;
 
 /// Who wrote a table, as far as it is known.
@@ -59,6 +72,7 @@ impl Content {
         let mut visible = bytes.iter().filter(|byte| byte.is_ascii_graphic());
         let first = visible.next();
         let second = visible.next();
+
         if matches!(
             (first, second),
             (Some(b'{'), _) | (Some(b'['), None | Some(b'{' | b'[' | b']' | b'"' | b'0'..=b'9'))
@@ -78,6 +92,7 @@ impl Content {
                 "export CSV or JSON",
             ));
         }
+
         let mut table = TableText::decode(bytes, file, score)?;
         let mut lines = table.text.lines().map(str::trim).filter(|line| !line.is_empty());
         if let (Some(first), Some(second)) = (lines.next(), lines.next())
@@ -91,12 +106,13 @@ impl Content {
                 "remove all that is not JSON",
             ));
         }
+
         notes.append(&mut table.notes);
         Ok(Content::Delimited(table))
     }
 
-    /// Returns its tables: the lists of objects in JSON, the sections of a Loomio poll, or else the
-    /// one table.
+    /// Returns the file's tables: the lists of objects in JSON, the sections of a Loomio poll, or
+    /// else a single table.
     pub(crate) fn tables<'t>(
         &'t self,
         file: &'t str,
@@ -140,7 +156,7 @@ enum Body<'t> {
 pub(crate) struct Table<'t> {
     /// The file, as messages call it.
     pub file: &'t str,
-    /// Nested JSON keys are joined by dots.
+    /// The column headings. Nested JSON keys are joined by dots.
     pub columns: Vec<String>,
     body: Body<'t>,
     notation: Notation<'t>,
@@ -164,6 +180,7 @@ impl<'t> Table<'t> {
     ) -> Table<'t> {
         let is_label =
             |at: &usize| skipped::LABEL_COLUMNS.contains(&plain_name(&columns[*at]).as_str());
+
         Table {
             label_columns: (0..columns.len())
                 .filter(is_label)
@@ -182,7 +199,8 @@ impl<'t> Table<'t> {
         }
     }
 
-    /// Finds the known headings that appear twice. Joined tables each bring an `id`.
+    /// Records in `twins` the known headings that appear twice. `id` is exempt, because joined
+    /// tables each bring one.
     fn find_twins(&mut self, score: Score) {
         let mut firsts = std::collections::BTreeMap::new();
         for (at, heading) in self
@@ -196,15 +214,15 @@ impl<'t> Table<'t> {
         }
     }
 
-    /// Says who wrote the table, unless it is known to be a record's own.
+    /// Sets who wrote the table, unless it is already known to belong to a saved record.
     pub(crate) fn set_writer(&self, writer: Writer) {
         if self.writer.get() != Writer::Record {
             self.writer.set(writer);
         }
     }
 
-    /// Adds what was assumed, doubted or skipped while the rows were read to `notes`. What many
-    /// files have in common is said thrice.
+    /// Moves the table's notes and warnings into `notes`. A note that many files share is kept for
+    /// at most three of them.
     pub(crate) fn move_notes(&self, notes: &mut Vec<Problem>) {
         for note in self.notes.take() {
             let n_alike = notes
@@ -245,7 +263,7 @@ impl<'t> Table<'t> {
             .find_map(|name| self.columns.iter().position(|column| plain_name(column) == *name))
     }
 
-    /// Returns whether it is an empty JSON list, which may stand for any table.
+    /// Returns whether the table is an empty JSON list, which may stand for any kind of table.
     pub(crate) fn is_empty_list(&self) -> bool {
         matches!(&self.body, Body::Json(rows) if rows.is_empty())
     }
@@ -284,6 +302,7 @@ impl<'t> Table<'t> {
             // One cell holds the labels of all options.
             rows.scanner.allow_long_cells();
         }
+
         while rows.read_row(&mut cells).map_err(|unreadable| unreadable.problem(self.file))? {
             let line = cells.line();
             let is_short = cells.texts().len() < self.columns.len() && !section.source.is_workbook;
@@ -292,6 +311,7 @@ impl<'t> Table<'t> {
             {
                 continue;
             }
+
             n_rows += 1;
             section.check_shape(self.file, &rows, &cells, n_rows)?;
             let cells = cells.padded(self.columns.len());
@@ -307,6 +327,7 @@ impl<'t> Table<'t> {
                     hint,
                 ));
             }
+
             visit(cells, line)?;
         }
         Ok(())
@@ -343,5 +364,5 @@ fn letters(heading: &str) -> impl Iterator<Item = char> {
     heading.chars().filter(|c| !c.is_whitespace() && *c != '_').flat_map(char::to_lowercase)
 }
 
-/// Takes the cells of a row, and its line or position.
+/// A callback that receives the cells of a row, and its line or position.
 type Visitor<'v> = &'v mut dyn FnMut(&[String], usize) -> Result<(), Problems>;

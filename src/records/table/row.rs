@@ -9,7 +9,7 @@ use folkmoot_model::table::{Figure, ROUNDED_HINT, is_missing, is_rounded_by_spre
 pub(crate) struct Row<'r> {
     pub(super) table: &'r Table<'r>,
     pub(super) cells: &'r [String],
-    /// Its line, or its position in a JSON list, from 1.
+    /// The row's line, or its position in a JSON list, from 1.
     pub(super) number: usize,
 }
 
@@ -87,6 +87,7 @@ impl Row<'_> {
         if text.bytes().nth_back(2) == Some(b'+') && is_rounded_by_spreadsheet(text) {
             self.warn_of_rounding(column);
         }
+
         let may_be_thousands =
             text.len() <= 7 && text.len() > 4 && text.as_bytes()[text.len() - 4] == b'.';
         let has_point = &self.table.surveys[column].has_decimal_point;
@@ -94,6 +95,7 @@ impl Row<'_> {
         if let Some(amount) = Amount::parse(text, decimals).filter(|_| is_plain) {
             return Ok(Some(amount));
         }
+
         let not_a_number = || {
             self.error(
                 column,
@@ -109,6 +111,7 @@ impl Row<'_> {
             .digits(column, figure, text)
             .ok_or_else(|| self.error(column, "an unambiguous number", hint))?;
         has_point.set(has_point.get() || is_ambiguous && digits == text);
+
         let hint =
             "if the amounts are in a token's smallest unit, add `decimals = 18` to the mapping";
         let too_large = || self.error(column, "at most 10^18 votes", hint);

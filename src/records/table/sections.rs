@@ -18,7 +18,7 @@ const CUT_OFF_HINT: &str = "the file seems to be cut off: export or download it 
 pub(crate) struct Section<'t> {
     pub rows: Rows<'t>,
     pub source: &'t TableText,
-    /// The cells that a row may have.
+    /// The most cells that a row may have.
     max_width: usize,
 }
 
@@ -35,6 +35,7 @@ pub(crate) fn find<'t>(
     if !scanner.read_row(&mut cells).map_err(problem)? {
         return Err(invalid(file, "a table", "an empty file", "export or download it again"));
     }
+
     let Some(mut scanner) = start_of_poll(start.clone()) else {
         let rows = Rows::find(start, score).map_err(problem)?;
         // A table of one's own may have such a title too.
@@ -51,6 +52,7 @@ pub(crate) fn find<'t>(
         }
         return Ok(vec![Section::new(rows, source)]);
     };
+
     let mut parts = Vec::new();
     let mut start = scanner.clone();
     let mut end = scanner.clone();
@@ -62,6 +64,7 @@ pub(crate) fn find<'t>(
         end = scanner.clone();
     }
     parts.push(start);
+
     if parts.len() < SECTIONS.len() {
         return Err(invalid(
             file,
@@ -70,6 +73,7 @@ pub(crate) fn find<'t>(
             CUT_OFF_HINT,
         ));
     }
+
     parts
         .into_iter()
         .map(|part| Ok(Section::new(Rows::find(part, &|_| 0).map_err(problem)?, source)))
@@ -136,10 +140,12 @@ impl<'t> Section<'t> {
         if number.saturating_mul(width) > MAX_CELLS + text.len() {
             return Err(Unreadable::TooMany(MAX_CELLS, "blank cells").problem(file).into());
         }
+
         let has_more = cells.filled().len() > self.max_width;
         if !has_more && (cells.texts().len() >= width || *is_workbook) {
             return Ok(());
         }
+
         let hint = match cells.filled() {
             [only] if only.contains(' ') => {
                 "remove the row if it is a note; otherwise the file may be cut off"

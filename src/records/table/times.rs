@@ -17,7 +17,8 @@ const ORDER_HINT: &str = "its column does not show the order of day, month and y
 const ZONE_HINT: &str = "replace the name by the zone's offset from UTC, such as `+01:00`";
 
 impl Row<'_> {
-    /// Reads a time. Contracts write 0 for one that has not come.
+    /// Reads a cell as a time or a block. Returns `None` for an empty cell or 0, which contracts
+    /// write for a time that has not come.
     pub(crate) fn moment(
         &self,
         column: impl Into<Option<usize>>,
@@ -26,6 +27,7 @@ impl Row<'_> {
         else {
             return Ok(None);
         };
+
         // Most programs write RFC 3339, for which chrono has a faster parser.
         if let (None, Ok(time)) =
             (self.table.notation.time_format, chrono::DateTime::parse_from_rfc3339(text))
@@ -33,6 +35,7 @@ impl Row<'_> {
         {
             return Ok(Some(moment));
         }
+
         let is_plain_number = self.table.notation.time_format.is_none()
             && text.bytes().all(|byte| byte.is_ascii_digit());
         let moment = if let Some(block) = text.strip_prefix("block ") {
@@ -47,6 +50,7 @@ impl Row<'_> {
                 None => Moment::of_digits(text),
             }
         };
+
         let hint = || if time_of_day(text).is_some() { CLOCK_HINT } else { FORMAT_HINT };
         moment.map(Some).ok_or_else(|| self.error(column, "a date or time", hint()))
     }
@@ -133,12 +137,14 @@ impl Row<'_> {
                 );
             }
         }
+
         let given = self.table.notation.time_format.map_or(Orders::ALL, Orders::of_format);
         if let Some(seconds) = written.under(given) {
             return Ok(seconds);
         } else if given != Orders::ALL || !written.is_date() {
             return Err(self.error(column, "a date or time", FORMAT_HINT));
         }
+
         written
             .under(self.table.orders(column))
             .ok_or_else(|| self.error(column, "an unambiguous date", ORDER_HINT))

@@ -5,11 +5,11 @@ use crate::ballot::Choice;
 use crate::import::draft::{Draft, Entry, Known, Mark};
 use crate::record::Proposal;
 
-/// Equal ballots. One that names no option is invalid.
+/// A number of identical ballots. They are invalid if their choice names no option.
 pub(crate) struct Pile {
     pub choice: Choice,
     pub n_ballots: usize,
-    /// The weight of each.
+    /// The weight of each ballot in the pile.
     pub weight: Option<Amount>,
 }
 
@@ -33,6 +33,7 @@ pub(crate) fn add_poll(
             id.push('\'');
         }
     }
+
     let mut entries = Vec::new();
     let position = draft.sources.position(1, &|| format!("{file}:1"));
     for Pile { choice, n_ballots, weight } in piles {
@@ -47,6 +48,7 @@ pub(crate) fn add_poll(
             entries.push(Entry { voter, mark, weight, time: None, position, other_cells: 0 });
         }
     }
+
     let listed = draft.listed(&id);
     listed.proposal =
         Proposal { id: std::mem::take(&mut listed.proposal.id), is_poll: true, ..poll };

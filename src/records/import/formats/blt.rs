@@ -17,10 +17,11 @@ use folkmoot_model::table::is_blank;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The ballots that a file's weights may add to its lines. A few bytes can ask for any number.
+/// The most ballots that a file's weights may add beyond one for each line. A few bytes could
+/// otherwise ask for any number.
 const MAX_COPIES: usize = 1_000_000;
 
-/// The voters of an import, up to which a file's weights may add ballots.
+/// The number of voters in an import beyond which a file's weights add no more ballots.
 const MAX_VOTERS: usize = 3_000_000;
 
 /// Quoted texts after the title that some programs allow: a source and a comment.
@@ -124,6 +125,7 @@ impl<'t> Election<'t> {
                 }
                 cursor.rest = rest.trim_start();
             }
+
             let word = cursor.word().unwrap_or_default();
             if word == "0" && !cursor.rest.starts_with(|c: char| c.is_ascii_digit() || c == '-') {
                 return Ok(());
@@ -131,6 +133,7 @@ impl<'t> Election<'t> {
                 self.withdrawn.insert(self.candidate(number, cursor)?);
                 continue;
             }
+
             let hint = "a line with only `0` must stand between the ballots and the names";
             let weight = Amount::parse(word, 0).ok_or_else(|| {
                 cursor.error("the weight of a ballot", &format!("`{word}`"), hint)
@@ -151,6 +154,7 @@ impl<'t> Election<'t> {
         let mut named = BTreeSet::new();
         let mut has_end_mark = false;
         let mut sharing_positions = Vec::new();
+
         while let Some(word) = cursor.word().filter(|word| {
             has_end_mark = *word == "0";
             !has_end_mark
@@ -165,12 +169,14 @@ impl<'t> Election<'t> {
             }
             sharing_positions.extend(n_before + 1..ranking.len());
         }
+
         if *self.has_end_marks.get_or_insert(has_end_mark) != has_end_mark {
             let is_last = !cursor.lines.clone().any(|line| !line.trim().is_empty());
             let hint =
                 if is_last { CUT_OFF_HINT } else { "put each ballot on one line that ends in `0`" };
             return Err(cursor.error("every ballot to end in `0`", "one that does not", hint));
         }
+
         Ok(Choice::ranking(ranking, |at| sharing_positions.binary_search(&at).is_ok()))
     }
 
@@ -197,7 +203,8 @@ impl<'t> Election<'t> {
     }
 }
 
-/// Reads names from comments such as `# ALTERNATIVE NAME 1: Oak`, which files made from PrefLib's have.
+/// Reads the candidates' names from comments such as `# ALTERNATIVE NAME 1: Oak`, as in files
+/// converted from PrefLib.
 fn names_in_comments(text: &str, n_candidates: usize) -> Option<Vec<String>> {
     let name = |line: &str| {
         let comment = line.trim().trim_start_matches('"').strip_prefix('#')?.trim_start();
@@ -222,6 +229,7 @@ fn read_names(
         whole_lines.map(|line| if line.contains('"') { without_comment(line) } else { line });
     let mut lines: Vec<_> =
         [cursor.rest].into_iter().chain(whole_lines).filter(|line| !line.is_empty()).collect();
+
     // Quotes show where the names end. Two numbers after them would begin another election.
     let (own, remarks) = lines.split_at(lines.len().min(n_candidates + 1));
     if own.iter().all(|line| line.starts_with('"'))
@@ -236,9 +244,11 @@ fn read_names(
         );
         lines.truncate(n_candidates + 1);
     }
+
     if let Some(line) = lines.iter().find(|line| line.matches('"').count() % 2 == 1) {
         return Err(invalid(cursor.file, "a closing quote", &format!("`{line}`"), CUT_OFF_HINT));
     }
+
     let tidy = |name: &str| {
         name.split(['"', ' ', '\t']).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
     };
@@ -252,6 +262,7 @@ fn read_names(
         );
         return Ok([named, vec![names.pop().unwrap_or_default()]].concat());
     }
+
     if names.len() <= n_candidates
         && (lines.len() == 1
             || lines.len() < n_candidates && lines.iter().all(|it| it.contains('"')))
@@ -264,6 +275,7 @@ fn read_names(
             .filter(|split| split.len() == n_candidates + 1)
             .unwrap_or(names);
     }
+
     let has_stray_text = lines.iter().skip(n_candidates + 1).any(|remark| !remark.starts_with('"'));
     if has_stray_text || !(n_candidates + 1..=n_candidates + 1 + MAX_REMARKS).contains(&names.len())
     {
@@ -282,11 +294,13 @@ fn read_names(
             hint,
         ));
     }
+
     names.truncate(n_candidates + 1);
     Ok(names)
 }
 
-/// Removes what a spreadsheet has put after each line, if the first shows that one has.
+/// Removes the commas or semicolons that a spreadsheet has appended to each line, if the first line
+/// has any.
 fn without_separators<'t>(file: &str, text: &'t str, draft: &mut Draft) -> Cow<'t, str> {
     let first = text.lines().map(without_comment).find(|line| !line.is_empty());
     if !first.is_some_and(|line| line.ends_with(SEPARATORS)) {
@@ -321,6 +335,7 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
             "a BLT file starts with a line such as `6 3`",
         ));
     };
+
     let mut election = Election { n_candidates, ..Election::default() };
     election.read_ballots(&mut cursor)?;
     let mut options = read_names(cursor, text, n_candidates as usize, draft)?;
@@ -331,6 +346,7 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
     for (name, number) in options.iter_mut().zip(1_u32..).filter(|(name, _)| name.is_empty()) {
         *name = number.to_string();
     }
+
     if !election.withdrawn.is_empty() {
         let names = election
             .withdrawn
@@ -353,6 +369,7 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
         "a BLT file does not state its rule; assuming the Scottish single transferable vote",
         hint,
     );
+
     let n_standing = n_candidates - election.withdrawn.len() as u32;
     let poll = PollTerms {
         method: Some(Method::Stv),

@@ -1,4 +1,19 @@
-//! The exports that need no mapping. Each reader returns whether the table is of its format.
+//! Reads the exports of known platforms, which need no mapping.
+//!
+//! Start with `read`, which offers a table to each of `READERS` in turn. A reader recognises its
+//! format by the headings, adds the rows to the draft, and returns whether the table was of that
+//! format. `read_text` handles the formats that are not tables.
+//!
+//! - `snapshot` and `loomio` read the exports of those platforms.
+//! - `governor` reads the events of Governor contracts, and `tally` the API of Tally. Both feed the
+//!   `ledger`, which keeps contracts apart, drops repeated events and adds up each voter's events.
+//! - `blt` reads ranked elections and `pabulib` participatory budgets. Each file is one poll, which
+//!   `anonymous` adds.
+//!
+//! Files come in any order, so whatever depends on several of them waits for `finish_ledger` and
+//! `settle`. A proposal that its platform counts in an unknown way is marked as unsupported, with
+//! the reason, and is not counted. Stated totals are kept, so that the import can check the ballots
+//! against them.
 
 mod anonymous;
 mod blt;
@@ -27,7 +42,7 @@ pub(crate) enum Origin {
     Loomio(loomio::Export),
 }
 
-/// The bytes by which a format that is no table is recognised.
+/// The number of bytes at the start of a file that are inspected to recognise BLT and Pabulib.
 const START_BYTES: usize = 8192;
 
 type Reader = fn(&Table, &Mapping, &mut Draft) -> Result<bool, Problems>;
@@ -64,7 +79,8 @@ pub(crate) const HEADINGS: [&str; 18] = [
     "outcome",
 ];
 
-/// Decides what depends on several files. `name` is what messages call them.
+/// Completes the Snapshot and Loomio proposals once all files are read. `name` names the import in
+/// messages.
 pub(crate) fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
     if draft.formats.contains("Snapshot") {
         snapshot::settle(name, mapping, draft);
@@ -87,7 +103,8 @@ pub(crate) fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Resul
     Ok(false)
 }
 
-/// Reads a file of a format that is no table. Returns the bytes of any other.
+/// Reads a BLT or Pabulib file into the draft and returns `None`. For any other file, hands the
+/// bytes back.
 pub(crate) fn read_text(
     file: &str,
     bytes: Vec<u8>,
@@ -100,6 +117,7 @@ pub(crate) fn read_text(
     if !is_budget && !blt::is_start(&start, file) {
         return Ok(Some(bytes));
     }
+
     let (text, is_guessed) = folkmoot_model::input::decode(bytes)
         .map_err(|found| crate::invalid(file, "text", &found, "save it as UTF-8 text"))?;
     if is_guessed {
@@ -110,6 +128,7 @@ pub(crate) fn read_text(
         );
     }
     let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
+
     if is_budget {
         pabulib::read(file, &text, draft)?
     } else {

@@ -48,7 +48,8 @@ struct Ids {
 }
 
 impl Ids {
-    /// `prefix` leads from a row to its proposal.
+    /// Finds the columns that identify a row's proposal. `prefix` is the path from a row to its
+    /// proposal, such as `proposal.`.
     fn find(table: &Table, prefix: &str) -> Ids {
         let own = |name: &str| table.find(&[&format!("{prefix}{name}")]);
         let any = |name: &str| own(name).or_else(|| table.find(&[name]));
@@ -63,7 +64,8 @@ impl Ids {
         }
     }
 
-    /// Without a column for it, the proposal is the file's name.
+    /// Returns the ledger's entry for a row's proposal, and marks it as unsupported if its type is
+    /// unknown. Without an id column, the id is the file's name.
     fn subject<'d>(
         &self,
         table: &Table,
@@ -76,6 +78,7 @@ impl Ids {
             .or(self.global)
             .or(self.onchain);
         let id = id.map_or(Ok(table.file_stem()), |column| row.name(column, "a proposal"))?;
+
         let chain_id = row.text(self.chain);
         let contract = row.text(self.governor);
         let global_id = row.text(self.global);
@@ -85,6 +88,7 @@ impl Ids {
             id,
             Origin { chain_id, contract, global_id, chain_name: "" },
         );
+
         let is_plain =
             |kind: &&str| PLAIN_TYPES.iter().any(|plain| plain.eq_ignore_ascii_case(kind));
         if let Some(kind) =
@@ -106,10 +110,12 @@ pub(crate) fn read_votes(
     else {
         return Ok(false);
     };
+
     let [time, block, own_id] =
         ["block.timestamp", "block.number", "id"].map(|name| table.find(&[name]));
     let ids = Ids::find(table, "proposal.");
     let decimals = draft.token_decimals(mapping.decimals);
+
     table.for_each(|row| {
         let support = support_of(row.text(kind));
         let kind = row.name(kind, "a type of vote")?;
@@ -117,6 +123,7 @@ pub(crate) fn read_votes(
             draft.n_superseded += 1;
             return Ok(());
         }
+
         let no_weight = || row.error(amount, "a number of votes", "export the votes again");
         let vote = Vote {
             voter: draft.voter(row.name(voter, "a voter")?),
@@ -128,6 +135,7 @@ pub(crate) fn read_votes(
             params: None,
             row: draft.position_of(row),
         };
+
         let subject = ids.subject(table, row, draft)?;
         subject.votes.push(vote);
         if support.is_none() {
@@ -149,10 +157,12 @@ pub(crate) fn read_proposals(
     if !is_tally || ids.global.or(ids.onchain).is_none() {
         return Ok(false);
     }
+
     let start = table.find(&["start.timestamp", "start.number", "start"]);
     let end = table.find(&["end.timestamp", "end.number", "end"]);
     let decimals = draft.token_decimals(mapping.decimals);
     let mut unknown_status = None;
+
     table.for_each(|row| {
         let counts_only_for = ["governoralpha", "governorbravo"]
             .contains(&row.text(ids.types[0]).to_lowercase().as_str());
@@ -166,6 +176,7 @@ pub(crate) fn read_proposals(
                 hint,
             );
         }
+
         let subject = ids.subject(table, row, draft)?;
         subject.is_listed = true;
         match outcome_of(row.text(status), mapping) {
@@ -178,6 +189,7 @@ pub(crate) fn read_proposals(
         read_totals(row.text(stats), decimals, subject);
         Ok(())
     })?;
+
     if let Some(status) = unknown_status {
         draft.warn(
             table.file,

@@ -1,4 +1,5 @@
-//! Reads a ballot that takes several columns of a wide table, as forms and cast vote records have it.
+//! Reads a ballot that takes several columns of a wide table, as forms and cast vote records have
+//! it.
 //!
 //! ```text
 //!   by rank                        by option
@@ -37,13 +38,15 @@ const OVERVOTES: [&str; 4] = ["overvote", "over vote", "over-vote", "over"];
 pub(crate) struct Grid {
     /// The poll's id.
     pub name: String,
-    /// Each with its option; or, if cells name options, in the order of their ranks.
+    /// The index of each column, with the option in its heading. If the cells name options instead,
+    /// the columns are in the order of their ranks.
     columns: Vec<(usize, String)>,
     /// What the cells give to the options in the headings; `None` if they name options.
     cells: Option<GridKind>,
 }
 
-/// Takes the columns that form grids out of `sorted.named`. Beside a grid, only motions stay there.
+/// Takes the columns that form grids out of `sorted.named`, and returns the grids. If there is a
+/// grid, only motions stay in `sorted.named`.
 pub(crate) fn take(
     table: &Table,
     sorted: &mut Sorted,
@@ -169,7 +172,8 @@ pub(super) fn question_and_option(heading: &str) -> Option<(&str, &str)> {
     Some((question.trim(), option.trim()))
 }
 
-/// Returns whether every row has small numbers in these columns, and none twice.
+/// Returns whether every row has the ranks 1, 2, 3 and so on in these columns, and at least three
+/// rows rank several.
 pub(crate) fn looks_ranked(table: &Table, columns: &[(usize, &str)]) -> bool {
     let mut n_full = 0;
     let is_ranking = |row: &Row| {
@@ -192,7 +196,8 @@ impl Grid {
         self.columns.iter().filter(|_| self.cells.is_some()).map(|(_, option)| option.as_str())
     }
 
-    /// Says how its columns are read.
+    /// Adds a note that the grid's columns are read as one poll. Fails if two columns name the same
+    /// option.
     pub(crate) fn note(&self, table: &Table, draft: &mut Draft) -> Result<(), Problems> {
         let mut known = BTreeSet::new();
         if let Some(twice) = self.options().find(|option| !known.insert(identity(option))) {
@@ -236,6 +241,7 @@ impl Grid {
         if filled.is_empty() {
             return Ok(Mark::Known(Known::Absent));
         }
+
         let marks = match self.cells {
             None => ranking(
                 filled.iter().zip(1..).map(|((at, _), rank)| (rank, row.code(*at))).collect(),
@@ -256,6 +262,7 @@ impl Grid {
             }
             Some(GridKind::Ticks) => self.ticked(table, row, &filled, mapping)?,
         };
+
         Ok(if marks.is_empty() {
             Mark::Known(Known::Invalid)
         } else {
@@ -363,7 +370,7 @@ fn ranking(mut ranks: Vec<(u32, &str)>, row: &Row, draft: &mut Draft) -> Vec<(St
     options
 }
 
-/// Compares two names by their [`identity`], which plain letters do not need to build.
+/// Compares two names by their [`identity`], without allocating if both are ASCII.
 fn is_same_name(one: &str, other: &str) -> bool {
     if one.is_ascii() && other.is_ascii() {
         return one.eq_ignore_ascii_case(other);

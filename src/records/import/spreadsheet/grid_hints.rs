@@ -19,11 +19,11 @@ const MAX_LIKELY_MARK: u32 = 100;
 pub(super) const REVERSED_SCALE_HINT: &str = "the most points win, but on this scale 1 is the best: reverse the \
     numbers, so that 1 becomes 5 on a scale of five";
 
-/// What some columns look like.
+/// The kind of grid that some columns of a table appear to form.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Likeness {
     Of(GridKind),
-    /// Ranks or points.
+    /// Small numbers, which could be ranks or points.
     Numbers,
 }
 
@@ -115,7 +115,7 @@ fn identifies(column: &Column) -> bool {
     is_named && column.filled().collect::<BTreeSet<_>>().len() == column.cells.len()
 }
 
-/// A cell that is no mark for the option in its heading.
+/// A cell of a grid that is not a valid rank, score or tick for its column's option.
 pub(super) struct Misfit<'m> {
     pub cell: &'m str,
     /// The position of its column.
@@ -124,7 +124,8 @@ pub(super) struct Misfit<'m> {
 }
 
 impl Misfit<'_> {
-    /// Says how to read the table. `positions`: the columns of the cell's poll.
+    /// Returns a hint on how to correct the cell or the mapping. `positions` are the columns of the
+    /// cell's poll.
     pub(super) fn hint(
         &self,
         table: &Table,

@@ -76,14 +76,14 @@ impl BallotColumns {
             .collect()
     }
 
-    /// Returns whether it describes a table, rather than only settling what the ballots of any
-    /// table mean.
+    /// Returns whether `[ballots]` names the columns of a particular table, rather than only
+    /// setting what the ballots of any table mean.
     pub(crate) fn names_columns(&self) -> bool {
         !self.headings().is_empty() || self.proposal.is_whole() || self.columns.is_some()
     }
 
-    /// Returns the columns of a table that has all those named, if the others can be told. Without
-    /// a `choice` it is wide.
+    /// Completes these columns from a table's headings; `None` if a named column is missing, or a
+    /// needed one cannot be guessed. A result without `choice` describes a wide table.
     pub(crate) fn fitted(&self, table: &Table) -> Option<BallotColumns> {
         let named = self
             .headings()
@@ -95,6 +95,7 @@ impl BallotColumns {
                 && !table.column(heading).is_some_and(|at| named.contains(&at))
         };
         let guess = |names: &[&str]| find(table, names, &is_free);
+
         let mut fitted = self.clone();
         fitted.is_proxy_guessed = self.on_behalf_of.is_none();
         fitted.on_behalf_of = self.on_behalf_of.clone().or_else(|| guess(&ON_BEHALF_OF));
@@ -102,6 +103,7 @@ impl BallotColumns {
             fitted.proposal = self.proposal.around(FILE);
             return Some(fitted);
         }
+
         let voter = completed(&self.voter, || guess(&NAME_HEADINGS))
             .or_else(|| self.anonymous.is_all().then(Key::default));
         let proposal = completed(&self.proposal, || {
@@ -117,6 +119,7 @@ impl BallotColumns {
                 .guess_time(&|names| find(table, names, &|heading| !self.ignore.contains(heading)));
             return Some(fitted);
         }
+
         let has_voter_rows =
             self.voter.is_whole() || self.anonymous.is_all() && self.voter.0.is_empty();
         if self.choice.is_some() || has_voter_rows == self.proposal.is_whole() {
@@ -126,6 +129,7 @@ impl BallotColumns {
         } else {
             fitted.voter = self.voter.around(OWN);
         }
+
         fitted.time = self.time.clone().or_else(|| guess(&TIMESTAMP));
         Some(fitted)
     }
@@ -160,6 +164,7 @@ impl ProposalColumns {
             .chain(&self.polls)
             .chain(&self.open)
             .map(|condition| &condition.column);
+
         let optional = times
             .into_iter()
             .chain(stated)
@@ -172,14 +177,15 @@ impl ProposalColumns {
             .iter()
             .filter_map(Setting::heading)
             .chain(self.seats.iter().filter_map(Setting::heading));
+
         self.proposal.headings().chain(optional).chain(terms).collect()
     }
 
-    /// Returns the columns of a table that has all those named. Unless `proposal` is among them, a
-    /// record's own headings are added.
+    /// Completes these columns from a table's headings; `None` if a named column is missing. Unless
+    /// the mapping names `proposal`, the standard headings of a record are recognised too.
     ///
-    /// * `ballots`: their columns, if the table has ballots too. It then describes their proposals
-    ///   only if it names them alike.
+    /// * `ballots`: the ballot columns, if the table has ballots too. It then describes their
+    ///   proposals only if both use the same id columns.
     pub(crate) fn fitted(
         &self,
         table: &Table,
@@ -187,6 +193,7 @@ impl ProposalColumns {
     ) -> Option<ProposalColumns> {
         self.headings().into_iter().try_for_each(|heading| table.column(heading).map(drop))?;
         let own = |name: &str| table.column(name).map(|at| table.columns[at].clone());
+
         let mut fitted = self.clone();
         fitted.proposal = match ballots.map(|ballots| &ballots.proposal) {
             Some(key) => {
@@ -201,6 +208,7 @@ impl ProposalColumns {
             .and_then(|ballots| ballots.time.clone())
             .or_else(|| self.opens.clone())
             .or_else(|| own("opens"));
+
         if !self.proposal.is_whole() {
             let ProposalColumns {
                 opens,
@@ -240,8 +248,8 @@ impl HolderColumns {
         self.voter.headings().chain(self.weight.as_deref()).collect()
     }
 
-    /// Returns the columns of a register that has all those named, or whose headings show names and
-    /// weights but no ballots.
+    /// Completes the columns of a register from a table's headings; `None` unless the table has all
+    /// the named columns, or shows names and weights but no ballots.
     pub(crate) fn fitted(&self, table: &Table) -> Option<HolderColumns> {
         self.headings().into_iter().try_for_each(|heading| table.column(heading).map(drop))?;
         let guess = |names: &[&str]| find(table, names, &|_| true);

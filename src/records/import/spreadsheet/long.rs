@@ -11,7 +11,8 @@ use crate::import::words::OutcomeWord;
 use crate::table::{Row, Table};
 use folkmoot_model::scenario::Problems;
 
-/// `unread`: the columns that nothing names.
+/// Adds the ballots of a long table to the draft. `unread` lists the columns that the mapping does
+/// not name.
 pub(crate) fn read(
     table: &Table,
     columns: &BallotColumns,
@@ -30,6 +31,7 @@ pub(crate) fn read(
         &unread.iter().copied().filter(|at| Some(*at) != result).collect::<Vec<_>>(),
         draft,
     );
+
     let [choice, agrees_with] =
         [&columns.choice, &columns.agrees_with].map(|heading| position(table, heading));
     let value = position(table, &columns.rank).or(position(table, &columns.score));
@@ -38,6 +40,7 @@ pub(crate) fn read(
     let is_mapped = !mapping.is_stored
         && mapping.ballots.as_ref().is_some_and(|ballots| ballots.choice.is_some());
     let blank = if is_mapped { Known::Absent } else { Known::Unreadable };
+
     table.for_each(|row| {
         if reader.labels(row).any(|label| draft.skips_total(table.file, label))
             || !mapping.is_stored
@@ -58,6 +61,7 @@ pub(crate) fn read(
             );
             return Ok(());
         }
+
         let mark = match row.code(choice) {
             "" if mapping.words.known("").is_none() => Mark::Known(blank),
             text if agrees_with.is_some()
@@ -80,6 +84,7 @@ pub(crate) fn read(
                 None => Mark::Text(text.to_owned()),
             },
         };
+
         let entry = reader.entry(row, draft)?;
         let proposal = draft.proposal_position(&reader.proposal.read(row, "", entry.time)?);
         let voter =
@@ -132,6 +137,7 @@ fn read_outcome(
         draft.warn(table.file, &message, &hint);
         return Ok(());
     };
+
     let proposal = &mut draft.proposals[proposal].proposal;
     if proposal.outcome.zip(outcome).is_some_and(|(earlier, outcome)| earlier != outcome) {
         let expected = format!("the same outcome of `{}` as in its earlier rows", proposal.id);
@@ -142,6 +148,7 @@ fn read_outcome(
         );
         return Err(row.error(column, &expected, &hint));
     }
+
     update(&mut proposal.outcome, outcome);
     Ok(())
 }

@@ -12,8 +12,8 @@ use crate::import::words::Meaning;
 use crate::table::{Row, Table, plain_name};
 use folkmoot_model::scenario::{Figure, Problems};
 
-/// What minutes say about a member, or about the sheet. These and the next are spelt in lower-case
-/// letters alone.
+/// Headings in minutes that describe a member or the sheet, and so are not motions. Like
+/// `ABOUT_MOTIONS`, they are spelt in lower-case letters alone.
 const ABOUT_MEMBERS: &str = "present|attended|attending|attendance|inattendance|absent|apologies|excused|inperson|online|remote|\
     proxy|proxies|byproxy|proxyholder|proxyheld|proxygiven|proxyto|proxyname|hasproxy|representedby|voted|hasvoted|eligible|\
     eligibletovote|entitled|entitledtovote|voting|votingmember|votingrights|active|paid|paidup|duespaid|feespaid|ingoodstanding|\
@@ -22,14 +22,14 @@ const ABOUT_MEMBERS: &str = "present|attended|attending|attendance|inattendance|
     units|status|date|time|meeting|note|notes|comment|comments|remarks|quorum|quorate|postal|branch|department|\
     precinct|ward|starttime|endtime|lastmodifiedtime";
 
-/// What minutes say about a motion.
+/// Headings in minutes that describe a motion, and so are not voters.
 const ABOUT_MOTIONS: &str = "result|results|outcome|decision|verdict|status|passed|carried|approved|adopted|accepted|rejected|\
     failed|unanimous|majority|winner|yes|no|for|against|infavour|infavor|ayes|noes|nays|abstain|abstained|abstentions|absent|\
     present|votes|votesfor|votesagainst|votescast|count|tally|turnout|quorum|quorate|quorummet|threshold|recommendation|\
     boardrecommendation|title|description|subject|type|kind|proposer|proposedby|movedby|seconder|secondedby|id|number|date|time|\
     average|mean|year|meeting|amount|cost|note|notes|comment|comments|remarks";
 
-/// Words that add nothing to those, as in `Present at the AGM` or `Final result`.
+/// Words that are ignored when a heading is matched, as in `Present at the AGM` or `Final result`.
 const FILLERS: [&str; 17] = [
     "at", "by", "in", "of", "the", "is", "was", "agm", "meeting", "vote", "ballot", "motion",
     "final", "overall", "form", "y", "n",
@@ -44,7 +44,7 @@ pub(crate) const RESULTS: [&str; 3] = ["result", "outcome", "decision"];
 /// mapping.
 const MAX_UNDECLARED_OPTION: u32 = 20;
 
-/// What the cells of a column have shown.
+/// The kinds of content seen so far in a column's cells.
 #[derive(Clone, Default)]
 struct Cells {
     first: Option<String>,
@@ -98,8 +98,8 @@ fn survey(
     Ok(seen)
 }
 
-/// Returns whether a table has a word of a ballot, which a register with the same column of names
-/// has not.
+/// Returns whether a table has a word for yes, no or abstain, which distinguishes ballots from a
+/// register with the same column of names.
 pub(crate) fn has_choices(table: &Table, mapping: &Mapping) -> bool {
     let is_listed = |heading: &str| {
         mapping.holders.iter().any(|holders| is_among(&holders.headings(), heading))
@@ -116,7 +116,8 @@ pub(crate) fn has_choices(table: &Table, mapping: &Mapping) -> bool {
         .is_ok_and(|seen| seen.iter().any(|cells| cells.has_words))
 }
 
-/// Returns whether a heading or label is that of something else than a proposal or a voter.
+/// Returns whether a heading or label, such as `Present` or `Result`, is not the name of a `role`:
+/// a proposal or a voter.
 pub(crate) fn is_no(role: Role, name: &str) -> bool {
     if name.len() > 24 {
         return false;
@@ -137,23 +138,24 @@ pub(crate) fn is_no(role: Role, name: &str) -> bool {
         || words.split('|').any(|word| word == letters || word == core && core.len() > 3)
 }
 
-/// What the free columns of a table turn out to be.
+/// The columns of a wide table that the mapping does not name, classified by what they hold.
 #[derive(Default)]
 pub(crate) struct Sorted<'t> {
-    /// Those with choices, each with the name in its heading.
+    /// The columns with choices, each with the name in its heading.
     pub named: Vec<(usize, &'t str)>,
     pub left_out: Vec<usize>,
-    /// Those that have a word for yes, no or abstain.
+    /// The columns that have a word for yes, no or abstain.
     pub with_words: Vec<usize>,
-    /// The headings of those among `named` whose numbers are taken for options.
+    /// The headings of the `named` columns whose numbers are taken for options.
     pub numbered: Vec<&'t str>,
-    /// Those that do not fit the pattern.
+    /// The columns whose heading is empty, or does not fit the mapping's pattern.
     pub unread: Vec<usize>,
     pub weight: Option<usize>,
     pub result: Option<usize>,
 }
 
-/// Sorts the columns, whose headings name things of the `role`.
+/// Classifies the `free` columns of a wide table as choices, weights, results or other data. `role`
+/// says whether the headings name proposals or voters.
 pub(crate) fn sort_columns<'t>(
     table: &'t Table,
     columns: &BallotColumns,
@@ -171,6 +173,7 @@ pub(crate) fn sort_columns<'t>(
         }
         return Ok(sorted);
     }
+
     let (rows, of_rows) = if role == Role::Proposal {
         (&columns.voter, Role::Voter)
     } else {
@@ -187,6 +190,7 @@ pub(crate) fn sort_columns<'t>(
         .proposals
         .as_ref()
         .is_some_and(|listed| listed.polls.is_some() || listed.options.is_some());
+
     for (&at, cells) in free.iter().zip(seen) {
         let heading = table.columns[at].as_str();
         sorted.with_words.extend(cells.has_words.then_some(at));
@@ -201,12 +205,14 @@ pub(crate) fn sort_columns<'t>(
             && cells.is_varied
             && mapping.words.of_other_words().is_some()
             && !columns.polls.is_all();
-        // The heading decides, unless the cells are ballots. One that is no number is then an error.
+        // The heading decides, unless the cells are ballots. A cell that is not a number is then an
+        // error.
         let is_weight = (cells.has_small_numbers
             || cells.has_other_numbers
             || cells.has_text && !cells.has_words)
             && role == Role::Proposal
             && WEIGHT.contains(&plain_name(heading).as_str());
+
         if heading.is_empty() {
             sorted.unread.push(at);
         } else if columns.keep.contains(heading) {
@@ -242,6 +248,7 @@ fn name_in<'h>(pattern: &str, heading: &'h str) -> Option<&'h str> {
     };
     let [pattern, folded] =
         [&pattern, heading].map(|text| text.chars().map(lower).collect::<String>());
+
     let (before, after) = pattern.split_once("{}")?;
     let rest = match before.rsplit_once('*') {
         Some((start, marker)) => {
@@ -253,6 +260,7 @@ fn name_in<'h>(pattern: &str, heading: &'h str) -> Option<&'h str> {
         Some((marker, end)) => rest.strip_suffix(end)?.split_once(marker)?.0,
         None => rest.strip_suffix(after)?,
     };
+
     Some(heading[folded.len() - rest.len()..][..name.len()].trim()).filter(|name| !name.is_empty())
 }
 

@@ -1,5 +1,22 @@
 //! Reads home-made tables through a mapping: the user's, the one that their headings suggest, or
 //! some of each.
+//!
+//! Start with `read_mapped` and `read_guessed`. They use `headings` to complete the mapping, and
+//! pass the table to `proposals`, to `register` or to a reader of ballots:
+//!
+//! - A *long* table has a row for each ballot or mark; see `long`.
+//! - A *wide* table has members by motions, or motions by members; see `wide`. `margins` sets aside
+//!   attendance, weights and results.
+//! - A *grid* is one poll that spans several columns of a wide table; see `grid`. `rank_columns`
+//!   and `ordinals` recognise ranks, and `strays` finds columns that are not options.
+//!
+//! `rows` reads the voter, weight and time for both layouts. A *free* column is one that the
+//! mapping neither names nor ignores.
+//!
+//! A wrong guess could change a winner, so a doubtful layout gets an error or a warning, with the
+//! mapping line that settles it. Those checks and hints are in `proxies`, `scopes`, `sideways`,
+//! `unread_weights`, `grid_checks` and `grid_hints`. Several look only at a `sample` of the first
+//! rows.
 
 mod grid;
 mod grid_checks;
@@ -32,11 +49,11 @@ use std::collections::BTreeMap;
 
 pub(crate) const FORMAT: &str = "spreadsheet";
 
-/// Names that a message lists.
+/// The most names that one message lists.
 const MAX_NAMED: usize = 20;
 
-/// Reads a table as whatever the mapping names columns of, if it has them all, and returns whether
-/// there is such a thing.
+/// Reads a table as ballots, proposals or a register, if it has all the columns that the mapping
+/// names for one of those. Returns whether the table was read.
 pub(crate) fn read_mapped(
     table: &Table,
     mapping: &Mapping,
@@ -50,12 +67,14 @@ pub(crate) fn read_mapped(
     let proposals = mapping.proposals.as_ref().filter(|columns| !columns.headings().is_empty());
     let holders = mapping.holders.as_ref().filter(|columns| !columns.headings().is_empty());
     let holders = holders.and_then(|columns| columns.fitted(table));
+
     if let Some(ballots) = ballots.filter(|ballots| {
         holders.is_none() || ballots.choice.is_some() || margins::has_choices(table, mapping)
     }) && read_ballots(table, &ballots, mapping, draft)?
     {
         return Ok(true);
     }
+
     let proposals = proposals.and_then(|columns| columns.fitted(table, None));
     if proposals.is_some() && guess_ballots(table, mapping).is_some() {
         return Ok(false);
@@ -70,7 +89,8 @@ pub(crate) fn read_mapped(
     Ok(true)
 }
 
-/// Reads a table whose headings show what it is, and returns whether they do.
+/// Reads a table as ballots, proposals or a register, as its headings suggest. Returns whether the
+/// table was recognised.
 pub(crate) fn read_guessed(
     table: &Table,
     mapping: &Mapping,
@@ -79,6 +99,7 @@ pub(crate) fn read_guessed(
     if let Some(columns) = guess_ballots(table, mapping) {
         return read_ballots(table, &columns, mapping, draft);
     }
+
     // A table of ballots that lacks a column of the mapping must not pass for something else.
     let is_free = mapping.ballots.as_ref().is_none_or(|ballots| ballots.choice.is_none());
     let proposals = mapping.proposals.clone().unwrap_or_default();
@@ -97,6 +118,7 @@ pub(crate) fn read_guessed(
         proposals::read(table, &columns, false, mapping, draft)?;
         return Ok(true);
     }
+
     let holders = mapping.holders.clone().unwrap_or_default();
     let is_holders = holders.headings().is_empty()
         && (is_free || mapping.holders.is_some() || table.columns.len() == 2);
@@ -136,18 +158,21 @@ fn read_ballots(
     let described = described.filter(|described| {
         mapping.proposals.is_some() || described.headings().len() > n_key_columns
     });
+
     let taken =
         [columns.headings(), described.iter().flat_map(ProposalColumns::headings).collect()]
             .concat();
     let taken: Vec<_> = taken.into_iter().filter_map(|heading| table.column(heading)).collect();
     let is_free = |at: &usize| !taken.contains(at) && !columns.ignore.contains(&table.columns[*at]);
     let free: Vec<_> = (0..table.columns.len()).filter(is_free).collect();
+
     unread_weights::check(table, columns, &free, mapping, draft)?;
     if columns.choice.is_some() {
         long::read(table, columns, &free, mapping, draft)?;
     } else if !wide::read(table, columns, &free, mapping, draft)? {
         return Ok(false);
     }
+
     draft.formats.insert(FORMAT);
     warn_of_similar_ids(table, draft);
     described
@@ -155,7 +180,8 @@ fn read_ballots(
     Ok(true)
 }
 
-/// Warns of motions whose ids differ only in punctuation. That between digits tells `1.1` from `11`.
+/// Warns of motions whose ids differ only in punctuation. Punctuation between digits counts, so
+/// `1.1` is not like `11`.
 fn warn_of_similar_ids(table: &Table, draft: &mut Draft) {
     let mut seen = BTreeMap::new();
     let mut pairs = Vec::new();

@@ -24,24 +24,26 @@ const NUMBER_WORDS: &str = "no|nr|number";
 const PRAISE: &str =
     "my|the|ranked|most|best|top|high|highest|preferred|important|liked|wanted|desirable";
 
-/// What is said of the last rank, but of the first step of a scale.
+/// Words such as `worst`, which can label the last rank or the first step of a scale, but never
+/// rank 1.
 const BLAME: &str = "least|worst|bottom|low|lowest|last";
 
-/// What is said of the best step of a scale.
+/// Words that label the best step of a rating scale.
 const TOP_OF_SCALE: &str =
     "excellent|outstanding|great|perfect|good|agree|support|satisfied|essential";
 
-/// The longest id that may also be a rank or a part of the question, as in `Choice (12)`.
+/// The most digits of a bracketed number that may be a rank or part of the question, as in `Choice
+/// (12)`. A longer number is an id.
 const MAX_SHORT_ID: usize = 2;
 
 pub(super) fn is_listed(list: &str, word: &str) -> bool {
     list.split('|').any(|listed| listed == word)
 }
 
-/// A word of a text.
+/// A word of a heading or cell, with its byte range in that text.
 pub(super) struct Word {
     place: Range<usize>,
-    /// In lower case.
+    /// The word in lower case.
     pub text: String,
 }
 
@@ -57,7 +59,7 @@ impl Word {
         self.text.parse().ok().or_else(|| self.ordinal())
     }
 
-    /// Reads `two` as well.
+    /// Reads `2`, `2nd`, `second` or `two` as a number.
     fn number(&self) -> Option<u32> {
         self.numeral().or_else(|| self.spelt(CARDINALS))
     }
@@ -198,8 +200,8 @@ pub(crate) fn without_id(text: &str) -> &str {
     }
 }
 
-/// Splits a heading such as `Mayor, 2nd choice` into its question and its rank. With `may_be_bare`, `2nd` and `Mayor [2]`
-/// are ranks too.
+/// Splits a heading such as `Mayor, 2nd choice` into its question and its rank. With `may_be_bare`,
+/// `2nd` and `Mayor [2]` are ranks too.
 pub(crate) fn rank_in_heading(heading: &str, may_be_bare: bool) -> Option<(String, u32)> {
     let heading = without_id(heading);
     let words = words(heading);
@@ -242,7 +244,8 @@ pub(super) fn loose_rank_in_heading(heading: &str) -> Option<(String, u32)> {
     Some((question(heading, &word.place), rank))
 }
 
-/// Finds the last number beside one of some words, and returns the place of both.
+/// Finds the last number next to one of `rank_words`, preferring an ordinal. Returns the byte range
+/// of the two words, and the number.
 fn rank_beside(
     words: &[Word],
     rank_words: &str,

@@ -12,7 +12,8 @@ use crate::table::{Row, Table, parse_list};
 use folkmoot_model::scenario::Problems;
 use std::collections::BTreeMap;
 
-/// `has_ballots`: whether the table has a row for each of them, so that its times are theirs.
+/// Adds a table's proposals to the draft. `has_ballots` says that the table has a row for each
+/// ballot, so that one proposal's rows may have different times.
 pub(crate) fn read(
     table: &Table,
     columns: &ProposalColumns,
@@ -31,6 +32,7 @@ pub(crate) fn read(
     let is_ignored = |label: &str| {
         mapping.ballots.as_ref().is_some_and(|ballots| ballots.ignore.contains(label))
     };
+
     table.for_each(|row| {
         if ids.columns().any(|column| is_ignored(row.text(column)) || draft.skips_total(table.file, row.text(column))) {
             return Ok(());
@@ -38,6 +40,7 @@ pub(crate) fn read(
         let listed = draft.listed(&ids.read(row, "", row.moment(day)?)?);
         let earlier = (listed.proposal.quorum, listed.proposal.outcome, listed.proposal.opens);
         reader.read_row(row, listed)?;
+
         let Proposal { id, quorum, outcome, opens, .. } = &listed.proposal;
         let is_reopened = !has_ballots && !mapping.is_stored && earlier.2.is_some() && earlier.2 != *opens;
         let first = listed.listed_at.get_or_insert_with(|| row.place());
@@ -76,6 +79,7 @@ impl Reader<'_> {
         } = listed;
         let columns = self.columns;
         let decimals = self.columns.decimals.or(self.mapping.decimals).unwrap_or(0);
+
         update(&mut proposal.opens, row.moment(self.at(&columns.opens))?);
         update(&mut proposal.closes, row.moment(self.at(&columns.closes))?);
         if let (Some(Moment::Time(opens)), Some(seconds)) =
@@ -83,6 +87,7 @@ impl Reader<'_> {
         {
             proposal.closes = Moment::at(opens.saturating_add(seconds.votes() as i64));
         }
+
         let kind = columns
             .kinds
             .iter()
@@ -104,6 +109,7 @@ impl Reader<'_> {
                 text => *list = text.split('|').map(|label| label.trim().to_owned()).collect(),
             }
         }
+
         update(&mut proposal.quorum, row.amount(self.at(&columns.quorum), decimals)?);
         update(&mut proposal.electorate, row.amount(self.at(&columns.electorate), decimals)?);
         update(&mut proposal.stated_yes, row.amount(self.at(&columns.stated_yes), decimals)?);
@@ -111,6 +117,7 @@ impl Reader<'_> {
         update(stated_abstain, row.amount(self.at(&columns.stated_abstain), decimals)?);
         update(stated_weight, row.amount(self.at(&columns.stated_weight), decimals)?);
         update(stated_ballots, row.amount(self.at(&columns.stated_ballots), 0)?);
+
         if columns.polls.as_ref().is_none_or(|condition| self.holds(row, condition)) {
             update(
                 &mut proposal.poll.method,
@@ -125,6 +132,7 @@ impl Reader<'_> {
                 || proposal.poll.method.is_some()
                 || proposal.poll.seats.is_some();
         }
+
         if columns.open.as_ref().is_some_and(|condition| self.holds(row, condition)) {
             proposal.outcome = Some(Outcome::Open);
         } else if let Some(column) = self.at(&columns.outcome) {

@@ -1,4 +1,4 @@
-//! Makes sure that a row with a name under `on_behalf_of` is one ballot, that of this member.
+//! Checks that a row with a name under `on_behalf_of` is exactly one ballot, cast for that member.
 
 use super::position;
 use super::rows::{RowReader, ignoring};
@@ -24,10 +24,12 @@ pub(crate) fn check(
     else {
         return Ok(());
     };
+
     let heading = table.columns[column].as_str();
     let mut is_settled = !columns.is_proxy_guessed || !plain_name(heading).contains("proxy");
     let mut principals = BTreeMap::new();
     let mut doubt = None;
+
     table.for_each(|row| {
         let principal = reader.principal(row);
         if let Some(name) = principal.filter(|name| !columns.keep.contains(name)) {
@@ -44,6 +46,7 @@ pub(crate) fn check(
         if is_settled {
             return Ok(());
         }
+
         // One proxy with two rows on a proposal shows that each ballot has a row.
         let first = principals.entry(reader.labels(row).map(identity).collect::<Vec<_>>()).or_insert(principal.map(identity));
         is_settled = *first != principal.map(identity);
@@ -59,5 +62,6 @@ pub(crate) fn check(
         }
         Ok(())
     })?;
+
     doubt.filter(|_| !is_settled).map_or(Ok(()), Err)
 }

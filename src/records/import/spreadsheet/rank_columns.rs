@@ -9,7 +9,7 @@ use crate::table::Table;
 use folkmoot_model::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The columns of one question.
+/// The columns of one ranked question, with a column for each rank.
 pub(super) struct RankColumns {
     pub question: String,
     /// Each rank with its column, in rising order.
@@ -140,8 +140,8 @@ fn with_clear_headings(free: &[(usize, &str)], is_asked: bool) -> Vec<RankColumn
     if is_known { with_ids } else { without_ids }
 }
 
-/// Finds the rankings among some columns. Headings such as `1st choice` are enough, unless the cells
-/// say yes and no. Others need the mapping's word that there are ranks: `is_asked`.
+/// Finds the rankings among the `free` columns. Headings such as `1st choice` are enough, unless
+/// the cells say yes and no. Vaguer headings count only if the mapping asks for ranks (`is_asked`).
 pub(super) fn find(
     table: &Table,
     free: &[(usize, &str)],

@@ -24,6 +24,7 @@ pub(crate) fn read(
     let names = IdReader::new(&columns.voter, Role::Voter, table);
     let weight = position(table, &columns.weight);
     let decimals = columns.decimals.or(mapping.decimals).unwrap_or(0);
+
     let is_unread = |at: &usize| Some(*at) != weight && names.columns().all(|column| column != *at);
     let unread: Vec<_> =
         (0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]).collect();
@@ -36,6 +37,7 @@ pub(crate) fn read(
             if is_guessed && has_choices(table, mapping) { Draft::warn } else { Draft::note };
         report(draft, table.file, &message, hint);
     }
+
     table.for_each(|row| {
         if names.columns().any(|column| draft.skips_total(table.file, row.text(column))) {
             return Ok(());
@@ -47,6 +49,7 @@ pub(crate) fn read(
         let key = if mapping.is_stored { name.clone() } else { identity(&name) };
         let first = draft.holder_rows.entry(key).or_insert(Holder { name, position });
         let total = draft.holders.entry(first.name.clone()).or_default();
+
         let is_copy = mapping.is_stored || draft.sources.table_of(first.position) != draft.sources.table_of(position);
         match columns.repeats {
             _ if first.position == position => *total = held,
@@ -93,6 +96,7 @@ pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), 
         }
         draft.holders.values_mut().for_each(|held| *held = Amount::ONE);
     }
+
     let has_weights = draft.holders.values().any(|held| *held != Amount::ONE);
     let held =
         |name: &String| draft.holders.get(&draft.holder_rows.get(&identity(name))?.name).copied();
@@ -104,6 +108,7 @@ pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), 
         }
         _ => true,
     };
+
     let mut missing = BTreeMap::new();
     let mut is_joined = false;
     for listed in
@@ -140,6 +145,7 @@ pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), 
             }
         }
     }
+
     let missing: BTreeSet<_> =
         missing.into_values().filter(|name| !name.starts_with(ANONYMOUS)).cloned().collect();
     if is_joined {

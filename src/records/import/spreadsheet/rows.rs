@@ -32,8 +32,8 @@ const NO_NAMES: [&str; 15] = [
 /// What the column `on_behalf_of` has for a voter's own ballot.
 const ONESELF: [&str; 8] = ["", "-", "self", "myself", "own", "none", "n/a", "na"];
 
-/// Columns that are compared to tell two rows apart. In JSON, every row may bring a column of its
-/// own.
+/// The most columns that are compared to tell two rows apart. In JSON, every row may bring a column
+/// of its own.
 const MAX_TELLING: usize = 200;
 
 pub(crate) fn is_among(words: &[&str], text: &str) -> bool {
@@ -70,6 +70,7 @@ impl<'t> RowReader<'t> {
         };
         let mut proxies = under(is_about_proxies);
         let personal = under(is_personal);
+
         if let Some(at) = on_behalf_of.filter(|_| columns.is_proxy_guessed) {
             let message =
                 format!("counting each ballot for whoever is named under `{}`", table.columns[at]);
@@ -80,6 +81,7 @@ impl<'t> RowReader<'t> {
             );
             proxies.extend(voter.columns());
         }
+
         draft.sources.current().layout = (!mapping.is_stored).then(|| Layout {
             proposal: columns.proposal.0.clone(),
             voter: columns.voter.0.clone(),
@@ -88,6 +90,7 @@ impl<'t> RowReader<'t> {
             has_proxies: !proxies.is_empty(),
             personal: personal.first().map(|at| table.columns[*at].clone()),
         });
+
         let has_people = !proxies.is_empty() || !personal.is_empty() && columns.time.is_some();
         let mut telling = if has_people { [proxies, personal].concat() } else { unread.to_vec() };
         telling.truncate(MAX_TELLING);
@@ -160,8 +163,8 @@ impl<'t> RowReader<'t> {
         }
     }
 
-    /// Returns whose ballot a row is, or `None` if it is anonymous. `own` is the heading of a wide
-    /// table's column.
+    /// Returns the draft's index of the voter whose ballot a row is, or `None` if it is anonymous.
+    /// `own` is the heading of a wide table's column.
     pub(crate) fn voter(
         &self,
         row: &Row,
@@ -177,6 +180,7 @@ impl<'t> RowReader<'t> {
         } else if let Some(principal) = self.principal(row) {
             return Ok(Some(draft.voter(principal)));
         }
+
         let name = self.voter.read(row, own, time).map_err(|Problems(mut problems)| {
             if self.voter.columns().all(|column| row.text(column).is_empty()) {
                 let hint = "fill in the cell; for secret ballots, add `anonymous = \"\"` under `[ballots]` in a mapping";
@@ -184,6 +188,7 @@ impl<'t> RowReader<'t> {
             }
             Problems(problems)
         })?;
+
         if !is_among(&NO_NAMES, &name)
             || self.mapping.is_stored
             || self.columns.keep.contains(&name)
@@ -203,7 +208,7 @@ impl<'t> RowReader<'t> {
         Ok(None)
     }
 
-    /// Names the columns that are not read.
+    /// Adds a note that lists the columns which are not read.
     pub(crate) fn note_unread(&self, table: &Table, unread: &[usize], draft: &mut Draft) {
         let unread: Vec<_> = unread
             .iter()

@@ -62,10 +62,10 @@ pub(super) fn is_rank(cell: &str) -> bool {
 
 /// The first cells of a column.
 pub(super) struct Column<'t> {
-    /// Its position in the table.
+    /// The column's index in the table.
     pub at: usize,
     pub heading: &'t str,
-    /// One for each row; empty where there is no mark.
+    /// The cell of each sampled row; empty where there is no mark.
     pub cells: Vec<String>,
 }
 
@@ -78,7 +78,7 @@ impl Column<'_> {
         self.filled().next().is_none()
     }
 
-    /// Returns whether it has marks, and all of them fit.
+    /// Returns whether the column has at least one mark, and all of its marks satisfy `fits`.
     pub(super) fn has_only(&self, fits: impl Fn(&str) -> bool) -> bool {
         !self.is_empty() && self.filled().all(fits)
     }

@@ -6,11 +6,11 @@ use crate::import::draft::{Draft, Scope};
 use crate::table::{Row, Table, plain_name};
 use folkmoot_model::scenario::Problems;
 
-/// Their headings, as [`plain_name`] spells them.
+/// The headings of columns that have one value for each decision, as [`plain_name`] spells them.
 const SCOPES: &str = "meeting|meetingid|meetingdate|agm|round|contract|contractaddress|governor|dao|space|space.id|spaceid|\
                       year|sitting|assembly|proposaltitle|motiontitle|resolutiontitle|motiontext|question|title|subject";
 
-/// What `Title` holds where it is the member's.
+/// Values which show that a column `Title` holds the member's title, and not the motion's.
 const PERSONAL_TITLES: [&str; 18] = [
     "mr",
     "mrs",
@@ -35,7 +35,8 @@ const PERSONAL_TITLES: [&str; 18] = [
 /// The characters of a value that are compared. Each proposal of a wide table keeps a copy.
 const MAX_LENGTH: usize = 200;
 
-/// Returns those among the `unread` columns.
+/// Returns the `unread` columns that should have one value for each decision, such as its meeting
+/// or title.
 pub(crate) fn find(table: &Table, unread: &[usize]) -> Vec<usize> {
     let is_scope =
         |at: &usize| SCOPES.split('|').any(|name| name == plain_name(&table.columns[*at]));
@@ -48,7 +49,7 @@ pub(crate) fn find(table: &Table, unread: &[usize]) -> Vec<usize> {
     scopes
 }
 
-/// Refuses a row whose value is not that of the proposal's earlier rows.
+/// Refuses a row whose value in `column` differs from that in the proposal's earlier rows.
 pub(crate) fn check(
     table: &Table,
     row: &Row,
@@ -63,6 +64,7 @@ pub(crate) fn check(
     } else {
         value
     };
+
     let listed = &mut draft.proposals[proposal];
     match listed.scopes.iter().find(|scope| scope.heading.eq_ignore_ascii_case(heading)) {
         _ if value.is_empty() => {}

@@ -11,7 +11,8 @@ use folkmoot_model::scenario::Problems;
 pub(super) const TRANSPOSE_HINT: &str =
     "each column looks like one voter's ranking: transpose the sheet, so that each voter has a row";
 
-/// Fewer rows or columns could look like rankings by chance.
+/// The fewest rows and columns from which the columns are taken for rankings. Fewer could look like
+/// rankings by chance.
 const MIN_RANKED: usize = 3;
 
 /// Returns whether the columns of numbers rank the rows, and the rows cannot rank the columns.

@@ -1,5 +1,5 @@
-//! Finds the columns that stand among the options of a poll and are none, such as a precinct or the
-//! number of a table.
+//! Finds the columns that stand among the options of a poll but are not options, such as a precinct
+//! or the number of a table.
 
 use super::grid::{is_tick, question_and_option};
 use super::listed;
@@ -18,19 +18,19 @@ use std::ops::Range;
 const ABOUT_BALLOTS: &str = "precinct|batch|tabulator|scanner|ballot|cvr|record|response|respondent|voter|token|\
     postcode|postal|zip|polling|constituency";
 
-/// Headings that mostly do so, but may also name an option.
+/// Headings that usually describe a voter, but may also name an option.
 const ABOUT_VOTERS: &str = "table|class|group|team|room|floor|building|block|section|district|division|region|\
     zone|area|station|booth|box|site|location|grade|form|level|cohort|chapter|seat|row|round|session|ward|\
     house|lot|plot|shift|school|county|index|page|sheet|entry|category|tenure|duration|finished";
 
-/// Words that add nothing to those, as in `Table No.` or `Ballot style`.
+/// Words that are ignored when a heading is matched, as in `Table No.` or `Ballot style`.
 const FILLERS: &str =
     "id|no|nr|num|number|code|name|style|type|portion|place|cast|vote|your|year|in|seconds";
 
 /// The most columns on either side of the options that are suspected together.
 const MAX_AT_EDGE: usize = 3;
 
-/// The most columns among which each is suspected alone.
+/// The most columns for which the search tries leaving out, or adding, each single column.
 const MAX_SEARCHED: usize = 50;
 
 /// The highest number of points on the usual scales.
@@ -67,7 +67,8 @@ pub(super) fn is_suspect(heading: &str) -> bool {
     judge(heading) != Heading::Other
 }
 
-/// Returns whether a cell can be a mark for its column's option, in a grid of so many columns.
+/// Returns whether a cell is a valid rank, score or tick for its column's option, in a grid of
+/// `n_columns` columns.
 pub(super) fn fits(
     cell: &str,
     column: &Column,
@@ -201,8 +202,8 @@ fn has_own_labels(column: &Column, columns: &[Column]) -> bool {
         && (others().all(is_number) || others().any(contradicts))
 }
 
-/// Returns the positions of the doubtful columns that the rankings do not need. Of none, each alone
-/// and all of them, those stay with which the rows are most like rankings.
+/// Returns the positions of the doubtful columns that the rankings do not need. Tries keeping none,
+/// each alone and all of them, and keeps the set with which the rows are most like rankings.
 fn unneeded(columns: &[Column], is_doubtful: &dyn Fn(&Column) -> bool) -> Vec<usize> {
     let (doubtful, certain): (Vec<_>, Vec<_>) =
         columns.iter().partition(|column| is_doubtful(column));
@@ -228,11 +229,11 @@ struct Ranks(Vec<Vec<Option<u32>>>);
 /// What becomes of the rows when some columns are left out.
 #[derive(Default)]
 struct Effect {
-    /// Those that then have the ranks 1, 2, 3 and so on, each once.
+    /// The number of rows that become strict rankings: 1, 2, 3 and so on, each once.
     n_mended: usize,
-    /// Those among them in which the columns shared a rank above the last.
+    /// The number of mended rows in which a left-out column shared a rank above the last.
     n_disturbed: usize,
-    /// Those that then cease to have such ranks.
+    /// The number of rows that cease to be strict rankings.
     n_spoilt: usize,
 }
 
@@ -244,7 +245,8 @@ impl Ranks {
         Ranks((0..n_rows).map(row).collect())
     }
 
-    /// Counts the rows with a first rank, and once more those with neither gaps nor equal ranks.
+    /// Scores how much the rows look like rankings: one point for each row with a first rank, and
+    /// one for each without gaps or equal ranks.
     fn fit(&self) -> usize {
         let n_with_first = self.0.iter().filter(|row| row.contains(&Some(1))).count();
         let n_strict =

@@ -81,8 +81,8 @@ fn may_weigh(heading: &str) -> bool {
     TALLIES.contains(&name) || is_of_tokens && !OTHER_MEANINGS.contains(&name)
 }
 
-/// Returns whether two ballots on one proposal have different numbers, which a turnout has not.
-/// `proposals`: the columns that name the proposal of a row.
+/// Returns whether a numeric column differs between two ballots on one proposal, as weights can and
+/// a turnout cannot. `proposals` are the columns that name a row's proposal.
 fn has_unequal_numbers(column: &Column, proposals: &[Column]) -> bool {
     if !column.has_only(is_number) {
         return false;

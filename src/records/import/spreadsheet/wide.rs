@@ -16,7 +16,8 @@ use crate::table::{Row, Table};
 use folkmoot_model::scenario::{Figure, Problems};
 use std::collections::BTreeSet;
 
-/// Returns whether the table has a column of choices. `free`: the columns that nothing names.
+/// Adds the ballots of a wide table to the draft, and returns whether it has a column of choices.
+/// `free` lists the columns that the mapping does not name.
 pub(crate) fn read(
     table: &Table,
     columns: &BallotColumns,
@@ -213,7 +214,7 @@ struct Sheet<'t> {
     named: Vec<(usize, &'t str)>,
     /// The polls that take several columns. `named` has the first of each.
     grids: &'t [Grid],
-    /// What the headings name.
+    /// Whether the column headings name proposals or voters.
     role: Role,
     /// The column of outcomes.
     result: Option<usize>,
@@ -223,7 +224,8 @@ struct Sheet<'t> {
     mapping: &'t Mapping,
     /// The position of each column's proposal or voter in the draft.
     ids: Vec<usize>,
-    /// The id of the first column for which `ids` holds; a row's meeting may be a part of it.
+    /// The id of the first column when `ids` was filled. It can change between rows, because a
+    /// row's meeting may be part of the id.
     first_id: String,
 }
 
@@ -243,6 +245,7 @@ impl Sheet<'_> {
             else {
                 return Ok(());
             };
+
             if self.named.iter().all(|(at, _)| Figure::read(row.text(*at)).is_none()) {
                 return Ok(());
             } else if number.replace(row.number()).is_some() {
@@ -253,6 +256,7 @@ impl Sheet<'_> {
                     "put each meeting into a file of its own",
                 ));
             }
+
             self.weights = self
                 .named
                 .iter()
@@ -289,6 +293,7 @@ impl Sheet<'_> {
                 draft.proposals[*id].headings.extend(grid.options().map(str::to_owned));
             }
         }
+
         let (own_voter, own_proposal) = match self.role {
             Role::Proposal => (self.reader.voter(row, "", entry.time, draft)?, None),
             Role::Voter => (
@@ -296,6 +301,7 @@ impl Sheet<'_> {
                 Some(draft.proposal_position(&self.reader.proposal.read(row, "", entry.time)?)),
             ),
         };
+
         let is_blank_absent = self.mapping.words.known("").is_none();
         for (nth, ((at, _), id)) in self.named.iter().zip(&self.ids).enumerate() {
             let mark =
@@ -317,6 +323,7 @@ impl Sheet<'_> {
             draft.proposals[proposal].entries.push(Entry { voter, mark, weight, ..entry });
             draft.proposals[proposal].has_roll = true;
         }
+
         if let Some((proposal, column)) = own_proposal.zip(self.result) {
             let hint = "list it under `[outcomes]` in the mapping, or the column under `ignore`";
             let outcome = self

@@ -11,14 +11,14 @@ use serde_json::value::RawValue;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// The objects of a list.
+/// The JSON objects that form the rows of one table.
 #[derive(Default)]
 pub(crate) struct Rows<'t> {
-    /// Each with its key, if they come from an object of objects.
+    /// The objects, each with its key if they come from an object of objects.
     objects: Vec<(Option<Cow<'t, str>>, &'t RawValue)>,
     /// The key under which the list was found.
     key: Option<Cow<'t, str>>,
-    /// The object with that key, unless it is a row itself.
+    /// The object that holds the list, unless that object is a row itself.
     parent: Option<&'t RawValue>,
     /// If it is given, the rows are the items of lists inside the objects.
     nesting: Option<nested::Nesting>,
@@ -43,14 +43,14 @@ const KEY_COLUMN: &str = "key";
 /// Keys under which APIs wrap their answers.
 const WRAPPERS: [&str; 6] = ["data", "result", "votes", "proposals", "proposal", "pageInfo"];
 
-/// Levels of nesting that are followed.
+/// The most levels of JSON nesting that are followed.
 const MAX_DEPTH: usize = 6;
 
-/// An object with a path of more bytes is kept as one value: each column inside it would repeat the
-/// path.
+/// The longest path, in bytes, of an object that is flattened into columns. One with a longer path
+/// stays a single value, since each column inside it would repeat the path.
 const MAX_PREFIX: usize = 500;
 
-/// The different paths that the objects of one list may have.
+/// The most distinct paths that the objects of one list may have.
 const MAX_COLUMNS: usize = 100_000;
 
 /// A key, which is copied only if it has escapes.
@@ -164,6 +164,7 @@ pub(crate) fn find_tables<'t>(
             crate::invalid(&place, "valid JSON", &found, "correct it, or export the file again")
         }
     })?;
+
     let mut tables = Vec::new();
     if let [value] = values[..] {
         collect(value, 0, &mut tables)
@@ -179,6 +180,7 @@ fn collect<'t>(value: &'t RawValue, depth: usize, tables: &mut Vec<Rows<'t>>) {
     } else if is_list(value) {
         return collect_list(elements(value.get()), depth, tables);
     }
+
     let entries = entries(value);
     let n_before = tables.len();
     let is_keyed = |(key, value): &(Cow<str>, &RawValue)| {
@@ -188,6 +190,7 @@ fn collect<'t>(value: &'t RawValue, depth: usize, tables: &mut Vec<Rows<'t>>) {
         let objects = entries.into_iter().map(|(key, value)| (Some(key), value)).collect();
         return tables.push(Rows { objects, ..Rows::default() });
     }
+
     let is_row = entries.iter().any(|(key, _)| key == "id" || key == "onchainId");
     for (key, inner) in entries
         .into_iter()
@@ -199,6 +202,7 @@ fn collect<'t>(value: &'t RawValue, depth: usize, tables: &mut Vec<Rows<'t>>) {
             (rows.key, rows.parent) = (Some(key), Some(value).filter(|_| !is_row));
         }
     }
+
     if is_object(value) && (is_row || tables.len() == n_before) {
         tables.push(Rows { objects: vec![(None, value)], ..Rows::default() });
     }
@@ -316,10 +320,12 @@ pub(crate) fn for_each(
     if let Some(nesting) = &rows.nesting {
         return nesting.for_each(rows, cells, visit);
     }
+
     let mut columns = Columns::default();
     let mut path = String::new();
     let mut filled = Vec::<usize>::new();
     names.iter().for_each(|name| columns.add(name));
+
     for ((key, object), number) in rows.objects.iter().zip(1..) {
         // Clearing every cell would take rows times columns steps where each object has its own
         // keys.

@@ -14,7 +14,8 @@ const LIST_SIGN: &str = "[]";
 const VOTER_FIELDS: [&str; 8] =
     ["voter.id", "voter.address", "voter", "owner", "member", "address", "signer", "name"];
 
-/// The objects of the table, and then the items of each list on the way to the rows.
+/// The levels that lead to nested rows: first the table's objects, then the items of each list on
+/// the way.
 pub(crate) struct Nesting(Vec<Level>);
 
 #[derive(Default)]
@@ -83,6 +84,7 @@ impl<'t> Table<'t> {
     /// When they lead into two lists side by side, or to a field that a list's items lack.
     pub(crate) fn nested(&self, headings: &[&str]) -> Result<Option<Table<'t>>, Problems> {
         let Body::Json(rows) = &self.body else { return Ok(None) };
+
         // A mapping may name one column twice.
         let mut seen = BTreeSet::new();
         let headings = &headings
@@ -90,6 +92,7 @@ impl<'t> Table<'t> {
             .copied()
             .filter(|heading| seen.insert(*heading))
             .collect::<Vec<_>>()[..];
+
         let missing = || headings.iter().filter(|heading| self.column(heading).is_none());
         let own_list = |heading| inside(rows.key.as_deref()?, heading);
         let below_own_list: Option<Vec<&str>> =
@@ -107,6 +110,7 @@ impl<'t> Table<'t> {
             }
             _ => return Ok(None),
         };
+
         let mut survey = Survey::of(objects.iter().map(|(_, object)| *object));
         if matches!(objects[..], [(Some(_), _), ..]) {
             survey.columns.add(KEY_COLUMN);
@@ -156,6 +160,7 @@ impl Nesting {
     ) -> Result<Option<Nesting>, Problems> {
         let mut pending: Vec<_> = paths.into_iter().map(str::trim).zip(0..).collect();
         let mut levels = Vec::<Level>::new();
+
         while levels.len() <= MAX_DEPTH {
             survey.columns.check(file)?;
             let mut level = Level::default();
@@ -195,6 +200,7 @@ impl Nesting {
                     ));
                 }
             }
+
             let items = level.list.as_ref().map(|list| survey.items(list)).unwrap_or_default();
             levels.push(level);
             if items.is_empty() {
@@ -205,7 +211,8 @@ impl Nesting {
         Ok(None)
     }
 
-    /// A row's number is that of its outermost object.
+    /// Visits each item of the innermost lists as a row. A row's number is that of its outermost
+    /// object.
     pub(crate) fn for_each(
         &self,
         rows: &Rows,
@@ -232,6 +239,7 @@ fn expand(
     for (path, at) in &level.cells {
         key.filter(|_| path == KEY_COLUMN).unwrap_or_default().clone_into(&mut cells[*at]);
     }
+
     let mut list = None;
     let mut take = |path: &str, value| {
         level
@@ -248,6 +256,7 @@ fn expand(
     } else {
         take("", value)
     }
+
     if level.list.is_none() {
         return visit(cells);
     }

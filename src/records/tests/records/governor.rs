@@ -135,6 +135,7 @@ fn the_approval_module_elects_by_its_criterion() {
             ("v.csv", &votes),
             ("p.csv", &format!("{CREATED}7,0xf,0x0d,{data},1,9\n")),
         ]));
+
         assert!(report.decisions.is_empty());
         assert_eq!(
             (report.polls[0].options.concat().as_str(), &report.polls[0].leaders[0]),
@@ -233,6 +234,7 @@ fn tally_joins_votes_to_the_proposal_of_their_governor_and_checks_abstentions() 
                  "voteStats": [{{"type": "abstain", "votesCount": "{abstaining}"}}]}}"#
         )
     };
+
     let votes = [vote(1, "for"), vote(2, "abstain"), vote(3, "abstain"), vote(4, "for")].join("\n");
     let proposals = [
         proposal(1, "hub", 0),
@@ -241,9 +243,11 @@ fn tally_joins_votes_to_the_proposal_of_their_governor_and_checks_abstentions() 
         proposal(4, "memberelection", 0),
     ]
     .join("\n");
+
     let report = count(&import(&[("v.jsonl", &votes), ("p.jsonl", &proposals)]));
     assert_eq!(tallies(&report), ["901 4 0 0", "902 0 0 4"]);
     assert_eq!((report.left_out.incomplete, report.left_out.unsupported), (1, 1));
+
     for (n_voters, n_incomplete) in [(1, 0), (5, 1)] {
         let stats =
             format!(r#""for", "votersCount": {n_voters}}}, {{"type": "against", "votersCount": 0"#);

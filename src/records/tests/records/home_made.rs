@@ -25,6 +25,7 @@ fn what_minutes_have_beside_the_ballots_is_named_and_left_out() {
             "{heading}"
         );
     }
+
     let kept = [
         ("v.csv", "Name,Proxy,Roof\nAsh,no,yes\n"),
         ("m.toml", "[ballots]\nvoter = 'Name'\nkeep = 'Proxy'"),
@@ -38,16 +39,19 @@ fn shares_are_weights_and_results_are_outcomes() {
     let by_member = [("v.csv", "Name,Shares,Roof\nAsh,100,yes\nElm,20,no\nResult,,yes\n"), WIDE];
     assert_eq!(ballots(&by_member), ["Roof,Ash,yes,100,", "Roof,Elm,no,20,"]);
     assert_eq!(rows(&import(&by_member), "proposals.csv"), ["Roof,,,,,,120,,,passed"]);
+
     let by_motion = [
         ("v.csv", "Motion,Ash,Result\nRoof,no,lost\nPresent,yes,\n"),
         ("m.toml", "ballots.proposal = 'Motion'"),
     ];
     assert_eq!(rows(&import(&by_motion), "proposals.csv"), ["Roof,,,,,,1,,,failed"]);
+
     let weighed = [
         ("v.csv", "Motion,Ash,Elm,Board decision\nRoof,yes,no,yes\nShares,100,20,\n"),
         by_motion[1],
     ];
     assert_eq!(ballots(&weighed), ["Roof,Ash,yes,100,", "Roof,Elm,no,20,"]);
+
     for (result, n_differing, is_known) in [
         ("Carried unanimously", 1, true),
         ("Not carried", 0, true),
@@ -104,12 +108,14 @@ fn a_list_is_refused_until_the_mapping_gives_its_separator() {
             read
         );
     }
+
     for (cells, read) in [
         (["1. Oak 2. Yew", "1) Yew, 2) Oak", "1. Yew"], "1>2, 2>1, 2"),
         (["1. Oak", "2. Yew", "Oak"], "1, 2, 3"),
     ] {
         assert_eq!(choices(&ballots(&[("v.csv", &poll(&cells)), ("m.toml", POLLS)])), read);
     }
+
     let names = poll(&["Oak, Ann", "Oak, Bo"]);
     assert_eq!(choices(&settled(&[("v.csv", &names)], POLLS, &[], "separator = \"\"")), "1, 2");
     assert_eq!(
@@ -119,6 +125,7 @@ fn a_list_is_refused_until_the_mapping_gives_its_separator() {
         ])),
         "1>2, 1>3"
     );
+
     assert!(
         notes(&[("v.csv", &poll(&["Oak, Ann", "Yew, Bo"])), ("m.toml", POLLS)])
             .contains("as one option each")

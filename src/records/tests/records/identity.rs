@@ -3,8 +3,8 @@
 
 use crate::{import, rows, try_import};
 
-/// Checks that files are refused with all these words and the offer of a line, and returns the
-/// ballots under that line alone.
+/// Checks that importing `files` is refused with a message that has all `words` and offers `line`.
+/// Returns the ballots that result once that line is added to the mapping.
 pub(crate) fn settled(
     files: &[(&str, &str)],
     mapping: &str,
@@ -100,6 +100,7 @@ fn the_file_or_its_folder_can_be_a_part_of_an_id() {
         r#"proposal = ["{file}", "{}"]"#,
     );
     assert_eq!(found, ["2023 / M1,Ash,yes,,", "2024 / M1,Ash,no,,"]);
+
     let others = [years[0], ("agm-2024.csv", "Name,M1\nElm,no\n")];
     assert_eq!(
         settled(
@@ -111,6 +112,7 @@ fn the_file_or_its_folder_can_be_a_part_of_an_id() {
         .len(),
         2
     );
+
     let folders =
         [("a/roof.csv", "voter,choice\nAsh,yes\n"), ("b/roof.csv", "voter,choice\nElm,no\n")];
     let found = settled(
@@ -120,6 +122,7 @@ fn the_file_or_its_folder_can_be_a_part_of_an_id() {
         r#"proposal = ["{folder}", "{file}"]"#,
     );
     assert_eq!(found, ["a / roof,Ash,yes,,", "b / roof,Elm,no,,"]);
+
     let exports = [
         ("a/v.csv", "voter,proposalId,support,votes\n0xa,1,1,3\n"),
         ("b/v.csv", "voter,proposalId,support,votes\n0xb,1,0,2\n"),
@@ -245,6 +248,7 @@ fn the_headings_of_a_table_of_members_need_no_mapping() {
 fn the_line_that_a_refusal_offers_settles_it() {
     let wide = "[ballots]\nvoter = 'Name'";
     let polls = "[ballots]\npolls = true";
+
     for (table, mapping, line, last) in [
         (
             "Name,Proxy for,Roof\nAsh,Elm,yes",
@@ -325,11 +329,13 @@ fn a_register_weighs_ballots_without_weights() {
     let votes = ("v.csv", "proposal,voter,choice\nRoof,ash,yes\nRoof,Elm,no\n");
     let register = ("h.csv", "voter,weight,joined\nAsh,10,2019\nElm,500,2020\nFir,1,2021\n");
     assert_eq!(ballots(&[register, votes]), ["Roof,ash,yes,10,", "Roof,Elm,no,500,"]);
+
     let heads = import(&[register, votes, ("m.toml", "holders.count_heads = true")]);
     assert_eq!(
         [&rows(&heads, "ballots.csv")[0], &rows(&heads, "holders.csv")[1]],
         ["Roof,ash,yes,,", "Elm,1"]
     );
+
     let short = ("h.csv", "Name,Shares\nAsh,10\n");
     assert!(
         try_import(&[short, votes])
@@ -339,10 +345,12 @@ fn a_register_weighs_ballots_without_weights() {
         notes(&[short, ("v.csv", "proposal,voter,choice,weight\nRoof,Elm,no,2\n")])
             .contains("not in the register: `Elm`")
     );
+
     let secret = ("v.csv", "proposal,voter,choice\nRoof,Anonymous,yes\n");
     assert!(
         try_import(&[short, secret]).is_err_and(|message| message.contains("a column `weight`"))
     );
+
     let wide = [("v.csv", "Name,Roof\nAsh,yes\n"), short, ("m.toml", "ballots.voter = 'Name'")];
     assert_eq!(ballots(&wide), ["Roof,Ash,yes,10,"]);
 }
@@ -368,6 +376,7 @@ fn a_wide_table_is_a_whole_roll() {
         settled(&twice, mapping, &["two rows of that name"], r#"repeats = "separate""#).len(),
         2
     );
+
     let first = ("a.csv", "Name,M1\nAsh,yes\nElm,yes\n");
     let other = ("b.csv", "Name,M1\nAsh,yes\nFir,no\n");
     assert_eq!(
@@ -380,6 +389,7 @@ fn a_wide_table_is_a_whole_roll() {
         .len(),
         4
     );
+
     assert_eq!(
         ballots(&[first, ("b.csv", "Name,M1\nAsh,yes\nElm,yes\nFir,no\n"), ("m.toml", mapping)])
             .len(),

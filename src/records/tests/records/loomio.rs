@@ -22,6 +22,7 @@ fn poll(id: u32, fields: &str, options: &[&str], ballots: &[&str]) -> String {
             &format!(r#""id": {id}{at}, "poll_id": {id}, "priority": {at}, {option}"#),
         );
     }
+
     for (ballot, voter) in ballots.iter().zip(1..) {
         let (scores, more) = ballot.split_at(ballot.find(',').unwrap_or(ballot.len()));
         let given = scores.split_whitespace().zip(0..).filter(|(score, _)| *score != "-");
@@ -39,6 +40,7 @@ fn poll(id: u32, fields: &str, options: &[&str], ballots: &[&str]) -> String {
         );
         text += &line("stances", &format!(r#"{own}, "option_scores": {{{scores}}}{more}"#));
     }
+
     text
 }
 
@@ -108,6 +110,7 @@ fn every_figure_of_an_option_is_compared() {
     let ticks = ["1", "1", "- 1"];
     let ranks = ["1 2", "1", "2 1"];
     let points = ["9 0", "1 2", "0 0"];
+
     for (kind, labels, ballots, counts, key, figures, expected) in [
         ("proposal", motion, ticks, "[2, 1, 0]", "total_score", [2, 1, 0], ""),
         ("proposal", motion, ticks, "[]", "total_score", [2, 0, 1], "option_2 option_3"),
@@ -138,6 +141,7 @@ fn every_figure_of_an_option_is_compared() {
             assert_eq!(found.join(" "), expected, "{kind} {counts} {key} {figures:?}");
         }
     }
+
     let unknown = |ballot| {
         said(
             &group(&poll(1, r#""poll_type": "poll""#, &TREES, &[ballot])),
@@ -173,6 +177,7 @@ fn weights_decide_the_tally_and_people_the_quorum() {
         &[AGREE, DISAGREE],
         &["1 -"],
     );
+
     let imported = group(&(weighted(1, 75) + &weighted(2, 76) + &equal));
     let report = counted(&imported);
     let found: Vec<_> = report
@@ -180,6 +185,7 @@ fn weights_decide_the_tally_and_people_the_quorum() {
         .iter()
         .map(|it| (it.counts[0].yes.to_string(), it.counts[0].passes))
         .collect();
+
     assert_eq!(
         found,
         [("2.33".to_owned(), true), ("2.33".to_owned(), false), ("1".to_owned(), false)]
@@ -188,6 +194,7 @@ fn weights_decide_the_tally_and_people_the_quorum() {
         rows(&imported, "proposals.csv")[0].contains(",3,92.83,"),
         "three people, of an electorate that weighs 92.83"
     );
+
     assert_eq!(
         group(&weighted(1, 0).replace("weight", "power")).summary.incomplete,
         1,
@@ -213,12 +220,14 @@ fn secret_ballots_are_counted_and_never_named() {
         text += &line("anonymous_ballots", &format!(r#""id": "{ballot}", "poll_id": 2"#));
         text += &line("anonymous_poll_voters", r#""id": 1, "poll_id": 2, "voter_id": 7"#);
     }
+
     let imported = group(&text);
     assert_eq!(
         rows(&imported, "ballots.csv"),
         ["2,anonymous 2-1,no,,", "2,anonymous 2-2,yes,,", "2,anonymous 2-3,no,,"]
     );
     assert_eq!(imported.summary.warnings, 0);
+
     assert!(said(
         &group(&(text + &line("proxy_votes", r#""id": 1, "poll_id": 2"#))),
         "`proxy_votes`"
@@ -229,6 +238,7 @@ fn secret_ballots_are_counted_and_never_named() {
 fn a_required_share_becomes_the_rule_or_leaves_the_decision_out() {
     // Three agree, one abstains, one disagrees and nobody blocks, of ten.
     let ballots = ["1", "1", "1", "- 1", "- - 1"];
+
     for (n_options, at, operator, percent, against, passes) in [
         (3, 0, "gte", 60, "score", Some(true)),
         (3, 0, "gte", 61, "score", Some(false)),
@@ -249,6 +259,7 @@ fn a_required_share_becomes_the_rule_or_leaves_the_decision_out() {
             r#", "test_operator": "{operator}", "test_percent": {percent}, "test_against": "{against}_percent""#
         );
         let options = options.each_ref().map(String::as_str);
+
         let imported = group(&poll(
             1,
             r#""poll_type": "proposal", "voters_count": 10"#,

@@ -23,7 +23,8 @@ mod workbooks;
 
 use folkmoot_records::{Imported, Record, import_contents, recount};
 
-/// Imports files, each a name and its text. A refusal is its message.
+/// Imports files, each given as a name and its text. If they are refused, returns the error
+/// message.
 fn try_import(files: &[(&str, &str)]) -> Result<Imported, String> {
     let files = files.iter().map(|(name, text)| ((*name).to_owned(), text.as_bytes().to_vec()));
     import_contents(files.collect()).map_err(|problems| problems.to_string())

@@ -52,6 +52,7 @@ fn an_invalid_ballot_counts_in_the_totals_and_for_no_option() {
         ("weighted", r#"{"1": 1}"#, &split),
         ("quadratic", r#"{"1": 1}"#, &split),
     ];
+
     for (kind, valid, invalid) in table {
         for choice in invalid {
             let fields = format!(
@@ -66,6 +67,7 @@ fn an_invalid_ballot_counts_in_the_totals_and_for_no_option() {
             assert_eq!(counted(&imported, "").polls[0].leaders[0], [1], "{kind} {choice}");
         }
     }
+
     let blank = one(
         &format!(r#""type": "approval", {THREE}, "scores": [3, 0, 0]"#),
         &[("[1]", 3), ("[]", 4)],
@@ -198,6 +200,7 @@ fn a_rejection_quorum_must_be_exceeded_and_can_be_varied() {
     let passes = |report: &Recount, rule: usize| {
         report.decisions.iter().map(|it| u8::from(it.counts[rule].passes)).collect::<Vec<_>>()
     };
+
     let stored = rows(&imported, "rule.toml").join("\n");
     let report = counted(
         &imported,
@@ -205,6 +208,7 @@ fn a_rejection_quorum_must_be_exceeded_and_can_be_varied() {
     );
     assert_eq!([passes(&report, 0), passes(&report, 1)], [[1, 0, 1, 0, 0, 1], [1, 0, 0, 0, 0, 1]]);
     assert_eq!((report.reproduction.stated, report.reproduction.differing.len()), (6, 0));
+
     let first = report.decisions[0].counts[0];
     assert_eq!(
         (first.quorum_reached, first.rejection_reached, first.is_rejected),
@@ -213,6 +217,7 @@ fn a_rejection_quorum_must_be_exceeded_and_can_be_varied() {
     let decisive: Vec<_> =
         report.decisive.iter().map(|voter| (voter.voter.as_str(), voter.decisive[0])).collect();
     assert_eq!(decisive, [("0xa2", 3), ("0xa1", 1)]);
+
     assert_eq!(
         passes(&counted(&imported, "optimistic = true\nrejection.above = 39"), 1),
         [1, 0, 0, 1, 1, 0]
@@ -221,6 +226,7 @@ fn a_rejection_quorum_must_be_exceeded_and_can_be_varied() {
         passes(&counted(&imported, "rejection.above_of_cast = '39.5%'"), 1),
         [0, 1, 0, 1, 1, 0]
     );
+
     let swapped =
         r#""type": "basic", "choices": ["Against", "For"], "quorum": 1, "quorumType": "rejection""#;
     assert_eq!(one(swapped, &[("1", 1)]).summary.unsupported, 1);

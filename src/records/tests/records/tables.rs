@@ -43,18 +43,21 @@ fn a_weight_with_two_meanings_takes_that_of_its_column() {
     ] {
         assert_eq!(ballots(&[("v.csv", &table("weight", cells))], 3), read);
     }
+
     for cells in ["1.500|2.250", "1.125|800", "1.500|800.5", "1.500|800|2500"] {
         assert!(
             ballots(&[("v.csv", &table("weight", cells))], 3).contains("decimal_mark"),
             "{cells}"
         );
     }
+
     assert_eq!(
         ballots(&[("v.csv", &table("weight", "1.500|800")), ("m.toml", "decimal_mark = '.'")], 3),
         "1.5|800"
     );
     assert_eq!(notes(&table("weight", "1.500|800|2.250")), "reading `1.500` as 1500");
     assert!(notes(&table("weight", "1.23457E+11")).contains("rounded"));
+
     let proposals =
         "proposal,electorate,stated_yes\nRoof,\"12,000\",\"1,200\"\nWall,\"12,000\",800\n";
     let imported = import(&[("v.csv", &table("weight", "1200")), ("p.csv", proposals)]);
@@ -77,6 +80,7 @@ fn programs_write_decimals_and_a_record_reopens_unchanged() {
         ),
         "1500|800"
     );
+
     let listed = r#"[{"proposal": "Overall", "voter": "1.0", "choice": "yes", "weight": 1.125},
         {"proposal": "Overall", "voter": "1.5", "choice": "no", "weight": 800}]"#;
     let imported = import(&[("v.json", listed)]);
@@ -84,6 +88,7 @@ fn programs_write_decimals_and_a_record_reopens_unchanged() {
     for (name, bytes) in imported.files().into_iter().filter(|(_, bytes)| !bytes.is_empty()) {
         std::fs::write(folder.path().join(name), bytes).expect("it is writable");
     }
+
     assert_eq!(Record::open(folder.path()).expect("it opens").1, []);
     let again =
         folkmoot_records::import(&[folder.path().to_owned()], None).expect("it is imported");

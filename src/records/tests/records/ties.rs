@@ -117,10 +117,12 @@ fn every_method_counts_or_refuses_any_poll() {
         [prop::option::of(1..8_u32), prop::option::of(0..4_u32), prop::option::of(0..40_u32)],
         prop::collection::vec(0..20_u32, 6),
     );
+
     let config = Config { cases: 60, failure_persistence: None, ..Config::default() };
     let mut runner =
         TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let counted = std::cell::RefCell::new(std::collections::BTreeSet::new());
+
     let outcome = runner.run(&polls, |(ballots, form, numbers, costs)| {
         let (value, between) = [("", ">"), ("", "+"), ("=2", " "), (":1", " "), ("", "~")][form];
         let choice = |options: &[u32]| {
@@ -148,6 +150,7 @@ fn every_method_counts_or_refuses_any_poll() {
         }
         Ok(())
     });
+
     outcome.unwrap();
     assert_eq!(counted.into_inner().len(), METHODS.len());
 }

@@ -17,7 +17,7 @@ pub(crate) enum Value {
 }
 
 impl Value {
-    /// Returns the position of its style, and its number.
+    /// Returns the index of the value's style in `FORMATS`, and the value as a number.
     fn styled(&self) -> (u16, f64) {
         match self {
             Value::Text(_) => (0, 0.0),
@@ -28,10 +28,10 @@ impl Value {
     }
 }
 
-/// The built-in formats of those styles.
+/// The ids of Excel's built-in number formats for a plain value, a date and a duration.
 const FORMATS: [u16; 3] = [0, 22, 46];
 
-/// A sheet whose name starts with a dot is hidden.
+/// The name and the cells of a sheet. A sheet whose name starts with a dot is hidden.
 pub(crate) type Sheet<'s> = (&'s str, Vec<Cell>);
 
 /// Splits a table at its commas.
@@ -95,6 +95,7 @@ fn excel(
     };
     let links: String =
         (0..sheets.len()).map(|id| link(id, "worksheet", &format!("sheets/{id}"))).collect();
+
     let mut parts = vec![
         (
             "_rels/.rels".to_owned(),
@@ -109,6 +110,7 @@ fn excel(
         (format!("xl/styles.{extension}"), styles),
         (format!("xl/sharedStrings.{extension}"), texts),
     ];
+
     parts.extend(
         sheets
             .into_iter()
@@ -144,6 +146,7 @@ pub(crate) fn xlsx_of_rows(sheets: &[(&str, String)], texts: &str, format: &str)
 
 pub(crate) fn xlsx(sheets: &[Sheet]) -> Vec<u8> {
     let texts = texts(sheets);
+
     let cell = |(row, column, value): &Cell| {
         let quotients = std::iter::successors(Some(*column), |column| (column / 26).checked_sub(1));
         let letters = quotients.fold(String::new(), |letters, column| {
@@ -158,6 +161,7 @@ pub(crate) fn xlsx(sheets: &[Sheet]) -> Vec<u8> {
             }
         }
     };
+
     let rows =
         |cells: &[Cell]| format!("<row>{}</row>", cells.iter().map(cell).collect::<String>());
     let sheets: Vec<_> = sheets.iter().map(|(name, cells)| (*name, rows(cells))).collect();
@@ -235,6 +239,7 @@ pub(crate) fn ods(sheets: &[Sheet]) -> Vec<u8> {
         }
         rows + &ods_row(&ods_cell("", 16_384), 1_000_000)
     };
+
     ods_of_rows(&sheets.iter().map(|(name, cells)| (*name, rows(cells))).collect::<Vec<_>>())
 }
 
@@ -251,6 +256,7 @@ fn xlsb(sheets: &[Sheet]) -> Vec<u8> {
     let wide = |text: &str| {
         [&(text.encode_utf16().count() as u32).to_le_bytes()[..], &utf16(text)].concat()
     };
+
     let texts = texts(sheets);
     let entry = |((name, _), id): (&Sheet, usize)| {
         record(
@@ -258,6 +264,7 @@ fn xlsb(sheets: &[Sheet]) -> Vec<u8> {
             &[&[name.starts_with('.').into()], &[0; 7], &wide(&format!("r{id}")), &wide(name)],
         )
     };
+
     let cell = |(row, column, value): &Cell| {
         let (style, number) = value.styled();
         let place = [column.to_le_bytes(), u32::from(style).to_le_bytes()].concat();
@@ -267,6 +274,7 @@ fn xlsb(sheets: &[Sheet]) -> Vec<u8> {
         };
         [record(0, &[&row.to_le_bytes()]), cell].concat()
     };
+
     let workbook = sheets.iter().zip(0..).flat_map(entry).collect();
     let styles =
         [record(617, &[]), FORMATS.map(|id| record(47, &[&[0; 2], &id.to_le_bytes()])).concat()]
@@ -288,6 +296,7 @@ pub(crate) fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
     };
     let begin = record(0x809, &[&[0, 6]]);
     let end = record(0x0A, &[]);
+
     let texts = texts(sheets);
     let cell = |(row, column, value): &Cell| {
         let (style, number) = value.styled();
@@ -301,10 +310,12 @@ pub(crate) fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
         let length = (text.encode_utf16().count() as u16).to_le_bytes();
         [record(0x3C, &[&length, &[0]]), record(0x3C, &[&[1], &utf16(text)])].concat()
     };
+
     let styles = FORMATS.map(|id| record(0xE0, &[&[0; 2], &id.to_le_bytes()])).concat();
     let mut stream =
         [begin.clone(), styles, record(0xFC, &[&[0; 8]]), texts.iter().flat_map(text).collect()]
             .concat();
+
     let mut offset =
         stream.len() + sheets.iter().map(|(name, _)| 12 + name.len()).sum::<usize>() + end.len();
     let mut bodies = end.clone();
@@ -315,6 +326,7 @@ pub(crate) fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
         offset += body.len();
         bodies.extend(body);
     }
+
     [stream, bodies].concat()
 }
 

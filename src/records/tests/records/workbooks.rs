@@ -130,6 +130,7 @@ fn a_formula_without_a_result_is_neither_a_number_nor_a_name() {
 fn a_stray_cell_is_skipped_with_a_note() {
     let expected = rows(&import(&[("votes.csv", VOTES)]), "ballots.csv");
     assert!(expected.iter().any(|row| row.contains(",1.125")), "{expected:?}");
+
     for (strays, places) in [
         (&[(65_535, 255)][..], "cell IV65536"),
         (&[(23, 0)], "cell A24"),
@@ -141,6 +142,7 @@ fn a_stray_cell_is_skipped_with_a_note() {
             strays.iter().map(|(row, column)| (*row, *column, Value::Text("x".to_owned()))),
         );
         table.sort_by_key(|(row, column, _)| (*row, *column));
+
         for (name, bytes) in in_every_format(&[("Votes", table)]) {
             let imported = import_bytes(name, bytes);
             assert_eq!(rows(&imported, "ballots.csv"), expected, "{name}");
@@ -230,6 +232,7 @@ fn a_workbook_beyond_a_limit_is_refused_by_name() {
         ([ordinary, vec![0; 32_000_000]].concat(), "at most 32 MB"),
         (zip(&[("content.xml".to_owned(), b"<office:text/>".to_vec())]), "damaged"),
     ];
+
     let long: Vec<_> = (0..2_200).map(|row| (row, 0, Value::Text("x".repeat(30_000)))).collect();
     books.extend(
         in_every_format(&[("Sheet", long)])
@@ -237,6 +240,7 @@ fn a_workbook_beyond_a_limit_is_refused_by_name() {
             .skip(2)
             .map(|(_, bytes)| (bytes, "at most 64 MB of text")),
     );
+
     let shared = format!("<si><t>{}</t></si>", "x".repeat(200_000));
     books.push((
         xlsx_of_rows(&[("Sheet", r#"<c t="s"><v>0</v></c>"#.repeat(321))], &shared, ""),
@@ -246,6 +250,7 @@ fn a_workbook_beyond_a_limit_is_refused_by_name() {
         in_every_format(&vec![("Sheet", cells("x")); 1001])
             .map(|(_, bytes)| (bytes, "at most 1000 sheets")),
     );
+
     for (number, (bytes, limit)) in books.into_iter().enumerate() {
         let message = import_contents(vec![("book".to_owned(), bytes)])
             .map(|_| ())

@@ -15,7 +15,7 @@ use folkmoot_model::scenario::Problems;
 use names::Event;
 use std::collections::BTreeMap;
 
-/// Unknown events that a message names.
+/// The most unknown events that one message names.
 const MAX_NAMED: usize = 10;
 
 /// The positions of an event's fields. Where contracts differ in a name, a mixed table may have
@@ -37,7 +37,8 @@ struct Columns {
     chain_name: Option<usize>,
     contract: Option<usize>,
     time: Option<usize>,
-    /// As [`Position::read`] takes them.
+    /// The columns of the block, transaction index, log index and transaction hash, for
+    /// [`Position::read`].
     position: [Option<usize>; 4],
     removed: Option<usize>,
 }
@@ -55,6 +56,7 @@ impl Columns {
             "governor.id",
             "governor",
         ]);
+
         Columns {
             event,
             ids: ["proposalid", "id"].map(one),
@@ -87,7 +89,7 @@ impl Columns {
         self.support.is_some() && self.weights != [None; 2]
     }
 
-    /// Returns the event of the rows that name none.
+    /// Infers the event for rows that name none, from the table's name and columns.
     fn usual_event(&self, table: &Table) -> Option<Event> {
         let named = table
             .list_key()
@@ -150,10 +152,12 @@ pub(crate) fn read_events(
     if columns.ids == [None; 2] || usual.is_none() && !columns.names_an_event(table)? {
         return Ok(false);
     }
+
     let decimals = draft.token_decimals(mapping.decimals);
     let folder = origin_in_path(table.file);
     let mut unknown = BTreeMap::<String, bool>::new();
     let mut last = (String::new(), usual.unwrap_or(Event::Unknown));
+
     table.for_each(|row| {
         let name = row.text(columns.event);
         if name != last.0 {
@@ -165,6 +169,7 @@ pub(crate) fn read_events(
             draft.n_superseded += usize::from(matches!(event, Event::Vote(_)));
             return Ok(());
         }
+
         match event {
             Event::Vote(act) => {
                 let vote = read_vote(row, &columns, act, decimals, draft)?;
@@ -194,6 +199,7 @@ pub(crate) fn read_events(
         }
         Ok(())
     })?;
+
     report_unknown(table.file, &unknown, draft);
     let hint = "add it to the record's `rule.toml`, as in `quorum = { for_weight = 400_000 }`";
     draft.note(table.file, "Governor events do not state the quorum", hint);
@@ -247,6 +253,7 @@ fn read_vote(
     let support = required(row, &[columns.support], "support")?;
     let weight = required(row, &columns.weights, "weight")?;
     let no_weight = || row.error(weight, "a number of votes", "export the events again");
+
     Ok(Vote {
         voter: draft.voter(row.name(voter, "a voter")?),
         act,
@@ -286,9 +293,11 @@ fn read_creation(row: &Row, columns: &Columns, subject: &mut Subject) -> Result<
             hint,
         ));
     }
+
     subject.is_listed = true;
     update(&mut subject.opens, opens);
     subject.extend_to(row.moment(filled(row, &columns.ends))?);
+
     // The second version of Agora's Governor appends a module's data to the description.
     let appended =
         || row.text(columns.description).split_once("#proposalData=").map_or("", |(_, data)| data);
@@ -301,12 +310,14 @@ fn read_creation(row: &Row, columns: &Columns, subject: &mut Subject) -> Result<
     if names_module && subject.module.is_none() {
         subject.module = Module::read(row.text(columns.proposal_type), "");
     }
+
     let proposal_type = Some(row.code(columns.proposal_type)).filter(|number| !number.is_empty());
     update(&mut subject.kind, proposal_type.map(|number| format!("type_{number}")));
     Ok(())
 }
 
-/// Names the unknown events, each with whether it concerns a proposal.
+/// Reports the unknown events that were skipped: as a warning if any concerns a proposal, and
+/// otherwise as a note.
 fn report_unknown(file: &str, unknown: &BTreeMap<String, bool>, draft: &mut Draft) {
     if unknown.is_empty() {
         return;

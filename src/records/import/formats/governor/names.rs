@@ -1,4 +1,4 @@
-//! Tells a Governor's events by their names.
+//! Recognises a Governor's events by their names.
 
 use crate::import::formats::ledger::Act;
 use crate::record::Outcome;
@@ -12,7 +12,7 @@ pub(crate) enum Event {
     Unknown,
 }
 
-/// A name comes before those that it ends with.
+/// The known events by their lower-case names. A name comes before any name that is its suffix.
 const EVENTS: [(&str, Event); 12] = [
     ("overridevotecast", Event::Vote(Act::Override)),
     ("votecast", Event::Vote(Act::Cast)),

@@ -9,7 +9,7 @@ use crate::amount::Amount;
 
 const WORD: usize = 32;
 
-/// The approval module numbers its options in one byte.
+/// The most options of an approval vote. The module numbers them in one byte.
 const MAX_OPTIONS: usize = 255;
 
 /// Characters that are kept of an option's description.
@@ -28,7 +28,7 @@ fn bytes_of(cell: &str) -> Option<Vec<u8>> {
     digits.chunks(2).map(|pair| Some(digit(pair[0])? << 4 | digit(*pair.get(1)?)?)).collect()
 }
 
-/// Encoded values, from the start of a tuple or list onwards.
+/// ABI-encoded 32-byte words, from the start of a tuple or list onwards.
 #[derive(Clone, Copy)]
 struct Words<'b>(&'b [u8]);
 
@@ -64,13 +64,13 @@ impl<'b> Words<'b> {
 pub(crate) enum Params {
     /// The votes for, against and abstaining.
     Divided([Amount; 3]),
-    /// Approved options, from 1.
+    /// The approved options, numbered from 1.
     Options(Vec<u32>),
     Unknown,
 }
 
 impl Params {
-    /// Returns nothing for empty `params`.
+    /// Decodes a vote's `params` from a hexadecimal cell; `None` if the cell is blank.
     pub(crate) fn read(cell: &str, decimals: u32) -> Option<Box<Params>> {
         let decoded = || bytes_of(cell).and_then(|bytes| Params::decode(&bytes, decimals));
         (!is_blank(cell)).then(|| Box::new(decoded().unwrap_or(Params::Unknown)))
@@ -93,7 +93,7 @@ impl Params {
     }
 }
 
-/// Converts a number of a token's smallest units.
+/// Converts a number of a token's smallest units into votes; `None` if it is too large.
 pub(crate) fn amount(units: u128, decimals: u32) -> Option<Amount> {
     Amount::parse(&units.to_string(), decimals)
 }
@@ -102,10 +102,10 @@ pub(crate) fn amount(units: u128, decimals: u32) -> Option<Amount> {
 #[derive(Clone, Debug)]
 pub(crate) enum Module {
     Approval(Approval),
-    /// It passes unless the votes against reach a threshold, which is `None` if it is a share of
-    /// the supply.
+    /// The proposal passes unless the votes against reach this threshold, which is `None` if it is
+    /// a share of the supply.
     Optimistic(Option<u128>),
-    /// With its address.
+    /// A module that is not recognised, with its address.
     Unknown(String),
 }
 
@@ -113,7 +113,7 @@ pub(crate) enum Module {
 pub(crate) struct Approval {
     pub labels: Vec<String>,
     pub criterion: Criterion,
-    /// In the smallest units of its token; 0 is no limit.
+    /// The budget, in the smallest units of its token; 0 means no limit.
     pub budget: u128,
     pub costs: Vec<u128>,
     /// The `support` of a vote for options: 0 in the module's first version, and 1 since.
@@ -123,14 +123,15 @@ pub(crate) struct Approval {
 /// Which options of an approval vote win.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Criterion {
-    /// Those with at least so many votes, in the token's smallest units.
+    /// Every option with at least this many votes wins, counted in the token's smallest units.
     Threshold(u128),
     TopChoices(u32),
 }
 
 impl Module {
-    /// Returns nothing for a proposal that the Governor counts itself. Each organisation has its
-    /// own copy of a module, so a module is known by the layout of its data.
+    /// Decodes a proposal's voting module; `None` if the Governor counts the proposal itself. Each
+    /// organisation has its own copy of a module, so a module is recognised by the layout of its
+    /// data.
     pub(crate) fn read(address: &str, data: &str) -> Option<Module> {
         let is_own = is_blank(address) || address.eq_ignore_ascii_case("standard");
         let has_address =
@@ -161,9 +162,11 @@ fn approval(data: Words) -> Option<Module> {
         }
         _ => return None,
     };
+
     let is_ether = data.number(3) == Some(0);
     // An option of the first version has four fields; later ones put its cost before them.
     let first_field = usize::from(options.follow(0)?.number(0)? != 4 * WORD as u128);
+
     let mut labels = Vec::new();
     let mut costs = Vec::new();
     for at in 0..n_options {
@@ -183,6 +186,7 @@ fn approval(data: Words) -> Option<Module> {
         let tokens = if first_field == 1 { option.number(0)? } else { 0 };
         costs.push(if is_ether { ether } else { tokens });
     }
+
     Some(Module::Approval(Approval {
         labels,
         criterion,

@@ -15,8 +15,8 @@ use std::collections::BTreeMap;
 /// The `support` of a vote whose `params` divide it.
 const FRACTIONAL: u8 = 255;
 
-/// The events do not state the decimals of a budget's token. Below so many units it is taken to
-/// have 6, and else 18.
+/// The smallest budget, in token units, that is read with 18 decimals; a smaller one is read
+/// with 6. The events do not state the decimals of a budget's token.
 const MIN_BUDGET_WITH_18_DECIMALS: u128 = 10_u128.pow(15);
 
 /// The kind of a decision under the optimistic module.
@@ -33,6 +33,7 @@ pub(crate) fn cast(subject: Subject, decimals: u32, draft: &mut Draft) {
     let Subject { id, place, module, unsupported, votes, .. } = subject;
     let terms = module.as_ref().and_then(|module| set_terms(module, decimals, &id, draft).err());
     let mut unsupported = unsupported.or(terms);
+
     let mut entries = Vec::new();
     for own in votes.chunk_by(|one, other| one.voter == other.voter) {
         let sum = match &module {
@@ -54,12 +55,14 @@ pub(crate) fn cast(subject: Subject, decimals: u32, draft: &mut Draft) {
             other_cells: 0,
         });
     }
+
     if unsupported.is_some() {
         let unreadable = draft.mark(Mark::Known(Known::Unreadable), || place.clone());
         entries.iter_mut().for_each(|entry| entry.mark = unreadable);
     } else {
         report_doubts(&votes, &place, draft);
     }
+
     let listed = draft.proposal(&id);
     listed.entries.append(&mut entries);
     listed.proposal.unsupported = unsupported;

@@ -18,7 +18,8 @@ use crate::table::Row;
 use folkmoot_model::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Where a proposal's id is unique. What a row does not say is empty.
+/// The chain and contract within which a proposal's id is unique. A field that the row does not
+/// give is empty.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Origin<'o> {
     pub chain_id: &'o str,
@@ -28,14 +29,14 @@ pub(crate) struct Origin<'o> {
     pub global_id: &'o str,
 }
 
-/// What the rows with one id and one origin say.
+/// An on-chain proposal, collected from all rows with the same id and origin.
 #[derive(Default)]
 pub(crate) struct Subject {
     pub id: String,
     /// The chain's id and name, and the contract.
     origin: [String; 3],
     global_id: String,
-    /// Where it was first seen.
+    /// The file and row where the proposal was first seen.
     place: String,
     pub is_listed: bool,
     pub opens: Option<Moment>,
@@ -43,7 +44,7 @@ pub(crate) struct Subject {
     pub kind: Option<String>,
     pub outcome: Option<Outcome>,
     pub quorum: Option<Amount>,
-    /// The votes for, against and abstaining.
+    /// The stated totals of votes for, against and abstaining.
     pub stated: [Option<Amount>; 3],
     pub stated_ballots: Option<Amount>,
     pub module: Option<Module>,
@@ -52,7 +53,8 @@ pub(crate) struct Subject {
 }
 
 impl Subject {
-    /// A proposal that was queued has passed its vote, even if it was cancelled afterwards.
+    /// Records the proposal's outcome. A proposal that was queued has passed its vote, even if it
+    /// was cancelled afterwards.
     pub(crate) fn end(&mut self, outcome: Outcome) {
         self.outcome = self.outcome.filter(|earlier| *earlier == Outcome::Passed).or(Some(outcome));
     }
@@ -102,6 +104,7 @@ impl Ledger {
         self.key.extend([
             prefix, id, "\n", chain_id, "\n", chain_name, "\n", contract, "\n", global_id,
         ]);
+
         let position = self.positions.get(&self.key).copied().unwrap_or_else(|| {
             // Tally writes `eip155:1` for a chain, and `eip155:1:0x…` for a contract on it.
             let (chain, contract) = contract.rsplit_once(':').unwrap_or((chain_id, contract));
@@ -141,6 +144,7 @@ pub(crate) fn finish(
             "proposals of different contracts or chains are kept apart",
         );
     }
+
     let mut merged = Vec::<Subject>::new();
     let mut positions = BTreeMap::new();
     for (subject, name) in subjects.into_iter().zip(names) {
@@ -149,6 +153,7 @@ pub(crate) fn finish(
             _ => merged.push(Subject { id: name, ..subject }),
         }
     }
+
     let decimals = draft.token_decimals(mapping.decimals);
     for mut subject in merged {
         let n_repeated = votes::drop_repeated(&mut subject.votes, &subject.place, draft);
@@ -189,6 +194,7 @@ fn names(subjects: &[Subject]) -> Result<Vec<String>, Problems> {
             .filter(|(_, part)| !part.is_empty())
             .for_each(|(seen, part)| seen.extend([part.as_str()]));
     }
+
     let local_name = |subject: &Subject| {
         let telling = origins[subject.id.as_str()]
             .iter()
@@ -198,6 +204,7 @@ fn names(subjects: &[Subject]) -> Result<Vec<String>, Problems> {
             telling.map(|(_, part)| part.as_str()).chain([subject.id.as_str()]).collect();
         (!parts.contains(&"")).then(|| parts.join(":"))
     };
+
     let mut global_ids = BTreeMap::<String, BTreeSet<&String>>::new();
     for subject in subjects.iter().filter(|subject| !subject.global_id.is_empty()) {
         global_ids
@@ -205,6 +212,7 @@ fn names(subjects: &[Subject]) -> Result<Vec<String>, Problems> {
             .or_default()
             .insert(&subject.global_id);
     }
+
     let name = |subject: &Subject| {
         if !subject.global_id.is_empty() {
             return Some(subject.global_id.clone());
@@ -214,6 +222,7 @@ fn names(subjects: &[Subject]) -> Result<Vec<String>, Problems> {
             ids.first().filter(|_| ids.len() == 1).map(|id| (*id).clone())
         })
     };
+
     let ambiguous = |subject: &Subject| {
         let expected = format!(
             "the contract and chain of the proposal `{}`, an id that several of them use",

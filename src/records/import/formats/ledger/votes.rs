@@ -41,7 +41,8 @@ impl Position {
     }
 }
 
-/// The fields are in the order in which events are sorted.
+/// A contract event that changes a proposal's tally. The fields are in the order by which events
+/// are sorted.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Vote {
     pub voter: u32,
@@ -51,7 +52,7 @@ pub(crate) struct Vote {
     pub support: u8,
     pub weight: Amount,
     pub params: Option<Box<Params>>,
-    /// Its row, among those of all tables.
+    /// The number of the event's row among the rows of all tables.
     pub row: u32,
 }
 
@@ -60,7 +61,8 @@ impl Vote {
         self.time.or(self.position.0[0].checked_sub(1).map(Moment::Block))
     }
 
-    /// Returns whether nothing shows that they are two events.
+    /// Returns whether `self` and `other` may be two copies of one event, because nothing
+    /// distinguishes them.
     fn is_like(&self, other: &Vote) -> bool {
         if (self.voter, self.act) != (other.voter, other.act) {
             return false;
@@ -78,13 +80,13 @@ impl Vote {
             && (is_same_entry || has_same_content)
     }
 
-    /// Returns whether a contract can emit it twice in one block.
+    /// Returns whether a contract can emit this event twice in one block.
     fn can_recur(&self) -> bool {
         self.act == Act::Reduction || matches!(self.params.as_deref(), Some(Params::Divided(_)))
     }
 }
 
-/// Sorts a proposal's events by voter, keeps each once, and returns the number of the others.
+/// Sorts a proposal's events by voter, removes duplicates, and returns the number removed.
 pub(crate) fn drop_repeated(votes: &mut Vec<Vote>, place: &str, draft: &mut Draft) -> usize {
     votes.sort_unstable();
     let mut is_kept = Vec::with_capacity(votes.len());

@@ -34,7 +34,7 @@ struct Rows {
     is_listed: bool,
     is_anonymous: bool,
     has_equal_votes: bool,
-    /// Each with its priority and id.
+    /// The poll's options, each with its priority and id.
     options: Vec<(i64, String, PollOption)>,
     stances: Vec<(Stance, BallotId, ScoresById)>,
     elected: Vec<String>,
@@ -65,6 +65,7 @@ pub(crate) fn read_group(
     let (Some(kind), Some(_)) = (table.column("table"), table.column("record.id")) else {
         return Ok(false);
     };
+
     let fields = table
         .columns
         .iter()
@@ -74,6 +75,7 @@ pub(crate) fn read_group(
     let mut group =
         Group { fields, polls: Vec::new(), positions: BTreeMap::new(), choices: BTreeMap::new() };
     let references = REFERENCES.map(|name| group.field(name));
+
     let mut unknown = BTreeSet::new();
     table.for_each(|row| {
         match row.text(kind) {
@@ -106,6 +108,7 @@ pub(crate) fn read_group(
         }
         Ok(())
     })?;
+
     if !unknown.is_empty() {
         let message = format!(
             "skipping unknown tables that refer to polls: `{}`",
@@ -117,6 +120,7 @@ pub(crate) fn read_group(
             "if they bear on the count, compare its results with those that Loomio shows",
         );
     }
+
     let lacking: Vec<_> = group
         .polls
         .iter()
@@ -134,6 +138,7 @@ pub(crate) fn read_group(
             "unless those options were removed from the poll, export the group again",
         );
     }
+
     for rows in group.polls {
         rows.joined(&group.choices).add_to(table.file, mapping, draft)?;
     }
@@ -190,6 +195,7 @@ impl Group<'_> {
                 "import each export on its own",
             ));
         }
+
         self.text(row, "poll_type").clone_into(&mut poll.proposal.kind);
         (poll.proposal.opens, poll.proposal.closes) = (opens, row.moment(self.field("closed_at"))?);
         let is_open = poll.proposal.closes.is_none() && self.field("closed_at").is_some();
@@ -198,6 +204,7 @@ impl Group<'_> {
         } else {
             is_open.then_some(Outcome::Open)
         };
+
         poll.n_voters = row.amount(self.field("voters_count"), 0)?;
         let n_undecided = row.amount(self.field("undecided_voters_count"), 0)?;
         poll.n_decided = poll
@@ -205,11 +212,13 @@ impl Group<'_> {
             .zip(n_undecided)
             .map(|(all, undecided)| Amount(all.0.saturating_sub(undecided.0)));
         poll.quorum_percent = row.amount(self.field("quorum_pct"), 0)?;
+
         // A count with a target asks for so many people, not for a majority.
         poll.proposal.is_poll = poll.proposal.kind == "count" && self.has(row, "agree_target");
         if poll.proposal.kind == "stv" {
             rows.elected = self.read_election(row, poll, file, draft)?;
         }
+
         rows.stance_counts = parse_list(self.text(row, "stance_counts"))
             .iter()
             .map(|total| Amount::parse(total, 0))
@@ -241,6 +250,7 @@ impl Group<'_> {
             None => 1,
         };
         poll.proposal.poll.seats = Some(seats);
+
         match self.text(row, "stv_method") {
             "" | "scottish" => {}
             "meek" => poll.proposal.poll.method = Some(Method::Meek),
@@ -252,6 +262,7 @@ impl Group<'_> {
             "hare" if seats == 1 => {}
             other => poll.leave_out(format!("STV with the quota `{other}` cannot be counted")),
         }
+
         let ids = |list: &str| {
             let candidates =
                 parse_objects(self.text(row, &format!("custom_fields.stv_results.{list}")));
@@ -276,11 +287,13 @@ impl Group<'_> {
             "abstain" => Some(Answer::Abstain),
             _ => None,
         };
+
         let requirement = self.has(row, "test_operator").then(|| Requirement {
             operator: self.text(row, "test_operator").to_owned(),
             percent: self.text(row, "test_percent").to_owned(),
             against: self.text(row, "test_against").to_owned(),
         });
+
         let name = self.text(row, "name").to_owned();
         let total = total_of(row, self.field("total_score"))?;
         let priority = self.text(row, "priority").parse().unwrap_or(0);
@@ -303,11 +316,13 @@ impl Group<'_> {
         let scores = scores
             .map(|(option, text)| Ok((option, score_of(row, &text)?)))
             .collect::<Result<Vec<_>, Problems>>()?;
+
         let is_cast = if self.field("cast_at").is_some() {
             self.has(row, "cast_at")
         } else {
             !scores.is_empty()
         };
+
         let stance = Stance {
             voter: self.text(row, "participant_id").to_owned(),
             place: row.place(),
@@ -330,7 +345,7 @@ impl Group<'_> {
     }
 }
 
-/// Returns a ballot's scores, which its own row has or else rows of their own.
+/// Returns a ballot's scores: those in its `own` row, or else those in separate rows of `choices`.
 fn scores_of<'s>(
     id: &BallotId,
     own: &'s ScoresById,
@@ -364,12 +379,14 @@ impl Rows {
                 poll.options.len() as u32
             });
         }
+
         if is_ordered && self.stance_counts.len() == poll.options.len() {
             poll.options
                 .iter_mut()
                 .zip(self.stance_counts)
                 .for_each(|(option, total)| option.second_total = total);
         }
+
         if !self.is_listed || poll.options.is_empty() && poll.proposal.kind != "question" {
             poll.leave_out(format!(
                 "the export lacks its rows of `{}`",
@@ -378,6 +395,7 @@ impl Rows {
         }
         poll.proposal.stated_winners =
             self.elected.iter().filter_map(|id| numbers.get(id).copied()).collect();
+
         // Each export makes up new ids for secret ballots, so they are named by their position.
         let mut secret: BTreeMap<String, usize> = BTreeMap::new();
         for (mut stance, id, own) in self.stances {

@@ -29,7 +29,7 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::Problems;
 use requirements::Requirement;
 
-/// The export that a poll was read from. That of the group says more.
+/// The kind of export that a poll was read from. A group's JSON states more than a poll's CSV.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Export {
     #[default]
@@ -42,9 +42,9 @@ pub(crate) enum Export {
 enum Scores {
     /// 1 for each chosen option.
     Ticks,
-    /// The highest is best, and they are added up.
+    /// Points that are added up; the highest is best.
     Points,
-    /// 1 is best.
+    /// Ranks, of which 1 is the best.
     Ranks,
 }
 
@@ -63,14 +63,14 @@ struct Poll {
 #[derive(Default)]
 struct PollOption {
     name: String,
-    /// What its icon says, in any language.
+    /// The answer that the option's icon stands for, whatever the language of its name.
     answer: Option<Answer>,
     total: Option<Amount>,
-    /// The same, as the poll's `stance_counts` has it.
+    /// The option's total as the poll's `stance_counts` states it.
     second_total: Option<Amount>,
-    /// The ballots that give it a score.
+    /// The stated number of ballots that give this option a score.
     n_voters: Option<Amount>,
-    /// Its place in the stated result.
+    /// The option's place in the stated result.
     rank: Option<u32>,
     requirement: Option<Requirement>,
 }
@@ -83,7 +83,7 @@ struct Stance {
     weight: Amount,
     is_cast: bool,
     is_none_of_the_above: bool,
-    /// By rising option.
+    /// Pairs of option number and score, sorted by option.
     scores: Vec<(u32, f64)>,
 }
 
@@ -141,7 +141,8 @@ impl Poll {
         self.stances.iter().any(|stance| stance.weight != Amount::ONE)
     }
 
-    /// Returns what its scores are, or why it cannot be counted.
+    /// Returns whether the poll's scores are ticks, points or ranks, or why the poll cannot be
+    /// counted.
     fn scores(&mut self, file: &str, draft: &mut Draft) -> Result<Scores, String> {
         let scores =
             || self.stances.iter().flat_map(|stance| &stance.scores).map(|(_, score)| *score);
@@ -161,8 +162,8 @@ impl Poll {
         }
     }
 
-    /// Returns what each option means, if the poll is a decision between yes and no. Icons speak
-    /// only for a proposal.
+    /// Returns what each option means, if the poll is a decision between yes and no. Icons are used
+    /// only for Loomio's type `proposal`.
     fn answers(&self, mapping: &Mapping) -> Option<Vec<Answer>> {
         let is_single =
             |stance: &Stance| stance.chosen().len() <= 1 && !stance.is_none_of_the_above;
@@ -185,6 +186,7 @@ impl Poll {
         if !self.replaces_earlier(file, draft)? {
             return Ok(());
         }
+
         let scores = self.scores(file, draft).map_err(|reason| self.leave_out(reason)).ok();
         let answers = self.answers(mapping).filter(|_| scores == Some(Scores::Ticks));
         self.proposal.is_poll = answers.is_none();
@@ -198,6 +200,7 @@ impl Poll {
             self.state_totals(scores, answers.as_deref());
         }
         self.apply_requirements(file, answers.as_deref(), draft);
+
         let is_weighted = self.is_weighted();
         let has_all =
             self.n_voters.is_none_or(|n| n.0 == self.stances.len() as u128 * Amount::ONE.0);
@@ -206,11 +209,13 @@ impl Poll {
         } else {
             self.n_voters
         };
+
         let id = self.proposal.id.clone();
         let listed = draft.listed(&id);
         listed.proposal = Proposal { id: listed.proposal.id.clone(), ..self.proposal };
         (listed.stated_ballots, listed.origin) = (self.n_decided, Origin::Loomio(self.export));
         listed.answers.clone_from(&answers);
+
         for stance in &self.stances {
             let mark = stance.mark(scores, answers.as_deref());
             let weight = is_weighted.then_some(stance.weight);
@@ -227,6 +232,7 @@ impl Poll {
     fn replaces_earlier(&self, file: &str, draft: &mut Draft) -> Result<bool, Problems> {
         let listed = draft.listed(&self.proposal.id);
         let Origin::Loomio(export) = listed.origin else { return Ok(true) };
+
         let standing = |proposal: &Proposal, export| {
             (proposal.outcome != Some(Outcome::Open), export == Export::OfGroup)
         };
@@ -234,6 +240,7 @@ impl Poll {
         let own = standing(&self.proposal, self.export);
         let is_other = listed.proposal.options != self.proposal.options
             || listed.proposal.opens != self.proposal.opens;
+
         if earlier == own && earlier.0 && is_other {
             let expected = format!("one poll with the id `{}`", self.proposal.id);
             let hint = "import each export on its own";
@@ -246,6 +253,7 @@ impl Poll {
         } else if own > earlier || own == earlier && is_other {
             listed.entries.clear();
         }
+
         if own != earlier {
             let hint =
                 "a closed poll comes before an open one, and a group's JSON before a poll's CSV";

@@ -32,7 +32,8 @@ fn has_one_no(answers: &[Answer]) -> bool {
 }
 
 impl Poll {
-    /// Makes its requirements part of the rule in force, or leaves it out if they cannot be.
+    /// Makes the poll's quorum and required shares part of the rule in force, or leaves the poll
+    /// out if they cannot be expressed.
     ///
     /// * `answers`: what its options mean, if it is a decision between yes and no.
     pub(super) fn apply_requirements(
@@ -59,7 +60,8 @@ impl Poll {
         }
     }
 
-    /// Returns the name and the keys of its kind, and sets its threshold.
+    /// Translates the poll's requirements into the name and rule keys of a kind of decision, and
+    /// sets the proposal's quorum.
     fn rule(
         &mut self,
         answers: &[Answer],
@@ -70,6 +72,7 @@ impl Poll {
         for at in 0..self.options.len() {
             self.require(at, answers, &mut keys)?;
         }
+
         let percent = |share: Ratio| Amount(100 * Amount::ONE.0).times(share);
         match keys.majority {
             Some(Majority::AtLeastOfCast(share)) => {
@@ -91,6 +94,7 @@ impl Poll {
             Some(Rejection::AboveOfAll(share)) => name += &format!("_no_{}_of_all", percent(share)),
             _ => {}
         }
+
         if let Some(quorum) = quorum {
             let share =
                 share_of(quorum).ok_or_else(|| format!("its quorum of {quorum} % is no share"))?;
@@ -112,6 +116,7 @@ impl Poll {
         let Some(Requirement { operator, percent, against }) = &self.options[at].requirement else {
             return Ok(());
         };
+
         let unsupported = || {
             format!(
                 "the requirement `{operator} {percent} {against}` of `{}` cannot be applied",
@@ -120,6 +125,7 @@ impl Poll {
         };
         let share = if percent.is_empty() { Some(Amount::ZERO) } else { Amount::parse(percent, 0) };
         let share = share.and_then(share_of).ok_or_else(unsupported)?;
+
         let is_of_cast = against == "score_percent";
         // A share of the eligible voters counts people, whatever their weights.
         let is_of_all = ["voter_percent", ""].contains(&against.as_str())
@@ -131,6 +137,7 @@ impl Poll {
         let is_only_no_chosen =
             is_chosen && chosen().all(|other| other == at || answers[other] != Answer::No);
         let limits_no = answers[at] == Answer::No && (has_one_no(answers) || is_only_no_chosen);
+
         match operator.as_str() {
             "gte" if answers[at] == Answer::Yes && is_of_cast => {
                 keys.majority = Some(Majority::AtLeastOfCast(share))

@@ -16,7 +16,8 @@ use std::collections::BTreeMap;
 
 const GROUP_HINT: &str = "the JSON export of the group states each poll's type and rule";
 
-/// Reads the three sections of a poll's CSV file, and returns whether the tables are those.
+/// Reads the three sections of a Loomio poll's CSV file. Returns false if the tables are not such a
+/// file.
 pub(crate) fn read_poll(
     tables: &[Table],
     mapping: &Mapping,
@@ -28,6 +29,7 @@ pub(crate) fn read_poll(
     else {
         return Ok(false);
     };
+
     let options = votes.columns[last + 1..]
         .iter()
         .map(|name| PollOption { name: name.clone(), ..PollOption::default() });
@@ -57,6 +59,7 @@ pub(crate) fn read_poll(
             "export the poll again",
         ));
     }
+
     read_results(results, &mut poll, draft)?;
     let own = |name| votes.column(name).filter(|column| *column < last);
     let [stance, voter, time, weight] = ["id", "voter_id", "updated_at", "weight"].map(own);
@@ -88,6 +91,7 @@ pub(crate) fn read_poll(
         });
         Ok(())
     })?;
+
     if poll.stances.is_empty() && poll.n_decided > Some(Amount::ZERO) {
         draft.warn(
             votes.file,
@@ -95,6 +99,7 @@ pub(crate) fn read_poll(
             "those of an anonymous poll are in the JSON export of the group",
         );
     }
+
     poll.add_to(votes.file, mapping, draft)?;
     draft.formats.insert("Loomio");
     Ok(true)
@@ -111,6 +116,7 @@ fn read_results(table: &Table, poll: &mut Poll, draft: &mut Draft) -> Result<(),
         .iter()
         .enumerate()
         .for_each(|(at, option)| positions.entry(option.name.clone()).or_default().push(at));
+
     table.for_each(|row| {
         let is_key = row.text(format) == "i18n";
         let name = row
@@ -144,8 +150,8 @@ fn read_results(table: &Table, poll: &mut Poll, draft: &mut Draft) -> Result<(),
 }
 
 impl Poll {
-    /// Tells ranks from points without the type. The result of an election ranks only its winners;
-    /// any other ranks every option.
+    /// Infers whether the scores are ranks, points or ticks, for a poll of unknown type. The result
+    /// of an election ranks only its winners; any other result ranks every option.
     pub(super) fn infer_scores(&mut self, file: &str, draft: &mut Draft) -> Result<Scores, String> {
         let is_whole = |score: f64, whole: usize| score.total_cmp(&(whole as f64)).is_eq();
         let could_rank = |stance: &Stance| {
@@ -154,6 +160,7 @@ impl Poll {
         let could_be_ranks = self.stances.iter().all(could_rank);
         let scores =
             || self.stances.iter().flat_map(|stance| &stance.scores).map(|(_, score)| *score);
+
         let ranked = self
             .options
             .iter()
@@ -162,6 +169,7 @@ impl Poll {
         let mut ranked: Vec<_> = ranked.collect();
         ranked.sort_unstable();
         let has_totals = self.options.iter().all(|option| option.total.is_some());
+
         if could_be_ranks && has_totals && !ranked.is_empty() && ranked.len() < self.options.len() {
             self.proposal.poll.seats = Some(ranked.len() as u32);
             self.proposal.stated_winners = ranked.iter().map(|(_, number, _)| *number).collect();
@@ -176,12 +184,14 @@ impl Poll {
                 self.stances.iter().any(|stance| stance.is_cast && stance.chosen().is_empty());
             return Ok(if has_blank { Scores::Points } else { Scores::Ticks });
         }
+
         let highest_wins = has_totals
             && ranked.len() == self.options.len()
             && ranked.is_sorted_by(|one, other| one.2 >= other.2);
         if could_be_ranks && !highest_wins {
             return Err("its scores could be points or the ranks of an STV election; the group's JSON says which".to_owned());
         }
+
         self.proposal
             .stated_winners
             .extend(ranked.first().filter(|(rank, ..)| *rank == 1).map(|(_, number, _)| *number));

@@ -15,18 +15,20 @@ use std::collections::BTreeMap;
 struct Found {
     total: f64,
     n_voters: Amount,
-    /// Without those who give it no points.
+    /// The number of voters who give the option more than zero points.
     n_supporters: Amount,
 }
 
 impl Poll {
-    /// Passes on the totals that the record can be compared with, and compares the others itself:
-    /// sums of ranks, those of options that share an answer, and numbers of voters.
+    /// Stores the options' stated totals for the later check. Checks at once those that a record
+    /// cannot reproduce: sums of ranks, totals of options that share an answer, and numbers of
+    /// voters.
     pub(super) fn state_totals(&mut self, scores: Scores, answers: Option<&[Answer]>) {
         let is_shared = |answer: Answer| {
             answers.iter().copied().flatten().filter(|other| **other == answer).nth(1).is_some()
         };
         let shared = [Answer::Yes, Answer::No, Answer::Abstain].map(is_shared);
+
         let mut totals = Vec::new();
         for (at, (option, found)) in self.options.iter().zip(self.count_options()).enumerate() {
             let total = Amount::from_votes(found.total);
@@ -41,6 +43,7 @@ impl Poll {
             {
                 compare(&mut self.proposal, format!("option_{}", at + 1), stated, total);
             }
+
             // An export need not show whether Loomio has stored a score of zero.
             let n_voters = option
                 .n_voters
@@ -52,6 +55,7 @@ impl Poll {
                 found.n_voters,
             );
         }
+
         if scores != Scores::Ranks && totals.iter().any(Option::is_some) {
             self.proposal.stated_scores = totals;
         }

@@ -90,7 +90,8 @@ impl Line<'_> {
 
 const NUMBER_HINT: &str = "write it as in `12500.5`, without marks between thousands";
 
-/// Older files have a decimal comma. Before three digits it might separate thousands.
+/// Parses an amount, with a point or the decimal comma of older files. Rejects a comma before three
+/// digits, which might separate thousands.
 fn number(text: &str) -> Option<Amount> {
     let may_be_thousands = text.split_once(',').is_some_and(|(_, decimals)| decimals.len() == 3);
     Amount::parse(&text.replace(',', "."), 0).filter(|_| !may_be_thousands)
@@ -103,7 +104,7 @@ struct Columns {
     name: Option<usize>,
     cost: Option<usize>,
     score: Option<usize>,
-    /// The ballots that name a project, where that is not its score.
+    /// The column with the number of ballots that name a project, if that is not also its score.
     n_voters: Option<usize>,
     selected: Option<usize>,
     vote: Option<usize>,
@@ -117,11 +118,11 @@ struct Budget {
     vote_type: Option<VoteType>,
     columns: Columns,
     poll: Proposal,
-    /// The option of each project's id.
+    /// The option number for each project id.
     options: BTreeMap<String, u32>,
     voters: BTreeSet<String>,
     piles: Vec<Pile>,
-    /// For each option, the ballots that are said to name it, and those that do.
+    /// For each option, the stated and the counted number of ballots that name it.
     n_voters: Vec<(Option<Amount>, Amount)>,
     repeats: Repeats,
     /// The projects that the city has added to the winners of its rule.
@@ -155,6 +156,7 @@ impl Budget {
             "cumulative" | "scoring" => Some(VoteType::Points),
             _ => None,
         };
+
         let find = |name: &str| {
             line.cells.texts().iter().position(|heading| heading.eq_ignore_ascii_case(name))
         };
@@ -169,6 +171,7 @@ impl Budget {
             points: find("points"),
             strength: find("vote_strength"),
         };
+
         let needs_points = section == 2 && self.vote_type == Some(VoteType::Points);
         let needed = [("cost", section == 1), ("vote", section == 2), ("points", needs_points)];
         let Some((missing, _)) =
@@ -196,6 +199,7 @@ impl Budget {
                 "give each project an id of its own",
             ));
         }
+
         self.poll.options.push(if name.is_empty() || name == id {
             id.to_owned()
         } else {
@@ -205,6 +209,7 @@ impl Budget {
         self.poll.poll.costs.push(line.amount(self.columns.cost)?.ok_or_else(no_cost)?);
         self.poll.stated_scores.push(line.amount(self.columns.score)?);
         self.n_voters.push((line.amount(self.columns.n_voters)?, Amount::ZERO));
+
         let selected = line.amount(self.columns.selected)?;
         self.poll.states_no_winner = selected.is_some_and(|it| it != Amount::ONE)
             && (option == 1 || self.poll.states_no_winner);
@@ -227,6 +232,7 @@ impl Budget {
                 "remove the copy, or give it another id",
             ));
         }
+
         let list =
             |column| line.text(column).split(',').map(str::trim).filter(|item| !item.is_empty());
         let unknown = |id| {
@@ -239,6 +245,7 @@ impl Budget {
         let options = list(self.columns.vote)
             .map(|id| self.options.get(id).copied().ok_or_else(|| unknown(id)));
         let options: Vec<u32> = options.collect::<Result<_, _>>()?;
+
         let weight = line.amount(self.columns.strength)?;
         options.iter().for_each(|option| {
             self.n_voters[*option as usize - 1].1 += weight.unwrap_or(Amount::ONE)
@@ -249,6 +256,7 @@ impl Budget {
         if once.len() < options.len() {
             self.repeats.add(&options, &once, weight.unwrap_or(Amount::ONE), self.vote_type);
         }
+
         let choice = if self.vote_type == Some(VoteType::Points)
             || self.columns.points.is_some() && self.vote_type == Some(VoteType::Ordinal)
         {
@@ -273,6 +281,7 @@ impl Budget {
             once.sort_unstable();
             Choice::Approved(once)
         };
+
         self.piles.push(Pile { choice, n_ballots: 1, weight });
         Ok(())
     }
@@ -297,6 +306,7 @@ impl Budget {
             }
             _ => None,
         };
+
         let is_shared_equally =
             matches!(method, Some(Method::EqualShares | Method::EqualSharesAdd1));
         let has_default = self.vote_type == Some(VoteType::Points)
@@ -309,6 +319,7 @@ impl Budget {
             }
             _ => has_default.then(|| "a `default_score` other than 0 is not known".to_owned()),
         };
+
         (self.poll.unsupported, self.poll.poll.method) = (reason, method);
         self.poll.poll.min_score = self.stated("min_project_score_threshold", file)?;
         let no_budget =
@@ -318,7 +329,7 @@ impl Budget {
     }
 }
 
-/// Reads a date such as `30.06.2020`; a year alone is none.
+/// Reads a date such as `30.06.2020`; `None` for a year alone.
 fn date(text: &str) -> Option<Moment> {
     Moment::parse_date(&text.rsplit('.').collect::<Vec<_>>().join("-"))
         .filter(|_| text.len() == "30.06.2020".len())
@@ -330,6 +341,7 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
     let mut cells = Cells::default();
     let mut header = Cells::default();
     let mut n_sections = 0;
+
     while scanner.read_row(&mut cells).map_err(|unreadable| unreadable.problem(file))? {
         let line = Line { file, header: &header, cells: &cells };
         let is_alone = cells.filled().len() == 1;
@@ -362,9 +374,11 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
             _ => budget.read_vote(&line)?,
         }
     }
+
     if n_sections < SECTIONS.len() || header.texts().is_empty() {
         return Err(invalid(file, "the section `VOTES`", "the end of the file", CUT_OFF_HINT));
     }
+
     budget.read_rule(file, draft)?;
     let n_projects = budget.poll.options.len();
     if let Some(stated) = budget
@@ -389,6 +403,7 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
         );
     }
     budget.repeats.warn(file, draft);
+
     let opens = date(budget.meta("date_begin"));
     let closes = date(budget.meta("date_end"));
     let n_ballots = budget.stated("num_votes", file)?;
@@ -401,6 +416,7 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
         compare(&mut budget.poll, format!("option_{option}_voters"), stated, found);
     }
     budget.repeats.correct_scores(&mut budget.poll.stated_scores, &budget.piles);
+
     add_poll(
         file,
         Proposal { id: stem(file).to_owned(), opens, closes, ..budget.poll },

@@ -1,4 +1,5 @@
-//! Ballots that name a project twice. It counts once, but some cities' totals include both mentions.
+//! Handles ballots that name a project twice. The project counts once, but some cities' totals
+//! include both mentions.
 
 use super::VoteType;
 use crate::amount::Amount;
@@ -36,7 +37,8 @@ impl Scores {
 }
 
 impl Repeats {
-    /// Takes a ballot as it was marked, and with each project `once`.
+    /// Records a ballot that names a project twice, both as it was `marked` and with each project
+    /// `once`.
     pub(super) fn add(
         &mut self,
         marked: &[u32],
@@ -65,12 +67,13 @@ impl Repeats {
         }
     }
 
-    /// Returns the ballots that name an option, given all its mentions.
+    /// Subtracts an option's second mentions from the weight of `all` its mentions.
     pub(super) fn without_second_mentions(&self, option: u32, all: Amount) -> Amount {
         Amount(all.0.saturating_sub(self.mentions.get(&option).map_or(0, |it| it.0)))
     }
 
-    /// Replaces each stated score that the second mentions explain by the one without them.
+    /// Replaces a stated score with the counted score, wherever second mentions explain the
+    /// difference.
     pub(super) fn correct_scores(&self, stated: &mut [Option<Amount>], piles: &[Pile]) {
         let mut all = Scores::default();
         for Pile { choice, weight, .. } in piles.iter().filter(|_| self.n_ballots > 0) {
@@ -82,6 +85,7 @@ impl Repeats {
                 );
             }
         }
+
         for (option, found) in all.0 {
             let as_marked = Amount(
                 found

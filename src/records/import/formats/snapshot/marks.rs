@@ -21,7 +21,7 @@ const TYPE_HINT: &str = "import the proposal's JSON too, or put `snapshot_type =
 pub(crate) enum Form {
     Single,
     Approval,
-    /// Of all options.
+    /// A ranking of all options.
     Ranking,
     Shares,
 }
@@ -43,7 +43,7 @@ pub(crate) fn voting_type(name: &str) -> Option<(Form, Method)> {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum SnapshotMark {
     Number(String),
-    /// Options, in JSON.
+    /// A JSON list of option numbers.
     List(String),
     /// Options with their shares, in JSON.
     Object(String),
@@ -65,7 +65,7 @@ pub(crate) fn mark_of(cell: &str) -> Mark {
 }
 
 impl SnapshotMark {
-    /// Returns it as the export has it; nothing for cells.
+    /// Returns the mark's text as exported; empty for `Cells`.
     pub(crate) fn text(&self) -> &str {
         match self {
             SnapshotMark::Number(text) | SnapshotMark::List(text) | SnapshotMark::Object(text) => {
@@ -75,13 +75,13 @@ impl SnapshotMark {
         }
     }
 
-    /// Returns whether it is a row of a report without any choice.
+    /// Returns whether the mark is a row of a report with every choice column empty.
     pub(crate) fn is_blank(&self) -> bool {
         matches!(self, SnapshotMark::Cells(cells) if cells.iter().all(String::is_empty))
     }
 
-    /// Returns what it says on a proposal; `None` for a number that only the mapping's words can
-    /// explain.
+    /// Interprets the mark as a choice on a proposal; `None` for a number that only the mapping's
+    /// words can explain.
     ///
     /// * `answers`: what the proposal's options mean, if they are yes and no.
     ///
@@ -97,6 +97,7 @@ impl SnapshotMark {
         if self.is_blank() || form.is_none() && !proposal.kind.is_empty() {
             return Ok(Some(Choice::Unknown));
         }
+
         let n_options = Some(proposal.options.len()).filter(|n| *n > 0);
         let choice = match (self, form) {
             (SnapshotMark::Number(text), None | Some(Form::Single)) => {
@@ -152,6 +153,7 @@ impl SnapshotMark {
             }
             _ => None,
         };
+
         Ok(Some(choice.unwrap_or(Choice::Invalid)))
     }
 }

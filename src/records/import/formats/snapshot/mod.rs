@@ -41,6 +41,7 @@ pub(crate) fn read_votes(
     if choice.is_none() && cells.is_empty() {
         return Ok(false);
     }
+
     let proposal = table.find(&["proposal.id", "proposalid", "proposal"]);
     let time = table.find(&["created", "timestamp"]);
     let named = id_in_file_name(table.file_stem());
@@ -49,6 +50,7 @@ pub(crate) fn read_votes(
     nested.space = nested.space.or(table.find(&SPACE_COLUMNS));
     let describes_proposal = nested.space.or(nested.kind).or(nested.choices).is_some();
     let mut spaces: BTreeMap<String, String> = BTreeMap::new();
+
     table.for_each(|row| {
         let mark = match choice {
             Some(column) => marks::mark_of(row.code(column)),
@@ -131,8 +133,8 @@ impl ProposalColumns {
         }
     }
 
-    /// Adds what a row says of a proposal to what other rows have said. An export of the open vote
-    /// never replaces one of its end.
+    /// Merges a row's data on a proposal with that of earlier rows. An export of the open vote
+    /// never replaces an export of the ended vote.
     fn read(
         &self,
         row: &Row,
@@ -143,6 +145,7 @@ impl ProposalColumns {
             Origin::Snapshot(stated) => stated,
             _ => Box::default(),
         };
+
         let outcome = mapping.outcomes.meaning(row.text(self.state)).and_then(OutcomeWord::stated);
         let is_open = outcome == Some(Outcome::Open);
         self.check_space(row, &listed.proposal.id, &mut stated)?;
@@ -163,6 +166,7 @@ impl ProposalColumns {
                 stated.has_provisional_scores = !self.read_result(row, decimals, listed)?;
             }
         }
+
         listed.origin = Origin::Snapshot(stated);
         Ok(())
     }
@@ -193,6 +197,7 @@ impl ProposalColumns {
         let proposal = &mut listed.proposal;
         let kind = row.text(self.kind);
         let options = parse_list(row.text(self.choices));
+
         let has_other_kind = !kind.is_empty() && !proposal.kind.is_empty() && kind != proposal.kind;
         let has_other_options =
             !options.is_empty() && !proposal.options.is_empty() && options != proposal.options;
@@ -206,6 +211,7 @@ impl ProposalColumns {
                 SAME_ID_HINT,
             ));
         }
+
         if !kind.is_empty() {
             kind.clone_into(&mut proposal.kind);
         }
@@ -227,6 +233,7 @@ impl ProposalColumns {
             &mut listed.stated_ballots,
             row.amount(self.votes.filter(|column| !row.text(*column).starts_with('[')), 0)?,
         );
+
         let scores: Vec<_> = parse_list(row.text(self.scores))
             .iter()
             .map(|score| Amount::parse(score, decimals))
@@ -237,6 +244,7 @@ impl ProposalColumns {
             "" => !(is_shielded && is_zero),
             state => state == "final",
         };
+
         if is_final {
             update(&mut listed.stated_weight, row.amount(self.scores_total, decimals)?);
             if !scores.is_empty() {

@@ -38,6 +38,7 @@ pub(crate) fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
                 continue;
             }
         };
+
         settle_type(name, listed, mapping, draft);
         settle_quorum(name, listed, &stated, mapping, draft);
         settle_ballots(name, listed, draft);
@@ -52,6 +53,7 @@ pub(crate) fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
             );
         }
     }
+
     draft.proposals = proposals;
 }
 
@@ -87,9 +89,11 @@ fn settle_type(name: &str, listed: &mut ProposalDraft, mapping: &Mapping, draft:
             draft.note(name, "counting split ballots without a type as `weighted`", hint);
         }
     }
+
     // Without labels, nothing shows that choice 1 means yes.
     proposal.is_poll |=
         listed.is_listed && proposal.options.is_empty() && !mapping.words.names_answers();
+
     match voting_type(&proposal.kind) {
         Some((form, method)) => {
             proposal.is_poll |= form != Form::Single;
@@ -154,6 +158,7 @@ fn settle_quorum(
     let is_in_order =
         answers.starts_with(&[Answer::Yes, Answer::No]) && !answers[2..].contains(&Answer::No);
     let is_rejection = stated.quorum_type.as_deref() == Some("rejection");
+
     if proposal.kind == "basic" && is_in_order && stated.has_ended && proposal.outcome.is_none() {
         let passes = match (
             stated.quorum_type.as_deref(),
@@ -170,6 +175,7 @@ fn settle_quorum(
         proposal.outcome =
             passes.map(|passes| if passes { Outcome::Passed } else { Outcome::Failed });
     }
+
     let reason = match stated.quorum_type.as_deref().unwrap_or_default() {
         "" | "default" => return,
         _ if is_rejection && is_in_order && proposal.quorum.is_some() => {
@@ -192,6 +198,7 @@ fn settle_quorum(
         }
         other => format!("Snapshot's type of quorum `{other}` is not known"),
     };
+
     proposal.quorum = None;
     proposal.unsupported.get_or_insert(reason);
 }

@@ -16,13 +16,13 @@ use std::path::Path;
 use std::sync::mpsc;
 use std::time::Duration;
 
-/// Inputs unless `FOLKMOOT_FUZZ` says otherwise.
+/// The number of inputs, unless `FOLKMOOT_FUZZ` gives another.
 const INPUTS: u64 = 1_000;
 
-/// It only ends an input that hangs.
+/// The time after which an input counts as hanging.
 const TIME_LIMIT: Duration = Duration::from_secs(120);
 
-/// Names and bytes.
+/// The name and the content of each file of an input.
 type Files = Vec<(String, Vec<u8>)>;
 
 /// How the changed files reach Folkmoot.
@@ -69,6 +69,7 @@ fn samples() -> Vec<Input> {
         });
         samples.extend(vec![Input { route: Route::Import, files }; 2]);
     }
+
     let mut votes = cells("proposal,voter,choice,weight,time\nRoof,Zoë,yes,1.125\nRoof,Bo,no,2");
     votes.push((2, 4, Value::Date(46_082.375, "2026-03-01T09:00:00")));
     let sheets = [
@@ -88,6 +89,7 @@ fn samples() -> Vec<Input> {
         ]);
         samples.push(Input { route: Route::Import, files: vec![(name.to_owned(), bytes)] });
     }
+
     samples
 }
 
@@ -169,6 +171,7 @@ fn whatever_is_fed_in_gives_a_record_or_a_refusal_with_a_hint() {
     let numbers = asked();
     let mut n_taken = 0;
     let mut wrong = Vec::new();
+
     for number in numbers.clone() {
         let input = changed(&samples, number);
         let (sender, receiver) = mpsc::channel();
@@ -182,6 +185,7 @@ fn whatever_is_fed_in_gives_a_record_or_a_refusal_with_a_hint() {
             Err(_) => wrong.push(number),
         }
     }
+
     let kept = Path::new(env!("CARGO_TARGET_TMPDIR")).join("fuzz-records");
     wrong.iter().for_each(|number| {
         write(&kept.join(number.to_string()), &changed(&samples, *number).files)
@@ -191,6 +195,7 @@ fn whatever_is_fed_in_gives_a_record_or_a_refusal_with_a_hint() {
         "the inputs {wrong:?} panic or hang; their files are in {}",
         kept.display()
     );
+
     // Refusals alone would show nothing of what follows the readers.
     let n_inputs = numbers.end - numbers.start;
     assert!(

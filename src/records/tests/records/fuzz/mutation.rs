@@ -14,11 +14,11 @@ const SIGNS: [&str; 40] = [
     "\u{202E}", "\\ud800", "&#0;", "<a>", "_x", "Total", "yes",
 ];
 
-/// SplitMix64.
+/// A seeded random number generator (SplitMix64).
 pub(crate) struct Dice(pub u64);
 
 impl Dice {
-    /// Returns a number below `n`, or 0.
+    /// Returns a random number below `n`, or 0 if `n` is 0.
     pub(crate) fn below(&mut self, n: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
@@ -30,7 +30,7 @@ impl Dice {
         among.get(self.below(among.len())).cloned().unwrap_or_default()
     }
 
-    /// Picks one of the longest runs of bytes that `belong`.
+    /// Picks at random a maximal run of consecutive bytes for which `belong` is true.
     fn run(&mut self, bytes: &[u8], belong: fn(&u8) -> bool) -> Range<usize> {
         let mut runs = Vec::new();
         let mut start = 0;
@@ -42,7 +42,7 @@ impl Dice {
     }
 }
 
-/// Makes one change.
+/// Makes one random change to a file: replaces, inserts, repeats or deletes a part.
 pub(crate) fn mutate(bytes: &mut Vec<u8>, dice: &mut Dice) {
     let at = dice.below(bytes.len());
     let byte = at..bytes.len().min(at + 1);
@@ -52,6 +52,7 @@ pub(crate) fn mutate(bytes: &mut Vec<u8>, dice: &mut Dice) {
     let line = dice.run(bytes, |byte| *byte != b'\n');
     let number = dice.pick(&NUMBERS.split(' ').collect::<Vec<_>>()).as_bytes().to_vec();
     let sign = dice.pick(&SIGNS).as_bytes().to_vec();
+
     let (range, new) = match dice.below(16) {
         0..=3 => (dice.run(bytes, u8::is_ascii_digit), number),
         4 => (word, number),
