@@ -24,11 +24,12 @@ const RESPONSES: [Response; 5] =
 pub(crate) struct Hooks {
     /// The names of the groups that `vote` answers for.
     groups: Vec<String>,
-    /// Takes the run, the day, and numbers and names for each reading; returns the codes of the responses.
+    /// Takes the run, the day, and numbers and names for each reading; returns the codes of the
+    /// responses.
     vote: Py<PyAny>,
     /// Takes the point, the replicate and the tables of a run, which are `None` if it has failed.
     observe: Option<Py<PyAny>>,
-    /// Returns what the next run's tables are to have.
+    /// Returns which optional tables to collect in the next run.
     wanted: Py<PyAny>,
 }
 
@@ -63,11 +64,13 @@ pub(crate) fn run_here(
         let mut finds_pivots = false;
         let claim = |name: &String| hooks.groups.iter().position(|claimed| claimed == name);
         let claims: Vec<_> = scenario.groups.iter().map(|group| claim(&group.name)).collect();
+
         for replicate in ensemble.replicates.clone() {
             let wanted: Wanted = Python::attach(|py| hooks.wanted.call0(py)?.extract(py))?;
             if wanted.events && !std::mem::replace(&mut finds_pivots, true) {
                 worker = ensemble.worker(point, series, stop).with_pivots();
             }
+
             let abort = Abort { stop, error: OnceCell::new() };
             let mut voter = PythonVoter { point, scenario, claims: &claims, hooks, abort: &abort };
             let mut record = hooks.observe.as_ref().map(|_| RunRecord::new(scenario, wanted));
@@ -78,10 +81,12 @@ pub(crate) fn run_here(
                     since_poll = Stopwatch::start();
                 }
             };
+
             let run = worker.run_with(replicate, Some(&mut voter), &mut watch);
             abort.error.into_inner().map_or(Ok(()), Err)?;
             let run =
                 run.and_then(|run| disputes.complete(run)).expect("only an exception stops a run");
+
             if let Some(observe) = &hooks.observe {
                 let tables = record.filter(|_| run.status == Status::Ok).map(RunRecord::finish);
                 Python::attach(|py| observe.call1(py, (point, replicate, tables)).map(drop))?;
@@ -95,7 +100,7 @@ pub(crate) fn run_here(
 struct PythonVoter<'a> {
     point: usize,
     scenario: &'a Scenario,
-    /// By group, its position in [`Hooks::groups`].
+    /// For each group of the scenario, its index in [`Hooks::groups`], if Python votes for it.
     claims: &'a [Option<usize>],
     hooks: &'a Hooks,
     abort: &'a Abort<'a>,
@@ -159,6 +164,7 @@ impl Voter for PythonVoter<'_> {
         let seen = readings[0].seen;
         let is_counterfactual = self.scenario.unmoved.is_some() && !seen.has_counterfactual;
         let run = (self.point, seen.replicate, is_counterfactual);
+
         self.abort.check(Python::attach(|py| {
             let codes: Vec<u8> =
                 self.hooks.vote.call1(py, (run, day, bytes, names))?.extract(py)?;

@@ -1,5 +1,10 @@
 //! The extension module `folkmoot._native`. The package in `folkmoot/` is its only user, and
 //! `folkmoot/_native.pyi` has its types.
+//!
+//! Start with `scenario.rs`, which loads and edits a scenario, and `simulation.rs`, which runs it.
+//! A *point* is a base scenario with a list of edits. `points` checks them before the first run,
+//! `hooks` calls a researcher's Python code during and after a run, and `record` collects the
+//! tables of a run for that code.
 
 mod display;
 mod errors;
@@ -56,11 +61,13 @@ fn table_name(csv: &str) -> String {
 #[pymodule]
 fn _native(module: &Bound<PyModule>) -> PyResult<()> {
     embedding::record_commit(COMMIT);
+
     module.add("VERSION", env!("CARGO_PKG_VERSION"))?;
     module.add("MODEL_VERSION", folkmoot::runs::MODEL_VERSION)?;
     module.add("MAX_RUNS", folkmoot::scenario::MOST_RUNS)?;
     module.add("DISPUTE_METRICS", folkmoot::metrics::DISPUTE_METRICS.each_ref().map(|it| it.id))?;
     module.add_class::<scenario::Scenario>()?;
+
     let functions = [
         wrap_pyfunction!(run_command, module),
         wrap_pyfunction!(mean, module),

@@ -1,4 +1,5 @@
-//! Checks the points of a study on all threads, so that invalid input stops it before its first run.
+//! Checks the points of a study on all threads, so that invalid input stops the study before its
+//! first run.
 
 use crate::errors::{from_error, from_problems};
 use crate::scenario::{Scenario, Warning, in_words};
@@ -13,12 +14,14 @@ use std::collections::BTreeSet;
 use std::num::NonZeroUsize;
 use std::sync::atomic::AtomicBool;
 
-/// What some points have, each thing once and in order.
+/// The edits of the checked points, and their metrics, groups and warnings in order and without
+/// duplicates.
 #[derive(Default, IntoPyObject)]
 pub(crate) struct Checked {
-    /// Of each point, its own edits and those that give it the unit of value and the prices of its base.
+    /// For each point, its own edits and the edits that give it the unit of value and the prices of
+    /// the base scenario.
     edits: Vec<Vec<Edit>>,
-    /// Each id, and whether it has a time series.
+    /// The id of each metric, and whether the metric has a time series.
     metrics: Vec<(String, bool)>,
     groups: Vec<String>,
     warnings: Vec<Warning>,
@@ -51,6 +54,7 @@ pub(crate) fn check(
     let mut all = Checked::default();
     let mut ids = BTreeSet::new();
     let poll = Poll(&progress);
+
     let mut take = |at: usize, point: Result<Checked, Problems>| {
         let point = point.map_err(|problems| {
             let error = from_problems(problems);
@@ -67,6 +71,7 @@ pub(crate) fn check(
         all.warnings.extend(new);
         Ok(())
     };
+
     let check = |at: usize| check_one(base, &points[at]);
     py.detach(|| {
         on_threads(base, points.len(), threads, &check, &mut take, &|done| poll.report(done))
@@ -74,7 +79,8 @@ pub(crate) fn check(
     Ok(all)
 }
 
-/// Does something for each point of a base, and hands the answers to `take` in order, until it or `poll` fails.
+/// Calls `work` for each point on a pool of threads, and passes the results to `take` in order.
+/// Stops when `take` or `poll` fails.
 pub(crate) fn on_threads<T: Send>(
     base: &Scenario,
     n_points: usize,
@@ -86,11 +92,13 @@ pub(crate) fn on_threads<T: Send>(
     if n_points == 1 {
         return take(0, work(0));
     }
+
     let never = AtomicBool::new(false);
     let n_points = n_points as u64;
     let mut since_poll = Stopwatch::start();
     let pool = Pool::start(thread_count(threads), n_points, base.loaded.demand.bytes(), &never)
         .map_err(from_error)?;
+
     let worker = || |at: u64| Some((at, work(at as usize)));
     let take = |(at, answer): (u64, T)| {
         if since_poll.elapsed() >= POLL_INTERVAL {

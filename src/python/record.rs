@@ -27,18 +27,18 @@ fn numbers<T: Into<f64>>(rows: &[usize], of: impl Fn(usize) -> T) -> Column {
     Column::Numbers(rows.iter().flat_map(|at| of(*at).into().to_ne_bytes()).collect())
 }
 
-/// What is collected beside the proposals and members at the end.
+/// The optional tables to collect in a run, besides the final proposals and members.
 #[derive(Clone, Copy, FromPyObject)]
 pub(crate) struct Wanted {
-    /// They take ten times as long as the run.
+    /// Whether to collect the events, which takes ten times as long as the run itself.
     pub events: bool,
-    /// The members at each reporting date.
+    /// Whether to collect the table of members at each reporting date.
     series: bool,
 }
 
 #[derive(Default, IntoPyObject)]
 pub(crate) struct Tables {
-    /// A JSON list of objects; `None` unless they were wanted.
+    /// The events as a JSON list of objects; `None` unless they were requested.
     events: Option<String>,
     proposals: Table,
     members: Table,
@@ -48,7 +48,7 @@ pub(crate) struct Tables {
 /// The stage of a proposal that opened last.
 struct OpenStage {
     id: StageId,
-    /// Its `stage_opened` event.
+    /// The stage's `stage_opened` event.
     opening: Value,
     weights: StageWeights,
 }
@@ -59,7 +59,7 @@ pub(crate) struct RunRecord<'s> {
     events: Vec<Value>,
     stages: BTreeMap<ProposalId, OpenStage>,
     departures: BTreeMap<PartyId, Tick>,
-    /// Each member's, on arrival: one who has left reads nothing.
+    /// Each member's attention on joining. It is kept because a member who has left has none.
     attention: BTreeMap<PartyId, f64>,
     tables: Tables,
 }
@@ -77,16 +77,18 @@ impl<'s> RunRecord<'s> {
         }
     }
 
-    /// Takes in the tick that has just ended.
+    /// Records the tick that has just ended, and builds the final tables after the last tick.
     pub(crate) fn observe(&mut self, world: &World, events: &[Event]) {
         let now = world.now();
         let scenario = world.scenario();
         let tick = Tick(now.0 - 1);
+
         let attention = |party| (party, ObserverView(world).attention(party));
         if tick.0 == 0 {
             self.attention =
                 (0..world.parties().group().len()).map(PartyId::at).map(attention).collect();
         }
+
         for event in events {
             match *event {
                 Event::Joined(party) | Event::Transferred(_, party) => {
@@ -99,6 +101,7 @@ impl<'s> RunRecord<'s> {
                 self.add_event(world, tick, event);
             }
         }
+
         let is_over = now.0 == scenario.horizon.0;
         if self.wanted.series && (is_over || now.0.is_multiple_of(scenario.report_every.0.max(1))) {
             self.tables.series.push((day(world, now), self.members(world)));
@@ -119,6 +122,7 @@ impl<'s> RunRecord<'s> {
     fn add_event(&mut self, world: &World, tick: Tick, event: &Event) {
         let view = ObserverView(world);
         let mut row = facts(&self.names, world, tick, event);
+
         match *event {
             Event::StageOpened(proposal, id) => {
                 let weights = view
@@ -143,6 +147,7 @@ impl<'s> RunRecord<'s> {
             }
             _ => {}
         }
+
         self.events.push(row);
     }
 
@@ -151,6 +156,7 @@ impl<'s> RunRecord<'s> {
         let names = &self.names;
         let id = ProposalId::at;
         let rows = &(0..table.count()).collect::<Vec<_>>();
+
         vec![
             ("proposal", texts(rows, |at| names.proposal(world, id(at)))),
             ("source", texts(rows, |at| names.source(world, id(at)).name.clone())),
@@ -179,6 +185,7 @@ impl<'s> RunRecord<'s> {
         let table = world.parties();
         let id = PartyId::at;
         let rows = &(0..table.group().len()).collect::<Vec<_>>();
+
         vec![
             ("member", texts(rows, |at| self.names.party(id(at)))),
             ("group", texts(rows, |at| self.names.group(table.group()[at]).to_owned())),

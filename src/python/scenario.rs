@@ -24,7 +24,7 @@ pub struct Scenario {
     pub(crate) edits: Vec<Edit>,
     #[pyo3(get)]
     warnings: Vec<Warning>,
-    /// What it was before its edits; unknown after unpickling.
+    /// The scenario before its edits. It is unknown after an edited scenario is unpickled.
     origin: Option<Arc<scenario::Scenario>>,
     point: OnceLock<String>,
 }

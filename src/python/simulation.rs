@@ -22,7 +22,7 @@ pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(50);
 pub(crate) struct Poll<'p>(pub &'p Py<PyAny>);
 
 impl Poll<'_> {
-    /// Fails after Ctrl-C.
+    /// Calls the progress function with `done`. Fails if Ctrl-C was pressed or the function raises.
     pub(crate) fn report(&self, done: u64) -> PyResult<()> {
         Python::attach(|py| {
             py.check_signals()?;
@@ -98,6 +98,7 @@ pub(crate) fn simulate(
         threads: thread_count(request.threads),
     };
     let points: Vec<_> = scenarios.iter().map(|scenario| scenario.point()).collect();
+
     let mut run_ids = Vec::new();
     let mut statuses = Vec::new();
     let mut failure = None;

@@ -27,8 +27,9 @@ impl Source {
         Source { name: name.to_owned(), text: text.into(), tables: Arc::new(tables) }
     }
 
-    /// Takes in the tables of a file that was loaded. Each gets a plain name from its content, so that
-    /// those of several scenarios can lie in one folder. The members of a workbook are written out.
+    /// Creates the source of a loaded scenario file, and reads in its tables of members. Each table
+    /// is named after its content, so that the tables of several scenarios can share a folder.
+    /// Members from a workbook are written into the text.
     pub(crate) fn of_file(path: &Path, text: &str, loaded: &Scenario) -> Result<Source, Problems> {
         let tree = Tree::parse("", text)?;
         let mut tables = Tables::new();
@@ -47,6 +48,7 @@ impl Source {
             edits.push((join("people", group) + ".table", quoted(&table_name(&csv))));
             tables.insert(table_name(&csv), csv);
         }
+
         let text = if edits.is_empty() { text.to_owned() } else { apply("", text, &edits)? };
         Ok(Source::new(&loaded.name, &text, tables))
     }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 pub(crate) struct Accounts<'v>(BTreeMap<&'v str, u128>);
 
 impl<'v> Accounts<'v> {
-    /// Those of `weights`.
+    /// Reads the accounts from the input `weights`.
     pub(crate) fn read(given: &Input<'v>) -> Result<Accounts<'v>, VectorError> {
         let weights = given.get("weights")?.entries()?;
         weights
@@ -18,8 +18,8 @@ impl<'v> Accounts<'v> {
             .map(Accounts)
     }
 
-    /// The name and the tokens of an account. One that no weight is given for has none, and may
-    /// vote all the same.
+    /// Returns the name and the tokens of an account. An account that `weights` does not list has
+    /// no tokens, but may still vote.
     pub(crate) fn find(&self, name: &Input<'v>) -> Result<(&'v str, u128), VectorError> {
         let name = name.text()?;
         Ok((name, self.0.get(name).copied().unwrap_or(0)))

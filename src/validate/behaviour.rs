@@ -61,7 +61,8 @@ fn granovetter_cascade(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "final": cascade::joined(&given.get("thresholds")?.wholes()?) }))
 }
 
-/// Thresholds are shares; a mean above 1 says that they are in percent, and so are the answers.
+/// Computes Granovetter's cascade for normally distributed thresholds. Thresholds are shares; if
+/// the mean is above 1, inputs and outputs are in percent.
 fn granovetter_normal(given: &Input) -> Result<Value, VectorError> {
     let mean = given.get("mean")?;
     let value = mean.real()?;
@@ -88,6 +89,7 @@ fn degroot_consensus(given: &Input) -> Result<Value, VectorError> {
     let found = influence::influence(&rows).ok_or_else(|| {
         trust.refused("a square matrix with rows that sum to 1 and a unique limit", hint)
     })?;
+
     let first = given.get("x0")?;
     let opinions = first.each(Input::real)?;
     first.require(
@@ -95,6 +97,7 @@ fn degroot_consensus(given: &Input) -> Result<Value, VectorError> {
         "one opinion for each row",
         "give as many opinions as the matrix has rows",
     )?;
+
     let consensus: f64 =
         found.iter().zip(&opinions).map(|(share, opinion)| share.value() * opinion).sum();
     Ok(
@@ -104,6 +107,7 @@ fn degroot_consensus(given: &Input) -> Result<Value, VectorError> {
 
 fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
     const MAX_OPINION_STEPS: usize = 100_000;
+
     let update = given.get("update")?;
     let is_synchronous = update.text()?.starts_with("synchronous");
     update.require(
@@ -111,11 +115,13 @@ fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
         "a synchronous update",
         "all members must update at the same time",
     )?;
+
     let first = given.get("x0")?.each(Input::signed)?;
     let confidence = given.get("confidence")?;
     let reach = confidence.signed()?;
     confidence.require(!reach.negative, "a number of at least 0", "this input is a distance")?;
-    // Everything in one common unit.
+
+    // Scale all numbers to their least common denominator.
     let unit = first.iter().map(|opinion| opinion.den).chain([reach.den]).fold(
         BigUint::from(1_u8),
         |unit, den| {
@@ -129,6 +135,7 @@ fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
         if number.negative { -size } else { size }
     };
     let opinions: Vec<BigInt> = first.iter().map(scaled).collect();
+
     let ended = opinions::bounded_confidence(&opinions, &scaled(&reach), &unit, MAX_OPINION_STEPS);
     let ended = ended
         .ok_or_else(|| given.refused("opinions that converge", "the limit is 100 000 steps"))?;
@@ -169,7 +176,7 @@ fn pivotal_bribe_contract(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-/// Which price of control is asked for.
+/// The attack whose minimum stake a vector asks for.
 #[derive(Clone, Copy)]
 enum ControlAttack {
     Carry,
@@ -183,7 +190,8 @@ fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
         ("optimistic", ControlAttack::SlipThrough),
         ("optimistic_block", ControlAttack::Block),
     ];
-    // A file may state the whole setting whichever price it asks for.
+
+    // A file may state the whole setting, whichever attack it asks about.
     let tokens = |key: &str| given.optional(key, Input::tokens);
     let ratio = given
         .optional("min_veto_ratio_ppm", Input::whole)?
@@ -192,6 +200,7 @@ fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
     let against = tokens("honest_against")?;
     let honest = tokens("honest_veto_power")?;
     let threshold = tokens("total")?.zip(ratio).map(|(total, ratio)| ratio.ceil_of_tokens(total));
+
     let rule = given.get("rule")?;
     let reported = match rule.word(&attacks)? {
         ControlAttack::Carry => quorum
@@ -199,14 +208,15 @@ fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
             // One more than is cast against, and enough for a quorum that only votes in favour
             // fill.
             .map(|(quorum, against)| json!({ "attacker_for_needed": long(quorum.max(against + 1)) })),
-        // Silence carries as long as the honest alone cannot stop; nobody's weight speaks against a
-        // veto.
+        // The attacker needs no stake if the honest holders cannot reach the veto threshold. If
+        // they can, no stake helps, because no weight counts against a veto.
         ControlAttack::SlipThrough => threshold.zip(honest).map(|(threshold, honest)| {
             json!({ "veto_threshold": long(threshold), "attacker_power_needed": (honest < threshold).then_some(0) })
         }),
         ControlAttack::Block => threshold
             .map(|threshold| json!({ "veto_threshold": long(threshold), "power_to_block_everything": long(threshold) })),
     };
+
     let needs = "`quorum` and `honest_against` for an active vote, else `total`, `min_veto_ratio_ppm` and `honest_veto_power`";
     reported.ok_or_else(|| rule.refused(needs, "add what the rule needs"))
 }

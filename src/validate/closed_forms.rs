@@ -40,7 +40,7 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
         .simulated_by(simulation::slotted_capacity),
 ];
 
-/// Two lists of the same members.
+/// Pairs two lists that have one entry per member. Lists of different lengths are an error.
 fn zip_member_lists<A: Copy, B: Copy>(
     given: &Input,
     a: &[A],
@@ -98,6 +98,7 @@ fn escalation_closed_form(given: &Input) -> Result<Value, VectorError> {
     let blocks = veto.probability()?;
     let second_passes = given.optional("p_second_pass", Input::probability)?;
     let is_converted = given.get("mode")?.word(&[("convert", true), ("resubmit", false)])?;
+
     let found = if is_converted {
         let passes = second_passes.ok_or_else(|| {
             given.refused("`p_second_pass`", "give the probability that the second vote passes")
@@ -112,6 +113,7 @@ fn escalation_closed_form(given: &Input) -> Result<Value, VectorError> {
             )
         })?
     };
+
     Ok(json!({
         "p_pass": found.pass,
         "mean_latency": found.latency,
@@ -215,7 +217,7 @@ fn md1_queue(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn review_window(given: &Input) -> Result<Value, VectorError> {
-    // It never fills up, so that the number in review is Poisson.
+    // A review window has no capacity limit, so the number in review is Poisson distributed.
     let rate = given.get("arrival_rate")?.amount()?;
     let window = given.get("window")?.amount()?;
     let mean = rate * window;

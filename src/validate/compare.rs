@@ -5,16 +5,16 @@ use super::exact_numbers;
 use super::read::{Tolerance, Vector};
 use serde_json::Value;
 
-/// How the entries of a list are compared, where not one by one.
+/// How a list is compared, if not entry by entry over its whole length.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Loose {
-    /// In any order: what is published is a set.
+    /// The order is ignored, because the published list is a set.
     Set,
-    /// As far as the published list goes.
+    /// Only as many entries are compared as the published list has.
     Beginning,
 }
 
-/// Every expected output that the answer does not have, or has otherwise.
+/// Returns a mismatch for every expected output that is missing from `answer` or differs.
 pub(crate) fn compare(vector: &Vector, answer: &Value, loose: &[(&str, Loose)]) -> Vec<Mismatch> {
     let mut missed = Vec::new();
     for (key, expected) in &vector.expected {
@@ -73,13 +73,14 @@ fn collect_mismatches(
     }
 }
 
-/// Whether two single values are the same, numbers within the tolerance. Whole numbers and
-/// fractions are compared as such.
+/// Returns whether two values are equal. Numbers match if they are equal as exact fractions, or
+/// within the tolerance as floats.
 fn scalars_match(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
     let exact = exact_numbers::signed_from_json(expected);
     if expected == got || (exact.is_some() && exact == exact_numbers::signed_from_json(got)) {
         return true;
     }
+
     let (Some(expected), Some(got)) =
         (exact_numbers::float_from_json(expected), exact_numbers::float_from_json(got))
     else {

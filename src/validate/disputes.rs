@@ -40,6 +40,7 @@ fn reality_eth_question(given: &Input) -> Result<Value, VectorError> {
         )?;
         history.push(answer);
     }
+
     let last = answers.number(given.get("final_answer")?.text()?);
     let fee = given.optional("claim_fee", Input::tokens)?.unwrap_or(0);
     let mut paid = vec![0; people.0.len()];
@@ -47,13 +48,14 @@ fn reality_eth_question(given: &Input) -> Result<Value, VectorError> {
     bonds::pay_out(&history, last, given.get("bounty")?.tokens()?, kept, |who, amount| {
         paid[who as usize] += amount
     });
+
     Ok(
         json!({ "payouts": people.0.into_iter().zip(paid.into_iter().map(long)).collect::<Map<String, Value>>() }),
     )
 }
 
-/// An assertion is a claim that is answered once: the asserter's money is for it, the disputer's
-/// against it.
+/// Settles an assertion to UMA's optimistic oracle, as a claim that can be disputed once. The
+/// asserter's bond backs the claim and the disputer's bond opposes it.
 fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let bond = given.get("bond")?.tokens()?;
@@ -62,7 +64,8 @@ fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
     let dispute_at = given.optional("dispute_at", Input::whole)?;
     let now = whole("settle_at")?;
     let is_true = given.get("oracle_truth")?.boolean()?;
-    // The claim with what is left of its window at a moment.
+
+    // The claim at time `at`, with the remainder of its window.
     let claim = |at: u64| {
         let body = String::new();
         let window = ticks(expiration.saturating_sub(at));
@@ -71,10 +74,12 @@ fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
     };
     let stands = |at: u64| claim(at).verdict(&Facts::all_spoken(Side::default())) == Verdict::Pass;
     let is_disputed = dispute_at.is_some_and(|at| !stands(at));
+
     let history = [Answer { who: 0, answer: 1, bond }, Answer { who: 1, answer: 0, bond }];
     let history = &history[..1 + usize::from(is_disputed)];
     let mut nets = [0, 1].map(|who| if who < history.len() { -(bond as i128) } else { 0 });
     claim(now).settle(history, is_true, |who, amount| nets[who as usize] += amount as i128);
+
     Ok(json!({
         "dispute_accepted": is_disputed,
         "asserter_net": gain(nets[0]),
@@ -84,8 +89,9 @@ fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-/// A case moves up once, after a round of enough jurors; what its upper court does after as many of
-/// its own is not told, so it stays there.
+/// Computes the jurors and the cost of each round of a Kleros case. The case moves to the parent
+/// court after a round with enough jurors. It stays there, because the vector gives no threshold
+/// for that court.
 fn kleros_rounds(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let fee = Money(whole("fee")?);
@@ -95,12 +101,14 @@ fn kleros_rounds(given: &Input) -> Result<Value, VectorError> {
     let appeals = u8::try_from(given.get("appeals")?.count()?).ok();
     let too_many = || given.refused("fewer appeals", "their cost does not fit into 64 bits");
     let (jurors, appeals) = jurors.zip(appeals).ok_or_else(too_many)?;
+
     let body = String::new();
     let period = Ticks(1);
     let appeal_takes = Ticks(0);
     let stake = Money(0);
     let child = Jury { body, period, jurors, appeals, appeal_takes, fee, stake };
     let parent = Jury { fee: parent_fee, ..child.clone() };
+
     let mut rounds = Vec::new();
     let mut total = 0;
     for round in 0..=appeals {
@@ -114,13 +122,15 @@ fn kleros_rounds(given: &Input) -> Result<Value, VectorError> {
         total += u128::from(cost);
         rounds.push(json!({ "jurors": jurors, "cost": cost, "court": name }));
     }
+
     Ok(json!({ "rounds": rounds, "total_cost": long(total) }))
 }
 
-/// What one round pays once the case is over: jurors who voted otherwise than it ended, or not at
-/// all, lose their stake to those who voted so, who share the fees too. Where nobody did, the
-/// governor gets the fees. After a tie all who voted keep their stake and have their seat's part of
-/// the fees.
+/// Computes the payouts of one Kleros round once the case is over.
+///
+/// Jurors who voted against the final ruling, or not at all, lose their stake to the jurors who
+/// voted for it, who also share the fees. If no juror voted for it, the governor gets the fees.
+/// After a tie, all who voted keep their stake and get their seat's part of the fees.
 fn kleros_payout(given: &Input) -> Result<Value, VectorError> {
     let tokens = |key: &str| given.get(key)?.tokens();
     let votes = given
@@ -128,6 +138,7 @@ fn kleros_payout(given: &Input) -> Result<Value, VectorError> {
         .each(|vote| if vote.is_null() { Ok(None) } else { vote.text().map(Some) })?;
     let last = given.optional("final_choice", Input::text)?.filter(|choice| *choice != "tie");
     let is_right = |vote: &Option<&str>| vote.is_some() && (last.is_none() || *vote == last);
+
     let n = votes.len() as u64;
     let n_right = votes.iter().filter(|vote| is_right(vote)).count() as u64;
     let stake = tokens("juror_at_stake")?;
@@ -138,6 +149,7 @@ fn kleros_payout(given: &Input) -> Result<Value, VectorError> {
     let part =
         Fraction::new(fees.into(), sharing.max(1).into()).expect("at least one shares").to_string();
     let change = |vote| gain(if is_right(vote) { reward as i128 } else { -(stake as i128) });
+
     Ok(json!({
         "token_change": votes.iter().map(change).collect::<Vec<Value>>(),
         "fee": votes.iter().map(|vote| if is_right(vote) { part.as_str() } else { "0" }).collect::<Vec<&str>>(),

@@ -17,7 +17,7 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
 fn read_lido_config(given: &Input) -> Result<Config, VectorError> {
     let config = given.get("config")?;
     let seconds = |key: &str| config.get(key)?.whole();
-    // The time in which those who left are sorted out says nothing of what is asked here.
+    // The rage quit's extension period affects none of the outputs.
     seconds("extension_s")?;
     let seal = |key: &str| Ok(config.get(key)?.exact()?.floor_of(WHOLE));
     let read = Config {
@@ -52,7 +52,7 @@ fn withdraw_delay(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn replay_trace(given: &Input) -> Result<Value, VectorError> {
-    // Words for the reader: one transition a step, strict comparisons of time.
+    // `semantics` is prose for the reader: one transition per step, strict comparisons of time.
     given.find("semantics");
     let mut machine = Machine::new(read_lido_config(given)?);
     let mut states = Vec::new();
@@ -71,7 +71,7 @@ fn replay_trace(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "states": states }))
 }
 
-/// How long a proposal can be kept waiting, at least and at most, if nobody leaves. Each strict
+/// Computes the shortest and the longest delay of a proposal if there is no rage quit. Each strict
 /// comparison of time adds a second.
 ///
 /// # Source

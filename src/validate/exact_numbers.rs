@@ -4,48 +4,49 @@
 use folkmoot_base::units::Ratio;
 use serde_json::{Value, json};
 
-/// A number with its sign, in lowest terms.
+/// A signed fraction in lowest terms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Signed {
-    /// Whether it is below zero.
+    /// Whether the number is below zero.
     pub negative: bool,
-    /// Numerator of its size.
+    /// The numerator of the absolute value.
     pub num: u128,
     /// Denominator, never zero.
     pub den: u128,
 }
 
 impl Signed {
-    /// Its size as a share; `None` where 64 bits do not hold it.
+    /// Returns the absolute value as a ratio; `None` if it does not fit into 64 bits.
     pub(crate) fn ratio(self) -> Option<Ratio> {
         Some(Ratio { num: u64::try_from(self.num).ok()?, den: u64::try_from(self.den).ok()? })
     }
 
-    /// The nearest float.
+    /// Converts the fraction to a float.
     pub(crate) fn value(self) -> f64 {
         let size = self.num as f64 / self.den as f64;
         if self.negative { -size } else { size }
     }
 }
 
-/// Tokens as an output: a number where JSON has one, text beyond.
+/// Converts a token amount to JSON: a number if it fits into 64 bits, otherwise a string.
 pub(crate) fn long(tokens: u128) -> Value {
     u64::try_from(tokens).map_or_else(|_| json!(tokens.to_string()), |tokens| json!(tokens))
 }
 
-/// The same of a gain; a loss is negative.
+/// Converts a gain or loss of tokens to JSON: a number if it fits into 64 bits, otherwise a string.
 pub(crate) fn gain(tokens: i128) -> Value {
     i64::try_from(tokens).map_or_else(|_| json!(tokens.to_string()), |tokens| json!(tokens))
 }
 
-/// JSON readers hold whole numbers of 64 bits. Longer ones are put in quotes here, and are read as
-/// numbers all the same.
+/// Puts quotes around every integer of more than 18 digits, because the JSON parser keeps only
+/// 64-bit integers exact. The quoted integers are still read as numbers later.
 ///
 /// * `text`: valid JSON.
 pub(crate) fn keep_long_numbers(text: &str) -> String {
-    /// Digits that always fit.
+    /// The number of decimal digits that always fit into 64 bits.
     const MAX_SAFE_DIGITS: usize = 18;
     let is_number = |letter: char| letter.is_ascii_digit() || "+-.eE".contains(letter);
+
     let mut kept = String::with_capacity(text.len());
     let mut in_string = false;
     let mut rest = text;
@@ -67,11 +68,12 @@ pub(crate) fn keep_long_numbers(text: &str) -> String {
         kept.extend([quote, piece, quote]);
         rest = after;
     }
+
     kept
 }
 
-/// Reads a whole number, a decimal or a fraction of two; `None` for anything else, and where 128
-/// bits do not hold it.
+/// Parses an integer, a decimal, or a fraction of two such numbers. Returns `None` for other text,
+/// and if the number does not fit into 128 bits.
 pub(crate) fn signed(text: &str) -> Option<Signed> {
     let (negative, text) = text.strip_prefix('-').map_or((false, text), |rest| (true, rest));
     let (above, below) = match text.split_once('/') {
@@ -82,7 +84,7 @@ pub(crate) fn signed(text: &str) -> Option<Signed> {
     Some(Signed { negative: negative && num > 0, num, den })
 }
 
-/// `num / den` in lowest terms.
+/// Reduces `num / den` to lowest terms; `None` if `den` is zero.
 fn lowest_terms(num: u128, den: u128) -> Option<(u128, u128)> {
     let mut a = den;
     let mut b = num;
@@ -92,7 +94,7 @@ fn lowest_terms(num: u128, den: u128) -> Option<(u128, u128)> {
     (den > 0).then(|| (num / a, den / a))
 }
 
-/// Digits, perhaps with a point and an exponent.
+/// Parses digits with an optional point and exponent into a numerator and a denominator.
 fn parse_decimal(text: &str) -> Option<(u128, u128)> {
     let (digits, exponent) = match text.split_once(['e', 'E']) {
         Some((digits, exponent)) => (digits, exponent.parse::<i32>().ok()?),
@@ -109,12 +111,12 @@ fn parse_decimal(text: &str) -> Option<(u128, u128)> {
     if shift >= 0 { Some((digits.checked_mul(power)?, 1)) } else { lowest_terms(digits, power) }
 }
 
-/// The exact value of a JSON number, or of a number or fraction in a string.
+/// Returns the exact value of a JSON number, or of a number or fraction in a string.
 pub(crate) fn signed_from_json(value: &Value) -> Option<Signed> {
     value.as_str().map_or_else(|| signed(&value.as_number()?.to_string()), signed)
 }
 
-/// As [`signed_from_json`], as a float.
+/// Returns a JSON number, or a number or fraction in a string, as a float.
 pub(crate) fn float_from_json(value: &Value) -> Option<f64> {
     value.as_f64().or_else(|| signed(value.as_str()?).map(Signed::value))
 }

@@ -6,18 +6,18 @@ use super::weight_scaling;
 use folkmoot_base::rules::{Count, Facts, Side};
 use folkmoot_base::units::{Ratio, Ticks, Weight};
 
-/// A length of time; what does not fit into 32 bits has no end.
+/// Converts a duration to ticks, saturating at `u32::MAX`.
 pub(crate) fn ticks(length: u64) -> Ticks {
     Ticks(u32::try_from(length).unwrap_or(u32::MAX))
 }
 
-/// Somebody with this weight.
+/// Returns a side of one seat with this weight, or of no seat if the weight is zero.
 pub(crate) fn side(weight: Weight) -> Side {
     Side { seats: u32::from(weight.0 > 0), weight }
 }
 
-/// A question with these ballots, on the first morning of a window of one day or on its last
-/// evening.
+/// Returns the facts of a vote with these weights and a period of one tick: at the start of the
+/// tick if `is_open`, otherwise at its end.
 pub(crate) fn ballots([yes, no, abstain, all]: [Weight; 4], is_open: bool) -> Facts<'static> {
     let count = Count { yes: side(yes), no: side(no), abstain: side(abstain) };
     // One seat for each side, and one for those who are silent.

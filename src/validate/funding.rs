@@ -57,6 +57,7 @@ fn gitcoin_matching(given: &Input) -> Result<Value, VectorError> {
         }
         grants.push(gifts);
     }
+
     let paid = quadratic_funding::gitcoin(
         &grants,
         given.get("threshold")?.amount()?,
@@ -65,7 +66,7 @@ fn gitcoin_matching(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "clr_amount": paid }))
 }
 
-/// What is left of conviction after a block.
+/// Reads `alpha`, the share of conviction that remains after one block.
 fn conviction_decay(given: &Input) -> Result<f64, VectorError> {
     let alpha = given.get("alpha")?;
     Some(alpha.probability()?).filter(|left| *left < 1.0).ok_or_else(|| {
@@ -84,7 +85,7 @@ fn conviction_threshold(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
     let pool = Pool { alpha: conviction_decay(given)?, beta: amount("beta")?, rho: amount("rho")? };
     let least = amount("min_stake_pct")? * amount("supply")?;
-    // Of an empty pool everything is too much.
+    // Any request is too large for an empty pool.
     let share = amount("requested")? / amount("funds")?;
     Ok(json!({ "threshold": pool.threshold(share, amount("staked")?.max(least)) }))
 }

@@ -26,14 +26,14 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
 /// Something that happens to a proposal of a governor.
 #[derive(Clone, Copy)]
 enum ProposalAction<'v> {
-    /// A ballot of an account.
+    /// A ballot, with the account's name, its tokens and the ballot's index in the tally.
     Vote(&'v str, u128, usize),
     Queue,
     Execute,
     Cancel,
 }
 
-/// Kinds of ballot, and their places in a tally.
+/// The kinds of ballot, each with its index in a tally.
 const BALLOT_INDICES: &[(&str, usize)] = &[("for", 0), ("against", 1), ("abstain", 2)];
 const ACTION_NAMES: &[(&str, ProposalAction<'static>)] = &[
     ("queue", ProposalAction::Queue),
@@ -41,7 +41,7 @@ const ACTION_NAMES: &[(&str, ProposalAction<'static>)] = &[
     ("cancel_by_proposer", ProposalAction::Cancel),
 ];
 
-/// As contracts call it.
+/// The state of a proposal, named as in the governor contracts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ProposalState {
     Pending,
@@ -54,7 +54,8 @@ enum ProposalState {
     Executed,
 }
 
-/// The electorate in which a vote is counted: no rank of its five amounts is higher.
+/// The total weight of the electorate once a vote's five amounts are replaced by their ranks. No
+/// rank is higher.
 const MAX_AMOUNT_RANK: u64 = 5;
 
 /// What a proposal needs, in tokens.
@@ -66,7 +67,7 @@ struct Thresholds {
     super_quorum: Option<u128>,
 }
 
-/// A proposal in the book of a governor.
+/// A proposal as a governor contract stores it.
 struct Proposal<'v> {
     period: Ticks,
     late_rule: Late,
@@ -76,10 +77,12 @@ struct Proposal<'v> {
     tally: [u128; 3],
     vote_rule_state: Memory,
     voters: BTreeSet<&'v str>,
-    /// What it waits in once it is queued; `None` where it is carried out at once.
+    /// The timelock in which a queued proposal waits; `None` if the proposal can be executed at
+    /// once.
     timelock: Option<Timelock>,
-    /// Compound's: how long what is ready may be carried out. Its proposers may take it back until
-    /// then, others while it is pending.
+    /// How long a proposal can be executed after its timelock, in Compound's governor. With a grace
+    /// period, the proposer may cancel until execution; without one, only while the proposal is
+    /// pending.
     grace_period: Option<u64>,
     queued_at: Option<u64>,
     is_executed: bool,
@@ -95,6 +98,7 @@ impl<'v> Proposal<'v> {
         let params = given.get("params")?;
         let snapshot_time =
             given.get("propose_at")?.whole()?.saturating_add(params.get("voting_delay")?.whole()?);
+
         Ok(Proposal {
             period: ticks(params.get("voting_period")?.whole()?),
             late_rule,
@@ -120,6 +124,7 @@ impl<'v> Proposal<'v> {
         let Thresholds { quorum, to_rule: rule, super_quorum } = &self.thresholds;
         let [yes, no, not_against, quorum, enough] =
             weight_scaling::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
+
         let early = super_quorum
             .map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: MAX_AMOUNT_RANK }));
         let vote = Vote {
@@ -127,10 +132,12 @@ impl<'v> Proposal<'v> {
             late: self.late_rule,
             ..Vote::plain(Some(self.period), rule(quorum), Majority::Half)
         };
+
         let [yes, no, abstain] = [yes, no, Weight(not_against.0 - yes.0)].map(external_votes::side);
         let count = Count { yes, no, abstain };
         let everybody = Side { seats: u32::MAX, weight: Weight(MAX_AMOUNT_RANK) };
         let elapsed = ticks(now.saturating_sub(self.snapshot_time.saturating_add(1)));
+
         (
             vote,
             Facts {
@@ -153,6 +160,7 @@ impl<'v> Proposal<'v> {
         if now <= self.snapshot_time {
             return ProposalState::Pending;
         }
+
         let (vote, facts) = self.vote_and_facts(now);
         match (vote.verdict(&facts), self.queued_at) {
             (Verdict::Open, _) => ProposalState::Active,
@@ -168,7 +176,8 @@ impl<'v> Proposal<'v> {
         }
     }
 
-    /// Whether the contract takes it; what it refuses changes nothing.
+    /// Applies an action and returns whether the contract accepts it. A rejected action changes
+    /// nothing.
     fn apply_action(&mut self, now: u64, act: &ProposalAction<'v>) -> bool {
         let state = self.state(now);
         match *act {
@@ -210,7 +219,8 @@ impl<'v> Proposal<'v> {
         }
     }
 
-    /// Leads it through everything that happens to it.
+    /// Replays the vector's events on the proposal. Returns the queried states, the tally, the
+    /// deadline and the rejected events.
     fn replay_events(
         &mut self,
         given: &Input<'v>,
@@ -223,15 +233,18 @@ impl<'v> Proposal<'v> {
                 Ok(ProposalAction::Vote(voter, tokens, event.get("support")?.word(BALLOT_INDICES)?))
             }
         })?;
+
         let left = acts.replay(self, Proposal::apply_action, |proposal, now| {
             json!(format!("{:?}", proposal.state(now)))
         });
+
         let [yes, no, abstain] = self.tally.map(long);
         let length = self
             .vote_and_facts(0)
             .0
             .wakes_after(self.vote_rule_state)
             .map_or(0, |length| length.0.into());
+
         Ok(json!({
             "states": left.seen,
             "tally": { "for_": yes, "against": no, "abstain": abstain },
@@ -241,7 +254,7 @@ impl<'v> Proposal<'v> {
     }
 }
 
-/// OpenZeppelin's own denominator of a quorum.
+/// OpenZeppelin's default denominator of a quorum.
 const QUORUM_DENOMINATOR: u64 = 100;
 
 fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
@@ -253,6 +266,7 @@ fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
     let super_quorum = tokens("super_quorum_abs")?;
     // A file may state the supply even where a fixed quorum makes it irrelevant.
     tokens("supply_at_snapshot")?;
+
     let share = Ratio::new(
         whole("quorum_num")?.unwrap_or(0),
         whole("quorum_den")?.unwrap_or(QUORUM_DENOMINATOR),
@@ -267,6 +281,7 @@ fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
             part_of(supply, share.num.into(), share.den.into())
         }
     };
+
     let to_rule =
         |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: MAX_AMOUNT_RANK });
     let late = whole("late_quorum_extension")?
@@ -287,7 +302,7 @@ fn governor_bravo_trace(given: &Input) -> Result<Value, VectorError> {
     params.get("grace_period")?;
     let mut found =
         Proposal::new(given, thresholds, Late::Never)?.replay_events(given, &accounts)?;
-    // It has no deadline that moves.
+    // Governor Bravo's deadline never moves.
     found.as_object_mut().map(|found| found.remove("deadline"));
     Ok(found)
 }

@@ -9,31 +9,31 @@ use serde_json::Value;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-/// A value in the inputs, and where it stands.
+/// A value in a test vector's inputs, with its JSON path for error messages.
 pub(crate) struct Input<'v> {
     json_path: String,
     value: &'v Value,
-    /// Places that were asked for, so that what nobody asked for can be refused.
+    /// The paths that have been read, so that an unused input can be refused.
     accessed_paths: &'v RefCell<BTreeSet<String>>,
 }
 
-/// Largest whole number: rules add several of them in 64 bits.
+/// The largest integer input. Rules add several such integers in 64 bits.
 const MAX_INTEGER: u64 = 1 << 60;
 
-/// Largest number of the smallest units of a token: rules add a million of them, or take millionths
-/// of one, in 128 bits.
+/// The largest token amount, in the token's smallest units. Rules add a million such amounts, or
+/// take millionths of one, in 128 bits.
 const MAX_TOKEN_UNITS: u128 = 10_u128.pow(32);
 
 const SHAPES_HINT: &str = "`shapes` in the published file lists the keys and types of every kind";
 const RANGE_HINT: &str =
     "larger numbers are not supported: divide all values by a common power of ten";
 
-/// Names as numbers, in order of first mention.
+/// Numbers names from 0, in order of first mention.
 #[derive(Default)]
 pub(crate) struct Names(pub Vec<String>);
 
 impl Names {
-    /// The number of a name.
+    /// Returns the number of `name`. A new name gets the next number.
     pub(crate) fn number(&mut self, name: &str) -> u32 {
         let place = self.0.iter().position(|known| known == name).unwrap_or_else(|| {
             self.0.push(name.to_owned());
@@ -43,15 +43,15 @@ impl Names {
     }
 }
 
-/// What answers a vector.
+/// A function that computes a test vector's outputs from its inputs.
 pub(crate) type Answer = fn(&Input) -> Result<Value, VectorError>;
 
 impl<'v> Input<'v> {
-    /// Answers from all inputs.
+    /// Calls `answer` on the inputs, and checks that it has read all of them.
     ///
     /// # Errors
-    /// Those of the answer, and an input that it never asked for: a rule that ignores what it is
-    /// given answers another question.
+    /// Any error of `answer`, or an input that it never read: a rule that ignores an input answers
+    /// a different question.
     pub(crate) fn read_fully(
         place: &str,
         inputs: &'v Value,
@@ -69,7 +69,7 @@ impl<'v> Input<'v> {
         }
     }
 
-    /// The same for something that needs some of the inputs only.
+    /// Calls `answer` on the inputs, and allows it to leave some unread.
     pub(crate) fn read_partially<T>(
         place: &str,
         inputs: &Value,
@@ -79,7 +79,7 @@ impl<'v> Input<'v> {
         answer(&Input { json_path: place.to_owned(), value: inputs, accessed_paths: &asked })
     }
 
-    /// An error at this place.
+    /// Returns an error that shows this value and its path.
     pub(crate) fn refused(&self, expected: &str, hint: &str) -> VectorError {
         malformed(&self.json_path, &describe_value(Some(self.value)), expected, hint)
     }
@@ -98,7 +98,7 @@ impl<'v> Input<'v> {
         self.refused(expected, SHAPES_HINT)
     }
 
-    /// The value of a key; absent and `null` are the same.
+    /// Returns the value of `key` and marks it as read; `None` if it is absent or `null`.
     pub(crate) fn find(&self, key: &str) -> Option<Input<'v>> {
         let json_path = format!("{}.{key}", self.json_path);
         self.accessed_paths.borrow_mut().insert(json_path.clone());
@@ -106,14 +106,14 @@ impl<'v> Input<'v> {
         Some(Input { json_path, value, accessed_paths: self.accessed_paths })
     }
 
-    /// The value of a key that must be there.
+    /// Returns the value of a required key.
     pub(crate) fn get(&self, key: &str) -> Result<Input<'v>, VectorError> {
         self.find(key).ok_or_else(|| {
             malformed(&format!("{}.{key}", self.json_path), "nothing", "a value", SHAPES_HINT)
         })
     }
 
-    /// What a key says that may be left out.
+    /// Reads the value of an optional key with `read`.
     pub(crate) fn optional<T>(
         &self,
         key: &str,
@@ -122,7 +122,7 @@ impl<'v> Input<'v> {
         self.find(key).map(|value| read(&value)).transpose()
     }
 
-    /// The entries of a list.
+    /// Returns the entries of a list and marks them as read.
     pub(crate) fn list(&self) -> Result<Vec<Input<'v>>, VectorError> {
         let entries = self.value.as_array().ok_or_else(|| self.type_error("a list"))?;
         let entry = |(idx, value)| {
@@ -133,7 +133,7 @@ impl<'v> Input<'v> {
         Ok(entries.iter().enumerate().map(entry).collect())
     }
 
-    /// What each entry of a list says.
+    /// Reads each entry of a list with `read`.
     pub(crate) fn each<T>(
         &self,
         read: impl Fn(&Input<'v>) -> Result<T, VectorError>,
@@ -141,25 +141,25 @@ impl<'v> Input<'v> {
         self.list()?.iter().map(read).collect()
     }
 
-    /// The entries of an object with free keys, in order of key.
+    /// Returns the entries of an object with arbitrary keys, in order of key.
     pub(crate) fn entries(&self) -> Result<Vec<(&'v str, Input<'v>)>, VectorError> {
         let entries = self.value.as_object().ok_or_else(|| self.type_error("an object"))?;
         Ok(entries.keys().filter_map(|key| Some((key.as_str(), self.find(key)?))).collect())
     }
 
-    /// Whether there is nothing here but `null`.
+    /// Returns whether the value is `null`.
     pub(crate) fn is_null(&self) -> bool {
         self.value.is_null()
     }
 
-    /// A whole number from 0.
+    /// Reads an integer from 0 to 2^60.
     pub(crate) fn whole(&self) -> Result<u64, VectorError> {
         let whole = u64::try_from(self.tokens()?).ok().filter(|whole| *whole <= MAX_INTEGER);
         whole.ok_or_else(|| self.refused("a whole number up to 2^60", RANGE_HINT))
     }
 
-    /// A whole number from 0 of the smallest units of a token, of which some have eighteen
-    /// decimals.
+    /// Reads a token amount from 0 to 10^32, in the token's smallest units. Some tokens have
+    /// eighteen decimals.
     pub(crate) fn tokens(&self) -> Result<u128, VectorError> {
         let whole = self.signed().ok().filter(|number| number.den == 1 && !number.negative);
         let whole = whole.ok_or_else(|| self.type_error("a whole number of at least 0"))?.num;
@@ -182,7 +182,7 @@ impl<'v> Input<'v> {
         Ok(amounts)
     }
 
-    /// A whole number from 0 of things that are counted one by one.
+    /// Reads a count of at most a million, for a computation that visits every item.
     pub(crate) fn count(&self) -> Result<u32, VectorError> {
         let few = u32::try_from(self.whole()?).ok().filter(|count| *count <= 1_000_000);
         few.ok_or_else(|| {
@@ -190,7 +190,7 @@ impl<'v> Input<'v> {
         })
     }
 
-    /// The same where each of them meets every other.
+    /// Reads a count of at most 10,000, for a computation that visits every pair.
     pub(crate) fn small_count(&self) -> Result<usize, VectorError> {
         let few = Some(self.count()? as usize).filter(|count| *count <= 10_000);
         few.ok_or_else(|| {
@@ -198,19 +198,19 @@ impl<'v> Input<'v> {
         })
     }
 
-    /// A number.
+    /// Reads a number as a float.
     pub(crate) fn real(&self) -> Result<f64, VectorError> {
         exact_numbers::float_from_json(self.value).ok_or_else(|| self.type_error("a number"))
     }
 
-    /// A probability.
+    /// Reads a number from 0 to 1.
     pub(crate) fn probability(&self) -> Result<f64, VectorError> {
         Some(self.real()?)
             .filter(|chance| (0.0..=1.0).contains(chance))
             .ok_or_else(|| self.type_error("a number from 0 to 1"))
     }
 
-    /// A number from 0, decimal or fraction, as it is written.
+    /// Reads a non-negative integer, decimal or fraction without rounding.
     pub(crate) fn exact(&self) -> Result<Ratio, VectorError> {
         let signed = Some(self.signed()?)
             .filter(|signed| !signed.negative)
@@ -220,23 +220,23 @@ impl<'v> Input<'v> {
         })
     }
 
-    /// A number, decimal or fraction, as it is written.
+    /// Reads an integer, decimal or fraction of either sign without rounding.
     pub(crate) fn signed(&self) -> Result<Signed, VectorError> {
         exact_numbers::signed_from_json(self.value)
             .ok_or_else(|| self.type_error("a number or a fraction such as 3/11"))
     }
 
-    /// True or false.
+    /// Reads `true` or `false`.
     pub(crate) fn boolean(&self) -> Result<bool, VectorError> {
         self.value.as_bool().ok_or_else(|| self.type_error("true or false"))
     }
 
-    /// Text.
+    /// Reads a string.
     pub(crate) fn text(&self) -> Result<&'v str, VectorError> {
         self.value.as_str().ok_or_else(|| self.type_error("text"))
     }
 
-    /// One of some words.
+    /// Reads one of the listed words, and returns the value paired with it.
     pub(crate) fn word<T: Copy>(&self, words: &[(&str, T)]) -> Result<T, VectorError> {
         let found = words.iter().find(|(word, _)| Some(*word) == self.value.as_str());
         found.map(|(_, meaning)| *meaning).ok_or_else(|| {
@@ -245,7 +245,7 @@ impl<'v> Input<'v> {
         })
     }
 
-    /// A list of whole numbers that can be added up.
+    /// Reads a list of non-negative integers whose sum is at most 2^60.
     pub(crate) fn wholes(&self) -> Result<Vec<u64>, VectorError> {
         let wholes = self.each(Input::whole)?;
         let sum = wholes.iter().copied().fold(0, u64::saturating_add);
@@ -256,7 +256,7 @@ impl<'v> Input<'v> {
         }
     }
 
-    /// A list of weights, which games add up in 128 bits.
+    /// Reads a list of 64-bit voting weights. Voting games add them up in 128 bits.
     pub(crate) fn votes(&self) -> Result<Vec<u64>, VectorError> {
         self.each(|given| {
             let weight = u64::try_from(given.tokens()?);
@@ -264,7 +264,7 @@ impl<'v> Input<'v> {
         })
     }
 
-    /// A number from 0.
+    /// Reads a non-negative number as a float.
     pub(crate) fn amount(&self) -> Result<f64, VectorError> {
         Some(self.real()?)
             .filter(|amount| *amount >= 0.0)

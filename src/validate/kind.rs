@@ -4,7 +4,7 @@ use super::compare::Loose;
 use super::input::Answer;
 use super::simulation::Run;
 
-/// What answers a kind.
+/// How the outputs of a kind of test vector are computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Basis {
     /// The state machine, tally or index itself.
@@ -13,46 +13,46 @@ pub enum Basis {
     Theory,
     /// A closed form, which a run of the engine confirms where there is one.
     Engine,
-    /// Nothing.
+    /// The kind is not computed, for the given reason.
     NotCovered(&'static str),
 }
 
-/// A kind of vector.
+/// A kind of test vector, with the functions that compute and simulate it.
 pub(crate) struct Kind {
-    /// As the file names it.
+    /// The name of the kind in a file of vectors.
     pub name: &'static str,
-    /// How it is answered.
+    /// Whether a rule, theory or the engine stands behind the outputs.
     pub answered: Basis,
-    /// What answers; `None` where nothing does.
+    /// The function that computes the outputs; `None` if the kind is not covered.
     pub answer: Option<Answer>,
-    /// A run that must agree with the answer.
+    /// A simulation that must agree with the computed outputs.
     pub run: Option<Run>,
-    /// Outputs that are lists to be compared otherwise than one by one.
+    /// The list outputs that are compared as sets or by their beginning only.
     pub loose: &'static [(&'static str, Loose)],
 }
 
 impl Kind {
-    /// A kind that a rule answers.
+    /// Creates a kind that a rule computes.
     pub(crate) const fn rule(name: &'static str, answer: Answer) -> Kind {
         Kind { name, answered: Basis::Rule, answer: Some(answer), run: None, loose: &[] }
     }
 
-    /// A kind that theory answers.
+    /// Creates a kind that an equilibrium or a closed form computes.
     pub(crate) const fn theory(name: &'static str, answer: Answer) -> Kind {
         Kind { name, answered: Basis::Theory, answer: Some(answer), run: None, loose: &[] }
     }
 
-    /// A kind that theory answers and a run should confirm.
+    /// Creates a kind that a closed form computes and a simulation should confirm.
     pub(crate) const fn engine(name: &'static str, answer: Answer) -> Kind {
         Kind { name, answered: Basis::Engine, answer: Some(answer), run: None, loose: &[] }
     }
 
-    /// The same with a run.
+    /// Adds the simulation that must agree with the kind's closed form.
     pub(crate) const fn simulated_by(self, run: Run) -> Kind {
         Kind { run: Some(run), ..self }
     }
 
-    /// The same with lists that are compared otherwise.
+    /// Sets the list outputs that are compared as sets or by their beginning only.
     pub(crate) const fn compared_loosely(self, loose: &'static [(&'static str, Loose)]) -> Kind {
         Kind { loose, ..self }
     }

@@ -1,12 +1,24 @@
 //! Checks Folkmoot against numbers that others published or that follow from published rules.
 //!
-//! A file of test vectors gives each one's kind, inputs and expected outputs. The rule, index or
-//! closed form itself computes each kind; no code here is specific to a vector or sees the expected
-//! value while computing.
+//! A *test vector* is one question with its published answer: a kind, inputs, expected outputs and
+//! a tolerance. The *kind* names the function that computes the outputs, with one of Folkmoot's
+//! rules, indices or closed forms. No code here is specific to a vector or sees the expected value
+//! while computing. An input that the function never reads fails the vector.
 //!
 //! ```text
 //!   file --read--> vectors --kind--> answer(inputs) --compare, tolerance--> passed | failed
 //! ```
+//!
+//! Start with `validate` in this file, then read `funding.rs`, a short family of kinds.
+//!
+//! - `read` parses the file, `input` gives typed access to a vector's inputs, and `compare` checks
+//!   the outputs.
+//! - `kind` defines a kind. `registry` lists the modules that have a table `VECTOR_KINDS`, such as
+//!   `governor`, `tally` and `power`. A new kind is a function and a row in such a table.
+//! - `exact_numbers`, `weight_scaling` and `external_votes` turn token amounts of 128 bits into the
+//!   weights and facts that a rule takes, without changing the rule's verdict.
+//! - `closed_forms` has the kinds that the engine can confirm. For these, `simulation` generates a
+//!   scenario, runs it, and compares the result with the closed form.
 //!
 //! `docs/validation.md` has the results, and compares the behaviour of simulated members with real
 //! organisations.
@@ -46,17 +58,17 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use thiserror::Error;
 
-/// What in a file of vectors makes no sense.
+/// An error in a file of test vectors, with its location and a hint.
 #[derive(Clone, Debug, PartialEq, Eq, Error, Serialize)]
 #[error("{place}: expected {expected}, found {found}; {hint}")]
 pub struct VectorError {
-    /// Where: the number and the id of the vector, and the path in it.
+    /// The location of the error: the index and the id of the vector, and the path within it.
     pub place: String,
-    /// What stands there.
+    /// What the file has at that location.
     pub found: String,
-    /// What should.
+    /// What the file should have at that location.
     pub expected: String,
-    /// One way out.
+    /// A way to correct the error.
     pub hint: String,
 }
 
@@ -67,11 +79,11 @@ pub struct Mismatch {
     pub id: String,
     /// The output's path.
     pub key: String,
-    /// As the file has it.
+    /// The expected value, from the file or, for a simulated output, from the closed form.
     pub expected: Value,
-    /// As it was answered; `None` if the answer has no such output.
+    /// The computed value; `None` if the answer has no such output.
     pub got: Option<Value>,
-    /// Who says so.
+    /// The source that the vector cites for its expected values.
     pub source: String,
 }
 
@@ -81,33 +93,33 @@ impl Mismatch {
     }
 }
 
-/// How the vectors of one kind fared.
+/// The validation results of all test vectors of one kind.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Coverage {
-    /// The kind.
+    /// The name of the kind.
     pub kind: String,
-    /// What answers it.
+    /// How the kind's outputs are computed.
     pub answered: Basis,
-    /// Vectors of which every expected output came out.
+    /// The number of vectors whose outputs all matched.
     pub n_passed: usize,
-    /// Vectors of which at least one did not, and those that could not be asked.
+    /// The number of vectors with a mismatch or with invalid inputs.
     pub n_failed: usize,
-    /// Vectors that were not asked.
+    /// The number of vectors that were skipped because nothing computes their kind.
     pub n_not_covered: usize,
-    /// Vectors that a run of the engine went through.
+    /// The number of vectors that were also simulated with the engine.
     pub n_lived: usize,
-    /// What the runs saw, in the order of the file.
+    /// The outputs measured in those simulations, in the order of the file.
     pub observed: Vec<Observation>,
-    /// Every output that did not come out, in the order of the file.
+    /// Every output that did not match, in the order of the file.
     pub mismatches: Vec<Mismatch>,
-    /// What kept vectors from being asked, in the order of the file.
+    /// The errors of the vectors with invalid inputs, in the order of the file.
     pub refused: Vec<VectorError>,
 }
 
-/// Asks for every vector and compares; one entry per kind that the file has, in order of name.
+/// Computes every vector and compares the outputs with the expected ones. Returns one entry per
+/// kind that occurs, in order of name.
 ///
-/// Inputs that are missing, of the wrong type, unknown, or of which the rule can make nothing fail
-/// their vector and no other.
+/// An input that is missing, mistyped, unknown or invalid for the rule fails only its own vector.
 ///
 /// * `plan`: how much to run where the engine can confirm a closed form; `None` to compare closed
 ///   forms only.
@@ -125,6 +137,7 @@ pub fn validate(vectors: &[Vector], plan: Option<Plan>) -> Result<Vec<Coverage>,
         |idx: usize| run_vector(kinds[idx], &vectors[idx], &format!("{}.inputs", place(idx)), plan);
     let asked: Vec<Result<VectorOutcome, VectorError>> =
         (0..vectors.len()).into_par_iter().map(ask).collect();
+
     let mut by_kind: BTreeMap<&str, Coverage> = BTreeMap::new();
     for (kind, asked) in kinds.into_iter().zip(asked) {
         by_kind.entry(kind.name).or_insert_with(|| Coverage::empty(kind)).record_outcome(asked);
@@ -132,11 +145,12 @@ pub fn validate(vectors: &[Vector], plan: Option<Plan>) -> Result<Vec<Coverage>,
     Ok(by_kind.into_values().collect())
 }
 
-/// What came of one vector.
+/// The result of checking one test vector.
 enum VectorOutcome {
-    /// Nothing answers its kind.
+    /// Nothing computes the vector's kind.
     NotCovered,
-    /// Outputs that did not come out, and what a run saw, if there was one.
+    /// The vector was computed. Holds the mismatches and, if it was simulated, the measured
+    /// outputs.
     Answered { missed: Vec<Mismatch>, observed: Option<Vec<Observation>> },
 }
 
@@ -149,6 +163,7 @@ fn run_vector(
     let Some(answer) = kind.answer else { return Ok(VectorOutcome::NotCovered) };
     let answer = Input::read_fully(place, &vector.inputs, answer)?;
     let mut missed = compare::compare(vector, &answer, kind.loose);
+
     let observed = match kind.run.zip(plan) {
         Some((run, plan)) => {
             Input::read_partially(place, &vector.inputs, |given| run(given, &answer, plan))?
@@ -161,7 +176,7 @@ fn run_vector(
 }
 
 impl Coverage {
-    /// Before any vector of the kind was asked.
+    /// Returns the results of a kind before any vector is counted.
     fn empty(kind: &Kind) -> Coverage {
         Coverage {
             kind: kind.name.to_owned(),
@@ -195,7 +210,7 @@ impl Coverage {
     }
 }
 
-/// A run that does not agree with the closed form.
+/// Returns the mismatch for a simulated output that disagrees with the closed form.
 fn simulation_mismatch(vector: &Vector, observed: &Observation) -> Mismatch {
     let key = format!("{} of a run, n = {}", observed.key, observed.n);
     Mismatch::new(vector, key, json!(observed.expected), Some(json!(observed.mean)))

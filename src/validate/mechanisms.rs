@@ -28,20 +28,21 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("voting.quadratic_cost", quadratic_cost),
 ];
 
-/// Ballots of Cosmos, and their places in its tally.
+/// The kinds of ballot in Cosmos, each with its index in the tally.
 const BALLOT_SLOTS: &[(&str, usize)] =
     &[("yes", 0), ("abstain", 1), ("no", NO_VOTE_SLOT), ("veto", 3), ("spam", SPAM_VOTE_SLOT)];
 const NO_VOTE_SLOT: usize = 2;
 const SPAM_VOTE_SLOT: usize = 4;
 
-/// Stake, how its owner votes, and the place of the delegate that votes for silent owners.
+/// An amount of stake, its owner's ballot, and the index of the delegate who votes if the owner
+/// does not.
 struct Stake {
     amount: u128,
     vote: Option<usize>,
     delegate: Option<usize>,
 }
 
-/// Stakes of delegates, then those that they are trusted with.
+/// Reads the delegates' own stakes, followed by the stakes delegated to them.
 fn read_stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
     let votes = given
         .get("votes")?
@@ -66,8 +67,8 @@ fn read_stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
     Ok(stakes)
 }
 
-/// Cosmos asks in this order: is it spam, do enough take part, is it vetoed, does it carry. An
-/// optimistic proposal takes no and spam only, and silence carries it.
+/// Tallies a Cosmos proposal, testing in this order for spam, quorum, veto and majority. An
+/// optimistic proposal accepts only "no" and "spam" ballots, and passes if voters stay silent.
 ///
 /// # Source
 /// cosmos/cosmos-sdk, `x/gov/keeper/tally.go` with ADR-069. The ADR says that spam has to exceed
@@ -82,11 +83,13 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     let rejected = share("optimistic_rejected")?;
     let burns_without_quorum = burns("burn_on_no_quorum")?;
     let burns_by_veto = burns("burn_on_veto")?;
+
     let asked = given.get("type")?.word(&[
         ("standard", Some(standard)),
         ("expedited", Some(expedited)),
         ("optimistic", None),
     ])?;
+
     let stakes = read_stakes(given)?;
     let mut tally = [0; 5];
     for (place, stake) in stakes.iter().enumerate() {
@@ -102,6 +105,7 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     let [yes, abstain, no, veto, spam] = tally;
     let voting = tally.iter().sum::<u128>();
     let total: u128 = stakes.iter().map(|stake| stake.amount).sum();
+
     let carries = |majority: fn(Ratio) -> Majority, share: Ratio, part: u128, whole: u128| {
         let vote = Vote::plain(Some(Ticks(1)), Quorum::None, majority(share));
         external_votes::split(given, share, [part, whole])
@@ -129,6 +133,7 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
             false,
         )
     };
+
     Ok(json!({
         "passes": passes,
         "burn_deposit": burns,
@@ -152,6 +157,7 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
             }
         }
     }
+
     let next = |at: usize| delegates[at].filter(|next| *next != at);
     let mut weights = vec![0_u64; n];
     let mut lost = 0_u64;
@@ -161,6 +167,7 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
             None => lost += 1,
         }
     }
+
     let reported: Map<String, Value> = weights
         .iter()
         .enumerate()
@@ -171,7 +178,7 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
     )
 }
 
-/// What is done to the chief.
+/// A call to Maker's `DSChief` contract.
 #[derive(Clone, Copy)]
 enum DsChiefOperation {
     Lock,
@@ -195,8 +202,9 @@ fn approval_weight(holders: &BTreeMap<&str, TokenHolder>, candidate: &str) -> u1
         .sum()
 }
 
-/// Maker's chief: whoever has more approval than the one in power can be lifted. There is no quorum
-/// and no deadline; the hat stays when its supporters leave.
+/// Replays calls to Maker's `DSChief`. A candidate with more approval than the one in power (the
+/// "hat") can be lifted into power. There is no quorum and no deadline, and the hat stays when its
+/// supporters leave.
 ///
 /// # Source
 /// dapphub/ds-chief @4a833cda, `src/chief.sol`. Departs from it in that a slate may name its
@@ -209,6 +217,7 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
         ("lift", DsChiefOperation::Lift),
     ];
     let most = given.get("max_yays")?.count()? as usize;
+
     let mut holders = BTreeMap::<&str, TokenHolder>::new();
     let mut candidates = BTreeSet::new();
     let mut hat = None;
@@ -256,6 +265,7 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
         }
         hats.push(hat);
     }
+
     let approvals =
         candidates.into_iter().map(|name| (name.to_owned(), long(approval_weight(&holders, name))));
     Ok(
@@ -276,13 +286,14 @@ fn pro_rata_exit(given: &Input) -> Result<Value, VectorError> {
     )
 }
 
-/// Members leave one after another with their whole share, without rounding.
+/// Computes the exact payouts of members who leave one after another with their whole share.
 fn sequential_exit_payouts(given: &Input) -> Result<Value, VectorError> {
     let order = given.get("order")?;
     let places = order.each(Input::count)?;
     let mut pool = Fraction { num: given.get("treasury")?.tokens()?.into(), den: 1_u8.into() };
     let mut left: Vec<Option<u128>> =
         given.get("shares")?.each(Input::tokens)?.into_iter().map(Some).collect();
+
     let mut payouts = Vec::new();
     for place in places {
         let total: BigUint = left.iter().flatten().sum();
@@ -300,11 +311,12 @@ fn sequential_exit_payouts(given: &Input) -> Result<Value, VectorError> {
         payouts.push(part(own.into()).to_string());
         pool = part(&total - own);
     }
+
     Ok(json!({ "payouts": payouts }))
 }
 
-/// What a leaver is due of what is not committed, without rounding: its own contribution as far as
-/// it is free, or a share of all that is.
+/// Computes a leaver's exact payout from the uncommitted funds: either the leaver's own uncommitted
+/// contribution, or a share of all uncommitted funds.
 fn uncommitted_exit_share(given: &Input) -> Result<Value, VectorError> {
     let total = given.get("total")?.whole()?;
     let committed = given.get("committed")?.whole()?;
@@ -321,6 +333,7 @@ fn uncommitted_exit_share(given: &Input) -> Result<Value, VectorError> {
         )
     });
     let (whole, share) = due?;
+
     let paid = Fraction::new(BigUint::from(whole) * share.num.min(share.den), share.den.into())
         .expect("a ratio is not divided by zero");
     let left = Fraction { num: &paid.den * total - &paid.num, den: paid.den.clone() };
@@ -329,13 +342,14 @@ fn uncommitted_exit_share(given: &Input) -> Result<Value, VectorError> {
     )
 }
 
-/// What so many votes take from so many accounts, as evenly as whole votes can be: the least
-/// holding that is worth them by square root.
+/// Computes the cost of each number of votes under square-root weighting: the smallest holding that
+/// gives those votes. Whole votes are spread as evenly as possible over `sybils` accounts.
 fn quadratic_cost(given: &Input) -> Result<Value, VectorError> {
-    // Beyond so many the square does not fit.
+    // The square of more votes does not fit into a weight.
     const MAX_VOTES: u64 = 4_000_000;
     let votes = given.get("votes")?;
     let accounts = given.optional("sybils", Input::whole)?.unwrap_or(1);
+
     let price = |votes: u64| {
         let enough = |held: u64| {
             Curve::SquareRoot.of(Weight(held * Weight::ONE.0)).0 >= votes * Weight::ONE.0
@@ -348,6 +362,7 @@ fn quadratic_cost(given: &Input) -> Result<Value, VectorError> {
         more.checked_mul(price(each + 1)?)?
             .checked_add((accounts - more).checked_mul(price(each)?)?)
     };
+
     let cost: Option<Vec<u64>> = votes.wholes()?.into_iter().map(cost).collect();
     let cost = cost.ok_or_else(|| {
         votes.refused("votes of at least one account", "their price must fit into 64 bits")

@@ -31,7 +31,7 @@ fn optional_point_estimates(estimates: &Option<Vec<Estimate>>) -> Option<Vec<f64
     estimates.as_deref().map(point_estimates)
 }
 
-/// A count, as a number where JSON has one.
+/// Converts a count to JSON: a number if it fits into 64 bits, otherwise a string.
 fn count_to_json(n: &BigUint) -> Value {
     u64::try_from(n).map_or_else(|_| json!(n.to_string()), |n| json!(n))
 }
@@ -89,6 +89,7 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
         .iter()
         .map(|(_, size)| Ok(size.count()? as usize))
         .collect::<Result<_, VectorError>>()?;
+
     let ways = given.get("winning_if_any")?;
     let mut tiers = Vec::new();
     for way in ways.list()? {
@@ -101,6 +102,7 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
         }
         tiers.push(Tier { count: quotas.iter().flatten().count(), quotas });
     }
+
     let members: Vec<(usize, u64)> = sizes
         .iter()
         .enumerate()
@@ -114,6 +116,7 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
     })?;
     let (banzhaf, shapley) =
         game.counted().ok_or_else(|| given.refused(GAME_TOO_LARGE_HINT, "fewer groups"))?;
+
     let mut per_member = Map::new();
     let mut seat = 0;
     for ((name, _), members) in groups.iter().zip(sizes) {
@@ -126,6 +129,7 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
         per_member.insert((*name).to_owned(), member);
         seat += members;
     }
+
     Ok(json!({ "coleman_act": banzhaf.act.value, "per_member": per_member }))
 }
 

@@ -7,41 +7,41 @@ use serde_json::{Map, Value};
 /// The schema that is read.
 const SCHEMA_ID: &str = "folkmoot-vectors/1";
 
-/// One question with its published answer.
+/// A test vector: the inputs of one computation and its published outputs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Vector {
     /// A name, for messages only.
     pub id: String,
-    /// What is asked.
+    /// The name of the computation, such as `power.weighted_game`.
     pub kind: String,
     /// Who published the answer; empty if the file does not say.
     pub source: String,
-    /// What the rule is given.
+    /// The inputs of the computation, as a JSON object.
     pub inputs: Value,
     /// The outputs to compare; others are not looked at.
     pub expected: Map<String, Value>,
-    /// How near is near enough.
+    /// How far a computed number may be from the expected one.
     pub tolerance: Tolerance,
 }
 
-/// How near a number must come; words and truth values must be the same.
+/// How far a computed number may be from the expected one. Strings and booleans must be equal.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Tolerance {
-    /// The same number.
+    /// The numbers must be equal.
     Exact,
-    /// Within this much.
+    /// The numbers may differ by this amount.
     Absolute(f64),
-    /// Within this share of the expected number.
+    /// The numbers may differ by this share of the expected number.
     Relative(f64),
-    /// For calibration only: never compared as equal.
+    /// The number is for calibration only. No different number matches it.
     OrderOfMagnitude,
 }
 
 /// Reads a file of vectors.
 ///
 /// # Errors
-/// Text that is no JSON, another schema, a number of vectors that is not the one announced, and
-/// vectors that lack a part.
+/// The text is not JSON, has another schema, has a `count` that differs from the number of vectors,
+/// or has a vector that lacks a part.
 pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
     let unread = |error: serde_json::Error| {
         let place = format!("line {}, column {}", error.line(), error.column());
@@ -55,12 +55,14 @@ pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
     serde_json::from_str::<IgnoredAny>(text).map_err(unread)?;
     let file: Value =
         serde_json::from_str(&exact_numbers::keep_long_numbers(text)).map_err(unread)?;
+
     let hint = "the vectors of this version are written for schema `folkmoot-vectors/1`";
     let schema = file.get("schema").and_then(Value::as_str);
     if schema != Some(SCHEMA_ID) {
         let found = schema.map_or("none".to_owned(), |schema| format!("`{schema}`"));
         return Err(malformed("schema", &found, &format!("`{SCHEMA_ID}`"), hint));
     }
+
     let list = file.get("vectors").and_then(Value::as_array);
     let list = list.ok_or_else(|| {
         malformed("vectors", &describe_value(file.get("vectors")), "a list of vectors", hint)
@@ -76,6 +78,7 @@ pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
             hint,
         ));
     }
+
     list.iter().enumerate().map(|(idx, entry)| parse_vector(idx, entry)).collect()
 }
 
@@ -94,10 +97,12 @@ fn parse_vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
     let object = |key: &str| {
         entry.get(key).and_then(Value::as_object).cloned().ok_or_else(|| part(key, "an object"))
     };
+
     let expected = object("expected")?;
     if expected.is_empty() {
         return Err(part("expected", "at least one output to compare"));
     }
+
     Ok(Vector {
         id: text("id")?,
         kind: text("kind")?,
@@ -124,20 +129,20 @@ fn parse_tolerance(entry: &Map<String, Value>) -> Option<Tolerance> {
     }
 }
 
-/// A value as a message tells it.
+/// Formats a value for an error message, cut off after 60 characters.
 pub(super) fn describe_value(value: Option<&Value>) -> String {
     let Some(text) = value.map(Value::to_string) else { return "nothing".to_owned() };
     let start: String = text.chars().take(60).collect();
     if start.len() < text.len() { format!("`{start}...`") } else { format!("`{text}`") }
 }
 
-/// An error at a place.
+/// Builds a `VectorError` from its four texts.
 pub(super) fn malformed(place: &str, found: &str, expected: &str, hint: &str) -> VectorError {
     let [place, found, expected, hint] = [place, found, expected, hint].map(str::to_owned);
     VectorError { place, found, expected, hint }
 }
 
-/// What is wrong, without the line and column that are told as the place.
+/// Returns the message of a JSON error without its line and column, which are reported separately.
 fn error_reason(error: &serde_json::Error) -> String {
     let text = error.to_string();
     text.split(" at line ").next().unwrap_or_default().to_owned()

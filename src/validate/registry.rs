@@ -30,12 +30,12 @@ const KIND_FAMILIES: &[&[Kind]] = &[
     closed_forms::VECTOR_KINDS,
 ];
 
-/// A kind by name.
+/// Returns the kind of test vector with this name.
 pub(crate) fn find(name: &str) -> Option<&'static Kind> {
     KIND_FAMILIES.iter().copied().flatten().find(|kind| kind.name == name)
 }
 
-/// Every name.
+/// Returns the names of all kinds of test vector.
 pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     KIND_FAMILIES.iter().copied().flatten().map(|kind| kind.name)
 }

@@ -8,7 +8,7 @@ use folkmoot_base::theory::ballots;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// Which count of Snapshot's.
+/// One of Snapshot's methods of counting ballots.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum CountingMethod {
     Approval,
@@ -26,6 +26,7 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
     ];
     let n_choices = given.get("choices")?.count()? as usize;
     let count = given.get("type")?.word(&counts)?;
+
     let mut lists = Vec::new();
     let mut splits = Vec::new();
     let mut total = 0;
@@ -33,8 +34,9 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
         let power = ballot.get("power")?.tokens()?;
         let choice = ballot.get("choice")?;
         let copies = ballot.optional("count", Input::tokens)?.unwrap_or(1);
-        // Ballots that count for nothing are in the total all the same.
+        // Spoilt ballots still count towards the total.
         total = u128::saturating_add(total, power.saturating_mul(copies));
+
         match count {
             CountingMethod::Approval | CountingMethod::Ranked => {
                 let choices = choice
@@ -42,8 +44,7 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
                     .into_iter()
                     .map(|choice| usize::try_from(choice).unwrap_or(usize::MAX));
                 let choices: Vec<usize> = choices.collect();
-                // What is named twice or does not exist spoils the ballot, as does a ranking with
-                // gaps.
+                // A repeated or unknown choice spoils the ballot, as does an incomplete ranking.
                 let named = choices
                     .iter()
                     .filter(|choice| (1..=n_choices).contains(choice))
@@ -67,8 +68,7 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
                     .into_iter()
                     .map(part)
                     .collect::<Result<Vec<(usize, f64)>, VectorError>>()?;
-                // A choice that does not exist spoils the ballot here too, and so does less than
-                // nothing.
+                // An unknown choice or a negative part spoils the ballot.
                 if parts
                     .iter()
                     .all(|(choice, part)| (1..=n_choices).contains(choice) && *part >= 0.0)
@@ -78,6 +78,7 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
             }
         }
     }
+
     let lists = lists.iter().map(|(choices, power)| (&choices[..], *power));
     let mut votes = vec![0; n_choices];
     match count {
@@ -95,6 +96,7 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
             return Ok(json!({ "scores": scores, "total": long(total) }));
         }
     }
+
     let scores: Value = votes.into_iter().map(long).collect();
     Ok(json!({ "scores": scores, "total": long(total) }))
 }

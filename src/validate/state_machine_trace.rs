@@ -4,24 +4,25 @@ use super::VectorError;
 use super::input::Input;
 use serde_json::{Map, Value};
 
-/// Moments at which a machine is looked at, events that lead it there.
+/// The events to apply to a state machine, and the times at which to inspect its state.
 pub(crate) struct Trace<E> {
-    /// Events with their moment, in the order of the file.
+    /// The events with their times, in the order of the file.
     pub events: Vec<(u64, E)>,
-    /// When to look.
+    /// The times at which the state is inspected.
     pub looks: Vec<u64>,
 }
 
-/// What a trace left.
+/// The result of replaying a trace.
 pub(crate) struct Replay {
-    /// Places in the list of the events that were refused.
+    /// The indices of the events that the state machine rejected.
     pub refused: Vec<usize>,
-    /// What was seen, by moment.
+    /// The inspected state at each queried time.
     pub seen: Map<String, Value>,
 }
 
 impl<E> Trace<E> {
-    /// `events[].t` with what else an event says, and `query[]`.
+    /// Reads a trace from the inputs `events` and `query`. `event` reads all of an event but its
+    /// time `t`.
     pub(crate) fn read<'v>(
         given: &Input<'v>,
         event: impl Fn(&Input<'v>) -> Result<E, VectorError>,
@@ -31,8 +32,8 @@ impl<E> Trace<E> {
         Ok(Trace { events, looks: given.get("query")?.wholes()? })
     }
 
-    /// Events in order of time, those of one moment in order of the file; a look at a moment comes
-    /// after all its events.
+    /// Applies the events to `state` in order of time, and simultaneous events in the order of the
+    /// file. The state at a queried time is inspected after all events of that time.
     pub(crate) fn replay<S>(
         &self,
         state: &mut S,
@@ -43,6 +44,7 @@ impl<E> Trace<E> {
         order.sort_by_key(|&idx| self.events[idx].0);
         let mut looks = self.looks.clone();
         looks.sort_unstable();
+
         let mut left = Replay { refused: Vec::new(), seen: Map::new() };
         let mut coming = order.into_iter().peekable();
         for until in looks.into_iter().map(Some).chain([None]) {
@@ -58,6 +60,7 @@ impl<E> Trace<E> {
                 left.seen.insert(now.to_string(), look(state, now));
             }
         }
+
         left.refused.sort_unstable();
         left
     }

@@ -23,7 +23,7 @@ use folkmoot_base::units::{Money, Ratio, Ticks, Weight};
 use folkmoot_base::written::Length;
 use serde_json::{Value, json};
 
-/// Parts in one whole, of thresholds in contracts.
+/// The denominator of the thresholds in Aragon's contracts.
 const PARTS_PER_MILLION: u64 = 1_000_000;
 
 pub(super) const VECTOR_KINDS: &[Kind] = &[
@@ -58,10 +58,12 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
     let support = share("support_threshold_ppm")?;
     let turnout = share("min_participation_ppm")?;
     let approval = share("min_approval_ppm")?;
+
     let vote = |quorum, majority| Vote::plain(Some(Ticks(1)), quorum, majority);
     let passes = |vote: &Vote, facts: &Facts| vote.verdict(facts) == Verdict::Pass;
     let majority = Majority::Above(support);
     let quorum = Quorum::Participation(turnout);
+
     // Each threshold alone, then all of them.
     let is_supported = passes(
         &vote(Quorum::None, majority),
@@ -80,6 +82,7 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
         &vote(Quorum::None, Majority::AtLeastOfAll(approval)),
         &external_votes::turnout(given, approval, [yes, all])?,
     );
+
     let carried = match weight_scaling::unchanged(amounts) {
         Some(votes) => passes(
             &Vote { approval: Some(approval), early, ..vote(quorum, majority) },
@@ -96,6 +99,7 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
                 }
         }
     };
+
     Ok(json!({
         "support_reached": is_supported,
         "early_support_reached": is_supported_early,
@@ -106,7 +110,8 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-/// Whether enough is left of what there was, after the delay that waits for it.
+/// Returns whether the supply `now` is at least `share` of the supply `then`, as a timelock tests
+/// it at the end of its delay.
 fn meets_min_retention(
     given: &Input,
     share: Ratio,
@@ -130,6 +135,7 @@ fn has_majority(given: &Input, yes: u128, no: u128) -> Result<bool, VectorError>
 fn moloch_did_pass(given: &Input) -> Result<Value, VectorError> {
     let [yes, no, now, then] =
         given.tokens_at(["yes", "no", "total_shares_and_loot_now", "max_total_at_yes_vote"])?;
+
     // The contract tests `now * bound >= then`, so `then / bound` is rounded up, whereas the rule
     // rounds down.
     let bound = given.get("dilution_bound")?.whole()?.max(1);
@@ -138,10 +144,11 @@ fn moloch_did_pass(given: &Input) -> Result<Value, VectorError> {
         Ratio { num: 1, den: bound },
         [now, then.next_multiple_of(bound.into())],
     )?;
+
     let reasons = [
         (!has_majority(given, yes, no)?, "majority"),
         (!is_left, "dilution"),
-        // Its own books say who was expelled and what is in the bank.
+        // The contract's own state says who is jailed and what the guild bank holds.
         (given.get("applicant_jailed")?.boolean()?, "jailed"),
         (
             given.get("payment_requested")?.tokens()? > given.get("guild_balance")?.tokens()?,
@@ -194,8 +201,8 @@ fn baal_proposal_outcome(given: &Input) -> Result<Value, VectorError> {
 fn multisig_approval(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let count = |key: &str| given.get(key)?.count();
-    // Both ends of the window belong to it: its length is that of the stage, whose council knows no
-    // clock.
+    // The window includes both ends. It is tested here because it belongs to the stage, not to the
+    // council rule.
     let window = whole("start")?..=whole("end")?;
     let now = whole("t")?;
     let executed = given.get("executed")?.boolean()?;
@@ -206,13 +213,13 @@ fn multisig_approval(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "open": is_open, "can_execute": is_open && is_approved }))
 }
 
-/// A question on which so many have spoken for it and against it.
+/// Returns the facts of a decision with `yes` seats in favour and `no` seats against.
 fn head_count_facts(yes: u32, no: u32) -> Facts<'static> {
     let [yes, no] = [yes, no].map(|seats| Side { seats, ..Side::default() });
     Facts { count: Count { yes, no, ..Count::default() }, ..Facts::all_spoken(Side::default()) }
 }
 
-/// What a scenario would be told of a council.
+/// A stand-in for the scenario parser that records whether a council's settings were refused.
 struct CouncilValidator(bool);
 
 impl Draft for CouncilValidator {
@@ -235,7 +242,8 @@ impl Draft for CouncilValidator {
     fn warn(&mut self, _: &str, _: &str, _: &str) {}
 }
 
-/// A safe takes the thresholds that a scenario may ask of a council.
+/// Checks a change to a Safe's owners or threshold. The change is accepted if a scenario could have
+/// a council with those seats and that threshold.
 fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let changes = [("add_owner", 1), ("remove_owner", -1), ("change_threshold", 0)];
@@ -243,6 +251,7 @@ fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
     let threshold = count("threshold")?;
     let wanted = count("new_threshold")?;
     let left = owners.saturating_add_signed(given.get("op")?.word(&changes)?);
+
     let written = Council {
         body: String::new(),
         approvals: wanted,
@@ -253,17 +262,20 @@ fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
         veto_for: None,
         keeps_approvals: false,
     };
+
     let mut validator = CouncilValidator(left == 0);
     let council = Council::resolve(&written, &mut validator);
     validator.0 |= council
         .check(&Electors { seats: Some(left), groups: Vec::new(), votes: None })
         .iter()
         .any(|defect| defect.is_fatal);
+
     let (owners, threshold) = if validator.0 { (owners, threshold) } else { (left, wanted) };
     Ok(json!({ "accepted": !validator.0, "owners": owners, "threshold": threshold }))
 }
 
-/// A stage is a council of bodies, which may go on until its longest stay is over.
+/// Computes the state of a stage in Aragon's staged process. The stage is a council whose seats are
+/// bodies, and it expires after `max_advance`.
 fn staged_proposal(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let length = |key: &str| whole(key).map(external_votes::ticks);
@@ -274,6 +286,7 @@ fn staged_proposal(given: &Input) -> Result<Value, VectorError> {
     let approvals = number("approval_threshold")?;
     let vetoes = Some(number("veto_threshold")?).filter(|vetoes| *vetoes > 0);
     let council = Council { not_before, vetoes, veto_for, ..Council::of(approvals) };
+
     let entered = whole("last_transition")?;
     let now = whole("t")?;
     let spoken = head_count_facts(number("approvals")?, number("vetoes")?);
@@ -309,7 +322,8 @@ fn holacracy_decision(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "adopted": valid.is_empty(), "valid_objectors": valid }))
 }
 
-/// The final comment period starts once no more than two reviewers are missing.
+/// Computes whether rfcbot starts the final comment period, for which at most two reviewers may be
+/// missing.
 fn rfcbot_final_comment(given: &Input) -> Result<Value, VectorError> {
     let seats =
         |key: &str| given.get(key)?.whole().map(|number| u32::try_from(number).unwrap_or(u32::MAX));
@@ -323,9 +337,9 @@ fn rfcbot_final_comment(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "fcp_starts": rule.verdict(&facts) == Verdict::Pass }))
 }
 
-/// `Q` is half the root of the number of developers, `K` the sponsors that a resolution needs,
-/// `3 Q` the votes that an option must get. Whether a count reaches that is compared exactly by the
-/// rule.
+/// Computes Debian's thresholds. `Q` is half the square root of the number of developers, `K` the
+/// sponsors that a resolution needs, and `3 Q` the votes that an option must get. The quorum rule
+/// itself compares a count with `3 Q` exactly.
 ///
 /// # Source
 /// Debian constitution, 4.2 and A.6.
@@ -346,14 +360,17 @@ fn participation_ema(given: &Input) -> Result<Value, VectorError> {
             Ok(share)
         }
     };
+
     let min = share(&given.get("min_quorum")?)?;
     let max = share(&given.get("max_quorum")?)?;
     let mut usual = share(&given.get("ema0")?)?;
+
     let mut course = Vec::new();
     for turnout in given.get("turnouts")?.list()? {
         usual = turnout::next_usual(usual, share(&turnout)?);
         course.push(usual);
     }
+
     // Before the first vote there is a quorum too.
     let asked = if course.is_empty() { vec![usual] } else { course.clone() };
     let whole = Weight(1_000_000_000_000_000_000);

@@ -22,7 +22,8 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("stakeholder_quorum.optimism", stakeholder_quorum),
 ];
 
-/// What a review says after so much time, with these objections.
+/// Returns the verdict of an optimistic review after `elapsed`, when `objections` of the total
+/// weight `all` object.
 fn verdict_after(rule: &Optimistic, elapsed: Ticks, objections: Weight, all: Weight) -> Verdict {
     rule.verdict(&Facts {
         elapsed,
@@ -34,7 +35,7 @@ fn verdict_after(rule: &Optimistic, elapsed: Ticks, objections: Weight, all: Wei
 /// Aragon counts shares in millionths.
 const PARTS_PER_MILLION: u64 = 1_000_000;
 
-/// What has been vetoed so far, by whom, and whether it was carried out.
+/// The state of a proposal under Aragon's veto: the vetoes so far, and whether it was executed.
 #[derive(Default)]
 struct Vetoes<'v> {
     veto_weight: u128,
@@ -55,6 +56,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
         "voting power above 0 and a ratio from 1 to 1000000",
         "the contract rejects other values",
     )?;
+
     let share = Ratio { num, den: PARTS_PER_MILLION };
     let window = ticks(end.saturating_sub(start));
     let rule =
@@ -70,9 +72,11 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
         !vetoes.is_executed
             && elapsed.is_some_and(|elapsed| verdict(elapsed, vetoes.veto_weight) == word)
     };
+
     // The rule decides which way the threshold is rounded.
     let rounded_down = share.floor_of_tokens(power);
     let min_veto_power = rounded_down + u128::from(!is_vetoed(rounded_down));
+
     // An event is a veto, unless it executes.
     let trace = Trace::read(given, |event| match event.find("op") {
         Some(op) => op.word(&[("execute", None)]),
@@ -91,6 +95,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
             taken
         }
     };
+
     let mut vetoes = Vetoes::default();
     let left = trace.replay(&mut vetoes, act, |vetoes, now| {
         json!({
@@ -99,6 +104,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
             "can_execute": says(vetoes, now, Verdict::Pass),
         })
     });
+
     Ok(json!({
         "min_veto_power": long(min_veto_power),
         "veto_tally": long(vetoes.veto_weight),
@@ -130,8 +136,8 @@ fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
     )
 }
 
-/// Two groups that object with so much of their votes, or three, or four; in the first round and
-/// after an appeal.
+/// The percentage of its votes with which each of two, three or four groups must object to veto a
+/// proposal. The first row is for the first round, the second for an appeal.
 ///
 /// # Source
 /// ethereum-optimism/OPerating-manual `manual.md` v1.0.0, "Veto Procedure".
@@ -156,8 +162,8 @@ fn stakeholder_veto(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "vetoed": rule.verdict(&facts) == Verdict::Block }))
 }
 
-/// Half the Token House, a sixth each group of citizens. Together they must reach 30 %; as much is
-/// enough.
+/// Computes Optimism's joint turnout, in which the Token House counts for half and each group of
+/// citizens for a sixth. The quorum is at least 30 %.
 fn stakeholder_quorum(given: &Input) -> Result<Value, VectorError> {
     let turnout = given.get("turnout")?;
     let share = |key: &str| turnout.get(key)?.exact();

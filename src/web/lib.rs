@@ -31,7 +31,7 @@ pub extern "C" fn buffer(len: usize) -> *mut u8 {
     })
 }
 
-/// Replaces the request in the buffer with its answer, and returns the length of that.
+/// Replaces the request in the buffer with its answer, and returns the answer's length in bytes.
 #[expect(unsafe_code, reason = "the page finds the function by its name")]
 #[unsafe(no_mangle)]
 pub extern "C" fn call() -> usize {

@@ -11,7 +11,7 @@ use crate::input::Input;
 use folkmoot_base::math;
 use serde_json::Value;
 
-/// Optimistic review: each member objects within the window with its own probability.
+/// Simulates an optimistic review in which each member objects with a probability of their own.
 pub(crate) fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let weights = given.get("weights")?.wholes()?;
     let chances = given.get("p_veto")?.each(Input::probability)?;
@@ -20,6 +20,7 @@ pub(crate) fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observati
     if ppm == 0 || ppm > 1_000_000 || weights.iter().sum::<u64>() == 0 {
         return Ok(None);
     }
+
     let member = |(&tokens, &objects): (&u64, &f64)| Member {
         tokens,
         attention: UNLIMITED_ATTENTION,
@@ -30,6 +31,7 @@ pub(crate) fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observati
     let route = stage_toml(&format!(
         r#"optimistic = {{ body = "board", window = "{window} days", weight = "tokens", objections = {{ weight = "{percent}" }}, bites = "at_end", judged_by = "nobody" }}"#
     ));
+
     let seen = run_and_count(
         given,
         &ProposalStream::daily(plan, SUBMISSION_DAYS + window, 0.0)
@@ -43,8 +45,8 @@ pub(crate) fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observati
     ]))
 }
 
-/// A vote of a week with a quorum as the scenario writes it, where everybody says yes with a
-/// probability of its own.
+/// Simulates one-week votes in which each voter says yes with the probability in `says_yes`.
+/// `quorum` is a TOML value.
 fn simulate_vote(
     given: &Input,
     says_yes: &[f64],
@@ -60,10 +62,12 @@ fn simulate_vote(
     };
     let members: Vec<Member> = weights.iter().zip(&turnout).map(member).collect();
     let inclined: Vec<f64> = says_yes.iter().map(|chance| merit_for_yes_chance(*chance)).collect();
+
     let voters = mixed_body_toml("voters", &members, &inclined);
     let route = stage_toml(&format!(
         r#"vote = {{ body = "voters", period = "7 days", weight = "tokens", quorum = {quorum}, majority = "half" }}"#
     ));
+
     run_and_count(
         given,
         &ProposalStream::daily(plan, SUBMISSION_DAYS + 7, 0.0).with(&(voters + &route)),
@@ -72,7 +76,8 @@ fn simulate_vote(
     )
 }
 
-/// An active vote under its three quorums.
+/// Simulates a vote three times: with no quorum, a quorum of votes in favour, and a participation
+/// quorum.
 pub(crate) fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let weights = given.get("weights")?.wholes()?;
     let yes = given.get("p_yes")?.each(Input::probability)?;
@@ -83,6 +88,7 @@ pub(crate) fn active(given: &Input, answer: &Value, plan: Plan) -> Observations 
     if yes.is_empty() || yes.len() > 60 || total == 0 || ceil > total {
         return Ok(None);
     }
+
     let quorums = [
         ("p_pass_no_quorum", "\"none\"".to_owned()),
         ("p_pass_for_quorum", format!("{{ for_weight = {floor} }}")),
@@ -96,10 +102,10 @@ pub(crate) fn active(given: &Input, answer: &Value, plan: Plan) -> Observations 
     Ok(Some(observed))
 }
 
-/// A quorum that is met or not, where whoever votes says yes.
+/// Simulates how often a participation quorum is met, as a vote in which every ballot is a yes.
 pub(crate) fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let needed = given.get("quorum")?.whole()?;
-    // Where nothing is needed nobody may vote, and a vote without ballots does not pass.
+    // A quorum of zero is met without ballots, but a vote without ballots does not pass.
     if needed == 0 || given.get("weights")?.wholes()?.iter().sum::<u64>() == 0 {
         return Ok(None);
     }
@@ -109,7 +115,7 @@ pub(crate) fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations 
     Ok(Some(vec![seen.rate(answer, "p_quorum", seen.n_passed)]))
 }
 
-/// A jury of equals, all of whom vote.
+/// Simulates how often a majority is right in a jury of equally competent members who all vote.
 pub(crate) fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let n = given.get("n")?.count()?;
     let right = given.get("p")?.probability()?;
@@ -131,7 +137,7 @@ pub(crate) fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
     Ok(Some(vec![seen.rate(answer, "p_majority_correct", seen.n_passed)]))
 }
 
-/// A review that may stop a proposal, after which another body decides, or it comes back.
+/// Simulates a review after which a blocked proposal goes to a second body or is resubmitted.
 pub(crate) fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let window = given.get("window")?.amount()?;
     let second = given.get("second_stage")?.amount()?;
@@ -148,9 +154,11 @@ pub(crate) fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observatio
     }
 }
 
-/// A discussion and another try: a member who always objects comes to each meeting with the
-/// probability of a veto, and there is one meeting in every window. What is open at one meeting
-/// shares its attendance, so runs are the independent observations.
+/// Simulates a review after which a blocked proposal is revised and resubmitted.
+///
+/// There is one meeting in every window, and a member who always objects attends it with the
+/// probability of a veto. The proposals at one meeting share its attendance, so the independent
+/// observations are runs.
 fn simulate_resubmission(
     given: &Input,
     answer: &Value,
@@ -159,11 +167,12 @@ fn simulate_resubmission(
     second: u32,
 ) -> Observations {
     let veto = given.get("p_veto")?.probability()?;
-    // So many tries that one in a million is not through after them.
+    // Allow enough attempts that fewer than one proposal in a million is still blocked.
     let Some(tries) = (1..=40).find(|tries| math::pow(veto, f64::from(*tries)) < 1e-6) else {
         return Ok(None);
     };
     let longest = tries * (window + second);
+
     let route = format!(
         r#"
 [[decisions.operational.route]]
@@ -178,8 +187,10 @@ on_block = {{ revise = {{ at_most = 200, takes = "{second} days" }} }}
         &[Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: -EXTREME_MERIT }],
     );
     let meets = format!("meets = {{ every = \"{window} days\", attendance = {veto} }}\n");
+
     let stream = ProposalStream::daily(plan, SUBMISSION_DAYS + 2 * longest, 0.0);
     let seen = run_and_count(given, &stream.with(&(reviewer + &meets + &route)), longest, plan)?;
+
     Ok(Some(vec![
         seen.rate(answer, "p_pass", seen.n_passed),
         mean_of(answer, "mean_attempts", &seen.mean_attempts),
@@ -187,7 +198,8 @@ on_block = {{ revise = {{ at_most = 200, takes = "{second} days" }} }}
     ]))
 }
 
-/// A review by one who may stop a proposal, after which another decides.
+/// Simulates a review by one member, whose objection escalates the proposal to a vote by a second
+/// member.
 fn simulate_escalation(
     given: &Input,
     answer: &Value,
@@ -214,6 +226,7 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
         "review",
         &alone(objection_threshold(given.get("p_veto")?.probability()?, h)),
     ) + &uniform_body_toml("court", &alone(0.0));
+
     let longest = window + second + 1;
     let seen = run_and_count(
         given,
@@ -221,6 +234,7 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
         longest,
         plan,
     )?;
+
     Ok(Some(vec![
         seen.rate(answer, "p_pass", seen.n_passed),
         seen.rate(answer, "p_escalated", seen.n_escalated),
@@ -228,11 +242,11 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
     ]))
 }
 
-/// Reviewers who each read a part of what is open, independently; enough of those who see what is
-/// wrong stop it.
+/// Simulates reviewers who each read an independent sample of the open proposals. A proposal is
+/// blocked if enough readers detect its flaw.
 ///
-/// Each reads alone at a rate that leaves it unread with probability `1 - c / m` in a window of one
-/// week.
+/// Each reviewer reads alone, at a rate that leaves a proposal unread with probability `1 -
+/// capacity / open_items` in a window of one week.
 pub(crate) fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
     let reviewers = count("reviewers")?;
@@ -243,6 +257,7 @@ pub(crate) fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Ob
     if reviewers == 0 || reviewers > 200 || needed == 0 || capacity == 0 || open == 0 {
         return Ok(None);
     }
+
     let reads = f64::from(capacity.min(open)) / f64::from(open);
     let member = || Member {
         tokens: 1,
@@ -253,6 +268,7 @@ pub(crate) fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Ob
     let route = stage_toml(&format!(
         r#"optimistic = {{ body = "reviewers", window = "7 days", objections = {{ seats = {needed} }}, bites = "at_end", judged_by = "nobody" }}"#
     ));
+
     let seen = run_and_count(
         given,
         &ProposalStream::daily(plan, SUBMISSION_DAYS + 7, 0.0)
@@ -266,8 +282,8 @@ pub(crate) fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Ob
     ]))
 }
 
-/// Panels drawn from a population of which some say yes to everything and the others no: how often
-/// more than half, or anybody, was one of the former.
+/// Simulates how often a randomly drawn panel has a captured majority, or any captured member.
+/// Captured members always vote yes, and the others no.
 pub(crate) fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
     let population = count("population")?;
@@ -276,6 +292,7 @@ pub(crate) fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Obse
     if panel == 0 || population > 500 || captured > population || panel > population {
         return Ok(None);
     }
+
     let sides =
         [("captured", captured, EXTREME_MERIT), ("honest", population - captured, -EXTREME_MERIT)];
     let people = sides.iter().filter(|(_, count, _)| *count > 0).map(|(name, count, taste)| {
@@ -298,6 +315,7 @@ benefits_from = "everything"
     let people: String = people.collect();
     let bodies =
         format!("{people}\n[bodies.panel]\nkind = \"council\"\ndrawn = {{ seats = {panel} }}");
+
     let rules = [
         (
             "p_majority_captured",
@@ -305,6 +323,7 @@ benefits_from = "everything"
         ),
         ("p_any_captured", "council = { body = \"panel\", approvals = 1 }"),
     ];
+
     let mut observed = Vec::new();
     for (key, rule) in rules {
         let seen = run_and_count(

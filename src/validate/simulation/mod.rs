@@ -1,8 +1,8 @@
-//! Runs of the engine that must agree with a closed form: a scenario written from the inputs, its
-//! events, and a tolerance of 4.5 standard errors.
+//! Checks the engine against closed forms. A scenario is generated from a test vector's inputs and
+//! run, and the measured outputs must lie within 4.5 standard errors of the closed form.
 //!
 //! ```text
-//!   inputs --writer--> scenario --watch--> what was seen --decisions, queues--> observed, beside the closed form
+//!   inputs --writer--> scenario --run_and_count--> statistics --decisions, queues--> observations
 //! ```
 
 mod decisions;
@@ -25,72 +25,75 @@ use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::scenario::{Problems, Scenario};
 use serde_json::Value;
 
-/// What a run is told besides the inputs.
+/// The seed and the number of replicates of the validation runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// Root of all randomness.
+    /// The seed of every generated scenario.
     pub seed: u64,
     /// Replicates of each scenario.
     pub replicates: u64,
 }
 
 impl Plan {
-    /// What the command line runs: about twenty thousand decisions for each scenario.
+    /// The plan that the command line uses: about twenty thousand decisions for each scenario.
     pub const USUAL: Plan = Plan { seed: 11, replicates: 200 };
 }
 
-/// What was seen of one output.
+/// One output as measured in simulation, with the value that the closed form predicts.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Observation {
-    /// The output.
+    /// The name of the output.
     pub key: &'static str,
-    /// The closed form.
+    /// The value of the closed form.
     pub expected: f64,
-    /// Mean of what was seen.
+    /// The mean of the simulated values.
     pub mean: f64,
-    /// Its standard error, if the closed form is true where that says it.
+    /// The standard error of the mean. For a rate, it is computed from the closed form's
+    /// probability.
     pub error: f64,
-    /// What the grid of ticks may add or take.
+    /// The difference allowed in either direction because time is rounded to ticks.
     pub slack: f64,
-    /// How many observations.
+    /// The number of simulated values.
     pub n: u64,
 }
 
 impl Observation {
-    /// Standard errors between the run and the closed form; 0 where both are the same number.
+    /// Returns the distance between the simulated mean and the closed form beyond `slack`, in
+    /// standard errors.
     pub fn gap(&self) -> f64 {
         let gap = ((self.mean - self.expected).abs() - self.slack).max(0.0);
         if gap <= 1e-9 { 0.0 } else { gap / self.error }
     }
 
-    /// Whether the two agree: within 4.5 standard errors.
+    /// Returns whether the simulated mean is within 4.5 standard errors of the closed form.
     pub fn agrees(&self) -> bool {
         self.gap() <= 4.5
     }
 }
 
-/// What a run saw, beside the closed form; `None` where the vector cannot be lived through.
+/// The simulated outputs of a test vector; `None` if the vector cannot be simulated.
 pub(crate) type Observations = Result<Option<Vec<Observation>>, VectorError>;
 
-/// A run for a vector.
+/// A function that simulates a test vector, given its inputs and the closed form's outputs.
 pub(crate) type Run = fn(&Input, &Value, Plan) -> Observations;
 
-/// Events of many replicates, added up. Decisions of one run share no draw in these scenarios.
+/// Statistics of the decisions in all replicates. In these scenarios the decisions of one run share
+/// no random draw.
 #[derive(Default)]
 struct DecisionStats {
     n_proposals: u64,
     n_passed: u64,
     n_escalated: u64,
-    /// Read by nobody.
+    /// The number of proposals that no member read.
     n_unread: u64,
     latencies: Vec<f64>,
-    /// Mean number of times that a proposal was brought forward, by run, of the same.
+    /// For each run, the mean number of attempts of the proposals submitted after the warm-up.
     mean_attempts: Vec<f64>,
-    /// Mean latency by run, of what was submitted once the first can have been decided.
+    /// For each run, the mean latency in ticks of the proposals submitted after the warm-up.
     mean_latency: Vec<f64>,
-    /// Mean of what is open at the end of a tick, by run, once the first can have been decided.
+    /// For each run, the mean number of open proposals at the end of a tick, after the warm-up.
     mean_open_proposals: Vec<f64>,
-    /// Share of ticks with nothing open, by run.
+    /// For each run, the share of ticks after the warm-up with no open proposal.
     idle_tick_shares: Vec<f64>,
 }
 
@@ -110,7 +113,8 @@ impl DecisionStats {
     }
 }
 
-/// The mean of independent observations.
+/// Returns the mean and standard error of independent values, beside the closed form's output
+/// `key`.
 fn mean_of(answer: &Value, key: &'static str, seen: &[f64]) -> Observation {
     let expected = expected_value(answer, key);
     let error = stats::sd(seen).unwrap_or(f64::NAN) / math::sqrt(seen.len() as f64);
@@ -128,7 +132,7 @@ fn expected_value(answer: &Value, key: &str) -> f64 {
     answer.get(key).and_then(Value::as_f64).unwrap_or(f64::NAN)
 }
 
-/// The window as whole days; `None` where it is none, or too long to be lived through.
+/// Converts a duration to whole days; `None` unless it is a whole number from 1 to 60.
 fn whole_days(length: f64) -> Option<u32> {
     (1..=60).find(|days| (f64::from(*days) - length).abs() < 1e-9)
 }
@@ -141,7 +145,8 @@ fn parse(given: &Input, text: &str) -> Result<Scenario, VectorError> {
     Scenario::parse("validate", text).map_err(unfit)
 }
 
-/// Runs a scenario; counts what was submitted early enough to be decided within `longest` ticks.
+/// Runs a scenario and counts the proposals submitted more than `longest` ticks before the horizon,
+/// which have time to be decided. The means per run also leave out a warm-up of `longest` ticks.
 fn run_and_count(
     given: &Input,
     text: &str,
@@ -151,6 +156,7 @@ fn run_and_count(
     let scenario = parse(given, text)?;
     let mut seen = DecisionStats::default();
     let mut sim = Simulation::new(&scenario, 0);
+
     for replicate in 0..plan.replicates {
         sim.reset(replicate);
         let mut was_escalated = Vec::new();
@@ -162,6 +168,7 @@ fn run_and_count(
         let mut ticks = 0_u32;
         let mut open = 0_usize;
         let mut empty = 0_u32;
+
         while sim.step() {
             if sim.world().now().0 > longest {
                 let n_open = sim.world().n_open();
@@ -169,6 +176,7 @@ fn run_and_count(
                 open += n_open;
                 empty += u32::from(n_open == 0);
             }
+
             for event in sim.events() {
                 match *event {
                     Event::Submitted(_) => {
@@ -201,6 +209,7 @@ fn run_and_count(
                 }
             }
         }
+
         if decided > 0 {
             seen.mean_latency.push(waited / f64::from(decided));
             seen.mean_attempts.push(f64::from(tried) / f64::from(decided));
@@ -208,6 +217,7 @@ fn run_and_count(
         seen.mean_open_proposals.push(open as f64 / f64::from(ticks));
         seen.idle_tick_shares.push(f64::from(empty) / f64::from(ticks));
     }
+
     Ok(seen)
 }
 
@@ -216,7 +226,8 @@ mod tests {
     use super::*;
     use serde_json::json;
 
-    /// The run agrees with the closed form, and with no other number.
+    /// Asserts that the simulation agrees with `answer`, and disagrees once any output is lowered
+    /// by about a tenth.
     #[track_caller]
     fn check(run: Run, inputs: &Value, answer: &Value) {
         let lived = |answer: &Value| {
@@ -244,12 +255,14 @@ mod tests {
         check(jury, &json!({ "n": 3, "p": 0.3 }), &json!({ "p_majority_correct": 0.216 }));
         let weights = json!({ "weights": [2, 1], "turnout": [0.5, 0.5], "quorum": 2 });
         check(quorum, &weights, &json!({ "p_quorum": 0.5 }));
+
         let converts = json!({ "window": 2, "second_stage": 3, "p_veto": 0.5, "p_second_pass": 0.2, "mode": "convert" });
         check(
             escalated,
             &converts,
             &json!({ "p_pass": 0.6, "p_escalated": 0.5, "mean_latency": 3.5 }),
         );
+
         let window = json!({ "arrival_rate": 1.0, "window": 2 });
         check(
             review_window,
@@ -258,6 +271,7 @@ mod tests {
         );
         let meetings = json!({ "arrival_rate": 0.5, "period": 20 });
         check(periodic_meeting, &meetings, &json!({ "mean_latency_if_unbounded": 10.0 }));
+
         let votes = json!({ "weights": [1, 1], "turnout": [0.5, 0.5], "p_yes": [0.8, 0.8], "quorum_fraction": "1/2" });
         let rates = json!({ "p_pass_no_quorum": 0.56, "p_pass_for_quorum": 0.56, "p_pass_participation_quorum": 0.56 });
         check(active, &votes, &rates);
@@ -265,6 +279,7 @@ mod tests {
         // The first alone or with the second decides; the second alone says yes to two in five.
         let rates = json!({ "p_pass_no_quorum": 0.5, "p_pass_for_quorum": 0.4, "p_pass_participation_quorum": 0.4 });
         check(active, &unlike, &rates);
+
         let again = json!({ "window": 3, "second_stage": 4, "p_veto": 0.4, "p_second_pass": null, "mode": "resubmit" });
         check(
             escalated,

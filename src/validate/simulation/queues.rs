@@ -10,11 +10,11 @@ use crate::input::Input;
 use folkmoot_base::math;
 use serde_json::Value;
 
-/// Proposals in a day, service or period below which too few come in all runs together to tell a
-/// mean.
+/// The lowest arrival rate that is simulated, in proposals per day, service time or period. Below
+/// it, all runs together have too few proposals to estimate a mean.
 const MIN_ARRIVAL_RATE: f64 = 0.01;
 
-/// A window of review for all that comes, nobody to object.
+/// Simulates a review window with unlimited capacity and no objections.
 pub(crate) fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let rate = given.get("arrival_rate")?.amount()?;
     let Some(window) = whole_days(given.get("window")?.amount()?)
@@ -22,13 +22,15 @@ pub(crate) fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observ
     else {
         return Ok(None);
     };
+
     let route = stage_toml(&format!(r#"timelock = {{ delay = "{window} days" }}"#));
     let stream =
         ProposalStream { rate, ..ProposalStream::daily(plan, SUBMISSION_DAYS + window, 0.0) };
     let seen = run_and_count(given, &stream.with(&route), window, plan)?;
+
     let empty = mean_of(answer, "p_empty", &seen.idle_tick_shares);
-    // Days a window apart share no proposal. Where so few are empty that none is seen, they still
-    // tell how many might have been.
+    // Days that lie a window apart share no proposal. Their number gives a standard error even if
+    // empty days are so rare that none is seen.
     let apart = plan.replicates as f64 * f64::from(SUBMISSION_DAYS / window);
     let error = empty.error.max(math::sqrt(empty.expected * (1.0 - empty.expected) / apart));
     Ok(Some(vec![
@@ -38,7 +40,7 @@ pub(crate) fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observ
     ]))
 }
 
-/// A board of one clerk, who votes on at most `slots` proposals at each meeting.
+/// Returns the TOML for a board of one clerk, who votes on at most `slots` proposals per meeting.
 fn meeting_board_toml(every: &str, slots: u32) -> String {
     let clerk = [Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: 0.0 }];
     let meets = format!("\nmeets = {{ every = \"{every}\", slots = {slots}, attendance = 1 }}");
@@ -47,7 +49,8 @@ fn meeting_board_toml(every: &str, slots: u32) -> String {
         + &stage_toml(r#"vote = { body = "board", quorum = "none", majority = "half" }"#)
 }
 
-/// Meetings that deal with all there is. A tick is an hour, half of which the grid may add or take.
+/// Simulates periodic meetings that decide every waiting proposal. A tick is an hour, so the
+/// latency may be off by half an hour.
 pub(crate) fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observations {
     const HOURS_PER_DAY: u32 = 24;
     let rate = given.get("arrival_rate")?.amount()?;
@@ -56,12 +59,14 @@ pub(crate) fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Obs
     else {
         return Ok(None);
     };
+
     let board = meeting_board_toml(&format!("{period} days"), 100_000);
-    // Whole periods, or those who come late in one would be missed.
+    // Run whole periods, or the proposals that arrive late in a period would be missed.
     let days = period * (SUBMISSION_DAYS / period + 2);
     let stream =
         ProposalStream { rate, tick: "1 hour", ..ProposalStream::daily(plan, days, EXTREME_MERIT) };
     let few = Plan { replicates: plan.replicates.div_ceil(4), ..plan };
+
     let mut seen = run_and_count(given, &stream.with(&board), period * HOURS_PER_DAY, few)?;
     seen.latencies.iter_mut().for_each(|ticks| *ticks /= f64::from(HOURS_PER_DAY));
     let key = "mean_latency_if_unbounded";
@@ -71,11 +76,12 @@ pub(crate) fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Obs
     }]))
 }
 
-/// Ticks of an hour that a period or a mean service is scaled to: half a tick, which the grid may
-/// add or take, is then a quarter of a hundredth.
+/// The number of one-hour ticks to which a period or a mean service time is scaled. A rounding
+/// error of half a tick is then 0.25 %.
 const TICKS_PER_PERIOD: u32 = 200;
 
-/// Meetings that deal with so many each: the time that all take.
+/// Simulates the mean latency under periodic meetings that each decide a limited number of
+/// proposals.
 pub(crate) fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let rate = given.get("arrival_rate")?.amount()?;
     let slots = given.get("capacity_per_meeting")?.count()?;
@@ -92,15 +98,17 @@ pub(crate) fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Obs
     Ok(Some(vec![latency_observation(&seen, answer, "mean_latency", period)]))
 }
 
-/// A body that deals with so many at a time, each of which takes an exponential time.
+/// Simulates an M/M/c queue: a stage that handles `servers` proposals at a time, each for an
+/// exponentially distributed time.
 pub(crate) fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let servers = given.get("servers")?.count()?;
     let load = given.get("arrival_rate")?.amount()? / given.get("service_rate")?.amount()?;
     if servers == 0 || servers > 20 || load < MIN_ARRIVAL_RATE || load >= 0.9 * f64::from(servers) {
         return Ok(None);
     }
-    // A clerk who reads everything alone, at a rate that takes `UNIT` ticks on average once rounded
-    // up to whole ticks.
+
+    // A clerk reads everything alone, at a rate that takes `TICKS_PER_PERIOD` ticks on average once
+    // rounded up to whole ticks.
     let rate = -math::ln_1p(-1.0 / f64::from(TICKS_PER_PERIOD)) * 24.0;
     let clerk = [Member { tokens: 1, attention: rate, theta: 0.0 }];
     let route = stage_toml(&format!("at_a_time = {servers}\nexecutive = {{ body = \"clerk\" }}"));
@@ -111,6 +119,7 @@ pub(crate) fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
         servers,
         &(uniform_body_toml("clerk", &clerk) + &route),
     )?;
+
     let service = 1.0 / given.get("service_rate")?.amount()?;
     Ok(Some(vec![
         latency_observation(&seen, answer, "mean_time", service),
@@ -118,7 +127,7 @@ pub(crate) fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     ]))
 }
 
-/// A body that deals with one at a time, each of which takes the same time.
+/// Simulates an M/D/1 queue: a stage that handles one proposal at a time, each for a fixed time.
 pub(crate) fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let service = given.get("service_time")?.amount()?;
     let load = given.get("arrival_rate")?.amount()? * service;
@@ -135,8 +144,8 @@ pub(crate) fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     ]))
 }
 
-/// The time that all took, where a period or a mean service is so long. Ticks are counted from
-/// their morning: one tick either way.
+/// Returns the mean latency in the vector's unit of time, in which a period or a mean service takes
+/// `length`. Times count from the start of a tick, so the slack is one tick.
 fn latency_observation(
     seen: &DecisionStats,
     answer: &Value,
@@ -148,13 +157,15 @@ fn latency_observation(
     Observation { slack: 1.0 / unit, ..mean_of(answer, key, &time) }
 }
 
-/// Some runs of hundreds of services or periods each, after those in which the queue fills.
+/// Simulates a queue for hundreds of service times or periods per run, after a warm-up in which the
+/// queue fills.
 ///
-/// An empty queue forgets that it was empty at the rate `(sqrt(places) - sqrt(load))^2` (M/M/c; the
-/// others are quicker): a busy one takes long, and what is seen before is too little.
+/// An empty M/M/c queue approaches its steady state at the rate `(sqrt(places) - sqrt(load))^2`,
+/// and the other queues do so faster. A busy queue needs a long warm-up, or its means come out too
+/// low.
 ///
-/// * `load`: proposals that come in during one service or period; `places`: those that are dealt
-///   with in it.
+/// * `load`: the number of proposals that arrive during one service time or period.
+/// * `places`: the number of proposals that can be handled in that time.
 fn simulate_long_run(
     given: &Input,
     plan: Plan,

@@ -12,7 +12,7 @@ use folkmoot_study::runs::Worker;
 use serde_json::Value;
 use std::sync::atomic::AtomicBool;
 
-/// Larger bodies take too long to simulate.
+/// The size of the largest body that is simulated. Larger bodies take too long.
 const MAX_MEMBERS: u32 = 200;
 
 /// No member objects to a request of this merit, unless in a dispute.

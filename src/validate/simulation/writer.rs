@@ -1,21 +1,21 @@
 //! Generates scenarios from a test vector's inputs.
 //!
-//! Everybody judges a proposal of merit `h` with context 1/2 and an error of its own: `(h + e) / 2`
-//! with `e` standard normal. So who objects below `-theta` does so with probability
-//! `Phi(-2 theta - h)`, and who votes says yes with probability `Phi(h)`.
+//! Every member judges a proposal of merit `h` with context 1/2 and an independent error, as `(h +
+//! e) / 2` with `e` standard normal. So a member who objects below `-theta` does so with
+//! probability `Phi(-2 theta - h)`, and a voter says yes with probability `Phi(h)`.
 
 use super::Plan;
 use folkmoot_base::math;
 use std::slice;
 
-/// People as closed forms take them: they look at nothing more closely, suspect nobody, tell
-/// nothing, neither ask nor listen, err each for itself and do not react.
+/// The `vigilance` settings that make members behave as the closed forms assume. Members take no
+/// closer look, suspect no one, share no information, err independently and do not react.
 const NEUTRAL_BEHAVIOUR: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0, listening = 0, second_look = 0, signs_within = \"100 years\" }";
 
-/// Days in which proposals that count are made, and half a proposal a day.
+/// The number of days during which the counted proposals are submitted.
 pub(super) const SUBMISSION_DAYS: u32 = 200;
 
-/// A stream of like proposals by an outsider, with no pull on the course.
+/// A stream of identical proposals from an outsider, which do not move the organisation's course.
 pub(super) struct ProposalStream {
     pub seed: u64,
     pub days: u32,
@@ -27,12 +27,12 @@ pub(super) struct ProposalStream {
 }
 
 impl ProposalStream {
-    /// One tick a day, and half a proposal.
+    /// Creates a stream with ticks of one day and half a proposal per day.
     pub(crate) fn daily(plan: Plan, days: u32, merit: f64) -> ProposalStream {
         ProposalStream { seed: plan.seed, days, tick: "1 day", rate: 0.5, merit }
     }
 
-    /// The scenario, with what it leads to.
+    /// Returns the text of a scenario with this stream, followed by the TOML in `rest`.
     pub(crate) fn with(&self, rest: &str) -> String {
         let ProposalStream { seed, days, tick, rate, merit } = self;
         format!(
@@ -72,20 +72,21 @@ selective = false
     }
 }
 
-/// Somebody with a seat: weight, items read a day, and how bad a proposal must look.
+/// A member of a generated body: the voting weight, the proposals read per day, and the objection
+/// threshold.
 pub(super) struct Member {
     pub tokens: u64,
     pub attention: f64,
     pub theta: f64,
 }
 
-/// A body of members who judge with an error of their own and nothing else.
+/// Returns the TOML for a body whose members judge by merit alone, each with an independent error.
 pub(super) fn uniform_body_toml(name: &str, members: &[Member]) -> String {
     group_table_toml(&format!("of_{name}"), name, members, 0.0) + &body_table_toml(name)
 }
 
-/// The same of members each of whom is inclined by so much more than the merit tells, as a
-/// difference of merit: a group for each.
+/// Returns the TOML for a body whose members each have the bias in `inclined`, in units of merit.
+/// Unless all biases are equal, each member gets a separate group.
 pub(super) fn mixed_body_toml(name: &str, members: &[Member], inclined: &[f64]) -> String {
     let alike = inclined.windows(2).all(|pair| (pair[0] - pair[1]).abs() < 1e-12);
     let groups: String = match inclined.first() {
@@ -108,7 +109,7 @@ pub(super) fn mixed_body_toml(name: &str, members: &[Member], inclined: &[f64]) 
     groups + &body_table_toml(name)
 }
 
-/// One stage of the proposals' route, with these lines as its keys.
+/// Returns the TOML for one stage of the proposals' route, with the lines in `keys`.
 pub(super) fn stage_toml(keys: &str) -> String {
     format!("\n[[decisions.operational.route]]\n{keys}\n")
 }
@@ -129,6 +130,7 @@ pub(super) fn group_table_toml(
             "{{ name = \"m{idx}\", tokens = {tokens}, attention = {attention}, theta = {theta} }}"
         )
     });
+
     format!(
         r#"
 [people.{group}]
@@ -151,12 +153,13 @@ members = [{}]
     )
 }
 
-/// Reads everything at once.
+/// A reading rate, in proposals per day, at which a member reads everything at once.
 pub(super) const UNLIMITED_ATTENTION: f64 = 1_000.0;
-/// Looks worse, or better, than anything.
+/// A merit so far from zero that no error of judgment outweighs it.
 pub(super) const EXTREME_MERIT: f64 = 50.0;
 
-/// How bad a proposal of merit `h` must look to who objects with this probability.
+/// Returns the threshold `theta` at which a member objects to a proposal of merit `h` with
+/// probability `objects`.
 pub(super) fn objection_threshold(objects: f64, h: f64) -> f64 {
     if objects <= 0.0 {
         EXTREME_MERIT
@@ -167,7 +170,7 @@ pub(super) fn objection_threshold(objects: f64, h: f64) -> f64 {
     }
 }
 
-/// The merit at which who votes says yes with this probability.
+/// Returns the merit at which a voter says yes with probability `says_yes`.
 pub(super) fn merit_for_yes_chance(says_yes: f64) -> f64 {
     if says_yes <= 0.0 {
         -EXTREME_MERIT
@@ -178,7 +181,7 @@ pub(super) fn merit_for_yes_chance(says_yes: f64) -> f64 {
     }
 }
 
-/// Items a day of who votes within a week with this probability.
+/// Returns the reading rate per day at which a member votes within a week with probability `votes`.
 pub(super) fn attention_for_turnout(votes: f64) -> f64 {
     if votes >= 1.0 { UNLIMITED_ATTENTION } else { -math::ln_1p(-votes) / 7.0 }
 }
