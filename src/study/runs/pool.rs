@@ -259,7 +259,11 @@ struct WorkerExitGuard<'d, T>(&'d Dispatcher<T>);
 
 impl<T> Drop for WorkerExitGuard<'_, T> {
     fn drop(&mut self) {
-        self.0.update_and_notify(|state| state.n_working -= 1);
+        self.0.update_and_notify(|state| {
+            state.n_working -= 1;
+            // The lost result never arrives, so the other threads must not wait for its turn.
+            state.is_closed |= std::thread::panicking();
+        });
     }
 }
 
@@ -370,7 +374,7 @@ mod tests {
         let pool = pool(2);
         let died = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
             in_order(
-                0..10,
+                0..1_000,
                 &pool,
                 || |job| if job == 4 { panic!("a bug in the worker") } else { Some(job) },
                 |_| Ok::<(), ()>(()),
