@@ -81,6 +81,12 @@ fn scalars_match(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
         return true;
     }
 
+    // Floats cannot tell large whole numbers apart.
+    let is_whole = |value: &Value| value.to_string().chars().all(|it| "\"-0123456789".contains(it));
+    if matches!(tolerance, Tolerance::Exact) && is_whole(expected) && is_whole(got) {
+        return false;
+    }
+
     let (Some(expected), Some(got)) =
         (exact_numbers::float_from_json(expected), exact_numbers::float_from_json(got))
     else {
@@ -126,6 +132,7 @@ mod tests {
         assert!(one(Tolerance::Exact, json!("2/4"), json!("1/2")));
         assert!(one(Tolerance::Exact, json!("200"), json!(200)));
         assert!(!one(Tolerance::Exact, json!(7), json!(7.000_000_1)));
+        assert!(!one(Tolerance::Exact, json!("1000000000000000001"), json!("1000000000000000002")));
         assert!(one(Tolerance::Absolute(0.5), json!(7), json!(7.5)));
         assert!(!one(Tolerance::Absolute(0.5), json!(7), json!(7.6)));
         assert!(one(Tolerance::Relative(0.1), json!(-10), json!(-11)));
