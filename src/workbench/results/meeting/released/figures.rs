@@ -89,11 +89,10 @@ impl Look<'_> {
 
         // What an event makes better is no gain, and is not pointed out.
         let worsened = self.event.as_ref().filter(|event| {
-            row != Criterion::Value
-                && event
-                    .findings
-                    .get(row.finding_id())
-                    .is_some_and(|it| it.counts() && it.is_gain() == Some(false))
+            event
+                .findings
+                .get(row.finding_id())
+                .is_some_and(|it| it.counts() && it.is_gain() == Some(false))
         });
         let before =
             worsened.map(|it| format!("; {} without the {}", it.level(0, row), self.event_noun()));
@@ -114,21 +113,10 @@ impl Look<'_> {
 
         let sides = (0..self.n_sides())
             .map(|side| (found.trials.typical(side, row), found.level(side, row)));
-        let unit = if row == Criterion::Value {
-            "the present rules = 100"
-        } else {
-            finding_note(found, row)
-        };
-        let note = unit.to_owned() + &before.unwrap_or_default();
+        let note = finding_note(found, row).to_owned() + &before.unwrap_or_default();
         let verdict =
             found.differs.then(|| finding.map_or_else(String::new, |it| found.verdict(it)));
-        let label = match finding {
-            Some(it) if matches!(row, Criterion::Quorum | Criterion::Left) => {
-                capital(&it.quantity.label)
-            }
-            _ => label_of(row).to_owned(),
-        };
-        Figure { verdict, ..Figure::new(row.id(), &label, sides.collect(), note) }
+        Figure { verdict, ..Figure::new(row.id(), label_of(row), sides.collect(), note) }
     }
 }
 
