@@ -167,7 +167,8 @@ impl Reader<'_> {
 }
 
 impl Method {
-    const WORDS: &str = "`sum`, `quadratic`, `run_off`, `copeland`, `borda` or `stv`";
+    const WORDS: &str =
+        "`sum`, `quadratic`, `run_off`, `copeland`, `copeland_with_ties`, `borda`, `stv` or `meek`";
 
     fn named(word: &str) -> Option<Method> {
         toml::Value::from(word.to_lowercase().replace(['-', ' '], "_")).try_into().ok().filter(
