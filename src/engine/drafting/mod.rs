@@ -119,10 +119,10 @@ pub(crate) fn add_drafting_warnings(
 
     for Finding { flaw, path, message, hint } in findings {
         let problem = Problem { flaw, ..document.at(&path, message).hint(hint).warning() };
-        let is_significant = |reported: &Problem| {
+        let is_reported = |reported: &Problem| {
             reported.flaw == flaw && reported.span == problem.span && reported.text == problem.text
         };
-        if flaw.is_none() || !warnings.iter().any(is_significant) {
+        if flaw.is_none() || !warnings.iter().any(is_reported) {
             warnings.push(problem);
         }
     }

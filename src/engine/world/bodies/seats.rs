@@ -218,14 +218,14 @@ impl Seats {
         active: &'a [bool],
     ) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
         let StageRow { body, seats, weight_table_idx, .. } = &self.stage_rows[row];
-        let weight_table_idx = self.snapshots.get(*weight_table_idx);
+        let weights = self.snapshots.get(*weight_table_idx);
         let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active);
         roll.seats().filter_map(move |(seat, seat_run_idx, holder)| {
             holder.map(|party| {
                 (
                     seat_run_idx,
                     PartyId::at(party),
-                    if seat < *seats { weight_table_idx[party] } else { Weight(0) },
+                    if seat < *seats { weights[party] } else { Weight(0) },
                 )
             })
         })
