@@ -182,6 +182,33 @@ fn the_workbench_library_starts_no_thread_of_its_own_and_reads_no_clock() {
     );
 }
 
+/// Tables, links and examples cannot be wrapped, and some docs are printed as the product's help.
+#[test]
+fn comments_have_at_most_100_columns() {
+    let mut faults = Vec::new();
+    for path in sources("src") {
+        let text = fs::read_to_string(&path).expect("sources are text");
+        let has_help =
+            ["JsonSchema", "clap::", "pyo3", "counts!"].iter().any(|it| text.contains(it));
+
+        let mut is_example = false;
+        for (at, line) in text.lines().enumerate() {
+            let comment = line.trim_start();
+            if !comment.starts_with("//") {
+                continue;
+            }
+
+            is_example ^= comment.contains("```");
+            let is_table_or_link = ["/ |", "! |", "://"].iter().any(|it| comment.contains(it));
+            let is_help = has_help && comment.starts_with("///");
+            if line.chars().count() > 100 && !is_example && !is_table_or_link && !is_help {
+                faults.push(format!("{}:{}", path.display(), at + 1));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "wrap these comments: {faults:#?}");
+}
+
 /// Terms that the field's own have replaced: voting power, drawback, harmful, rejected and so on.
 const RETIRED_TERMS: [&str; 14] = [
     "the say ",

@@ -5,14 +5,20 @@
 //!   results --> context --> form, choice, appendix --> page --> handout --> html
 //! ```
 //!
-//! Start with `report`, whose `BriefReport` runs the analysis and assembles everything that `folkmoot brief` prints or writes.
+//! Start with `report`, whose `BriefReport` runs the analysis and assembles everything that
+//! `folkmoot brief` prints or writes.
 //!
 //! - `context` gathers the results that all sections read.
 //! - `page` builds the `Handout`, which `handout` defines: finished sentences and numbers.
-//! - `finding` words the title and the choice, `verdict` classifies how clear the choice is, and `robustness` says how it was checked. `rule_sets` describes the rule sets, `timeline` lists their changes, and `numbers` rounds figures to what the runs support.
-//! - `html` fills the templates. All text is escaped, and the page has no scripts or network requests.
+//! - `finding` words the title and the choice, `verdict` classifies how clear the choice is, and
+//!   `robustness` says how it was checked. `rule_sets` describes the rule sets, `timeline` lists
+//!   their changes, and `numbers` rounds figures to what the runs support.
+//! - `html` fills the templates. All text is escaped, and the page has no scripts or network
+//!   requests.
 //!
-//! The main table of the page is the comparison form, which the crate's `form` module builds. `appendix` and `released` fill the appendix for researchers and the released JSON keys that the page does not show.
+//! The main table of the page is the comparison form, which the crate's `form` module builds.
+//! `appendix` and `released` fill the appendix for researchers and the released JSON keys that the
+//! page does not show.
 //!
 //! Rule sets are identified by their index, and readers take the first for the present rules.
 

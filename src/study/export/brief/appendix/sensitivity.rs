@@ -6,7 +6,7 @@ use crate::export::brief::context::Context;
 use crate::export::brief::verdict::Verdict;
 use crate::export::brief::{Alternative, Doubt};
 
-/// Fills `answers` into the condition `when`, and sets it against the `assumed` share.
+/// Fills `answers` into the condition of `switch`, and sets them against the `assumed` share.
 fn format_condition(switch: &DecisiveAssumption, answers: &str, assumed: Option<&str>) -> String {
     // The verb agrees with a single thief.
     let when = match &switch.singular {
