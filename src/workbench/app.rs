@@ -221,7 +221,8 @@ impl<H: Host> App<H> {
     }
 }
 
-/// Remembers answers, and corrects on both sides whatever differs from the earlier ones.
+/// Stores revised answers from the start page. If the session has earlier answers, applies the
+/// difference to both the baseline and the draft.
 fn revise(session: &mut Session, answers: Answers) -> Result<(), Rejection> {
     let content = |answers| Ok::<_, Rejection>(Tree::parse("", &scenario_text(answers)?)?);
     if let Some(earlier) = &session.answers {

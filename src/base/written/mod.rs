@@ -1,5 +1,9 @@
 //! Parses and formats quantities as people write them: `"2/3"`, `"7 days"`, `2_000`. Errors state
 //! what was expected, and values are written back in the same notation.
+//!
+//! `time` has lengths of time, their units and rates; `interval` has the periods of what recurs.
+//! `number`, `share` and `threshold` have plain numbers, exact fractions and shares that must be
+//! reached. `scalar` is the serde visitor for a number or a string.
 
 mod interval;
 pub mod number;

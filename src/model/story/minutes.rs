@@ -291,8 +291,8 @@ pub(super) fn change_of(world: &World, motion: ProposalId) -> Option<ChangeId> {
     }
 }
 
-/// Returns a version of the rules whose text counts the members who are there today, not those who
-/// were declared.
+/// Returns a copy of `version` in which each group has today's number of members. A group that is
+/// empty today keeps its declared number.
 fn with_present_members(world: &World, version: &Scenario) -> Scenario {
     let mut rules = version.clone();
     for (at, group) in rules.groups.iter_mut().enumerate() {

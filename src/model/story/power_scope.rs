@@ -89,8 +89,8 @@ fn holds(holder: &Holder) -> String {
     format!("the {} {has}{most} {}", name(&holder.name), whole_percent(holder.share))
 }
 
-/// Returns the group with most indirect power, and its share, if it gains by elections or
-/// delegation and its members are about as powerful as the top member.
+/// Returns the group with most indirect power, and its share. `None` unless the group gains by
+/// elections or delegation, and its share per member is at least half of the top member's power.
 pub fn indirect_leader(balance: &PowerBalance) -> Option<(&GroupBalance, f64)> {
     let groups =
         balance.groups.iter().rev().filter_map(|group| Some((group, group.indirect_power?)));

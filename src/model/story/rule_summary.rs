@@ -99,7 +99,8 @@ pub(super) fn amount_with_unit(amount: f64, unit: &str) -> String {
     format::with_noun(format::trimmed(amount, 6), unit)
 }
 
-/// Returns two texts: what a stage asks of whom, and what it takes to block the stage.
+/// Returns two texts: what a stage asks of the members named by `who`, and what it takes to block
+/// the stage. `on` is a phrase for the stage's scope, such as ` on everything`, or empty.
 pub(super) fn rule_and_blocking_text(
     scenario: &Scenario,
     stage: &Stage,

@@ -45,7 +45,7 @@ const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
     ("tokens", &["\"tokens\"", "tokens = \""]),
 ];
 
-/// A section shows this many controls before "All settings".
+/// The most controls that a section shows before "All settings".
 const MAX_COMMON: usize = 4;
 
 /// Returns whether a key describes the circumstances, so that an edit applies to the baseline too.

@@ -24,7 +24,8 @@ const MAX_OTHER_ROWS: usize = 4;
 pub struct Map {
     pub heading: &'static str,
     pub funders: Row,
-    /// The stages of the main route, with the last stage first.
+    /// The stages of the main route, with the last stage first. Leaves out the stages in which a
+    /// team decides alone up to some cost.
     pub steps: Vec<Step>,
     pub teams: Row,
     /// One sentence for each table row of the other kinds of decision, saying who decides.

@@ -101,7 +101,8 @@ pub(super) fn funder_pays_half(side: &Side, values: &[String]) -> Option<Vec<Edi
     is_uniform.then(|| vec![(path, amount_as_toml(sum / 2.0))])
 }
 
-/// Edits `key` of each entry of some tables that has it; `None` if none does.
+/// Returns edits of one key in every entry of a table, for each table and key in `places`. `edit`
+/// maps an entry's name and old value to the new value, if any. `None` if there are no edits.
 fn edit_each(
     resolved: &Tree,
     places: &[(&str, &str)],

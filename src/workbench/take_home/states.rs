@@ -66,7 +66,8 @@ impl Presenter {
         self.present_state(n, checks, stop)
     }
 
-    /// Returns the state in which a kept proposal is the draft.
+    /// Makes a kept proposal the draft, and returns the page's state from `n` runs. With `checks`,
+    /// first checks the differences under other assumptions.
     pub(super) fn state_of_proposal(
         &mut self,
         proposal: &NamedProposal,

@@ -60,8 +60,8 @@ pub(crate) fn write_plot(
     Ok(claim.write(&[&bytes])?)
 }
 
-/// Adds what goes into the folder: two tables, and a picture of every stage in which some seats
-/// have more power than others.
+/// Adds the files for `folder` to the output: two tables, and a plot of every stage whose seats
+/// differ in weight or power.
 ///
 /// # Errors
 /// When a run or a sweep has its results there, and when one of the files is there already, without

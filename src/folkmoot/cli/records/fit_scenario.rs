@@ -185,7 +185,9 @@ fn marked(old: &str, new: &str) -> String {
     text
 }
 
-/// Writes a table of records, a line for each, or inline where the facts are an inline table.
+/// Returns the scenario `text` with `table` replaced by `records`, each a key's path and its old
+/// and new values. Appends the table with a line for each record, or writes it inline if appending
+/// would give invalid TOML.
 fn with_records(
     name: &str,
     text: &str,

@@ -29,7 +29,8 @@ pub(crate) fn render_refusals(survey: &Survey) -> String {
     render_paragraph(&[format!("warning: {refusals} {fix}")]) + "\n"
 }
 
-/// Renders the attack and the alerts; nothing if neither is known.
+/// Renders a paragraph on whether anybody in a sweep is dishonest, with the warnings that its
+/// figures may mislead; empty if the survey has neither.
 pub(crate) fn render_conditions(survey: &Survey) -> String {
     let context = &survey.context;
     render_paragraph(&[context.attack.clone(), context.alerts.join(" ")])

@@ -64,7 +64,7 @@ pub struct MotionSubject {
 /// Voting power if the elected vote as their electors wish.
 #[derive(Serialize)]
 pub struct ElectionPower {
-    /// Who can then carry and stop a proposal, as sentences.
+    /// Sentences on who can carry and stop a proposal if the elected vote as their electors wish.
     pub in_words: String,
     /// The indices, if this is a voting game.
     pub power: Option<GamePower>,

@@ -73,8 +73,9 @@ pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
     compare_chapters(scenarios[1], scenarios.map(chapters))
 }
 
-/// Returns the paragraphs that differ, apart from the stages and these bodies, and the kinds of
-/// decision whose own terms are among them.
+/// Compares two constitutions, leaving out the stages, the general rules, the clauses on `bodies`,
+/// and the kinds of decision that only one scenario has. Returns the paragraphs that differ, and
+/// the names of the kinds of decision whose preamble differs.
 pub(in crate::story) fn redlines_beside_ways(
     scenarios: [&Scenario; 2],
     bodies: &[String],

@@ -108,7 +108,8 @@ pub(crate) fn suggest_mapping(table: &Table, mapping: &Mapping) -> Option<String
     ))
 }
 
-/// Returns whether a column has a name or an id of its own for each row.
+/// Returns whether a column identifies its rows: its heading ends in a word of `IDENTIFYING`, and
+/// its cells are all filled and distinct.
 fn identifies(column: &Column) -> bool {
     let is_named =
         words(column.heading).last().is_some_and(|word| is_listed(IDENTIFYING, &word.text));

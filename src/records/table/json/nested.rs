@@ -20,8 +20,8 @@ pub(crate) struct Nesting(Vec<Level>);
 
 #[derive(Default)]
 struct Level {
-    /// The path of each cell that its objects fill. An empty path stands for an item that is no
-    /// object.
+    /// The cells that this level's objects fill: each value's path in the object, and its position
+    /// in the row. An empty path stands for an item that is no object.
     cells: Vec<(String, usize)>,
     /// The path of the list that holds the next level.
     list: Option<String>,

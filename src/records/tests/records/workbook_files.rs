@@ -34,7 +34,7 @@ const FORMATS: [u16; 3] = [0, 22, 46];
 /// The name and the cells of a sheet. A sheet whose name starts with a dot is hidden.
 pub(crate) type Sheet<'s> = (&'s str, Vec<Cell>);
 
-/// Splits a table at its commas.
+/// Parses lines of comma-separated values into the cells of a sheet, leaving out empty cells.
 pub(crate) fn cells(table: &str) -> Vec<Cell> {
     let value = |text: &str| text.parse().map_or(Value::Text(text.to_owned()), Value::Number);
     let rows = table.lines().zip(0..);

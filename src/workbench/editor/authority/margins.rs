@@ -64,7 +64,8 @@ impl Grid {
         left_out
     }
 
-    /// Removes the rows of totals that none of the `other_cells` names.
+    /// Removes the rows of totals that none of the `other_cells` names. Returns a phrase that names
+    /// each removed row.
     fn strip_totals(&mut self, other_cells: &[String]) -> Vec<String> {
         let mut left_out = Vec::new();
         for row in std::mem::take(&mut self.rows) {

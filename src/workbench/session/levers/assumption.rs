@@ -23,7 +23,8 @@ pub(crate) struct Assumption {
 }
 
 impl Assumption {
-    /// Returns the input that a step uses; `None` if the step waits for its members.
+    /// Returns the assumption that governs who takes part in a step: attendance, turnout or
+    /// attention. `None` for a step that has neither a meeting nor a deadline.
     pub(super) fn of(scenario: &Scenario, step: Step) -> Option<Assumption> {
         let (stage, body) = step;
         let input = if stage.at_meeting {

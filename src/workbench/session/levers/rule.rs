@@ -26,7 +26,7 @@ pub(crate) enum LeverRule {
 /// One value of a lever.
 #[derive(Clone)]
 pub(crate) struct LeverValue {
-    /// The value as a request or a line of settings gives it.
+    /// The value in the form that the page sends and the settings store, such as `7 days` or `50%`.
     pub text: String,
     pub label: String,
     /// The value as a number for sorting: the sum, the days or the share, or a refund's rank.

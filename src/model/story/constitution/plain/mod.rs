@@ -49,7 +49,7 @@ pub enum Owner {
 }
 
 impl Topic {
-    /// Returns a topic that bears on no count of power.
+    /// Creates a topic with the sentences of `prose`, and no `counted_terms`.
     pub fn new(owner: &Owner, name: &str, aspect: &'static str, prose: Prose) -> Topic {
         Topic {
             owner: owner.clone(),
@@ -62,7 +62,7 @@ impl Topic {
         }
     }
 
-    /// Sets the sentence to show if there is no other.
+    /// Sets the sentence to show if the topic has no sentences.
     pub fn or(self, otherwise: &'static str) -> Topic {
         Topic { otherwise, ..self }
     }
