@@ -39,11 +39,11 @@ pub enum Purpose {
     Proposer = 4,
     /// Noise of the course step, one purpose per axis.
     StepAxis0 = 5,
-    /// See [`Purpose::StepAxis0`].
+    /// Noise of a proposal's course step on the second axis.
     StepAxis1 = 6,
-    /// See [`Purpose::StepAxis0`].
+    /// Noise of a proposal's course step on the third axis.
     StepAxis2 = 7,
-    /// See [`Purpose::StepAxis0`].
+    /// Noise of a proposal's course step on the fourth axis.
     StepAxis3 = 8,
     /// How much attention a reader needs for a proposal. Subject: lineage. Position: index in the
     /// group.
@@ -54,11 +54,11 @@ pub enum Purpose {
     Attendance = 11,
     /// Ideal point, one purpose per axis. Subject: none. Position: index in the group.
     IdealAxis0 = 12,
-    /// See [`Purpose::IdealAxis0`].
+    /// Ideal point of a party on the second axis.
     IdealAxis1 = 13,
-    /// See [`Purpose::IdealAxis0`].
+    /// Ideal point of a party on the third axis.
     IdealAxis2 = 14,
-    /// See [`Purpose::IdealAxis0`].
+    /// Ideal point of a party on the fourth axis.
     IdealAxis3 = 15,
     /// Attention rate of a party.
     Attention = 16,
@@ -72,19 +72,19 @@ pub enum Purpose {
     Tokens = 20,
     /// Drift of the purpose, one purpose per axis. Position: tick.
     PurposeAxis0 = 21,
-    /// See [`Purpose::PurposeAxis0`].
+    /// Drift of the organisation's purpose on the second axis.
     PurposeAxis1 = 22,
-    /// See [`Purpose::PurposeAxis0`].
+    /// Drift of the organisation's purpose on the third axis.
     PurposeAxis2 = 23,
-    /// See [`Purpose::PurposeAxis0`].
+    /// Drift of the organisation's purpose on the fourth axis.
     PurposeAxis3 = 24,
     /// Drift of a cell's position, one purpose per axis. Subject: cell. Position: tick.
     CellAxis0 = 25,
-    /// See [`Purpose::CellAxis0`].
+    /// Drift of a cell's position on the second axis.
     CellAxis1 = 26,
-    /// See [`Purpose::CellAxis0`].
+    /// Drift of a cell's position on the third axis.
     CellAxis2 = 27,
-    /// See [`Purpose::CellAxis0`].
+    /// Drift of a cell's position on the fourth axis.
     CellAxis3 = 28,
     /// Level below which a party leaves.
     ExitThreshold = 29,

@@ -7,9 +7,9 @@ use crate::math;
 /// A base is near zero beside a mean that is more than this many times as large.
 const MAX_RATIO_TO_BASE: f64 = 5.0;
 
-/// A base is near zero unless it exceeds this many half-widths of its own interval, and this many
-/// standard deviations between runs.
+/// A base is near zero unless it exceeds this many half-widths of its own interval.
 const MIN_BASE_MARGINS: f64 = 2.0;
+/// A base is near zero unless it exceeds this many standard deviations between runs.
 const MIN_BASE_DEVIATIONS: f64 = 0.25;
 
 /// The mean difference between two samples of paired runs, with its confidence interval and p

@@ -32,7 +32,8 @@ pub struct Scope {
     /// The names and holders of the kinds of decision in which power lies differently from the
     /// overall figure, most frequent first.
     pub other_kinds: Vec<(String, Holder)>,
-    /// The kinds under which the rules can be changed; `None` for one that nobody can pass yet.
+    /// The kinds of decision that can change the rules, each with the group or body that holds the
+    /// power over it. The holder is `None` if nobody can pass that kind yet.
     pub amendments: Vec<(KindId, Option<Holder>)>,
     /// Whether power over any of the `amendments` differs from the overall figure.
     pub amendments_differ: bool,

@@ -26,8 +26,9 @@ pub(super) enum Voters {
 #[derive(Clone, Debug)]
 pub(super) struct Roll {
     voters: Voters,
-    /// By seat: whether it was held, and its weight, which is 0 if it was not.
+    /// By seat, whether the seat was held.
     is_held: Vec<bool>,
+    /// By seat, the voting weight; 0 if the seat was not held.
     weights: Vec<u64>,
     /// From this weight on, any change counts: one holder may cross a threshold by a single token.
     large_weight: u64,

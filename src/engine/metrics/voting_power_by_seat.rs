@@ -15,7 +15,9 @@ struct Holder {
     veto: f64,
 }
 
-/// Replaces the shares of the members by those of each part of each seat.
+/// Replaces the members' voting power and vetoes in `power` with figures for each seat of the
+/// scope, by [`SeatPart`]: a group, the top member or the top ten. An active member counts only in
+/// the smallest body in which the member sits.
 pub(super) fn sum_by_seat(world: &World, scope: &ReportScope, power: &mut ScopedPower) {
     let shares = std::mem::take(&mut power.shares);
     let vetoes = std::mem::take(&mut power.vetoes);

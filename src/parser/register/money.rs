@@ -197,7 +197,8 @@ impl Register {
         columns
     }
 
-    /// Rejects a column that would be taken for pledges although another says that it recurs.
+    /// Reports an error if a group's pledges would be read from `column` although a frequency
+    /// column says that the amounts recur. Accepts totals, and rows that are added up.
     pub(super) fn check_paid_once(&mut self, column: usize) {
         let is_summed = has_word(self.heading(column), SUMMED_WORDS)
             || self.usage.repeats == Some(Repeats::Add);

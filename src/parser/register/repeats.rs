@@ -76,8 +76,9 @@ impl Register {
         }
     }
 
-    /// Turns a value for each row into one for each member, in the order of their first rows. `add`
-    /// returns the sum of two, or `None` if it is too large.
+    /// Turns a value for each row into one for each member, in the order of their first rows. The
+    /// last row counts under `Repeats::Last`; otherwise `add` sums the rows. If `add` returns
+    /// `None`, the sum is reported as too large.
     #[doc(hidden)]
     pub fn merge_repeats<T>(&mut self, rows: Vec<T>, add: fn(&T, &T) -> Option<T>) -> Vec<T> {
         // A row without a value has been reported.

@@ -49,7 +49,8 @@ pub struct Terms<'t> {
 /// then still there.
 ///
 /// # Panics
-/// For a name that is not listed, beside results: `--force` would leave it behind.
+/// When the folder has a manifest and a name is not among the known files of a result folder,
+/// because `--force` would leave such a file behind.
 pub fn write_outputs(
     path: &Path,
     files: &[(impl AsRef<str>, Vec<u8>)],

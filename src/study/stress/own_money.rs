@@ -16,7 +16,8 @@ pub(super) fn refundable_pledge(world: &World, party: PartyId) -> Money {
     place.map_or(Money(0), |at| world.rules().organisation.exit.after_penalty(funders[at].pledged))
 }
 
-/// Returns the insiders' own part of a sum that is stolen now, by the money that each has paid in.
+/// Returns the part of a stolen sum that the insiders could have had refunded by leaving: their
+/// share by money paid in, less the exit penalty. Returns 0 if no refund is possible in the run.
 pub(super) fn own_part(world: &World, stolen: Money) -> Money {
     if !has_refund(world) {
         return Money(0);

@@ -24,6 +24,7 @@ const N_PARTS: usize = 32;
 
 /// The number of players for each order that is drawn, within the bounds `N_ORDERS`.
 const PLAYERS_PER_ORDER: usize = 8;
+/// The fewest and the most orders that are drawn.
 const N_ORDERS: (usize, usize) = (128, 4096);
 
 /// A player is large if it holds more than 1 / `LARGE_ONE_IN` of a counter's seats or weight.

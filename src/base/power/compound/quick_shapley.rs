@@ -16,9 +16,10 @@ const MAX_EXACT_COALITIONS: usize = 4096;
 /// with one large holder among many equal ones.
 const MAX_COALITIONS_PER_PLAYER: usize = 4;
 
-/// With at most this many players who vote, this many whole orders are drawn. Larger games are
+/// The most voting players for which whole orders of the players are drawn. Larger games are
 /// sampled in blocks.
 const MAX_SHUFFLED_PLAYERS: usize = 500;
+/// The number of orders of the players that are drawn for an estimate.
 const N_DRAWS: usize = 48;
 
 /// Shapley-Shubik indices that are exact or an unbiased estimate.

@@ -30,9 +30,10 @@ pub struct Config {
     pub max_duration: u64,
     /// Shortest time of signalling after it begins or begins again.
     pub min_active: u64,
-    /// Length of the deactivation.
+    /// Seconds between the end of veto signalling and the cooldown, in which a growing protest can
+    /// resume the signalling.
     pub deactivation: u64,
-    /// Length of the cooldown.
+    /// Length of the cooldown that follows a protest, in seconds.
     pub cooldown: u64,
     /// Withdrawal delay before any growth.
     pub withdraw_min: u64,

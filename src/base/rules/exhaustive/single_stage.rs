@@ -29,7 +29,7 @@ enum Voice {
 
 const WORDS: [Voice; 3] = [Voice::Yes, Voice::No, Voice::Abstains];
 
-/// Three seats on some day.
+/// One state of a stage with three seats: the day, what each seat has said, and the rule's memory.
 #[derive(Clone, Copy, Debug)]
 struct Question {
     day: u32,

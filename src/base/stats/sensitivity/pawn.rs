@@ -3,8 +3,9 @@
 use crate::sort::{StableSort, sort_numbers};
 use crate::stats::{mean, quantile};
 
-/// Limits on the number of slices: the rows needed per slice, and the most slices.
+/// The rows needed per slice, which limits the number of slices.
 const MIN_ROWS_PER_SLICE: usize = 10;
+/// The most slices into which an input is cut.
 const MAX_SLICES: usize = 10;
 
 /// Which slice of an input each row lies in, from 0; slices without rows are not counted.

@@ -6,9 +6,10 @@ use folkmoot_base::rules::route::{Decider, Judge, Next, Stage};
 use folkmoot_base::units::{BodyId, Ticks};
 
 impl Scenario {
-    /// Returns the longest time that a kind's route can take: the wait for a window, then every
-    /// stage in turn, revised as often as allowed, each waiting for one meeting where it needs one.
-    /// Queues are left out, and a stage that only waits for its members counts nothing.
+    /// Estimates the longest time that a kind's route can take: the wait for a window, then every
+    /// stage in turn, revised as often as allowed. A stage counts its time limit or, without one,
+    /// the wait for a meeting if it needs one. Queues and open-ended waits for members are left
+    /// out.
     pub fn longest_route(&self, kind: &Kind) -> Ticks {
         let window = kind.windows.as_ref().map_or(Ticks(0), Dates::longest_gap);
         kind.route
@@ -39,7 +40,8 @@ impl Scenario {
         self.sources.iter().filter(delivers).filter_map(of_source).max().unwrap_or_default()
     }
 
-    /// Returns the longest time that a proposal spends in a stage, without queues.
+    /// Estimates the longest time that a proposal spends in a stage, with rulings and revisions but
+    /// without queues. The wait for a meeting counts only if the stage has no time limit.
     pub(crate) fn max_stage_duration(&self, stage: &Stage) -> Ticks {
         let meeting = match stage.decider {
             _ if stage.is_at_same_meeting => Ticks(0),

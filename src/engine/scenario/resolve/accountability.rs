@@ -61,8 +61,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Reports a body that alone confirms its own members, and so cannot be filled once it is
-    /// empty.
+    /// Reports an elected body that alone confirms its own members, and so cannot be filled once it
+    /// is empty: an error if it has one seat, a warning if all its members can go at once.
     fn check_self_confirmation(&mut self, path: &str, motion: &ProposedFile, body: &Body) {
         let (name, Some(elected)) = (&body.name, body.elected) else { return };
         let mut route = self

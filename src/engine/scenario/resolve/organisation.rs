@@ -122,7 +122,8 @@ impl Resolver<'_, '_> {
 
     /// Warns that a `pro_rata` refund leaves out a notable opening balance, unlike a rage quit.
     fn check_balance_beyond_refunds(&mut self, groups: &[Group]) {
-        /// A smaller balance, as a share of the pledges, would hardly change a refund.
+        /// The share of all pledges above which the opening balance is reported. A smaller balance
+        /// would hardly change a refund.
         const MIN_NOTABLE_SHARE: f64 = 0.25;
 
         let balance = self.file.treasury.and_then(|it| it.balance).unwrap_or_default();

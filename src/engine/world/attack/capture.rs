@@ -83,8 +83,8 @@ impl Attack {
         }
     }
 
-    /// Returns whether more than this share of the run's money has been stolen: of what has been
-    /// paid in, and is still due.
+    /// Returns whether thefts exceed `share` of the money paid in plus the money still due. Stays
+    /// `true` once a capture by draining has been recorded.
     fn is_drained(&self, run: &Run, members: &Members, finance: &Finance, share: Ratio) -> bool {
         let diverted = finance.treasury.diverted().0;
         let paid_in = finance.treasury.paid_in().0;

@@ -15,9 +15,9 @@ use folkmoot_base::units::{BodyId, Money, PartyId, VersionId};
 /// The members of a larger body are not each other's colleagues; assumed.
 const MAX_TEAM_SIZE: usize = 9;
 
-/// The time that a series of requests lasts, and the most requests in it: one on each working day;
-/// assumed.
+/// The days that a series of requests lasts; assumed.
 const SERIES_DAYS: f64 = 365.0;
+/// The most requests in a series: one on each working day; assumed.
 const MAX_REQUESTS_IN_SERIES: f64 = 250.0;
 
 /// From a body that they trust, members fear this multiple of its usual number of requests, and at
@@ -167,7 +167,8 @@ fn largest_under(limit: Option<Limit>) -> Option<Money> {
     limit?.largest_cost()
 }
 
-/// Returns the most that `n_proposers` can be paid under a limit in a series, in major units.
+/// Returns the most that `n_proposers` can be paid under a limit by a series of requests over
+/// `SERIES_DAYS`, in major units.
 fn total_under(limit: Limit, n_proposers: f64) -> f64 {
     let of_members = limit.per_member.map(|each| each.major() * n_proposers);
     let per_period =

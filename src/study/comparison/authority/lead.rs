@@ -9,7 +9,8 @@ use folkmoot_base::format::with_noun;
 use folkmoot_model::scenario::Scenario;
 
 impl Authority {
-    /// Says for each changed row how its wait differs from that under the first rule set.
+    /// Says for each changed row how its wait differs from that under the first rule set. Skips a
+    /// comparison if either rule set has no wait or fewer than `MIN_REQUESTS` requests in the row.
     pub fn describe_waits(&self) -> Vec<String> {
         let days = |wait: f64| with_noun(rounded(wait, 0), "day");
         let mut lines = Vec::new();

@@ -85,7 +85,8 @@ impl Findings {
         FirstQuestion::of(&named.collect::<Vec<_>>())
     }
 
-    /// Lists the findings that count, by theme, as `label: now → proposed`.
+    /// Lists the findings that count, by theme, as `label: now → proposed`, except those of
+    /// `Role::Other`. With none to list, says that little changes or that it could go either way.
     pub fn list_differences(&self) -> String {
         let mut counting: Vec<&Finding> = self.iter().collect();
         counting.retain(|it| it.counts() && it.quantity.role != Role::Other);

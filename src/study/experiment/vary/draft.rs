@@ -32,7 +32,8 @@ pub(super) struct Draft {
 }
 
 impl Draft {
-    /// Starts an experiment without levers.
+    /// Starts an experiment without levers on the scenario in `file`. With `has_attack` it measures
+    /// theft; otherwise it removes any adversary and measures power. Both add value and wait.
     pub(super) fn new(file: &Path, has_attack: bool) -> Result<Draft, Problems> {
         let (scenario, _) = Scenario::load_of_any_size_with_warnings(file, &[])?;
         let mut draft = Draft {

@@ -54,8 +54,8 @@ pub(super) fn money_kinds(scenario: &Scenario) -> Vec<&Kind> {
     kinds
 }
 
-/// Returns the stages of [`money_kinds`], except those that only advise or that only an escalation
-/// reaches.
+/// Returns the stages of [`money_kinds`] that a body decides, except those that only advise or that
+/// only an escalation reaches.
 pub(super) fn money_steps(scenario: &Scenario) -> Vec<MoneyStep<'_>> {
     let mut steps = Vec::new();
     for kind in money_kinds(scenario) {

@@ -26,8 +26,8 @@ struct CoalitionSize {
     /// The number of members with a seat on the way.
     n_seated: usize,
     is_proven: bool,
-    /// The group of such a coalition, where it must be certain members of one body and not just
-    /// any.
+    /// The one group from which a smallest coalition in a single body comes; `None` if the
+    /// coalition spans groups, or any members of that number would do.
     example: Option<GroupId>,
     /// Whether a step on the way passes a request unless members object.
     has_objections: bool,
@@ -63,7 +63,8 @@ struct RowGames<'a> {
 
 /// The rows that share a line.
 struct Requests {
-    /// The name of the rows, with quotation marks; `None` if they are all changed rows.
+    /// The quoted name of the requests that the line is about; `None` if the line covers every
+    /// compared row of the authority table and the first row is not a motion.
     name: Option<String>,
     rows: Vec<usize>,
 }
