@@ -5,7 +5,7 @@ use crate::edit::{Tree, apply, join, quoted, read_amount, rewrite};
 use crate::editor::authority::requests_a_year;
 use crate::editor::correct;
 use crate::rejection::Rejection;
-use crate::results::TRIALS_BEFORE_CHECK;
+use crate::session::TRIALS_BEFORE_CHECK;
 use crate::session::{Session, Side};
 use folkmoot_base::format::plain;
 use folkmoot_base::text::{capital, visible};

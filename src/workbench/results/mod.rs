@@ -64,9 +64,7 @@ pub struct Runner {
     cache: Arc<Cache>,
 }
 
-/// The number of runs after which the findings are checked under other assumptions. The meeting
-/// view shows no more runs than this.
-pub const TRIALS_BEFORE_CHECK: usize = 200;
+pub use crate::session::TRIALS_BEFORE_CHECK;
 
 /// The most runs that one step adds to each row of the lever table.
 const LEVER_BATCH: usize = 60;

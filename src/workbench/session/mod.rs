@@ -37,6 +37,10 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use what_ifs::Offer;
 
+/// The number of runs after which the findings are checked under other assumptions. The meeting
+/// view shows no more runs than this.
+pub const TRIALS_BEFORE_CHECK: usize = 200;
+
 /// Undo keeps at most this much text.
 const MAX_HISTORY_BYTES: usize = 16_000_000;
 
