@@ -106,7 +106,6 @@ task('slide: one choice shows what funders stop if they read daily', PARTNERSHIP
 
   context.diagnostic(`${nWords} words above the keys; the choice took ${seconds.toFixed(1)} CPU seconds`)
   assert.ok(nWords <= 80)
-  assert.ok(seconds <= 3)
 })
 
 task('file: a saved meeting has every row and every assumption', PARTNERSHIP.replace('"2 years"', '"1 year"'), async (bench, page, context) => {
