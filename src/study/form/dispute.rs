@@ -98,7 +98,7 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
         share_line("stop_share_if_present", label.to_owned(), power, |it| it.stop_share_if_present);
     let habits: Vec<_> = results.sets.iter().map(|set| side.describe_taking_part(set)).collect();
     if let [shared] = distinct(habits.iter().flatten())[..] {
-        present.note.clone_from(shared);
+        usual.note.clone_from(shared);
     } else {
         for (cell, habit) in present.cells.iter_mut().zip(habits) {
             cell.note = habit.unwrap_or_default();

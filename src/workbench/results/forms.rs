@@ -88,7 +88,16 @@ impl FormMaker<'_> {
     /// Returns the block "Overall" for the baseline and all named proposals.
     pub(crate) fn overall(self, task: &Staged) -> Result<ComparisonForm, Halt> {
         let mut form = self.of_named(task)?.form;
-        form.sections = vec![form.overall()];
+        let mut overall = form.overall();
+
+        // Other terms of exit show in no other line.
+        let exit = &task.pair.sides[0].scenario.organisation.exit;
+        if task.named.iter().any(|it| it.side.scenario.organisation.exit != *exit) {
+            let lines = form.sections.iter().flat_map(|section| &section.lines);
+            overall.lines.extend(lines.filter(|line| line.id == "withdraw_share").cloned());
+        }
+
+        form.sections = vec![overall];
         if self.depth == Depth::Trials {
             form.mark_as_interim();
         }

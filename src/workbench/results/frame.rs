@@ -230,7 +230,8 @@ fn axis_position(size: f64) -> f64 {
     0.5 + 0.25 * if size.abs() <= 1.0 { size } else { size.signum() * (2.0 - 1.0 / size.abs()) }
 }
 
-/// Returns the interval of a difference at each look so far, scaled to 0 to 1.
+/// Returns the confidence interval of the rule sets' difference in a criterion, at each number of
+/// runs in `LOOKS` reached so far. The lowest bound of all is scaled to 0, the highest to 1.
 fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
     let looks = LOOKS
         .into_iter()

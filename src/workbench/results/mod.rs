@@ -106,8 +106,8 @@ impl Step {
         !matches!(self, Step::First | Step::Lever { .. } | Step::Look(..=TRIALS_BEFORE_CHECK))
     }
 
-    /// Returns the next look with more than `n` runs, or the search for tipping points if none is
-    /// left.
+    /// Returns the step that follows `n` runs: a comparison at the next number of runs in `LOOKS`,
+    /// or the search for tipping points if none is left.
     fn after_look(n: usize) -> Step {
         LOOKS.into_iter().find(|later| *later > n).map_or(Step::TippingPoints, Step::Look)
     }

@@ -108,6 +108,10 @@ impl TextRenderer<'_> {
             Prose::of("members who leave get no refund (assumed)")
                 .and(format!("a member may leave {notice} after giving notice (assumed)"))
         };
+
+        let mut tranches = self.scenario.groups.iter().filter_map(|group| group.tranches);
+        let stops_paying = !exit.tranches_stay_due && tranches.any(|it| it.count > 1);
+        let prose = prose.and_if(stops_paying, "a funder may stop paying its pledge at once");
         Topic::new(&Owner::Exit, "", "leaving", prose).counted().indivisible()
     }
 

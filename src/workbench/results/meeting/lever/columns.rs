@@ -65,10 +65,11 @@ impl LeverColumn {
 
         let mut columns = Vec::from_iter(LeverColumn::of_body(lever, sets[1]));
         if let Some(funders) = refusing_funders(&sets) {
-            let label = format!("Spending the {} can stop", funders.name);
+            let together = if funders.members > 1 { " together" } else { "" };
+            let label = format!("Spending the {} can stop{together}", funders.name);
             columns.push(LeverColumn::new(label, Measure::Dispute(id::STOP_SHARE_FUNDERS)));
         }
-        columns.push(LeverColumn::new("Mean wait of all requests", Measure::Wait));
+        columns.push(LeverColumn::new("Mean wait for a yes or no, by amount", Measure::Wait));
         columns
     }
 

@@ -147,6 +147,12 @@ impl Look<'_> {
     pub(crate) fn slide_of_event(&self, title: &str, form: &ComparisonForm) -> Slide {
         let mut slide = Slide::of_form(title, form.only(&["throughput"]));
         slide.question = self.task.events.first().map(|event| format!("What happens if {event}?"));
+
+        // The pictures show one amendment, in the colour that the table gives to the first.
+        if form.columns.len() > 2 {
+            return slide;
+        }
+
         slide.requests = RequestPicture::of_proposal(&self.proposal);
         if self.proposal.is_about_spending()
             && let Some(chart) = money::chart(self)
