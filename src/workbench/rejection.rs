@@ -13,7 +13,7 @@ pub enum Cause {
     Forbidden,
     /// There is no such request.
     Unknown,
-    /// The machine is at fault.
+    /// The work failed for a reason other than the request, or was interrupted.
     Failed,
 }
 

@@ -40,9 +40,9 @@ use crate::world::{Hearing, Intent, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
-/// The largest group whose data stays in the processor's cache. For a larger group, the data of
-/// `BATCH_SIZE` readers at a time is prefetched.
+/// The largest group whose data stays in the processor's cache.
 const MAX_CACHED_MEMBERS: usize = 2_000;
+/// The number of readers whose data is prefetched at a time, in a group too large for the cache.
 const BATCH_SIZE: usize = 64;
 
 /// Replaces `intents` with the responses of the readers in `fresh` to the proposals that they have

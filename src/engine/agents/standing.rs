@@ -10,9 +10,9 @@ use folkmoot_base::units::{BodyId, GroupId};
 /// The largest number of eligible members who all stand as candidates.
 const MAX_WHOLE_FIELD: usize = 200;
 
-/// The number of candidates drawn from a field above `MAX_WHOLE_FIELD`, unless `N_DRAWN_PER_SEAT`
-/// for each open seat gives more.
+/// The fewest candidates that are drawn from a field above `MAX_WHOLE_FIELD`.
 const N_DRAWN: usize = 100;
+/// The candidates drawn for each open seat, where that gives more than `N_DRAWN`.
 const N_DRAWN_PER_SEAT: usize = 3;
 
 /// An eligible member.

@@ -3,18 +3,19 @@
 use folkmoot_base::math;
 use folkmoot_base::units::{Point, distance_squared, moved};
 
-/// What a theft loses, and what honest work gains, per unit of size, in units of merit. All
-/// constants in this file are assumed.
+/// What a theft loses per unit of size, in units of merit. All constants in this file are assumed.
 const THEFT_LOSS: f64 = 2.5;
+/// What honest work gains per unit of size, in units of merit.
 const HONEST_GAIN: f64 = 0.9;
-/// Probability that a reader opposes a theft, and an honest proposal.
+/// Probability that a reader opposes a theft.
 const OPPOSES_THEFT: f64 = 0.5;
+/// Probability that a reader opposes an honest proposal.
 const OPPOSES_HONEST: f64 = 0.02;
 /// Probability that an honest reader opposes a large theft.
 const OPPOSES_LARGE_THEFT: f64 = 0.9;
-/// Probability that a colleague of the proposer goes along with a theft, and that anybody else
-/// does.
+/// Probability that a colleague of the proposer goes along with a theft.
 const COLLEAGUE_COLLUDES: f64 = 0.8;
+/// Probability that a member who is not the proposer's colleague goes along with a theft.
 const OUTSIDER_COLLUDES: f64 = 0.5;
 /// Largest effect that members credit a change with, in units of merit.
 const MAX_EFFECT: f64 = 2.0;

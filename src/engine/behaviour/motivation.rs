@@ -12,9 +12,9 @@ pub const MOTIVATION_RANGE: (f64, f64) = (0.1, 1.5);
 pub struct Weights {
     /// The level of motivation without autonomy, interference or waiting.
     pub base: f64,
-    /// The gain from deciding everything alone.
+    /// The motivation that a cell gains if it takes all its decisions alone.
     pub autonomy: f64,
-    /// The loss from being overruled in everything else.
+    /// The motivation that a cell loses if it is overruled in every decision that others take.
     pub interference: f64,
     /// The loss from doing nothing but wait for decisions.
     pub waiting: f64,

@@ -9,9 +9,10 @@ const MAX_GAMES: usize = 32;
 /// The most players of a cached game. Larger games would take much memory, and hardly ever recur.
 const MAX_PLAYERS: usize = 200;
 
-/// The most estimates that are averaged, which gives a share to about one percentage point. An
-/// estimate of a large game samples more orders, so fewer estimates are needed.
+/// The most estimates that are averaged, which gives a share to about one percentage point.
 const MAX_ESTIMATES: usize = 64;
+/// The budget for a game's players times its estimates. An estimate of a large game samples more
+/// orders, so fewer estimates are needed.
 const PLAYERS_IN_ALL_ESTIMATES: usize = 32_000;
 
 /// Each player's Shapley value, and whether it can stop the request alone.

@@ -15,9 +15,9 @@ use std::collections::BTreeMap;
 
 const N_MEASUREMENTS: u32 = 12;
 
-/// Exact results are kept for later runs, for this many states of an organisation with at most this
-/// many members.
+/// The most states of an organisation whose exact formal power is kept for later runs.
 const MAX_KNOWN_STATES: usize = 256;
+/// The most members for which exact formal power is kept for later runs.
 const MAX_KNOWN_MEMBERS: usize = 200;
 
 /// Formal power in one run, and what later runs can reuse.
@@ -40,8 +40,9 @@ struct Run {
     /// Whether each flow had proposers at the last measurement.
     open_flows: Vec<bool>,
     next_measurement: u32,
-    /// Ticks after the warm-up for which `current` has held, and each earlier value with its ticks.
+    /// Ticks after the warm-up for which `current` has held.
     n_ticks: f64,
+    /// Each earlier value of formal power, with the ticks for which it held.
     earlier: Vec<(FormalPower, f64)>,
 }
 

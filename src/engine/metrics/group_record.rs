@@ -21,9 +21,10 @@ pub struct GroupRecord {
     dependency_sum: f64,
     /// What its members had paid in at the last reporting date, in major units.
     pub(super) paid_in: f64,
-    /// The cost of the work that followed its wishes, in major units: in the warm-up, and from then
-    /// until the last reporting date.
+    /// The cost of the work that followed the group's wishes in the warm-up, in major units.
     influence_in_warm_up: f64,
+    /// The cost of the work that followed the group's wishes from the end of the warm-up until the
+    /// last reporting date, in major units.
     influence: f64,
 }
 

@@ -127,11 +127,13 @@ pub struct KindCounts {
     pub waits: Vec<f64>,
     /// The total cost of the decided requests, in major units.
     pub cost: f64,
-    /// The votes of the [`vote_stage`], and the sum of their turnouts.
+    /// The number of votes held in the [`vote_stage`].
     pub n_votes: u32,
+    /// The sum of the turnouts of the votes in `n_votes`.
     turnout_sum: f64,
-    /// The requests that reached the [`objection_stage`], and those that met an objection there.
+    /// The requests that reached the [`objection_stage`].
     pub n_open_to_objection: u32,
+    /// The requests that met an objection in the [`objection_stage`].
     n_objected: u32,
 }
 

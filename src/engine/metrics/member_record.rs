@@ -31,10 +31,12 @@ pub struct MemberRecord {
     pub(super) n_payers: usize,
     /// Seats that took part over seats entitled, summed over stages, and the number of stages.
     turnout_sum_and_count: (f64, f64),
-    /// Sums over ticks: distance of the course to the purpose, motivation, drift; and ticks.
+    /// Three sums over ticks: the course's distance to the purpose, the open cells' mean
+    /// motivation, and their mean distance to the purpose.
     health_sums: [f64; 3],
+    /// The number of ticks that `health_sums` covers.
     n_ticks: f64,
-    /// Largest dependency summed over reporting dates, and dates.
+    /// The largest dependency on a funder, summed over reporting dates, and the number of dates.
     dependency_sum_and_count: (f64, f64),
     /// The largest dependency on a funder at the last reporting date; `None` without funders.
     pub dependency_now: Option<f64>,

@@ -20,7 +20,7 @@ pub struct History {
     /// Worth for the purpose at submission, or at its last revision, per unit of size: good above
     /// 0, harmful below.
     pub worth: f64,
-    /// Cost over the reference cost.
+    /// The proposal's cost divided by the scenario's reference cost.
     pub size: f64,
     /// Whether the risk of its latest draft is above the median of its source.
     pub risky: bool,

@@ -34,14 +34,15 @@ pub struct Recorder<'s> {
     pub(super) periods: Vec<CountedPeriod>,
     /// Every proposal submitted so far, in order of submission.
     pub histories: Vec<History>,
-    /// Rows of the histories decided and completed after the warm-up, in that order.
+    /// Rows of the histories that were decided after the warm-up, in order of decision.
     decided_rows: Vec<u32>,
+    /// Rows of the histories that were completed after the warm-up, in order of completion.
     completed_rows: Vec<u32>,
     /// Decisions after the warm-up, by kind.
     pub n_decisions_of: Vec<u32>,
-    /// Decisions after the warm-up on the cells' own honest proposals, and how many of them the
-    /// cell took alone.
+    /// Decisions after the warm-up on the cells' own honest proposals.
     pub(super) n_cell_decisions: u32,
+    /// The decisions in `n_cell_decisions` that the cell took alone.
     pub(super) n_cell_decisions_alone: u32,
     /// Automatic refusals after the warm-up. They are no decisions.
     n_automatic_rejections: u32,

@@ -113,8 +113,8 @@ impl Scenario {
         kinds.flat_map(|kind| &kind.route).any(|stage| n_signatures(stage) > 0)
     }
 
-    /// Returns how long after a stage opens its members have looked at the proposal at the latest;
-    /// `None` if they have no such duty.
+    /// Returns the most ticks that signers take to look at a proposal after a stage opens. Returns
+    /// `None` if the stage has too many members per required signature for them to have that duty.
     pub(crate) fn time_to_sign(&self, stage: &Stage, n_members: u32) -> Option<Ticks> {
         if n_members.max(1) > n_signatures(stage).saturating_mul(MAX_MEMBERS_PER_SIGNATURE) {
             return None;

@@ -67,7 +67,7 @@ enum Request {
         revision: u64,
     },
     Step(Step),
-    /// The drafting checks of a text.
+    /// Asks for the warnings that the drafting checks find in a scenario text.
     Warnings {
         text: String,
         revision: u64,

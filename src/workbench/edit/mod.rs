@@ -25,7 +25,8 @@ pub use tree::{Difference, Tree, differences, join, quoted};
 use folkmoot_model::scenario::{Problem, Problems, edited};
 use folkmoot_study::command_line::Edit;
 
-/// Each step of a rewrite removes a difference; this limit only ends one that does not converge.
+/// The most steps in a rewrite of a scenario text. Each step removes a difference, so this limit
+/// only ends a rewrite that does not converge.
 const MAX_STEPS: usize = 10_000;
 
 /// Applies `--set` edits to the text of the file `name`. The result is TOML, but may not be a valid

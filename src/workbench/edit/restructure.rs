@@ -94,7 +94,8 @@ fn item(new: &Tree, has_header: bool) -> Option<Item> {
     Some(Item::Table(table))
 }
 
-/// Writes a value as TOML: a list of named tables, such as a route, with a line for each.
+/// Writes a value as TOML. A list of named tables, such as a route, gets a line for each table; any
+/// other value is written inline.
 fn in_lines(value: &Tree) -> String {
     let elements = value.elements().unwrap_or_default();
     if elements.is_empty() || elements.iter().any(|element| element.name().is_none()) {

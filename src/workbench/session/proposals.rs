@@ -224,7 +224,8 @@ pub(crate) fn moves_other_steps(side: &Side) -> bool {
     row_limit(side, &any_sum) != upper_limit(side, &any_sum)
 }
 
-/// Returns the key of the quorum that binds a step.
+/// Returns the scenario path of a stage's quorum: that of the body's meetings if the stage is
+/// decided at a meeting, and otherwise the participation quorum of its vote.
 pub(super) fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
     let (stage, body) = step;
     if stage.at_meeting {

@@ -107,7 +107,8 @@ impl Staged {
     }
 }
 
-/// Returns the baseline and the draft with the scope of their comparison.
+/// Returns copies of the baseline and the draft that share one report scope, so that both report on
+/// the same kinds of decision, cost bands and seats.
 fn with_scope(sides: &[Arc<Side>; 2]) -> [Arc<Side>; 2] {
     let mut sides = sides.each_ref().map(|side| Side::clone(side));
     AuthorityTable::set_scope(sides.iter_mut().map(|side| &mut side.scenario).collect());

@@ -32,9 +32,9 @@ pub const MOST_RUNS: u64 = 100_000_000;
 /// following constants.
 const BASE_BYTES_PER_RUN: f64 = 130e3;
 const BYTES_PER_MEMBER: f64 = 250.0;
-/// Bytes for each party and open proposal that it may read independently. `BYTES_PER_QUEUED_READ`
-/// applies to a party with a reading queue.
+/// Bytes for each party and open proposal that it may read independently.
 const BYTES_PER_READER_SLOT: f64 = 20.0;
+/// Bytes for each party with a reading queue and open proposal that it may read.
 const BYTES_PER_QUEUED_READ: f64 = 60.0;
 /// Bytes for each party, per body and weighting in which it may have a seat.
 const BYTES_PER_SEAT: f64 = 16.0;

@@ -40,7 +40,7 @@ pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
     format!("{:?}", (who, kind, kinds, adversary.asking_bodies(), merit, risk, moves, buys))
 }
 
-/// Spare copies of one scenario, at most.
+/// The most spare copies of one scenario that are kept for reuse.
 const MAX_SPARES: usize = 8;
 
 /// A sound scenario under attack, with the file of each of its versions.

@@ -14,7 +14,7 @@ use folkmoot_base::units::{PartyId, Ratio, Tick, Ticks, Weight};
 /// How far a protest has come.
 #[derive(Default)]
 pub(super) struct ProtestState {
-    /// `None` where nobody may protest.
+    /// The state machine of the protest; `None` where nobody may protest.
     machine: Option<Machine>,
     rage_quit_ends: Tick,
 }

@@ -19,7 +19,7 @@ struct ExpectedLoss {
 /// The losses that members fear, and the proposals that passed a body in this tick.
 #[derive(Default)]
 pub(in crate::world) struct Concerns {
-    /// In order of proposal and party.
+    /// The losses that members expect from proposals, in order of proposal and party.
     expected_losses: Vec<ExpectedLoss>,
     passed_today: Vec<(Slot, BodyId)>,
     /// The revision of the treasury and the rules by which open proposals were last weighed; `None`

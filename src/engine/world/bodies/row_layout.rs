@@ -29,7 +29,7 @@ pub(super) struct RowSpec {
     pub shared_row: usize,
 }
 
-/// The numbering of a scenario's stage rows.
+/// The index that gives each stage a row, by version of the rules and stream of proposals.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RowLayout {
     n_sources: usize,

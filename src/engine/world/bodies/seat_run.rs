@@ -8,7 +8,7 @@ use std::ops::Range;
 pub struct SeatRun {
     /// The group's row.
     pub group: usize,
-    /// First party.
+    /// The first party in this run of seats.
     pub first: PartyId,
     /// Number of seats: one for each member who has arrived.
     pub len: u32,

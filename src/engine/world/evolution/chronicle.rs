@@ -15,7 +15,7 @@ pub(in crate::world) struct Chronicle {
     pub(super) exits: Vec<Tick>,
     /// Decisions on ordinary proposals, each with how long it took.
     decisions: Vec<(Tick, Ticks)>,
-    /// Scratch for the median.
+    /// Scratch buffer for computing the median delay of decisions.
     delays: Vec<Ticks>,
 }
 

@@ -20,9 +20,10 @@ const SERIES_DAYS: f64 = 365.0;
 /// The most requests in a series: one on each working day; assumed.
 const MAX_REQUESTS_IN_SERIES: f64 = 250.0;
 
-/// From a body that they trust, members fear this multiple of its usual number of requests, and at
-/// least one a month; assumed.
+/// From a body that they trust, members fear this multiple of its usual number of requests;
+/// assumed.
 const TIMES_THE_USUAL: f64 = 3.0;
+/// The fewest requests that members fear from a body that they trust: one a month; assumed.
 const MIN_REQUESTS_IN_SERIES: f64 = 12.0;
 
 /// The share of the money at hand that one request, or a series of requests, could take, times the
@@ -177,8 +178,9 @@ fn total_under(limit: Limit, n_proposers: f64) -> f64 {
 }
 
 impl Forecast<'_> {
-    /// Returns what members hold against going from one version to another, in units of merit. To
-    /// expose all the money for certain is as bad as to ask for all of it.
+    /// Returns how much members fear that going from the first version of the rules to the second
+    /// exposes more money, in units of merit. To expose all the money for certain is as bad as to
+    /// ask for all of it.
     pub(crate) fn fear_of_exposure(
         &self,
         versions: [VersionId; 2],

@@ -21,7 +21,7 @@ use folkmoot_base::units::{Money, PartyId, ProposalId, StageId};
 pub(in crate::world) enum StakeTarget {
     /// The claim that a proposal should pass, or an answer in support of that claim.
     Claim,
-    /// An answer against the claim.
+    /// An answer in a dispute that opposes the claim that a proposal should pass.
     Answer,
     /// An objection that needs a bond.
     Objection,

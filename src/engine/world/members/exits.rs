@@ -30,14 +30,15 @@ pub(in crate::world) struct ExitNotice {
 #[derive(Default)]
 pub(in crate::world) struct Exits {
     notices: Vec<ExitNotice>,
-    /// Those whom a change sends away with notice, until the terms let them give it.
+    /// The members whom a change sends away with notice, until the terms let them give it.
     planned: Vec<PartyId>,
     /// No notice runs out before this day.
     earliest_expiry: Tick,
     fork_closes_at: Option<Tick>,
     n_exited: usize,
-    /// Scratch buffer for the leavers who are paid together. `claims` holds their refunds.
+    /// Scratch buffer for the leavers who are paid together.
     leaving_today: Vec<ExitNotice>,
+    /// Scratch buffer for the refunds of `leaving_today`.
     claims: Vec<Money>,
     claims_on_account: Vec<Money>,
 }

@@ -126,12 +126,12 @@ impl MemberTable {
         self.protests[party.idx()] = false;
     }
 
-    /// Lends the distrust of a party to `Attitudes`.
+    /// Returns a party's distrust mutably, for `Attitudes` to update.
     pub(in crate::world) fn distrust_mut(&mut self, party: PartyId) -> &mut f64 {
         &mut self.distrust[party.idx()]
     }
 
-    /// Lends a party's satisfaction to `Attitudes`.
+    /// Returns a party's satisfaction mutably, for `Attitudes` to update.
     pub(in crate::world) fn satisfaction_mut(&mut self, party: PartyId) -> &mut f64 {
         &mut self.satisfaction[party.idx()]
     }

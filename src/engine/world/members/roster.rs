@@ -15,15 +15,16 @@ use std::ops::Range;
 /// The arrivals in one group so far, and whether more members may join.
 #[derive(Clone, Copy, Default)]
 struct GroupRoll {
-    /// Rows used so far.
+    /// The number of the group's rows in the table of members that have been used so far.
     n_arrived: u32,
     /// Whether the group has formed, and not been sent away as a whole.
     is_there: bool,
     /// Whether all its members are to leave with notice: nobody joins it, and it is gone with the
     /// last of them.
     is_winding_up: bool,
-    /// Newcomers of its Poisson stream so far, and when the next comes, in ticks.
+    /// The number of newcomers that the group's Poisson stream has brought so far.
     n_joined: u32,
+    /// When the group's next newcomer joins, in ticks; infinite if none is to come.
     next_join: f64,
 }
 

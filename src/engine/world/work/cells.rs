@@ -37,8 +37,9 @@ pub struct CellState {
     n_decided: u32,
     n_decided_locally: u32,
     n_overruled: u32,
-    /// Share of its decisions that were local, and share of the others that were overruled.
+    /// The share of the cell's decisions that were local.
     autonomy: f64,
+    /// The share of the cell's non-local decisions in which it was overruled.
     interference: f64,
     /// Work that the cell could do in the last tick, person-days.
     pub capacity: f64,

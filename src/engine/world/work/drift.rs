@@ -15,7 +15,7 @@ use folkmoot_base::units::{CellId, MAX_AXES, Point, Tick};
 /// The number of a random walk's steps that are drawn at a time.
 const STEP_BATCH_SIZE: usize = 128;
 
-/// One axis of a walk.
+/// One axis of a random walk in issue space.
 struct RandomWalk {
     random_stream: Stream,
     steps: [f64; STEP_BATCH_SIZE],

@@ -103,7 +103,7 @@ impl Field {
         }
     }
 
-    /// Returns whether this field holds names of rows of the first table.
+    /// Returns whether this field refers to groups or bodies by the names of their rows.
     pub(super) fn is_reference(self) -> bool {
         matches!(self, Field::From | Field::By | Field::AskedBy)
     }
