@@ -70,7 +70,13 @@ pub fn page_faults(report: &Value, html: &str) -> Vec<String> {
         }
 
         let (row, _) = row.split_once("</tr>").expect("a row ends");
-        let found: Vec<String> = row.split("<td").map(shown).collect();
+        let mut found: Vec<String> = row.split("<td").map(shown).collect();
+        // A cell across both columns stands for each of them.
+        if let [label, only] = &found[..]
+            && let Some(common) = only.strip_prefix("inboth")
+        {
+            found = vec![label.clone(), common.to_owned(), common.to_owned()];
+        }
         if found != expected || !row.starts_with(text(&line["id"])) {
             faults.push(format!("the page has {found:?}, not {expected:?}"));
         }

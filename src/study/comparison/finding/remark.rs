@@ -76,8 +76,8 @@ impl Finding {
         let (down, up) = match self.quantity.scale {
             Scale::Time(_) => ("shorter", "longer"),
             Scale::Index | Scale::Money(_) => ("less", "more"),
-            Scale::Number | Scale::OfHundred => ("fewer", "more"),
-            Scale::Share => ("lower", "higher"),
+            Scale::OfHundred => ("fewer", "more"),
+            Scale::Number | Scale::Share => ("lower", "higher"),
         };
         let adjective = if self.paired.difference > 0.0 { up } else { down };
         self.applicable_remark().map(|it| it.words(adjective)).unwrap_or_default()
