@@ -82,7 +82,8 @@ fn check_reads_a_finished_page_and_refuses_a_spoilt_one() {
     let brief = place.folkmoot(&line.split(' ').collect::<Vec<_>>());
     let page = place.read("home/brief.html");
     assert!(
-        !stdout(&brief).contains("on their way") && stdout(&brief).contains("3 runs are too few"),
+        !stdout(&brief).contains("on their way")
+            && stdout(&brief).contains("Four members → Five members"),
         "{}",
         stdout(&brief)
     );
