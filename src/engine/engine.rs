@@ -8,7 +8,7 @@ use crate::scenario::Scenario;
 use crate::world::{Idea, Intent, View, World};
 use folkmoot_base::units::{BodyId, Money, PartyId, SourceId};
 
-/// One replicate of a scenario. The caller owns the loop.
+/// One run of a scenario, which the caller advances tick by tick with `step`.
 ///
 /// ```
 /// # use folkmoot_engine::{engine::Simulation, scenario::{PRESETS, Scenario}};
@@ -71,13 +71,14 @@ impl<'s> Simulation<'s> {
         self
     }
 
-    /// Starts over with another replicate, keeping the buffers.
+    /// Restarts the simulation as run number `replicate`, and keeps the allocated buffers.
     pub fn reset(&mut self, replicate: u64) {
         self.world.restart(replicate);
         self.hold_elections();
     }
 
-    /// Runs one tick; `false`, and nothing done, once the horizon is reached.
+    /// Runs one tick and returns `true`. Once the horizon is reached, does nothing and returns
+    /// `false`.
     ///
     /// # Panics
     /// When an invariant is broken: a bug of the engine, never of the scenario. The message says

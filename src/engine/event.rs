@@ -76,7 +76,7 @@ impl Reason {
     }
 }
 
-/// A number that a condition of a change reads.
+/// A measure of the organisation's state that a condition for a change of the rules can test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Indicator {
@@ -122,7 +122,7 @@ pub enum Speech {
     Lie,
 }
 
-/// A condition of capture.
+/// The way in which the adversary captured the organisation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Means {
@@ -154,7 +154,8 @@ pub enum Event {
     Voted(PartyId, ProposalId, Ballot),
     /// A member objected.
     Objected(PartyId, ProposalId, Ground),
-    /// Judges ruled on an objection: upheld or struck, and how many judges spoke.
+    /// Judges ruled on a party's objection. The last values are whether they upheld the objection,
+    /// and the number of judges.
     Judged(PartyId, ProposalId, bool, u32),
     /// A stage ended.
     StageEnded(ProposalId, StageId, Ending),
@@ -170,15 +171,15 @@ pub enum Event {
     Diverted(ProposalId, Money),
     /// Somebody noticed that money had been diverted from a proposal.
     Discovered(ProposalId),
-    /// A stage would have led elsewhere without this party.
+    /// A stage of a proposal would have ended differently without this party.
     Decisive(PartyId, ProposalId),
-    /// A stage would have led elsewhere without this group.
+    /// A stage of a proposal would have ended differently without this group.
     GroupDecisive(GroupId, ProposalId),
-    /// A stage would have led elsewhere without the adversary's insiders.
+    /// A stage of a proposal would have ended differently without the adversary's insiders.
     AdversaryDecisive(ProposalId),
     /// A party gave notice to leave, mainly for this reason.
     GaveNotice(PartyId, Reason),
-    /// A party took its notice back.
+    /// A party withdrew its notice to leave.
     TookBack(PartyId),
     /// A party left, why, and with how much money.
     Left(PartyId, Reason, Money),
@@ -188,10 +189,11 @@ pub enum Event {
     Bought(Money),
     /// A condition of capture came true.
     Captured(Means),
-    /// A stage ended: seats that took part (in an optimistic stage: that read), and seats entitled.
+    /// The turnout of a stage that has ended: the seats that took part (in an optimistic stage:
+    /// that read), and the seats entitled to.
     TookPart(ProposalId, u32, u32),
-    /// A stage would have led elsewhere had this party done something else: another ballot, an
-    /// objection, staying away.
+    /// A stage would have ended differently had this party acted otherwise, by another ballot, an
+    /// objection or staying away.
     CouldTurn(PartyId, ProposalId),
     /// A party was drawn for the panel that decides on a proposal.
     Drawn(PartyId, ProposalId),
@@ -199,7 +201,7 @@ pub enum Event {
     Elected(PartyId, BodyId),
     /// The electors of a body recalled its office holders.
     Recalled(BodyId),
-    /// A protest began, grew, faded or ended: where it stands now.
+    /// A protest under dual governance began, grew, faded or ended, and is now in this state.
     Protest(State),
     /// A party staked money on a proposal.
     Staked(PartyId, ProposalId, Money),
@@ -290,8 +292,8 @@ pub enum Event {
     Bypassed(ProposalId, StageId),
     /// A proposal is an emergency.
     Urgent(ProposalId),
-    /// A member of a body became inactive: at its own request, or else by staying away or owing
-    /// dues.
+    /// A member of a body became inactive: at its own request if `true`, else by staying away or
+    /// owing dues.
     BecameInactive(PartyId, BodyId, bool),
     /// An inactive member of a body became active again.
     BecameActive(PartyId, BodyId),

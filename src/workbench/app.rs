@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use std::sync::atomic::AtomicBool;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// The address at which this build is published as a page, for links.
+/// The URL at which this build of the workbench is hosted, if any. Links to a meeting use it.
 const SITE: Option<&str> = option_env!("FOLKMOOT_SITE");
 
 /// The environment that the workbench runs in: the local server or a browser.
@@ -25,7 +25,8 @@ pub trait Host {
     fn runner(&self) -> &results::Runner;
 
     fn publish(&self, topic: &'static str, data: &Value);
-    /// Replaces the running task with that of a new revision, which may be invalid.
+    /// Stops the running simulations and starts those of the session's new revision, whose scenario
+    /// texts may be invalid.
     fn simulate(&self, session: &Session);
     /// Opens a new scenario with this text, in a file of its own if the host has files.
     fn create(&self, stem: &str, text: &str, revision: u64) -> Result<Session, Rejection>;
@@ -36,7 +37,7 @@ pub trait Host {
 #[serde(rename_all = "snake_case")]
 pub enum Source {
     Answers(Answers),
-    /// Other answers for the open scenario, which keeps what has been edited since.
+    /// Revised answers from the start page for the open scenario, which keeps its later edits.
     RevisedAnswers(Answers),
     Text {
         stem: String,
@@ -69,7 +70,7 @@ struct Fact {
 struct State {
     session: Option<Session>,
     selection: Selection,
-    /// The revision that the host simulates.
+    /// The session's revision number when the host was last asked to simulate it.
     dispatched: u64,
 }
 
@@ -191,7 +192,8 @@ impl<H: Host> App<H> {
         Ok(answer)
     }
 
-    /// Notices a change of the file on disk.
+    /// Checks whether the open scenario has changed on disk, and if so publishes the editor's view
+    /// again.
     pub fn check_file(&self) {
         let mut state = self.state();
         if state.session.as_mut().is_some_and(Session::check_file) {
@@ -204,7 +206,8 @@ impl<H: Host> App<H> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Restarts whatever work a change has made obsolete, and publishes the editor.
+    /// Publishes the editor's view to the page, after restarting the simulations if the session's
+    /// revision has changed.
     fn publish(&self, State { session, selection, dispatched }: &mut State) {
         let Some(session) = session else { return };
         if std::mem::replace(dispatched, session.revision) != session.revision {

@@ -10,7 +10,7 @@ use folkmoot_model::story::constitution::{chapters, render_markdown};
 #[serde(rename_all = "snake_case")]
 pub enum Format {
     Scenario,
-    /// Numbered articles, as `explain --markdown` prints them.
+    /// The proposed rules as numbered articles, as `explain --markdown` prints them.
     Rules,
     Trials,
     /// The brief as HTML. The host serves it, because only the host knows where a job has left it.
@@ -22,7 +22,7 @@ pub enum Format {
     Meeting,
 }
 
-/// How much a saved meeting holds.
+/// The default contents of a saved meeting: an interactive page with results and verdicts.
 pub const USUAL_EXTENT: Extent =
     Extent { n_runs: TRIALS_BEFORE_CHECK, has_verdicts: true, is_interactive: true };
 

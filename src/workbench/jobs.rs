@@ -31,7 +31,8 @@ impl JobKind {
     }
 }
 
-/// Returns the first message about a job.
+/// Returns the status message that tells the page that a job has started, with no progress or
+/// output yet.
 pub fn first_status(kind: JobKind, id: u64, pair: &Pair, command: &str) -> Value {
     let changes =
         editor::changes(pair).into_iter().map(|change| change.text).collect::<Vec<_>>().join("; ");
@@ -54,7 +55,7 @@ pub fn snapshot(side: &Side) -> String {
     portable(&side.text, &side.scenario.resolved)
 }
 
-/// Returns what a stress test looks for: money, if there is any to take.
+/// Returns the attacker's goal in a stress test: money if there is any to take, otherwise harm.
 pub fn goal(scenario: &Scenario) -> Goal {
     if SearchOptions::usual(scenario).check(scenario).is_ok() { Goal::Money } else { Goal::Harm }
 }

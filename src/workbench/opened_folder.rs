@@ -7,8 +7,8 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::time::SystemTime;
 
-/// Returns whether a path stays inside the folder, links included. It need not exist, so the answer
-/// reveals nothing about files outside.
+/// Returns whether a path stays inside the opened folder when symbolic links are followed. The path
+/// need not exist, so the answer reveals nothing about files outside.
 pub fn contains(path: &Path) -> bool {
     let Ok(root) = Path::new(".").canonicalize() else { return false };
     let mut reached = root.clone();
@@ -20,7 +20,7 @@ pub fn contains(path: &Path) -> bool {
     })
 }
 
-/// Returns the paths of a scenario's tables.
+/// Returns the paths of the member tables that the groups of the scenario at `path` name.
 ///
 /// # Errors
 /// When a table lies outside the opened folder, or the text is not TOML.

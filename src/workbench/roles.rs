@@ -17,10 +17,11 @@ pub type Step<'s> = (&'s Stage, &'s Body);
 /// would.
 pub(crate) const MANY_MEMBERS: u32 = 20;
 
-/// The title that the tables give a new scenario.
+/// The title of a new scenario that is made from pasted authority tables.
 pub(crate) const UNTITLED: &str = "Our rules";
 
-/// Returns the title of a scenario, or the name of its organisation if nobody has chosen one.
+/// Returns the title of a scenario, or the name of its organisation if the title is empty or the
+/// default. Returns `None` if that text is empty.
 pub(crate) fn title_of(scenario: &Scenario) -> Option<&str> {
     let title = match scenario.names.get("organisation") {
         Some(name) if scenario.title.is_empty() || scenario.title == UNTITLED => name,
@@ -29,7 +30,7 @@ pub(crate) fn title_of(scenario: &Scenario) -> Option<&str> {
     (!title.is_empty()).then_some(title)
 }
 
-/// Returns what all members of a group pledge, as a mean in major units.
+/// Returns the expected sum of the pledges of a group's members, in major units.
 pub fn pledged(group: &Group) -> f64 {
     let mean = group.pledge.moments().0.max(0.0);
     let listed = group.members.iter().take(group.count as usize);
@@ -62,7 +63,7 @@ pub(crate) fn are_all_payers_members(scenario: &Scenario) -> bool {
     payers(scenario).all(|group| group.count >= MANY_MEMBERS)
 }
 
-/// Returns what all members of a group pay in a run, in major units.
+/// Returns the expected pledges and dues of all members of a group over a run, in major units.
 pub(crate) fn paid_by(scenario: &Scenario, group: &Group) -> f64 {
     let days = scenario.clock.days(scenario.horizon);
     let dues = group.dues.map_or(0.0, |dues| dues.amount.major() * days / dues.every.in_days());
@@ -73,7 +74,7 @@ pub fn groups_of<'s>(scenario: &'s Scenario, body: &'s Body) -> impl Iterator<It
     body.groups.iter().map(|id| &scenario.groups[id.idx()])
 }
 
-/// Returns the kind of decision on which most money is asked.
+/// Returns the kind of decision of the proposal stream that asks for the most money.
 pub fn main_kind(scenario: &Scenario) -> Option<&Kind> {
     Some(&scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()])
 }
@@ -82,14 +83,15 @@ pub fn body_of<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
     if let Decider::Body(id) = stage.decider { Some(&scenario.bodies[id.idx()]) } else { None }
 }
 
-/// Returns the stages of the main route that a named body decides without an escalation.
+/// Returns the stages on the route of `main_kind` that a named body decides without an escalation.
 pub(crate) fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item = Step<'_>> {
     let route = main_kind(scenario).into_iter().flat_map(|kind| kind.route.iter());
     let usual = route.filter(|stage| !stage.guard.only_escalated);
     usual.filter_map(|stage| Some((stage, body_of(scenario, stage)?)))
 }
 
-/// Returns the step that most money passes through. The earlier step wins a tie.
+/// Returns the stage among `usual_steps` that most money passes through, with its body. The earlier
+/// stage wins a tie.
 pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     let cost = &scenario.sources[scenario.dearest_source()?.idx()].cost;
     let costs: Vec<_> = (0..100).map(|at| cost.quantile((f64::from(at) + 0.5) / 100.0)).collect();
@@ -117,7 +119,7 @@ pub fn funders_step(scenario: &Scenario) -> Option<Step<'_>> {
     })
 }
 
-/// Returns the first step that a body decides without an escalation.
+/// Returns the first stage among `usual_steps` that the body named `key` decides.
 pub(crate) fn step_of<'s>(scenario: &'s Scenario, key: &str) -> Option<Step<'s>> {
     usual_steps(scenario).find(|(_, body)| body.name == key)
 }
@@ -162,15 +164,15 @@ pub fn is_plural(name: &str) -> bool {
     text::is_plural(name) && !["ss", "us", "is"].iter().any(|end| name.ends_with(end))
 }
 
-/// Returns a group with the form of a verb that suits it: `the partners give`.
+/// Returns a group's name followed by the verb form that agrees with it: `the partners give`.
 pub fn with_verb(scenario: &Scenario, key: &str, [singular, plural]: [&str; 2]) -> String {
     let name = in_sentence(scenario, key);
     let is_one = scenario.groups.iter().any(|group| group.name == key && group.count == 1);
     format!("{name} {}", if is_plural(&name) && !is_one { plural } else { singular })
 }
 
-/// Returns `the lead funder leaves after one year` for a change that only moves whole groups on a
-/// fixed day.
+/// Describes a change that only makes whole groups join or leave on a fixed day, such as `the lead
+/// funder leaves after one year`. Returns `None` for any other change.
 pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
     let is_certain = change.when.is_empty() && change.chance.is_none() && change.proposed.is_none();
     let is_plain = is_certain && !change.never && change.edits.is_empty() && change.at.0 > 0;
@@ -190,7 +192,8 @@ pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
         .then(|| format!("{} after {time}", format::list(&clauses)))
 }
 
-/// Lists what a proposal changes in the table of who decides what.
+/// Lists, as sentences, how the second scenario differs from the first in the table of who decides
+/// what.
 pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
     let table = AuthorityTable::of(&scenarios);
     let rows = table.rows.iter().filter(|row| row.ways[0] != row.ways[1]);
@@ -206,7 +209,8 @@ pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
     format::distinct(lines)
 }
 
-/// Describes only those steps of a row that a proposal changes.
+/// Describes the steps of an authority table's row that differ between the present and the proposed
+/// rules, or the whole proposed route if no step is marked as changed.
 fn describe_changed_steps(row: &authority::Row) -> String {
     let [old, new] = [0, 1].map(|set| {
         let changed = row.ways[set].iter().filter(|cell| cell.is_changed);

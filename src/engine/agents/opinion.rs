@@ -5,8 +5,8 @@
 use crate::world::{BlocStand, GroupView, Perception};
 use folkmoot_base::rules::optimistic::Ground;
 
-/// An estimated loss below this looks like self-dealing; a smaller one like a budget that is too
-/// large. Units of merit.
+/// The apparent loss, negative and in units of merit, below which a proposal looks like
+/// self-dealing. A milder loss looks like a budget that is too large.
 const SELF_DEALING_THRESHOLD: f64 = -1.0;
 
 /// Returns whether a proposal's apparent loss is so large that it looks like self-dealing.
@@ -16,21 +16,21 @@ pub(crate) fn is_blatant(loss: f64) -> bool {
     loss < SELF_DEALING_THRESHOLD
 }
 
-/// A judgement in units of merit, in the six parts that add up to `m` under "Judgement" in the
-/// manual.
+/// A member's judgement of a proposal, in units of merit. Its six parts add up to `m` under
+/// "Judgement" in the manual.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Opinion {
     /// The member's gain from the proposal's move of the organisation's position.
     pub course: f64,
     /// The cost of the proposal's risk to the member.
     pub risk: f64,
-    /// The member's private benefit from the proposal.
+    /// The member's private benefit from the proposal, including any gain in voting power.
     pub own: f64,
     /// The merit that the proposal appears to have.
     pub merit: f64,
     /// The apparent loss from diverted money; negative if money seems to go astray.
     pub loss: f64,
-    /// What it costs to have little money left for everything else.
+    /// The penalty, as a negative number, for leaving the organisation little money for other work.
     pub strain: f64,
 }
 
@@ -55,7 +55,9 @@ impl Opinion {
         self.course + self.risk + self.own + self.merit + self.loss + self.strain
     }
 
-    /// Returns the judgement that a member acts on: its own, or the line of its bloc.
+    /// Returns the score that a member acts on. If the member's bloc has common stakes in the
+    /// proposal, they replace the parts `course`, `risk` and `own`; otherwise the score is the
+    /// total.
     #[inline]
     pub(crate) fn line(&self, stand: Option<BlocStand>) -> f64 {
         match stand.and_then(|stand| stand.common_stakes) {

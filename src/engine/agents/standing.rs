@@ -15,7 +15,7 @@ const N_DRAWN: usize = 100;
 /// The candidates drawn for each open seat, where that gives more than `N_DRAWN`.
 const N_DRAWN_PER_SEAT: usize = 3;
 
-/// An eligible member.
+/// A member who is eligible for election, with the lot that helps decide whether the member stands.
 struct Entry {
     candidate: Candidate,
     group: GroupId,

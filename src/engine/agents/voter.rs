@@ -69,7 +69,8 @@ pub(crate) struct Consultation {
 }
 
 impl Consultation {
-    /// Asks the voter about today's readings, and replaces the intents that it answers otherwise.
+    /// Asks a custom `voter` about today's readings by the groups that it claims, and replaces each
+    /// intent for which its response differs from the built-in one.
     pub(crate) fn revise(
         &mut self,
         view: View,

@@ -3,8 +3,8 @@
 use super::amendments::binomial_below;
 use folkmoot_base::units::Point;
 
-/// Returns what a member wishes for, having seen a part of the change in the purpose:
-/// `y + context (P - P0)`.
+/// Returns a member's ideal point, moved by as much of the shift in the organisation's purpose as
+/// the member understands: `y + context (P - P0)`.
 #[inline]
 pub(crate) fn wish(ideal: &Point, context: f64, purpose_shift: &Point) -> Point {
     std::array::from_fn(|axis| ideal[axis] + context * purpose_shift[axis])
@@ -20,8 +20,9 @@ pub(crate) fn hold(n_seats: u32, reach: f64, n_to_stop: u32) -> f64 {
     }
 }
 
-/// Returns the factor on `b_i hold` in a member's share `a_i` of the target:
-/// `accommodation H / sum of hold`, where `H = 1 - product of (1 - hold)`.
+/// Returns the factor `accommodation H / sum of hold`, where `H = 1 - product of (1 - hold)` and a
+/// stage's hold is the probability that it can stop a proposal. The factor turns a member's part of
+/// a hold, `b_i hold`, into its share `a_i` of the proposer's target. Returns 0 without any hold.
 #[inline]
 pub(crate) fn share_per_hold(accommodation: f64, holds: impl Iterator<Item = f64>) -> f64 {
     let (sum, misses) =

@@ -20,7 +20,7 @@ const OUTSIDER_COLLUDES: f64 = 0.5;
 /// Largest effect that members credit a change with, in units of merit.
 const MAX_EFFECT: f64 = 2.0;
 
-/// What a route does to one proposal.
+/// How likely a route is to stop one proposal, and how long the route takes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Treatment {
     /// `stop(0.5)`: the probability that the route stops the proposal if it is a theft.
@@ -54,8 +54,8 @@ pub(crate) fn chances_to_pass_after_asking(
         .map(|opposes| binomial_below(n_seats, reach * opposes, n_to_stop))
 }
 
-/// Returns one term of the forecast: `size_j (gain_j - loss_j)`, where
-/// `gain_j = suspect_j 2.5 Δstop(0.5)` and
+/// Returns the forecast effect of a change of the rules on one proposal, from its treatment under
+/// the old and new rules: `size_j (gain_j - loss_j)`, where `gain_j = suspect_j 2.5 Δstop(0.5)` and
 /// `loss_j = (1 - suspect_j) (0.9 Δstop(0.02) + delay_per_day Δdays)`.
 ///
 /// * `theft`: `suspect_j`, the probability that the proposal was a theft.

@@ -21,15 +21,15 @@ pub fn interest(salience: f64, normal: f64) -> f64 {
     math::exp(salience * normal)
 }
 
-/// Returns what a given `turnout` becomes: `1 - (1 - turnout)^interest`, and exactly `turnout` at
-/// an interest of 1.
+/// Returns the turnout for a proposal that draws `interest`: `1 - (1 - usual)^interest`, and
+/// exactly `usual` at an interest of 1.
 #[inline]
 pub fn turnout(usual: f64, interest: f64) -> f64 {
     if interest.total_cmp(&1.0).is_eq() { usual } else { 1.0 - math::pow(1.0 - usual, interest) }
 }
 
-/// Returns the voting periods that a member takes to turn out:
-/// `ln(1 - uniform) / ln(1 - turnout)`.
+/// Turns a uniform draw into the number of voting periods that a member takes to turn out: `ln(1 -
+/// uniform) / ln(1 - turnout)`. The result is infinite at a turnout of 0.
 #[inline]
 pub fn periods_to_turn_out(uniform: f64, turnout: f64) -> f64 {
     if turnout > 0.0 { math::ln_1p(-uniform) / math::ln_1p(-turnout) } else { f64::INFINITY }

@@ -6,12 +6,13 @@ use folkmoot_base::math;
 /// The size of the team that `skill` describes.
 const REFERENCE_TEAM_SIZE: f64 = 5.0;
 
-/// Returns a member's context after a course: `context + gain (1 - context)`.
+/// Returns a member's context (understanding, 0 to 1) after a training course: `context + gain (1 -
+/// context)`.
 pub(crate) fn trained(context: f64, gain: f64) -> f64 {
     context + gain * (1.0 - context)
 }
 
-/// Returns the share of a gain that is left after so many days: `2^(-dt / half_life)`.
+/// Returns the share of a gain from training that is left after `days`: `2^(-days / half_life)`.
 pub(crate) fn retention(days: f64, half_life: f64) -> f64 {
     math::pow(2.0, -days / half_life)
 }

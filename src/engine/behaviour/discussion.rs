@@ -3,7 +3,7 @@
 
 use folkmoot_base::math;
 
-/// Nobody takes a speaker's error variance for less than this; assumed.
+/// The smallest error variance that listeners attribute to a speaker; assumed.
 const MIN_SPEAKER_VARIANCE: f64 = 0.01;
 
 /// What one speaker says of a proposal.
@@ -27,7 +27,8 @@ pub(crate) struct Pooled {
     pub deceived: f64,
 }
 
-/// Returns what a speaker says: `t_j = listening / max(v_j, 0.01)`, and `e_j`.
+/// Returns a speaker's statement, with the precision `t_j = listening / max(v_j, 0.01)` and the
+/// error `e_j`. The statement of a speaker without context has no weight.
 ///
 /// * `listening`: with the factor `1 - k_j`, for the distrust of the speaker.
 /// * `error`: `e_j / sqrt(v_j)`.

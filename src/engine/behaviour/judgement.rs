@@ -5,7 +5,8 @@ use folkmoot_base::math;
 
 /// Share of its cost that a typical theft takes; assumed, as in a plan that does not say.
 const TYPICAL_THEFT_SHARE: f64 = 0.77;
-/// Stakes above this share strain the funds no further; it keeps the strain finite.
+/// The share of the money above which a larger request adds no strain. The cap keeps the strain
+/// finite.
 const MAX_STRAINING_STAKES: f64 = 0.999;
 
 /// The traits by which a party judges a proposal. They are stored together, because every judgement
@@ -60,8 +61,9 @@ pub(crate) fn context_with_smaller_error(context: f64, share: f64) -> f64 {
     if remaining > 0.0 { context / (context + remaining) } else { 1.0 }
 }
 
-/// Returns the two terms of `e / sqrt(v) = sqrt(shared_error) E + sqrt((1 - shared_error) / u) N`:
-/// the first, and the factor on `N`.
+/// Returns the part of a reading error that all readers share, and the standard deviation of a
+/// reader's own part. These are the first term and the factor on `N` in `e / sqrt(v) =
+/// sqrt(shared_error) E + sqrt((1 - shared_error) / u) N`.
 ///
 /// What draws twice the attention is looked at as if it were read twice, which cures no common
 /// error.
@@ -73,8 +75,9 @@ pub fn reading_errors(shared_error: f64, common: f64, need: f64) -> (f64, f64) {
     (math::sqrt(shared_error) * common, math::sqrt((1.0 - shared_error) * need))
 }
 
-/// Returns what reading tells: `g (merit + e / 2)` and `g (e / 2 - loss)`. Half of the error shows
-/// as merit, half as loss, so that an honest proposal can look like a dishonest one.
+/// Returns the merit and loss that a reader perceives in a proposal: `g (merit + e / 2)` and `g (e
+/// / 2 - loss)`. Half of the error shows as merit, half as loss, so that an honest proposal can
+/// look like a dishonest one.
 ///
 /// * `error`: `e / sqrt(v)`; without a meaning for those who judge without error.
 /// * `merit`, `loss`: the true `(1 - h) q` and `diversion_loss h`.

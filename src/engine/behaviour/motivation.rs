@@ -16,7 +16,7 @@ pub struct Weights {
     pub autonomy: f64,
     /// The motivation that a cell loses if it is overruled in every decision that others take.
     pub interference: f64,
-    /// The loss from doing nothing but wait for decisions.
+    /// The motivation that a cell loses if it does nothing but wait for decisions.
     pub waiting: f64,
 }
 

@@ -7,8 +7,8 @@ const TRUST_RECOVERY_SHARE: f64 = 0.05;
 /// Share of a known thief's other thefts that a full look at the books finds; assumed.
 const FOUND_IN_BOOKS: f64 = 0.8;
 
-/// Returns the probability that readers give to a new proposal being dishonest:
-/// `d = 1 - (1 - suspicion) (1 - k)`.
+/// Returns the probability that readers give to a new proposal being dishonest, from their general
+/// suspicion and their distrust `k` of its proposer: `d = 1 - (1 - suspicion) (1 - k)`.
 #[inline]
 pub fn doubt(suspicion: f64, distrust: f64) -> f64 {
     1.0 - (1.0 - suspicion) * (1.0 - distrust)

@@ -1,4 +1,4 @@
-//! What the game of a stage assumes, and where it does not describe the stage.
+//! What the voting game of a stage assumes, and where the game does not describe the stage.
 
 use super::proposal_case::ProposalCase;
 use folkmoot_base::rules::election::Ballot;

@@ -43,10 +43,11 @@ pub(crate) struct ScopedPower {
     pub parts: Vec<Vec<PartValues>>,
 }
 
-/// The members, the share of the money, the voting power and the veto of a part of a seat.
+/// Four figures for one part of a report's seat, such as a group: its number of members, its share
+/// of the money, its voting power and its veto share.
 pub(crate) type PartValues = [f64; 4];
 
-/// The flows under one version of the rules.
+/// The flows of proposals by which formal power is weighted, under one version of the rules.
 #[derive(Clone, Debug)]
 pub(crate) struct Flows {
     pub all: Vec<Flow>,
@@ -72,7 +73,7 @@ impl ScopedPower {
     }
 }
 
-/// Power in one game, by member.
+/// Each member's formal power, either in office or indirect.
 pub(super) struct MemberPower {
     /// Each member's Shapley value; the sum is 1.
     pub shares: Vec<f64>,
@@ -83,7 +84,8 @@ pub(super) struct MemberPower {
     pub is_approximate: bool,
 }
 
-/// Returns everything that [`measure`] reads of a world, besides random numbers.
+/// Returns a cache key that encodes everything that [`measure`] reads of a world, besides random
+/// numbers.
 pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
     let rules = world.rules();
     let seats = world.seats();
@@ -161,7 +163,7 @@ pub(crate) fn measure(world: &World, flows: &Flows, known: &mut KnownGames) -> O
 }
 
 /// Returns power in office, followed by indirect power if elections or delegation can make a
-/// difference.
+/// difference. Returns `None` if no request can pass.
 pub(super) fn both_games(
     world: &World,
     flows: &[Flow],
@@ -175,7 +177,8 @@ pub(super) fn both_games(
     Some([in_office].into_iter().chain(indirect).collect())
 }
 
-/// Returns one case for all flows that have the same game, with the sum of their weights.
+/// Groups the flows that have the same voting game, and returns one case for each group, with the
+/// sum of its weights.
 pub(super) fn distinct_routes<'w>(
     world: &'w World<'w>,
     flows: &[(&'w Flow, f64)],

@@ -86,8 +86,8 @@ pub struct Procedure {
     pub kind: KindId,
     /// The range of costs that take these stages.
     pub band: CostBand,
-    /// The team that asks, where it decides for itself on the way, stands aside as a beneficiary,
-    /// or has its own limit or wallet.
+    /// The proposing team, if it decides in a stage itself, stands aside as a beneficiary, or has
+    /// its own limit or wallet; otherwise `None`.
     pub own: Option<BodyId>,
     /// An example proposer, the first of its group, if proposers must stand aside in some stage.
     pub proposer: Option<PartyId>,
@@ -119,7 +119,8 @@ pub struct Procedure {
     pub referral: Option<Referral>,
 }
 
-/// The way of a proposal beyond the limit of a body.
+/// The later stage to which a proposal goes if it exceeds a body's spending limit, and who controls
+/// the outcome then.
 #[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Referral {
@@ -152,7 +153,8 @@ pub struct Control {
     pub stop: Coalitions,
     /// The bodies that take part in the game, each with its participating members.
     pub bodies: Vec<(BodyId, Vec<PartyId>)>,
-    /// Whether a panel is drawn on the way: with luck, fewer are enough.
+    /// Whether any stage is decided by a panel drawn by lot, so that a smaller coalition may win
+    /// with luck.
     pub has_panel: bool,
     /// The compound voting game of the route, for further analysis.
     pub game: Compound,

@@ -15,7 +15,7 @@ pub(super) struct Demand {
     pub route_beyond: Option<Route>,
     /// The body into whose wallet the money goes.
     pub refills: Option<BodyId>,
-    /// Equally likely costs.
+    /// Equally likely costs of a request, which stand for the distribution of costs in the band.
     pub costs: Vec<Money>,
     /// The number of requests a day at each of the `costs`.
     pub per_day: f64,
@@ -24,7 +24,8 @@ pub(super) struct Demand {
 }
 
 impl Demand {
-    /// Returns the money that counts, in major units a day.
+    /// Returns the payable `share` of the requested money, in major units a day; 0 for a stream
+    /// that pays nothing.
     pub(super) fn money_per_day(&self, rules: &Scenario) -> f64 {
         if self.source(rules).pays == Pays::Nothing {
             return 0.0;
@@ -179,7 +180,8 @@ fn count_once(
 
 type Filter<'f> = &'f dyn Fn(&Demand) -> bool;
 
-/// Returns the share of some demands that the totals of a limit allow.
+/// Returns the share of the covered demands' money that fits under a limit's totals per period; 1
+/// if the limit has no period.
 fn share_that_fits(rules: &Scenario, demands: &[Demand], is_covered: Filter, limit: Limit) -> f64 {
     let Some(period) = limit.period_days() else { return 1.0 };
     let asks = |group: GroupId| {
@@ -212,7 +214,7 @@ fn scale(demands: &mut [Demand], is_among: Filter, factor: f64) {
     demands.iter_mut().filter(|demand| is_among(demand)).for_each(|demand| demand.share *= factor);
 }
 
-/// Returns the share of `whole` that is at most `most`.
+/// Returns `most / whole`, capped at 1.
 fn share_up_to(most: f64, whole: f64) -> f64 {
     if whole > most { most / whole } else { 1.0 }
 }

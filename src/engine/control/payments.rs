@@ -14,10 +14,10 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId};
 use std::cmp::Reverse;
 
-/// The most members of a ring in whose place the asker is tried.
+/// The most members that `with_asker` tries to drop from a coalition after adding the proposer.
 const MAX_PRUNED: usize = 50;
 
-/// A request of the adversary's in one band of cost.
+/// A request by the adversary in one band of cost, for finding the members who can have it paid.
 pub struct Payment<'w> {
     world: &'w World<'w>,
     source: SourceId,
@@ -35,7 +35,7 @@ pub struct Payers {
     pub members: Vec<PartyId>,
     /// The silence that the ring needs from other members; `None` if it prevails against all.
     pub silence: Option<Silence>,
-    /// Whether it is proven that no fewer will do.
+    /// Whether the ring is proven to be the smallest.
     pub is_proven: bool,
 }
 
@@ -83,7 +83,7 @@ impl<'w> Payment<'w> {
         self.case().by_proposer().iter().any(|case| case.key().1.is_some())
     }
 
-    /// Returns the bodies that decide or judge.
+    /// Returns the bodies that decide on the request or judge objections to it, each once.
     pub fn bodies(&self) -> Vec<BodyId> {
         let case = self.case();
         let bodies = self.stages().flat_map(|id| [case.deciding_body(id), case.judging_body(id)]);
@@ -137,8 +137,8 @@ impl<'w> Payment<'w> {
         Ok(rings.into_iter().min_by_key(|ring| ring.members.len()))
     }
 
-    /// Returns a ring that has the request paid if the others stay silent; `None` if silence helps
-    /// in no stage.
+    /// Returns the smallest ring found that has the request paid if the other members stay silent;
+    /// `None` if no ring is found that silence helps.
     pub fn unopposed(&self) -> Option<Payers> {
         let mut rings = Vec::new();
         for asker in self.askers() {

@@ -60,7 +60,8 @@ impl<'w> ProposalCase<'w> {
         (self.absent, self.own, self.own.map(|_| self.source().own_body))
     }
 
-    /// Names the body that brings a motion, if that is also the one to decide.
+    /// Returns the case with `own` set to the proposing team if that team decides a stage of the
+    /// route, and to `None` otherwise.
     pub(crate) fn by_own_cell(self) -> Self {
         ProposalCase {
             own: self
@@ -305,7 +306,8 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// Returns the stages that the proposal may enter, with their participants, and their joint
-    /// game.
+    /// voting game or the reason why there is none. With `electors_play`, electors take the place
+    /// of elected members.
     pub(super) fn compound_game(
         &self,
         electors_play: bool,
@@ -474,7 +476,8 @@ impl<'w> ProposalCase<'w> {
             .collect()
     }
 
-    /// Returns whether a member who asks loses a vote, or may not judge.
+    /// Returns whether `party`, as the proposer, would lose a vote or a place as judge in any
+    /// stage.
     pub(super) fn stays_out(&self, stages: &[(StageId, Participants)], party: PartyId) -> bool {
         stages.iter().any(|(stage, participants)| {
             self.route[stage.idx()].recuses_proposer && has_seat(participants, party)

@@ -10,20 +10,20 @@ use folkmoot_base::rules::{GameForm, Next, Stage};
 use folkmoot_base::units::{BodyId, PartyId, StageId, Weight};
 use std::collections::BTreeMap;
 
-/// With more kinds of recused proposers than this, a coalition has one whose seat hardly counts,
-/// and recusal is left out.
+/// The most distinct sets of recused proposers that a game models. With more, a coalition has a
+/// proposer whose seat hardly counts, and recusal is left out.
 const MAX_RECUSED_SETS: usize = 32;
 
 /// Whether formal power is measured among office holders or among their electors.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Representation {
-    /// Holders of seats and delegates play.
+    /// Power is counted among the current holders of seats and the delegates.
     InOffice,
-    /// Electors play, and every holder has its own votes.
+    /// Power over elected seats is counted among their electors, and nobody delegates.
     Indirect,
 }
 
-/// What tells a proposer from others in one stage.
+/// A proposer's role in one stage. Proposers with equal roles in all stages are analysed together.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Role {
     Voter {
@@ -106,7 +106,8 @@ impl<'c> Request<'c> {
         Some((game, is_approximate))
     }
 
-    /// Returns who plays the seats of a body.
+    /// Returns a body's players in the voting game: the stand-ins for its seats if it has any,
+    /// otherwise its active members.
     fn players(&self, body: BodyId) -> Vec<PartyId> {
         match self.stand_ins.places(body) {
             Some(places) => places.iter().map(|place| place.player).collect(),

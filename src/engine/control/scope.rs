@@ -37,8 +37,8 @@ pub struct Scope {
     pub amendments: Vec<(KindId, Option<Holder>)>,
     /// Whether power over any of the `amendments` differs from the overall figure.
     pub amendments_differ: bool,
-    /// The fewest members who can change the rules, and who can pass most spending, if the first
-    /// are fewer.
+    /// The fewest members who can change the rules, and the fewest who can carry a request on the
+    /// route that takes most money. `None` unless the first number is smaller.
     pub shortcut: Option<[usize; 2]>,
 }
 

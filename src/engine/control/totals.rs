@@ -9,19 +9,21 @@ use folkmoot_base::units::{BodyId, Money, Tick, Ticks};
 pub struct Totals {
     /// The most that can be paid in a run: the least of the totals, each times its periods.
     pub allowed: Option<Money>,
-    /// When the tightest total is first renewed all at once.
+    /// The ticks until the tightest total is first renewed; `None` if its period is rolling, or it
+    /// is not renewed within the run.
     pub renewal: Option<Ticks>,
     /// The most that one request may cost.
     pub largest_cost: Option<Money>,
     /// Whether a request beyond a total goes to a further stage, instead of being refused.
     pub refers: bool,
-    /// Whether a wallet pays. One that decisions or funders refill sets no total.
+    /// Whether the requests are paid from a wallet. A wallet that budgets, decisions or funders
+    /// refill sets no total.
     pub has_wallet: bool,
     /// Every total that the requests count towards.
     pub all: Vec<Total>,
 }
 
-/// The total of one limit or wallet.
+/// The amount that one limit or wallet allows per period, and the number of periods in a run.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Total {
     /// The limit or wallet.

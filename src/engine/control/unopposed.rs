@@ -57,7 +57,9 @@ pub(super) fn unopposed_ring(
     (step == Step::Passed).then_some((ring, silence))
 }
 
-/// Adds the holders of some seats to a ring, from the last, until it gets past a stage.
+/// Adds seat holders to `ring`, from the end of `seats`, until the request gets past a stage.
+/// Returns how the stage ends and any silence of others that this needs; `None` if all holders are
+/// not enough.
 fn get_past(
     stage: &Stage,
     mut seats: Vec<(PartyId, Seat)>,

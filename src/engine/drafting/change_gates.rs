@@ -174,7 +174,8 @@ fn most_members(scenario: &Scenario, id: ChangeId, among: Option<Among>) -> u32 
         .fold(0, u32::saturating_add)
 }
 
-/// Returns the rules without and with a change, for every version that has its edits.
+/// Returns each pair of versions of the rules that differ only in the change `id`: first without
+/// the change, then with it.
 fn version_pairs(scenario: &Scenario, id: ChangeId) -> impl Iterator<Item = [&Scenario; 2]> {
     let with = scenario.all_versions().filter(move |(_, changes, _)| changes.contains(id));
     with.filter_map(move |(_, changes, rules)| {
@@ -216,8 +217,8 @@ fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     ))
 }
 
-/// Reports a motion for a change whose merit is 0 whatever has happened. Members only foresee the
-/// effect of stages outside the proposing cell.
+/// Reports a motion for a change in which voters can see no gain: its `merit` is 0, and it alters
+/// no stage outside the proposing cell. Members foresee only the effect of such stages.
 fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let change = Some(&scenario.changes[id.idx()])
         .filter(|change| change.proposed.is_some() && change.merit.abs() <= 0.0)?;

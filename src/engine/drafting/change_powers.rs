@@ -76,7 +76,8 @@ fn n_to_carry(way: &Procedure) -> Option<usize> {
     }
 }
 
-/// Returns a kind and a cost for every range of costs in which neither side's route changes.
+/// Returns a kind of decision and a sample cost for each band of cost under the rules before or
+/// after a change, without duplicates.
 fn cases(sides: [&Side; 2]) -> Vec<(KindId, Money)> {
     let ways = sides.into_iter().flat_map(|side| &side.procedures);
     let mut cases: Vec<_> = ways
@@ -99,7 +100,8 @@ fn is_crisis(entry: &Conditions) -> bool {
         || entry.runway_days.is_some_and(|range| range.at_most.is_some())
 }
 
-/// Describes the decisions of a kind that share their way with one of this cost on both sides.
+/// Names the decisions of a kind, with the range around `cost` that takes the same stages both
+/// before and after a change.
 fn describe(sides: [&Side; 2], kind: KindId, cost: Money) -> String {
     let rules = &sides[0].rules;
     let bands = sides.map(|side| side.ways(kind, cost).next().map(|way| way.band));
@@ -235,7 +237,8 @@ fn asks_the_same(old: &Stage, new: &Stage, cost: Money) -> bool {
     old.guard.holds(cost) == new.guard.holds(cost) && old.likeness(new) != Likeness::Different
 }
 
-/// Returns the changes that can have begun while exactly these edits are in force.
+/// Returns `in_force` with its prerequisites, and all changes that can have begun without leaving
+/// other edits in force. Further changes that send members away are left out.
 pub(super) fn compatible_changes(scenario: &Scenario, in_force: ChangeSet) -> ChangeSet {
     let fits = |id: ChangeId| {
         let change = &scenario.changes[id.idx()];

@@ -1,4 +1,5 @@
-//! Finds edits that the duty to vote makes idle, or that it does not apply to.
+//! Finds edits of a group's `diligence` that have no effect, and edits of its `attention` that a
+//! stated `diligence` overrides.
 
 use super::Finding;
 use crate::scenario::{Document, Group, Scenario};

@@ -42,7 +42,7 @@ enum SeatPower {
     Outweigh,
 }
 
-/// A seat that decides a stage.
+/// A seat that can pass, block or outweigh all others in a stage on its own.
 pub(crate) struct DecisiveSeat<'s> {
     context: StageContext<'s>,
     power: SeatPower,
@@ -61,7 +61,8 @@ pub(crate) fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
         .collect()
 }
 
-/// Reports the decisive seats, except those whose block a later stage can overrule.
+/// Reports the seats that decide a stage alone, except those whose block a later stage can
+/// overrule.
 pub(crate) fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
     let procedures = if seats.iter().any(|seat| seat.power == SeatPower::Stop) {
         procedures(scenario)

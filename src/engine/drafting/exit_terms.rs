@@ -7,7 +7,8 @@ use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::{Defect, Flaw, Mechanism};
 use folkmoot_base::units::{ChangeId, Tick, Ticks};
 
-/// When a departure can happen.
+/// The time of a member's departure, from the start of the run: exactly then (`On`), or then at the
+/// earliest (`From`).
 #[derive(Clone, Copy)]
 enum When {
     On(Ticks),

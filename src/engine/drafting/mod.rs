@@ -129,8 +129,8 @@ pub(crate) fn add_drafting_warnings(
     untried
 }
 
-/// Reviews rules that do not change. Without a `trial` of them, only the text and the seats are
-/// looked at.
+/// Runs the drafting checks on one fixed version of the rules. Without the pilot runs in `trial`,
+/// only the text and the seats are checked.
 fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) -> Review {
     let nothing = Observations::default();
     let seen = trial.unwrap_or(&nothing);

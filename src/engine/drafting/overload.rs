@@ -8,10 +8,12 @@ use folkmoot_base::format::percent;
 use folkmoot_base::math;
 use folkmoot_base::units::BodyId;
 
-/// A cell busier than this has no slack: its queue grows in every bad month.
+/// The share of its capacity above which a cell is overloaded, because its queue grows in every bad
+/// month. Also the target load of a suggested agenda.
 const MAX_LOAD: f64 = 0.9;
 
-/// Finds agendas and stages whose queues hardly empty.
+/// Warns of meetings that get more proposals than they have slots, and of stages that still have a
+/// long queue when the pilot runs end.
 pub(crate) fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> {
     let mut found: Vec<_> = (0..scenario.bodies.len())
         .filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial))
@@ -25,7 +27,7 @@ pub(crate) fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> 
     found
 }
 
-/// Finds cells with more work than they can do.
+/// Warns of each cell whose expected work exceeds `MAX_LOAD` of its capacity.
 pub(crate) fn cells(scenario: &Scenario) -> Vec<Finding> {
     let busy =
         scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > MAX_LOAD);

@@ -106,7 +106,7 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
 
 /// Reports that the money lasts fewer months than the run.
 ///
-/// * `missing`: in major units.
+/// * `missing`: the shortfall of money, in major units.
 fn too_little_money(
     scenario: &Scenario,
     path: String,

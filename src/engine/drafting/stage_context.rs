@@ -6,7 +6,8 @@ use folkmoot_base::rules::{Asks, Facts, GroupFacts, Side, Stage, Verdict};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageId, Ticks, Weight};
 
-/// A stage as the proposals of one source meet it.
+/// One stage of a route together with a stream of proposals, which fixes the deciding body where
+/// teams decide for themselves.
 #[derive(Clone, Copy)]
 pub(crate) struct StageContext<'s> {
     pub scenario: &'s Scenario,
@@ -45,8 +46,8 @@ impl<'s> StageContext<'s> {
         all
     }
 
-    /// Returns the stages in which proposals meet a whole body from the start. A stage that still
-    /// waits for its proposers or for some of its members is judged once a change has brought them.
+    /// Returns the stages that have their proposers and all groups of their body from the start.
+    /// Any other stage is checked once a change has brought its members.
     pub(crate) fn staffed(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
         let is_whole = |body: &Body| {
             !body.groups.is_empty() && body.groups.iter().all(|group| !scenario.is_absent(*group))
@@ -135,7 +136,8 @@ impl<'s> StageContext<'s> {
         )
     }
 
-    /// Returns the path of the stage by its name.
+    /// Returns the stage's key path in the scenario file, with the stage's name in place of its
+    /// index.
     pub(crate) fn named_path(&self) -> String {
         format!(
             "decisions.{}.route.{}",

@@ -17,7 +17,8 @@ use folkmoot_base::units::{Money, Ticks};
 /// The mean number of ideas in one run of a rehearsal.
 const IDEAS_PER_RUN: f64 = 12.0;
 
-/// Days that a run lasts at least, unless the scenario's are shorter. Members need time to settle.
+/// The fewest days of a rehearsal run, unless the scenario's horizon is shorter. Members need time
+/// to settle.
 const MIN_DAYS: u64 = 365;
 
 /// The merit of the proposals that stand in for motions, at which most readers support them.
@@ -76,7 +77,7 @@ pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<
 
 /// Returns a horizon in which the ideas of a run seldom have to wait for each other.
 ///
-/// * `cost`: that of each idea, in major units.
+/// * `cost`: the cost of each idea, in major units.
 fn needed_horizon(context: &StageContext, cost: f64) -> Ticks {
     let scenario = context.scenario;
     let kind = &scenario.kinds[context.kind().idx()];

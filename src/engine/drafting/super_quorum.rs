@@ -8,7 +8,8 @@ use folkmoot_base::text::exact_part;
 use folkmoot_base::units::Ticks;
 use std::cmp::Reverse;
 
-/// Returns a warning if the fewest who reach a stage's super quorum would fail at its deadline.
+/// Returns a warning if the fewest yes votes that pass a proposal early, by the super quorum, would
+/// not pass it at the deadline.
 pub(super) fn defect(world: &World, context: &StageContext) -> Option<Defect> {
     let mechanism = &context.stage().mechanism;
     let Mechanism::Vote(vote) = mechanism else { return None };

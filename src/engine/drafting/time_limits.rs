@@ -186,7 +186,8 @@ pub(crate) fn office(context: &StageContext) -> Option<Defect> {
     waits(judges, "judges objections", "judging", &hint)
 }
 
-/// Reports a meeting without a quorum that only one member often attends, who then decides for all.
+/// Reports a stage whose meetings need no quorum and are often attended by one member only, who
+/// then decides for all.
 pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Defect> {
     let stage = context.stage();
     let body = context.body()?;
@@ -219,7 +220,7 @@ pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Def
     Some(Defect::new(Flaw::DecisiveSeat, meeting_path(body, "attendance"), message, hint))
 }
 
-/// Returns the meetings that practically never have their quorum, or only with everybody.
+/// Reports the bodies whose meeting quorum is practically never met, or rounds up to all members.
 pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;

@@ -98,7 +98,7 @@ struct Shortage {
     n_eligible: u32,
 }
 
-/// What one candidate has served.
+/// The terms that one candidate has served, as counted towards a term limit.
 #[derive(Clone, Copy, Default)]
 struct Career {
     n_terms: u32,

@@ -12,8 +12,8 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, SourceId, Weight, gcd};
 use std::cmp::Reverse;
 
-/// The most unequally held votes among which the rounding of a threshold counts as a drafting
-/// error.
+/// The most equal parts into which unequal voting weights may divide for a threshold's rounding to
+/// be checked. A body with more seats may have one part per seat.
 const MAX_VOTES_FOR_ROUNDING: u64 = 200;
 
 /// Reports the outcomes that the seats of a stage can never reach, with and without recusal.
@@ -149,6 +149,7 @@ fn beneficiary_defects(
 }
 
 /// Returns the defects that the stage's rule finds with these seats, including rounded thresholds.
+/// Returns none for a body that newcomers keep joining.
 fn mechanism_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     // The first seats say nothing of a body that keeps growing.
     if body.groups.iter().any(|group| {

@@ -87,7 +87,8 @@ pub(crate) fn defects(
     found
 }
 
-/// Returns, for each stage of a route, a shortest path by which a proposal of this cost reaches it.
+/// Returns, for each stage of a route, a shortest path by which a proposal of this cost reaches it;
+/// `None` for a stage that the proposal cannot reach.
 pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
     let mut ways = vec![None; route.len()];
     let mut open = VecDeque::from([(route::begin(route, cost), Way::new())]);

@@ -93,8 +93,8 @@ impl Scenario {
         })
     }
 
-    /// Reads a file like [`Scenario::load_of_any_size`], with every number that it has, and which
-    /// of them its author wrote.
+    /// Reads a file like [`Scenario::load_of_any_size`], and also returns every numeric parameter
+    /// of the scenario, marked as written by the author or as a default.
     pub fn load_with_parameters(
         path: &Path,
         sets: &[(String, String)],

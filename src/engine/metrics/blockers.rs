@@ -26,8 +26,9 @@ pub(crate) fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     blocking_groups(scenario, world).map(|groups| groups.len())
 }
 
-/// Returns the indices of the groups that the metric `blocking_groups` counts, with the seats as
-/// they are now.
+/// Returns the indices of the groups that can each block all work of the open cells, with the
+/// current seats. Returns `None` if no open cell has work, or if some work fails even with
+/// everybody's support.
 pub fn blocking_groups(scenario: &Scenario, world: &World) -> Option<Vec<usize>> {
     let n_groups = scenario.groups.len();
     let mut walks: Vec<RouteBlockCheck> = Vec::new();

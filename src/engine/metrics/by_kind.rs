@@ -42,8 +42,8 @@ pub(crate) const FAMILIES: &[Family] = &[
 /// The start of the id of a kind's median wait.
 pub const WAIT_OF_KIND: &str = "delay_median_days_";
 
-/// Returns the kinds of decision that all scenarios have, each with the id of its median wait; none
-/// if there is only one kind.
+/// Returns the kinds of decision that all scenarios have, each with the id of its median wait. The
+/// list is empty if no scenario has more than one kind.
 ///
 /// The median over all kinds can fall although every kind takes longer, because a rule also changes
 /// how many proposals of each kind are decided. Comparisons therefore report the wait by kind.

@@ -37,8 +37,9 @@ pub(crate) const METRICS: &[Metric] = &[
     },
 ];
 
-/// Returns the weighted mean of a value of honest proposals. An attack must not change the weights,
-/// and the rules, not the run, say whether money counts.
+/// Returns the mean of `values`, weighted by the money that each proposal asks for, or unweighted
+/// if no stream of the scenario asks for money. Leaves out motions, and the adversary's proposals
+/// so that an attack does not change the weights.
 fn mean_by_money<'r>(
     r: &Recorder,
     values: impl Iterator<Item = (&'r History, f64)>,

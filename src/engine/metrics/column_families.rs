@@ -40,7 +40,7 @@ impl FamilyAxis {
 pub type Family = Metric<fn(&Recorder, usize) -> Option<f64>>;
 
 impl Family {
-    /// Returns whether the family has a column for each group, kind or change.
+    /// Returns what the family's columns range over: groups, kinds of decision or changes.
     pub fn over(&self) -> FamilyAxis {
         [FamilyAxis::Group, FamilyAxis::Change]
             .into_iter()
@@ -68,7 +68,8 @@ impl Family {
     }
 }
 
-/// One column of a scenario's tables: a metric, or a family's for one name.
+/// One column of a scenario's result tables: a metric of the whole organisation, or of one group,
+/// kind of decision or change.
 #[derive(Clone)]
 pub struct Column {
     /// The column's identifier, which is its header in CSV files.
@@ -219,7 +220,8 @@ impl Columns {
         Columns(columns.into())
     }
 
-    /// Appends the columns [`super::LATE_VALUE_ID`] and [`super::APPROVED_VALUE_ID`].
+    /// Appends the columns [`super::LATE_VALUE_ID`] and [`super::APPROVED_VALUE_ID`], which help to
+    /// tell whether a lead in useful work is only due to where the run ends.
     #[doc(hidden)]
     #[must_use]
     pub fn with_late_value(self) -> Columns {
@@ -228,7 +230,8 @@ impl Columns {
         Columns(self.all().cloned().chain([late, approved]).collect())
     }
 
-    /// Appends the findings of a scenario's scope, and its details if these ids ask for them.
+    /// Appends the metrics of the requests that a report is about, if the scenario has such a
+    /// scope. Adds the details by row and seat only if `ids` names the first of them.
     #[doc(hidden)]
     #[must_use]
     pub fn with_scope(self, scenario: &Scenario, ids: &[String]) -> Columns {
@@ -283,7 +286,7 @@ fn used<M>(
 }
 
 /// Returns the first column id that a new group's or kind's name would share with another metric,
-/// or with one of `names_before`.
+/// or with one of `names_before`; `None` if there is no clash.
 pub fn clash(over: FamilyAxis, names_before: &[String], name: &str) -> Option<String> {
     let word = snake_case(name);
     let is_taken = names_before.iter().any(|other| snake_case(other) == word);

@@ -20,14 +20,15 @@ pub struct CountedPeriod {
     start: Tick,
     /// The first tick that is left out.
     end: Tick,
-    /// The time after which meetings, windows and rounds repeat; one tick without any.
+    /// The days after which meetings, submission windows and rounds repeat; the length of one tick
+    /// without any.
     pub cycle_days: f64,
     /// Whether the run has room for a whole cycle and its decisions.
     pub is_whole: bool,
 }
 
 impl CountedPeriod {
-    /// Returns the period of each kind of decision.
+    /// Returns the counted period of each kind of decision, in the order of the scenario.
     pub fn of_kinds(scenario: &Scenario) -> Vec<CountedPeriod> {
         (0..scenario.kinds.len()).map(|kind| CountedPeriod::of(scenario, kind)).collect()
     }
@@ -178,7 +179,8 @@ impl<'s> Timetable<'s> {
         longest
     }
 
-    /// Returns the ticks between evenly spaced dates, and otherwise those of a year.
+    /// Returns the ticks after which `dates` repeat: their interval if they are evenly spaced, and
+    /// otherwise a year.
     fn cycle_of(&self, dates: &Dates) -> f64 {
         let year = DAYS_PER_YEAR / self.rules.clock.days_per_tick();
         let interval = f64::from(dates.mean_interval().0);
@@ -189,7 +191,7 @@ impl<'s> Timetable<'s> {
     }
 }
 
-/// Returns the first of some dates from a tick on; without any, that tick.
+/// Returns the first of `dates` on or after `from`; `from` itself if `dates` is `None`.
 fn next_date(dates: Option<&Dates>, from: Tick) -> Tick {
     dates.map_or(from, |it| u32::try_from(it.next(from.0.into())).map_or(Tick::NEVER, Tick))
 }

@@ -82,7 +82,9 @@ pub(super) const APPROVED_VALUE: Metric = Metric {
     ..METRIC_DEFAULTS
 };
 
-/// Returns the mean wait of some of the counted requests, in days.
+/// Returns the mean wait, in days, of the counted requests that `includes` accepts; `None` without
+/// any weight. With `weighs_by_money`, each request is weighted by its money. An open request
+/// counts with its wait so far.
 pub(super) fn mean_wait(
     record: &Recorder,
     includes: &dyn Fn(&History) -> bool,
@@ -119,7 +121,8 @@ impl Recorder<'_> {
             && self.periods[history.kind.idx()].contains(history.submitted)
     }
 
-    /// Returns the weight of a request in a mean by number; 0 if it is not counted.
+    /// Returns a request's weight in a mean that ignores money: 1 divided by the years of its
+    /// kind's counted period so far, or 0 if the request is not counted.
     #[doc(hidden)]
     pub fn weight_of(&self, history: &History) -> f64 {
         if self.is_counted(history) { self.per_year(history) } else { 0.0 }

@@ -12,7 +12,8 @@ use crate::world::Treasury;
 use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, GroupId, Tick, share_of};
 
-/// What changed in one run. It stays empty where nothing can.
+/// The changes of rules, members and cells in one run. The record stays empty if the scenario
+/// allows none.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EvolutionRecord {
     /// The tick on which each change first began.
@@ -76,7 +77,7 @@ impl EvolutionRecord {
 const SOURCE: &str = "SuperBenefit, Multi-Stakeholder Governance: organisational evolution";
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Change, SOURCE);
 
-/// A metric, and whether a scenario has it.
+/// A metric or family, with a function that says whether a scenario has its columns.
 pub(crate) type Optional<M> = (M, fn(&Scenario) -> bool);
 
 /// The optional metrics of amendments, restarts, newcomers, open cells and shocks.

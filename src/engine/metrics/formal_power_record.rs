@@ -124,7 +124,8 @@ impl FormalPowerRecord {
         Some(power)
     }
 
-    /// Returns a share as it was last measured.
+    /// Returns the figure that `share` reads from the latest measurement of formal power; `None` if
+    /// there is no measurement, or no request could pass.
     pub(crate) fn now(&self, share: impl Fn(&FormalPower) -> f64) -> Option<f64> {
         self.run.current.as_ref().map(share).map(rounded)
     }

@@ -4,7 +4,8 @@
 use crate::world::World;
 use folkmoot_base::units::distance_squared;
 
-/// Below this distance between lead funder and purpose there is no direction to be drawn in.
+/// The least distance between the lead funder's ideal and the purpose at which a pull is measured.
+/// Points that are closer give no direction.
 const MIN_FUNDER_DISTANCE: f64 = 0.1;
 
 /// Accumulates how far the lead funder pulls the organisation's position towards its own ideal.
@@ -15,9 +16,9 @@ pub struct Pull {
 }
 
 impl Pull {
-    /// Adds the pull of one tick, if the lead funder is a member. The pull is the difference
-    /// between the positions in `world` and `twin`, projected on the line from the purpose to the
-    /// funder's ideal, as a share of that line.
+    /// Adds the pull of one tick, if the lead funder is a member and its ideal is at least 0.1 from
+    /// the purpose. The pull is the difference between the positions in `world` and `twin`,
+    /// projected on the line from the purpose to the funder's ideal, as a share of that line.
     pub fn observe(&mut self, world: &World, twin: &World) {
         let lead = world
             .treasury()

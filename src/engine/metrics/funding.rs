@@ -10,7 +10,8 @@ use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick, Ticks, share_of
 /// would cost four times as much, and show no more.
 const PROSPECT_INTERVAL_DAYS: f64 = 28.0;
 
-/// A funder who leaves sooner than this has seen too little spending to tell the plans from.
+/// The days of spending from which an organisation's plans can be estimated. If the largest funder
+/// leaves sooner, the missing days count with all that is asked for.
 const DAYS_TO_SHOW_PLANS: f64 = 365.0;
 
 /// The id of the month in which the money runs out.
@@ -74,7 +75,7 @@ fn month_of(scenario: &Scenario, tick: Tick) -> f64 {
     (scenario.clock.days(Ticks(tick.0)) / DAYS_PER_CALENDAR_MONTH).floor() + 1.0
 }
 
-/// The money for the rest of the run on one date, in major units.
+/// A forecast, made on one date, of the money for the rest of the run, in major units.
 #[derive(Clone, Copy, Debug)]
 struct Prospect {
     outlook: FundingOutlook,
@@ -184,7 +185,8 @@ impl FundingRecord {
         self.prospects.push(Prospect { outlook, ticks_left });
     }
 
-    /// Returns the tick from which on the organisation has been out of money; `None` if it is not.
+    /// Returns the tick since which the organisation has been out of money; `None` if it has money,
+    /// or expects enough to end the shortage.
     pub(crate) fn ran_out(&self) -> Option<Tick> {
         self.short_since.filter(|_| !self.expects_enough)
     }
@@ -198,7 +200,8 @@ impl FundingRecord {
         self.n_unseen_ticks(scenario) > 0.0
     }
 
-    /// Returns the part of the first year that the largest funder has missed by leaving.
+    /// Returns the ticks of the first year, or of a shorter run, that the largest funder has missed
+    /// by leaving; 0 if the funder has not left.
     fn n_unseen_ticks(&self, scenario: &Scenario) -> f64 {
         if !self.has_funder_left {
             return 0.0;
@@ -222,7 +225,7 @@ impl FundingRecord {
     }
 
     /// Returns the share of planned spending that is unfunded if the largest funder leaves at the
-    /// worst time.
+    /// worst time; `None` if the funder left before any forecast.
     ///
     /// Plans continue the mean outlay as far as the money would last with the funder, so what is
     /// unfunded anyway does not count. The worst time is that at which most money would be missing:

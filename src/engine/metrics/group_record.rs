@@ -10,16 +10,17 @@ use folkmoot_base::units::{GroupId, ProposalId, StageId, share_of};
 /// The satisfaction, funding, departures and influence of one group in one run.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct GroupRecord {
-    /// Mean satisfaction of its members still there, at the last reporting date; `None` if nobody
-    /// is.
+    /// The mean satisfaction of the group's remaining members at the last reporting date; `None` if
+    /// nobody remains.
     pub satisfaction: Option<f64>,
-    /// Largest dependency on one of its funders at the last reporting date, 0 to 1; `None` if it
-    /// never had any.
+    /// The largest dependency on one of the group's funders at the last reporting date, 0 to 1;
+    /// `None` if the group never had a funder.
     pub dependency: Option<f64>,
-    /// Members that left, other than by turnover or dismissal.
+    /// The members who left after the warm-up, other than by turnover, dismissal or unpaid dues.
     pub exits: u32,
     dependency_sum: f64,
-    /// What its members had paid in at the last reporting date, in major units.
+    /// The pledges and dues that the group's members had paid by the last reporting date, in major
+    /// units.
     pub(super) paid_in: f64,
     /// The cost of the work that followed the group's wishes in the warm-up, in major units.
     influence_in_warm_up: f64,
@@ -117,14 +118,16 @@ impl Groups {
         self.note_dependency(world, counts);
     }
 
-    /// Notes what the warm-up has added to the world's running totals.
+    /// Saves each group's influence at the end of the warm-up, so that later figures can exclude
+    /// it.
     pub(super) fn end_warm_up(&mut self, world: &World) {
         for (row, so_far) in self.rows.iter_mut().zip(world.influence()) {
             row.influence_in_warm_up = *so_far;
         }
     }
 
-    /// Returns a group's influence on direction; `None` if no honest work was paid for.
+    /// Returns a group's influence on direction, which is its share, by cost, in the aims of the
+    /// work after the warm-up; `None` if no honest work was paid for.
     pub(super) fn influence(&self, group: usize) -> Option<f64> {
         share_of(self.rows[group].influence, self.rows.iter().map(|row| row.influence).sum())
     }

@@ -98,8 +98,9 @@ pub fn meets_on(kind: &Kind, body: BodyId) -> bool {
     kind.route.iter().any(|stage| stage.at_meeting && stage.decider == Decider::Body(body))
 }
 
-/// Returns the stage whose turnout is counted. Signatures are no vote, because their stage ends as
-/// soon as it has enough.
+/// Returns the stage whose turnout is counted: the route's last vote, preferring one that needs no
+/// escalation; `None` without a vote. Signatures are no vote, because their stage ends as soon as
+/// it has enough.
 pub fn vote_stage(kind: &Kind) -> Option<&Stage> {
     last_stage(kind, |stage| {
         let is_vote = matches!(stage.mechanism, Mechanism::Vote(_)) || stage.mechanism.is_joint();
@@ -107,7 +108,8 @@ pub fn vote_stage(kind: &Kind) -> Option<&Stage> {
     })
 }
 
-/// Returns the stage whose objections are counted.
+/// Returns the stage whose objections are counted: the route's last objection window or consent
+/// round, preferring one that needs no escalation; `None` without any.
 pub fn objection_stage(kind: &Kind) -> Option<&Stage> {
     last_stage(kind, |stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent))
 }
@@ -118,7 +120,8 @@ fn last_stage(kind: &Kind, is_of_type: fn(&Stage) -> bool) -> Option<&Stage> {
     stages.max_by_key(|stage| !stage.guard.only_escalated)
 }
 
-/// The honest requests of a kind, after the warm-up.
+/// The outcomes, waits, turnout and objections of the honest requests of one kind, after the
+/// warm-up.
 #[derive(Clone, Debug, Default)]
 pub struct KindCounts {
     pub n_passed: u32,
@@ -170,7 +173,7 @@ impl KindCounts {
     }
 }
 
-/// The meetings of a body, after the warm-up.
+/// The numbers of regular and special meetings of a body, after the warm-up.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MeetingCounts {
     pub n_regular: u32,
@@ -189,7 +192,8 @@ struct Visit {
     is_objection_counted: bool,
 }
 
-/// The counts of one run so far, or of several runs together.
+/// Counts of requests by kind and of meetings by body, for comparison with stated facts. They cover
+/// one run so far, or several runs together.
 #[derive(Clone, Debug)]
 pub struct HabitCounts<'s> {
     pub kinds: Vec<KindCounts>,
@@ -204,7 +208,8 @@ pub struct HabitCounts<'s> {
 }
 
 impl<'s> HabitCounts<'s> {
-    /// Returns empty counts of the requests that reports count.
+    /// Returns empty counts that will include only the requests made in the counted period of their
+    /// kind, as reports do.
     pub fn new(scenario: &'s Scenario) -> HabitCounts<'s> {
         let periods = CountedPeriod::of_kinds(scenario);
         HabitCounts { periods, ..HabitCounts::of_all_decisions(scenario) }
@@ -283,7 +288,8 @@ impl<'s> HabitCounts<'s> {
         }
     }
 
-    /// Returns whether a proposal is honest, and was made when it counts.
+    /// Returns whether a proposal is honest and, if there are counted periods, was submitted within
+    /// that of its kind.
     fn includes(&self, world: &World, proposal: ProposalId) -> bool {
         let table = world.proposals();
         let period = self.periods.get(world.kind_of(proposal).idx());

@@ -9,23 +9,25 @@ use folkmoot_base::units::{Money, Tick, distance_squared, share_of};
 /// The record of members' influence, departures and satisfaction, and of the money, over one run.
 #[derive(Clone, Debug, Default)]
 pub struct MemberRecord {
-    /// Money as of the last reporting date.
+    /// The treasury as of the last reporting date.
     pub pool: Treasury,
-    /// Money as of the end of the warm-up; `None` until then.
+    /// The treasury as of the end of the warm-up; `None` until then, or without a warm-up.
     pub(super) pool_at_warm_up: Option<Treasury>,
-    /// Decisions in which each party was decisive.
+    /// The decisions in which a stage would have ended differently without each party, its own
+    /// proposals excluded.
     pub decisive: Pivots,
-    /// Decisions that each party could have turned.
+    /// The decisions in which each party could have changed a stage's ending by acting otherwise,
+    /// its own proposals excluded.
     pub pivotal: Pivots,
-    /// First day of each means of capture.
+    /// The first tick on which each condition of capture was met, indexed by `Means`.
     capture_ticks: [Option<Tick>; 3],
     /// All that the attack has cost so far.
     pub attack_cost: Money,
     /// What the attack had cost when a condition of capture was first met.
     pub cost_of_capture: Option<Money>,
-    /// Days after the warm-up on which somebody left.
+    /// The tick of each departure after the warm-up, except by dismissal, turnover or unpaid dues.
     pub exits: Vec<Tick>,
-    /// How many of those who left had given money.
+    /// The number of `exits` by members who had paid in money.
     pub(super) n_funder_exits: u32,
     /// Members who have paid in any money.
     pub(super) n_payers: usize,
@@ -44,7 +46,8 @@ pub struct MemberRecord {
     n_ticks_with_cells: f64,
     /// The number of funders, and how many of them are still members.
     pub funders: (usize, usize),
-    /// Satisfaction of those still there, mean and standard deviation; `None` once nobody is.
+    /// The mean and standard deviation of the remaining members' satisfaction; `None` once all have
+    /// left.
     pub satisfaction: Option<(f64, f64)>,
 }
 

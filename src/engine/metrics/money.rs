@@ -5,7 +5,7 @@ use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::world::Treasury;
 use folkmoot_base::units::share_of;
 
-/// The days within which departures count as one run on the treasury.
+/// The length, in days, of the window in which the metric `run_size` counts departures.
 const MASS_EXIT_DAYS: f64 = 30.0;
 
 /// Money that lasts for this share of a run has lasted: an organisation may plan to spend its grant

@@ -17,14 +17,16 @@ const DEFAULTS: Metric = Metric {
     ..Metric::with_defaults(Topic::Power, SHAPLEY)
 };
 
-/// The starts of the ids that come from the games of formal power.
+/// The prefixes of the ids of all metrics that need formal power to be computed.
 const FORMAL_POWER: [&str; 4] =
     ["formal_power_", "indirect_power_", "veto_share_", super::report_scope::VOTING_POWER_PREFIX];
 
-/// A single member within this of the top share is the top member in nearly every run.
+/// The margin within which the power of a one-member group counts as the top member's share, so
+/// that the headline does not repeat that share.
 const TOP_TOLERANCE: f64 = 0.02;
 
-/// Smaller differences between formal and indirect power disappear in whole percentages.
+/// The least difference between formal and indirect power that is reported. Smaller differences
+/// disappear in whole percentages.
 const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 
 /// The organisation-wide metrics of formal power, decisions swung, funders and team autonomy.
@@ -212,7 +214,7 @@ impl GroupBalance {
 }
 
 impl PowerBalance {
-    /// The names of the money given, and of the measures other than influence on direction.
+    /// The display labels of the four values of `GroupBalance::shares`, in order.
     pub const LABELS: [&'static str; 4] =
         ["money given", "voting power", "decisions swung", "reserves short within the horizon"];
 
@@ -225,7 +227,8 @@ impl PowerBalance {
         by_group.chain([&METRICS[0], &METRICS[2]].map(|metric| metric.id.to_owned())).collect()
     }
 
-    /// Collects the balance from the mean over runs of each metric, by id.
+    /// Builds the power balance of a scenario. `mean` returns the mean over runs of the metric with
+    /// a given id.
     pub fn new(scenario: &Scenario, mean: impl Fn(&str) -> Option<f64>) -> PowerBalance {
         let groups = scenario.groups.iter().enumerate().map(|(at, group)| {
             let [
@@ -284,7 +287,8 @@ impl PowerBalance {
         measured.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(group, _)| group)
     }
 
-    /// Returns whether elections or delegation put power elsewhere than in office.
+    /// Returns whether elections or delegation make any group's indirect power differ from its
+    /// power in office by half a percentage point or more.
     pub fn has_indirect_power(&self) -> bool {
         let mut both =
             self.groups.iter().filter_map(|group| group.formal_power.zip(group.indirect_power));

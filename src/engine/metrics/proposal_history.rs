@@ -22,7 +22,7 @@ pub struct History {
     pub worth: f64,
     /// The proposal's cost divided by the scenario's reference cost.
     pub size: f64,
-    /// Whether the risk of its latest draft is above the median of its source.
+    /// Whether the risk of the proposal's latest draft is above the median risk of its stream.
     pub risky: bool,
     /// Whether the adversary chose the proposal.
     pub adversary: bool,
@@ -41,12 +41,13 @@ pub struct History {
     pub diverts: bool,
     /// The payment requested, in major units; 0 for a decision that pays nothing.
     pub asked: f64,
-    /// The share of its cost that a review has cancelled, 0 to 1.
+    /// The share of the proposal's cost that a review has cancelled, 0 to 1.
     pub withheld_share: f64,
     /// The proposal's cost at submission, whether or not that is paid.
     #[doc(hidden)]
     pub cost: Money,
-    /// Whether its money only goes into budgets or a wallet, from which other proposals spend it.
+    /// Whether the proposal's money only goes into budgets or a wallet, from which other proposals
+    /// spend it.
     #[doc(hidden)]
     pub is_refill: bool,
 }

@@ -44,7 +44,8 @@ pub struct Recorder<'s> {
     pub(super) n_cell_decisions: u32,
     /// The decisions in `n_cell_decisions` that the cell took alone.
     pub(super) n_cell_decisions_alone: u32,
-    /// Automatic refusals after the warm-up. They are no decisions.
+    /// The proposals that a locked stage refused automatically after the warm-up. They do not count
+    /// as decisions.
     n_automatic_rejections: u32,
     /// Whether locked stages stop some proposals now, and whether they stop all.
     pub locked: (bool, bool),
@@ -63,14 +64,15 @@ pub struct Recorder<'s> {
     pub(super) formal_power: FormalPowerRecord,
     /// The records of the groups.
     pub groups: Groups,
-    /// Voting weight in the stage that matters most.
+    /// The distribution of voting weight and power on the main route, on which most money is
+    /// requested.
     pub weights: Weights,
     /// How far the lead funder shifts the organisation's direction.
     pub pull: Pull,
     /// The moment after the last tick observed.
     pub now: Tick,
-    /// Proposals in their route, summed over the ticks since the last reporting date, and those
-    /// ticks.
+    /// The number of open proposals, summed over the ticks of the current reporting period, and the
+    /// number of those ticks.
     period_backlog_sum_ticks: (f64, f64),
     is_new_report_period: bool,
     backlog_sum: f64,
@@ -87,7 +89,7 @@ pub struct Recorder<'s> {
 struct Detail {
     /// Whether members and money are recorded at every reporting date, and not only at the last.
     every_date: bool,
-    /// The daily means that [`DAILY_MEANS`] read.
+    /// Whether the daily means that [`DAILY_MEANS`] read are recorded.
     daily_means: bool,
 }
 
@@ -457,7 +459,8 @@ impl<'s> Recorder<'s> {
         self.mean_per_closed_proposal(f64::from(part)).filter(|_| reports_parts(self.scenario))
     }
 
-    /// Divides by the decisions and the automatic refusals, in whose stages members also take part.
+    /// Divides `total` by the number of decisions and automatic refusals after the warm-up; `None`
+    /// without any. The refusals count because members take part in their stages too.
     pub(super) fn mean_per_closed_proposal(&self, total: f64) -> Option<f64> {
         share_of(total, self.n_decisions() + f64::from(self.n_automatic_rejections))
     }

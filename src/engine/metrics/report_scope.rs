@@ -15,14 +15,16 @@ pub enum RowSum {
     Requests,
     /// The days until the decision. A request that is still open counts with its time so far.
     DaysWaited,
-    /// Rejected, lapsed or withdrawn.
+    /// The number of requests that were rejected, lapsed or were withdrawn.
     Refused,
     Money,
     Decided,
     Lapsed,
-    /// Approved but not funded, or turned down when it could not be paid.
+    /// The number of requests that were approved but not funded, or turned down when they could not
+    /// be paid.
     NoMoney,
-    /// Turned down or withdrawn, although it could have been paid.
+    /// The number of requests that were turned down or withdrawn, although they could have been
+    /// paid.
     Rejected,
     /// The honest requests after the warm-up, counted or not.
     Submitted,
@@ -68,9 +70,10 @@ pub enum PartMeasure {
 pub enum ScopeMetric {
     Wait,
     Refused,
-    /// Harmful requests that passed, as a share of all.
+    /// Harmful requests that were carried out, as a share of all counted requests in the scope.
     WeakPassed,
-    /// Good requests that were not approved, as a share of all.
+    /// Good requests that were not approved although they were affordable, as a share of all
+    /// counted requests in the scope.
     GoodRefused,
     TopSay,
     Row(usize, RowSum),
@@ -78,7 +81,7 @@ pub enum ScopeMetric {
     Part(usize, SeatPart, PartMeasure),
 }
 
-/// The start of the ids that come from the games of formal power.
+/// The prefix of the ids of the scope metrics that need formal power to be computed.
 pub(super) const VOTING_POWER_PREFIX: &str = "scope_say_";
 
 impl ScopeRow {
@@ -107,7 +110,7 @@ impl ScopeSeat {
 }
 
 impl ReportScope {
-    /// Returns whether the scope includes every row.
+    /// Returns whether the scope includes every row of the table of who decides what.
     pub fn is_whole(&self) -> bool {
         self.rows.iter().all(|row| row.is_included)
     }
@@ -131,7 +134,8 @@ impl ReportScope {
         self.pays() && self.counted_rows().len() > 1
     }
 
-    /// Returns the metrics behind the figures of the rows and voting power by seat.
+    /// Returns the scope's detailed metrics: every `RowSum` of each row, then every `PartMeasure`
+    /// of each part of each seat.
     pub fn details(&self) -> Vec<ScopeMetric> {
         use PartMeasure::{Members, Paid, Say, Veto};
 
@@ -159,7 +163,7 @@ impl ScopeMetric {
         ScopeMetric::GoodRefused,
     ];
 
-    /// Returns the finding with this id.
+    /// Returns the metric among `FINDINGS` that has this id, if any.
     pub fn finding(id: &str) -> Option<ScopeMetric> {
         if !id.starts_with("scope_") {
             return None;
@@ -257,7 +261,8 @@ fn sum_of_row(record: &Recorder, row: &ScopeRow, sum: RowSum) -> f64 {
     record.counted().filter(is_in_row).map(term).sum()
 }
 
-/// Returns the share of the scope's requests among these that meet a condition.
+/// Returns the share of the `requests` in the scope's counted rows that meet `condition`, by their
+/// yearly rates; `None` without any such request.
 fn share<'r>(
     record: &Recorder,
     scope: &ReportScope,

@@ -8,7 +8,8 @@ use std::ops::Range;
 /// The most seats of a small body, in which every change of seats counts.
 const MAX_SMALL_SEATS: u32 = 10_000;
 
-/// A large body is measured again once one in so many of its members or of its weight has moved.
+/// A large body's power is measured again once `1 / MOVED_ONE_IN` of its members or of its voting
+/// weight has changed.
 const MOVED_ONE_IN: u64 = 100;
 
 /// A body, and the way in which its seats are weighed.
@@ -47,7 +48,8 @@ struct Totals {
 }
 
 impl Totals {
-    /// Adds seats. The weights of a body sum to less than 2^64.
+    /// Adds the earlier and present values of a batch of seats to the totals. The sums cannot wrap,
+    /// because the weights of a body total less than 2^64.
     #[inline(always)]
     fn add<T: Copy + Ord + Into<u64>>(&mut self, then: &[T], now: &[T]) {
         let kept = then.iter().zip(now).map(|(then, now)| (*then).min(*now));
@@ -71,7 +73,8 @@ impl Voters {
         body
     }
 
-    /// Visits consecutive seats, with the columns of a [`Roll`] as they are now.
+    /// Calls `visit` for each batch of the body's seats, with their indices, whether each is held
+    /// now, and their present weights.
     fn for_each_batch(self, world: &World, mut visit: impl FnMut(Range<usize>, &[bool], &[u64])) {
         let seats = world.seats();
         let active = world.parties().active();

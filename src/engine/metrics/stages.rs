@@ -88,26 +88,26 @@ pub struct StageTotals {
     pub kind: String,
     /// Name of the stage.
     pub stage: String,
-    /// Runs that are summed up.
+    /// The number of runs that the totals cover.
     pub runs: u64,
     /// The mean days from the stage's opening to its end; `None` if it never ended.
     pub days_mean: Option<f64>,
-    /// Endings that would have led elsewhere had one member other than the proposer stayed away;
-    /// `None` where the rule does not show that.
+    /// The number of the stage's endings that would have differed had one member other than the
+    /// proposer stayed away; `None` if the rule does not show who was decisive.
     pub turned_by_one: Option<u64>,
-    /// The group without which most endings would have led elsewhere, the first of equals; `None`
-    /// if there is none.
+    /// The name of the group that was decisive in most of the stage's endings, the first of equals;
+    /// `None` if no group was, or the rule does not show it.
     pub top_group: Option<String>,
     /// The number of endings that would have led elsewhere without `top_group`.
     pub turned_by_top_group: Option<u64>,
-    /// Sums over the runs.
+    /// The stage's entries, outcomes and meetings, summed over the runs.
     #[serde(flatten)]
     pub counts: StageCounts,
 }
 
 /// Collects the statistics of every stage during one run. It is kept only on request.
 pub struct StageLedger<'s> {
-    /// By kind, the row of its first stage.
+    /// For each kind of decision, the index of its first stage in `statistics`.
     first_row_by_kind: Vec<usize>,
     statistics: Vec<StageStatistics<'s>>,
     /// The stage in which each proposal currently is, if any.
@@ -123,11 +123,11 @@ struct StageStatistics<'s> {
     n_with_pivotal_member: u64,
     /// The number of endings in which each group was decisive.
     n_pivotal_by_group: Vec<u64>,
-    /// By body, proposals that wait for its meeting.
+    /// For each body, the number of proposals in this stage that wait for the body's meeting.
     agenda_sizes: Vec<u32>,
 }
 
-/// A proposal in a stage.
+/// One proposal's current stay in a stage, from its entry until the stage ends.
 #[derive(Clone, Copy)]
 struct StageVisit {
     stage_row: usize,

@@ -6,13 +6,15 @@ use crate::event::Outcome;
 use crate::world::World;
 use folkmoot_base::units::Tick;
 
-/// Days within which an organisation that has business decides something, if its calendar allows.
+/// The days without a decision after which an organisation with overdue business is at a
+/// standstill.
 const INACTIVITY_DAYS: f64 = 90.0;
 
 /// What keeps business from being done on a reporting date, whatever the calendar.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Impasse {
-    /// Whether a stage is locked that nobody can refill.
+    /// Whether some stage can pass nothing, and no election or end of a suspension can refill its
+    /// seats.
     pub has_lasting_lock: bool,
     /// Whether there are streams of proposals, and nobody may submit any.
     is_cut_off: bool,

@@ -176,7 +176,8 @@ pub(super) const LATE_VALUE: Metric = Metric {
 #[doc(hidden)]
 pub const LATE_VALUE_ID: &str = "late delivered_value_per_month";
 
-/// The most of the measured period that can pass for its second half.
+/// The largest share of the time after the warm-up that its second half may cover, once that half
+/// is rounded to whole calendar cycles.
 const MAX_LATE_SHARE: f64 = 0.75;
 
 /// Returns the second half of the measured period, rounded to whole cycles of the calendar, so that
@@ -188,7 +189,8 @@ fn late_period(r: &Recorder) -> Option<Ticks> {
     (late <= MAX_LATE_SHARE * measured).then_some(Ticks(late as u32))
 }
 
-/// Returns the value completed per 30 days in the last so many ticks.
+/// Returns the value of the work completed in the last `period`, per 30 days; `None` if no stream
+/// pays for work or purchases.
 fn value_per_month(r: &Recorder, period: Ticks) -> Option<f64> {
     let is_recent = |l: &&History| l.completed.is_some_and(|at| r.now.since(at) <= period);
     let value: f64 = r.histories.iter().filter(is_recent).map(History::delivered).sum();

@@ -5,10 +5,11 @@ use crate::scenario::Scenario;
 use folkmoot_base::sort::StableSort;
 use serde::Serialize;
 
-/// The start of the id of a change's first day.
+/// The prefix of the metric ids `began_day_<change>`, which give the day on which a change first
+/// began.
 pub const BEGAN_DAY_OF: &str = "began_day_";
 
-/// A change in the timeline.
+/// How often, and on which days, one declared change began over many runs.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Milestone {
     /// Name of the change.

@@ -116,7 +116,8 @@ pub(super) fn of_costs(scenario: &Scenario) -> impl Iterator<Item = &'static Met
     if has_costs { OF_COSTS.iter() } else { [].iter() }
 }
 
-/// Returns what a running total has grown by since the warm-up; `None` without a treasury.
+/// Returns the growth of one of the treasury's running totals since the warm-up, in major units;
+/// `None` without a treasury.
 pub(super) fn flow(r: &Recorder, total: fn(&Treasury) -> Money) -> Option<f64> {
     r.society.pool.is_limited().then(|| r.since_warm_up(total))
 }

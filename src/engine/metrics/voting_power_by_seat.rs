@@ -41,7 +41,8 @@ pub(super) fn sum_by_seat(world: &World, scope: &ReportScope, power: &mut Scoped
     power.parts = seats.map(|(seat, holders)| parts_of(world, seat, holders)).collect();
 }
 
-/// Returns, by member, the place of the first seat that the member holds.
+/// Returns, for each member, the index in `scope.seats` of the smallest body in which the member
+/// sits; the last index for a member who sits in none.
 fn smallest_seats(world: &World, scope: &ReportScope) -> Vec<usize> {
     let mut seat_of = vec![scope.seats.len() - 1; world.parties().active().len()];
     for (at, seat) in scope.seats.iter().enumerate().rev() {

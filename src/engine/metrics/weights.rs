@@ -29,7 +29,8 @@ struct StaticPower {
     min_seats_to_pass_block: [Option<usize>; 2],
 }
 
-/// Power of a group, each 0 to 1; no value where there is none, or where it was not counted.
+/// A group's share of the voting weight and its power indices, each 0 to 1. A value is `None` if it
+/// is undefined or was not computed.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct GroupPower {
     /// The group's share of the voting weight.
@@ -50,13 +51,13 @@ pub struct Weights {
     main_stage: Option<(SourceId, StageId)>,
     /// Whether `main_stage` is chosen again under each version of the rules.
     follows_last_word: bool,
-    /// The version whose rule the cached power is of.
+    /// The version of the rules for which `cached_power` was computed.
     cached_version: Option<VersionId>,
     /// Whether no other stage of the route has a body.
     is_only_voting_stage: bool,
     /// The version of the seats at the last measurement; 0 before the first.
     seats_version: u64,
-    /// Of a large body, the changes in force and the seats when it was last measured.
+    /// The changes in force and the seats at the last measurement; `None` unless the body is large.
     measured_under: Option<(ChangeSet, Roll)>,
     /// How concentrated the voting weight is; `None` without any weight.
     pub concentration: Option<Concentration>,
@@ -66,7 +67,8 @@ pub struct Weights {
     seats: Vec<Seat>,
     /// The power computed from `seats`, which is kept until they change.
     cached_power: StaticPower,
-    /// Groups that can stop every piece of work alone; `None` where nobody works.
+    /// The number of groups that can each block all work alone; `None` if no cell works, or some
+    /// work fails even with everybody's support.
     pub n_blockers: Option<usize>,
 }
 
@@ -158,7 +160,8 @@ impl Weights {
         }
     }
 
-    /// Measures the concentration and the power of the seats in a row of the stages.
+    /// Measures the concentration of voting weight among the holders at `row` of `Seats`, and
+    /// recomputes their power indices if the seats have changed.
     fn measure(&mut self, scenario: &Scenario, world: &World, stage: &Stage, row: usize) {
         let holders = world.seats().holders(row, world.parties().active());
         let seats: Vec<Seat> = holders.map(|(group, _, weight)| Seat { group, weight }).collect();
@@ -175,7 +178,8 @@ impl Weights {
         }
     }
 
-    /// Returns the largest Banzhaf and Shapley-Shubik indices of a single seat in the whole route.
+    /// Returns the largest Banzhaf and Shapley-Shubik indices of a single seat; both `None` if they
+    /// were not computed, or another stage of the route also has a body.
     pub fn largest_indices(&self) -> (Option<f64>, Option<f64>) {
         let largest = |of: &Vec<f64>| of.iter().copied().reduce(f64::max);
         let indices = self.cached_power.indices.as_ref().filter(|_| self.is_only_voting_stage);

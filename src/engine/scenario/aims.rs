@@ -13,7 +13,8 @@ impl Scenario {
         self.groups.iter().flat_map(|group| group.ideal).any(|axis| axis.abs() > 0.0)
     }
 
-    /// Returns how much a member with these aims minds work that serves others, per unit of stake.
+    /// Returns how much a member with `aims` minds work that `serves` other aims, per unit of
+    /// stake: the squared distance between the two, times `feelings.misfit`.
     #[inline]
     pub(crate) fn misfit(&self, serves: &Point, aims: &Point) -> f64 {
         behaviour::aims::misfit(self.organisation.feelings.misfit.0, serves, aims)

@@ -5,8 +5,9 @@ use folkmoot_base::random::Key;
 use folkmoot_base::units::{ChangeId, SourceId, Ticks, VersionId};
 use folkmoot_base::units::{Point, moved};
 
-/// A change: a phase, an amendment, a pilot, a crisis protocol or a shock. It begins when all of
-/// its gates hold.
+/// A declared alteration of the rules or members during a run: a phase, an amendment, a pilot, a
+/// crisis protocol or a shock. It begins when all of its gates hold, such as `at`, `after` and
+/// `when`.
 #[derive(Clone, Debug)]
 pub struct Change {
     /// Name in the file; `amend` for the adversary's.
@@ -25,7 +26,7 @@ pub struct Change {
     pub wait: Ticks,
     /// Sets of conditions, any one of which must hold for the change to begin; empty for none.
     pub when: Vec<Conditions>,
-    /// Time between the reviews at which its gates are read; `None` for every day.
+    /// The time between two checks of whether the change can begin; `None` for every day.
     pub every: Option<Ticks>,
     /// The rate per day at which the change begins while its other gates hold; `None` for at once.
     pub chance: Option<f64>,
@@ -39,9 +40,11 @@ pub struct Change {
     pub effects: Vec<Effect>,
     /// How long the change stays in force; `None` for good.
     pub lasts: Option<Ticks>,
-    /// Time from its beginning to the motion that would make it permanent.
+    /// The time from the change's beginning to the motion that would make it permanent; `None`
+    /// without such a motion.
     pub confirm: Option<Ticks>,
-    /// Time after it ended or failed from which it may recur; `None` for never.
+    /// The wait after the change has ended or failed before it may recur; `None` if it never
+    /// recurs.
     pub again_after: Option<Ticks>,
     /// What happens to open proposals when the change begins or expires.
     pub pending: Pending,
@@ -55,7 +58,8 @@ impl Scenario {
         !self.changes.is_empty() || self.groups.iter().any(|group| group.membership.is_dynamic())
     }
 
-    /// Returns the changes that `without` names; none if it also names anything else.
+    /// Returns the changes that the scenario's question is about, as listed in `without`. The
+    /// result is empty if that list also names anything else.
     pub fn changes_under_study(&self) -> Vec<ChangeId> {
         let id = |path: &String| {
             let name = path.strip_prefix("changes.")?.trim_matches('"');

@@ -3,7 +3,7 @@
 use folkmoot_base::units::Money;
 use serde::Serialize;
 
-/// Costs that go through the same stages.
+/// A range of proposal costs that all take the same stages of a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct CostBand {
     /// The exclusive lower bound; `None` if the band starts at zero.
@@ -18,7 +18,8 @@ impl CostBand {
         self.at_most.unwrap_or(Money(self.above.map_or(1, |above| above.0.saturating_add(1))))
     }
 
-    /// Returns the costs that are in both; `None` if there are none.
+    /// Returns the band of the costs that lie in both `self` and `other`; `None` if they do not
+    /// overlap.
     pub(crate) fn intersection(self, other: CostBand) -> Option<CostBand> {
         let above = self.above.max(other.above);
         let at_most = self.at_most.into_iter().chain(other.at_most).min();

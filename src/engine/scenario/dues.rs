@@ -10,15 +10,15 @@ impl Scenario {
         self.all_versions().any(|(.., rules)| rules.groups.iter().any(|group| group.dues.is_some()))
     }
 
-    /// Returns the dues to plan with: those of these rules, or else the first that a change brings
-    /// in.
+    /// Returns a group's dues for estimates: those of the first version of the rules in which they
+    /// are above 0; `None` if there is no such version.
     pub(crate) fn planned_dues(&self, group: GroupId) -> Option<Dues> {
         self.all_versions().find_map(|(.., rules)| {
             rules.groups[group.idx()].dues.filter(|dues| dues.amount > Money(0))
         })
     }
 
-    /// Returns the regular income and the expected dues of a run.
+    /// Returns the sum of the regular income and the expected dues over a whole run.
     #[doc(hidden)]
     pub fn expected_revenue(&self) -> Money {
         let dues: f64 =

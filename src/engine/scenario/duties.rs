@@ -5,17 +5,19 @@ use folkmoot_base::rules::route::{Decider, Next};
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::units::{GroupId, Ticks};
 
-/// With more members than this for each signature, a stage is a petition, and nobody's duty.
+/// The most members per required signature at which members have a duty to sign. With more, the
+/// stage is a petition.
 const MAX_MEMBERS_PER_SIGNATURE: u32 = 20;
 
-/// In a larger body, a written vote is nobody's duty.
+/// The most seats of a body whose members have a duty to take part in a written vote.
 const MAX_SEATS_WITH_DUTY_TO_VOTE: u32 = 50;
 
 /// The largest factor by which a deadline speeds up signers. Without it, no deadline could be too
 /// short.
 const MAX_HASTE: u32 = 5;
 
-/// Returns the number of signatures that a stage outside meetings requires; 0 for any other stage.
+/// Returns the number of signatures that an executive or council stage requires outside meetings; 0
+/// for any other stage, or if a lapse lets the proposal pass.
 fn n_signatures(stage: &Stage) -> u32 {
     // Where silence passes a proposal, members may merely object.
     if stage.at_meeting || matches!(stage.on_lapse, Next::Continue | Next::Accept) {
@@ -83,7 +85,8 @@ impl Scenario {
             })
     }
 
-    /// Returns whether a group sits in a body for which a stage is a duty to vote.
+    /// Returns whether a group's members have a duty to vote in a stage: the stage is a written
+    /// vote of their body, with at most 50 seats.
     #[doc(hidden)]
     pub fn has_duty_to_vote(&self, group: GroupId, stage: &Stage) -> bool {
         let is_duty_in = |body: &Body| {

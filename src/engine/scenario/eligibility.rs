@@ -22,7 +22,7 @@ pub struct Eligibility {
     pub removal_bars_for: Option<Ticks>,
 }
 
-/// A limit on terms in a row.
+/// A limit on a member's consecutive terms of office.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TermLimit {
     /// Most terms in a row, from 1.

@@ -21,7 +21,7 @@ pub struct Group {
     /// To whom the members delegate their votes. The first entry that fits a kind of decision
     /// applies.
     pub trusts: Vec<Trust>,
-    /// What a table says of each member; empty without a table, else one per party.
+    /// The individual values from a table of members, one entry per member; empty without a table.
     pub members: Vec<Member>,
     /// How its members come and go.
     pub membership: Membership,
@@ -151,7 +151,7 @@ impl Group {
     }
 }
 
-/// What a table says of one member; `None` falls back to the group.
+/// One member's values from a table of members. A field that is `None` takes the group's value.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Member {
     /// Name, for traces.

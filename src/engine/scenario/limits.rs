@@ -33,7 +33,8 @@ impl Approvers {
         }
     }
 
-    /// Returns the approvers once a proposal has taken this step, and passed every later stage.
+    /// Returns the approvers of a proposal that takes `step` and then passes every remaining stage.
+    /// `own` is the proposing team's body.
     pub(crate) fn at_the_end(
         mut self,
         route: &Route,
@@ -58,8 +59,8 @@ pub(crate) fn stage_beyond(route: &Route, body: BodyId) -> Option<StageId> {
     route.iter().find(|stage| stage.decider == Decider::Body(body))?.beyond
 }
 
-/// Returns a route as it is for a proposal that exceeds the limit of a body; `None` if that limit
-/// refers to no stage of it.
+/// Returns a copy of a route for proposals that exceed the limit of `body`, in which that body's
+/// approval escalates to the limit's `beyond` stage; `None` if the route has no such stage.
 pub(crate) fn route_beyond(route: &Route, body: BodyId) -> Option<Route> {
     let target = stage_beyond(route, body)?;
     let mut route = route.clone();
@@ -70,8 +71,8 @@ pub(crate) fn route_beyond(route: &Route, body: BodyId) -> Option<Route> {
 }
 
 impl Scenario {
-    /// Returns the controls that a proposal of this source counts towards, whether or not they have
-    /// a limit today.
+    /// Returns the kind, cell and bodies towards whose spending a proposal of this source counts,
+    /// whether or not they have a limit today. Returns none for a stream that pays nothing.
     pub(crate) fn controls_on(
         &self,
         source: &Source,
@@ -88,7 +89,8 @@ impl Scenario {
         (if source.pays == Pays::Nothing { [None; 4] } else { controls }).into_iter().flatten()
     }
 
-    /// Returns the limits on a proposal of this source.
+    /// Returns the spending limits on a proposal of this source that has the approvers `by`, each
+    /// with the kind, cell or body that owns the limit.
     #[doc(hidden)]
     pub fn limits_on(
         &self,
@@ -98,7 +100,8 @@ impl Scenario {
         self.controls_on(source, by).filter_map(|control| Some((control, *self.limit_of(control)?)))
     }
 
-    /// Returns the limit of a kind, a cell or a body.
+    /// Returns the spending limit of a kind, a cell or a body; `None` if it has none, and for a
+    /// wallet or the reserve.
     #[doc(hidden)]
     pub fn limit_of(&self, control: SpendingControl) -> Option<&Limit> {
         match control {

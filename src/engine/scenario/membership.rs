@@ -16,7 +16,8 @@ pub struct Membership {
     pub turnover: Option<Rate>,
     /// Time after which a member who has left is replaced.
     pub replaced_after: Option<Length>,
-    /// Rows kept for newcomers, beyond the group's `count`. A row is never used twice.
+    /// The number of party ids reserved for newcomers, beyond the group's `count`. An id is never
+    /// used twice.
     pub spare_rows: u32,
 }
 

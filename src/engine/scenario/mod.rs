@@ -146,7 +146,7 @@ pub struct Scenario {
     /// The error if one run exceeds the size limits. It is `None` in every scenario that is loaded
     /// by itself, but a point of a sweep may have one.
     pub too_large: Option<Box<Problem>>,
-    /// File stem; names the result folder.
+    /// The scenario's file name without its extension, which also names the result folder.
     pub name: String,
     /// The question that the scenario asks, in the author's words.
     pub question: String,
@@ -159,9 +159,9 @@ pub struct Scenario {
     /// The table `[ranges]`, as it is written.
     #[doc(hidden)]
     pub ranges: Edits,
-    /// Paths of the rule that the question is about; empty for none.
+    /// The key paths of the rule that the scenario's question is about; empty for none.
     pub without: Vec<String>,
-    /// Root of all randomness.
+    /// The seed from which all random numbers are derived.
     pub seed: u64,
     /// Replicates that `run` makes unless told otherwise.
     pub replicates: u32,
@@ -187,17 +187,18 @@ pub struct Scenario {
     pub organisation: Organisation,
     /// Groups of parties, in file order; the members of cells come last.
     pub groups: Vec<Group>,
-    /// Units of weight in one token: a million, unless registers are finer or hold more than sums
-    /// of millionths can.
+    /// The integer units of voting weight in one token: a million, unless a table of members needs
+    /// more precision, or holds so many tokens that sums would overflow.
     pub per_token: f64,
     /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote,
     /// unless so much is pledged that their sums would not fit.
     pub per_hundredth: u64,
-    /// Groups whose stakes define the truth; all groups unless the file names some.
+    /// The groups whose stakes define a proposal's true value; all groups unless the file names
+    /// some.
     pub constituents: Vec<GroupId>,
     /// Bodies that decide: those of the file, then one per cell.
     pub bodies: Vec<Body>,
-    /// Teams.
+    /// The cells, which are the teams that propose work and carry it out.
     pub cells: Vec<Cell>,
     /// Streams of proposals: one per cell with work, then those of the file, those of motions, and
     /// the adversary's.
@@ -241,8 +242,8 @@ pub struct Body {
     pub meets: Option<Meetings>,
     /// How the body's votes are divided among groups; `None` if every seat counts by itself.
     pub federation: Option<Federation>,
-    /// Seats of a panel that is drawn from its members anew for every proposal; `None` if all of
-    /// them sit.
+    /// The size of the panel that is drawn by lot from the body's members for each proposal; `None`
+    /// if all members decide.
     pub drawn: Option<u32>,
     /// The election that fills the body's seats; `None` if all its members sit without one.
     pub elected: Option<Election>,
@@ -262,11 +263,12 @@ pub struct Body {
     pub votes_after: Ticks,
     /// Further conditions for holding a seat in the body.
     pub eligibility: Eligibility,
-    /// The stream of motions that confirm those who are elected to it.
+    /// The stream of motions that confirm those elected to the body; `None` if they need no
+    /// confirmation.
     pub confirmation: Option<SourceId>,
-    /// The group whose first member facilitates its discussions.
+    /// The group whose first member facilitates the body's discussions, if any.
     pub facilitator: Option<GroupId>,
-    /// The group whose first member reads and speaks on all that it discusses.
+    /// The group whose first member reads and speaks on everything that the body discusses, if any.
     pub liaison: Option<GroupId>,
     /// Whether the body also discusses proposals between meetings.
     pub forum: bool,
@@ -321,13 +323,14 @@ pub struct Cell {
     pub body: BodyId,
     /// Money per member and day of work, major units.
     pub day_rate: f64,
-    /// Speed of work relative to a person-day a member and day.
+    /// The cell's speed of work; at 1, each member does one person-day of work a day.
     pub skill: f64,
     /// Returns to scale: the exponent of the team's size in its capacity.
     pub returns: f64,
     /// What moves the cell's motivation.
     pub motivation: Motivation,
-    /// Random walk of its position: standard deviation per axis and square root of a day.
+    /// The standard deviation of the random walk of the cell's position, per axis and square root
+    /// of a day.
     pub drift: f64,
     /// The share of its distance from the purpose that the cell moves back whenever an outside body
     /// takes part in deciding on its work.
@@ -359,7 +362,7 @@ pub struct Source {
     pub merit: Distribution,
     /// The distribution of a proposal's risk.
     pub risk: Distribution,
-    /// Whether the proposer keeps back what it does not like itself.
+    /// Whether proposers withhold the ideas that they themselves judge to be bad.
     pub selective: bool,
     /// Whether proposers shrink a proposal's step and cost when earlier proposals were stopped.
     pub anticipates: bool,
@@ -419,11 +422,11 @@ pub struct Kind {
     pub limit: Option<Limit>,
     /// Whether decisions of this kind can spend the reserve.
     pub uses_reserve: bool,
-    /// How its payments are split; `None` if they are made at once.
+    /// The instalments in which proposals of this kind are paid; `None` if they are paid at once.
     pub instalments: Option<Instalments>,
     /// Share of its honest proposals that are emergencies; `None` if none is.
     pub urgent_share: Option<Ratio>,
-    /// When proposals can enter its route; `None` for any time.
+    /// The dates on which proposals of this kind can enter their route; `None` for any time.
     pub windows: Option<Dates>,
     /// The body whose wallet pays for all its work and purchases; `None` if that depends on who
     /// proposes them.

@@ -39,7 +39,8 @@ pub struct InsiderOffice {
     pub successors: bool,
 }
 
-/// Who may protest, and what that holds back.
+/// The settings of a protest under dual governance: who may protest, and the thresholds and delays
+/// that hold proposals back.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Protest {
     /// The body whose members may protest.
@@ -67,7 +68,8 @@ pub struct Organisation {
     pub feelings: Feelings,
     /// How people watch requests for money.
     pub vigilance: Vigilance,
-    /// Influence of those who could leave.
+    /// The parameters of the influence that funders, and members who can stop work, have on its
+    /// direction.
     pub leverage: Leverage,
     /// The adversary; `None` for none.
     pub adversary: Option<Adversary>,
@@ -75,7 +77,7 @@ pub struct Organisation {
     pub prices: super::Prices,
     /// When the organisation counts as captured.
     pub captured: CaptureConditions,
-    /// Split of power among groups that is fair; empty for equal shares.
+    /// The share of power that the scenario calls fair for each group; empty for equal shares.
     pub fair: Vec<f64>,
     /// The reserve and regular income.
     pub treasury: super::TreasuryPolicy,

@@ -41,7 +41,8 @@ fn is_bare_title(name: &str) -> bool {
 }
 
 impl Scenario {
-    /// Returns what the motions of a stream would do in a case; `None` for any other stream.
+    /// Returns whether a stream's motions would suspend, reinstate or dismiss an accused member;
+    /// `None` for any other stream.
     pub(crate) fn case_motion_of(&self, source: SourceId) -> Option<CaseMotion> {
         self.sources[source.idx()].case_motion
     }
@@ -90,8 +91,8 @@ impl Scenario {
         }
     }
 
-    /// Returns whether the question is about a rule, and an attack that is no part of that rule
-    /// colours the answer.
+    /// Returns whether the scenario has an adversary, while `without` names a rule to study and no
+    /// part of the attack. The attack then colours the answer.
     #[doc(hidden)]
     pub fn studies_rule_under_attack(&self) -> bool {
         let is_of_attack =
@@ -106,7 +107,7 @@ impl Scenario {
         self.groups.partition_point(|group| group.first <= party) - 1
     }
 
-    /// Returns whether anybody can lean towards a funder.
+    /// Returns whether any group defers to the funders on whom the organisation depends.
     #[doc(hidden)]
     pub fn has_deference(&self) -> bool {
         self.groups.iter().any(|group| group.defers)
@@ -182,7 +183,8 @@ impl Scenario {
             || !is_token_vote && (is_sitting || !body.eligibility.among.is_empty())
     }
 
-    /// Returns whether one holder gains weight in a stage by using many names.
+    /// Returns whether one holder gains weight in a stage by using many names. Always `false` for a
+    /// body without `identity`, whose members are known persons.
     #[doc(hidden)]
     pub fn rewards_names(&self, stage: &Stage) -> bool {
         let (rule, Decider::Body(body)) = (&stage.mechanism, stage.decider) else { return false };
@@ -246,7 +248,8 @@ impl Scenario {
         Some((source, vote.map_or(last, StageId::at)))
     }
 
-    /// Returns whether there are several teams, and each has the last word on its own money.
+    /// Returns whether there are several teams, and the proposing team decides the last stage of
+    /// the route on which most money is requested.
     pub fn teams_decide(&self) -> bool {
         let decider = |(source, stage): (SourceId, StageId)| {
             self.kinds[self.sources[source.idx()].kind.idx()].route[stage.idx()].decider

@@ -10,7 +10,7 @@ use folkmoot_base::units::KindId;
 /// The rows of a table of who decides what, and the seats among which voting power is divided.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReportScope {
-    /// Every row that has figures.
+    /// Every kind of decision and band of cost for which the report has figures.
     pub rows: Vec<ScopeRow>,
     /// The seats, smallest first. The last has no body, and stands for all who sit in no other.
     pub seats: Vec<ScopeSeat>,
@@ -27,7 +27,8 @@ pub struct ScopeRow {
     pub pays: bool,
 }
 
-/// A body, or the teams that each decide for themselves.
+/// One entry in a report's breakdown of voting power: a body, or all teams that each decide for
+/// themselves.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ScopeSeat {
     pub bodies: Vec<String>,

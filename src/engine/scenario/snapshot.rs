@@ -9,8 +9,8 @@ use folkmoot_base::units::{ChangeId, GroupId};
 use folkmoot_parser::versions::freeze;
 
 /// Returns the text of a scenario in which the changes `begun` have moved their members, those
-/// `in_force` have made their edits, and no change begins; `None` of a scenario that has let go of
-/// its text.
+/// `in_force` have made their edits, and no change begins. Returns `None` if the scenario has
+/// dropped its text, or the edits cannot be applied.
 ///
 /// * `has_departures`: whether those are gone whom the changes send away. Of a group, the last
 ///   members go.

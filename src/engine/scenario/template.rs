@@ -68,7 +68,8 @@ impl<'s> Template<'s> {
         Some(result)
     }
 
-    /// Returns the scenario, and the versions that it was copied from.
+    /// Returns the scenario with the adversary `plan`, and any cache entry to which the scenario
+    /// can be returned for reuse; `None` if the plan is refused.
     fn resolve(&self, plan: &str) -> Option<(Scenario, Option<Arc<ResolvedVersions>>)> {
         let adversary = match plan {
             NONE => None,

@@ -70,7 +70,8 @@ impl Scenario {
         self.versions.edited.iter_mut().map(|(_, rules)| rules)
     }
 
-    /// Gives the scenario its other versions.
+    /// Stores the versions of the rules beyond version 0, and records for each version and kind the
+    /// first version with the same route.
     pub(super) fn set_versions(&mut self, edited: Vec<(ChangeSet, Scenario)>) {
         self.versions.edited = edited;
         let first_with_route = |rules: &Scenario, kind: usize| {

@@ -34,7 +34,7 @@ impl<'w> View<'w> {
         )
     }
 
-    /// Returns the number of a body's seats that are filled today.
+    /// Returns the number of a body's seats that are up for election today.
     pub(crate) fn n_open_seats(&self, body: BodyId) -> u32 {
         self.world.bodies.n_open_offices(&self.world.run, body)
     }
@@ -116,7 +116,7 @@ impl<'w> View<'w> {
         Some((f64::from(elected.nomination?) * per_vote).ceil() as u64)
     }
 
-    /// Returns the members who may stand for election to a body, each after the index of its seat.
+    /// Returns the members who may stand for election to a body, as pairs of seat index and member.
     pub fn candidates(&self, body: BodyId) -> impl Iterator<Item = (usize, PartyId)> + 'w {
         let world = self.world;
         let is_elected = world.run.in_force.bodies[body.idx()].elected.is_some();
@@ -163,14 +163,15 @@ impl<'w> View<'w> {
         bought[elector.idx()] && bought[candidate.idx()] && !self.world.attack.is_exposed(candidate)
     }
 
-    /// Returns a function that gives each candidate's lot; a tie in the count goes to the smaller.
+    /// Returns a function that gives each candidate's lot: a random number, of which the smaller
+    /// wins a tie in the count.
     pub(crate) fn candidate_lots(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
         let lot = election_lots(&self.world.run, body);
         move |candidate| lot(candidate).0
     }
 
-    /// Returns the lots by which the candidates of a large membership are drawn. They say nothing
-    /// of who would win a tie.
+    /// Returns a function that gives each member's random number for drawing candidates from a
+    /// large membership. The numbers are independent of the lots that break ties.
     pub(crate) fn lots_for_standing(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
         let lot = election_lots(&self.world.run, body);
         move |member| lot(member).nth(u64::MAX).0

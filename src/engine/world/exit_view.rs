@@ -60,8 +60,8 @@ impl<'w> View<'w> {
         }
     }
 
-    /// Returns whether a party that has given no notice may give it today. Insiders never do: they
-    /// stay where the money is.
+    /// Returns whether a member may give notice to leave today: it is active, not yet on notice,
+    /// and its exit terms allow it. Insiders never may: they stay where the money is.
     pub fn may_give_notice(&self, party: PartyId) -> bool {
         let world = self.world;
         let parties = &world.members.table;
@@ -71,7 +71,8 @@ impl<'w> View<'w> {
         is_there && world.decisions.do_terms_allow_notice(&world.run, party)
     }
 
-    /// Returns whether a party has given notice and may take it back.
+    /// Returns whether a member has given notice to leave and may retract it: its exit terms allow
+    /// that, and the notice is neither binding nor for a planned departure.
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
         let is_free = || {
@@ -102,7 +103,8 @@ impl<'w> View<'w> {
         free.map(move |party| (party, self.world.members.table.protests()[party.idx()]))
     }
 
-    /// Returns how far above its exit threshold a party begins to protest.
+    /// Returns the margin of satisfaction above the exit threshold within which a member protests;
+    /// 0 if the rules provide for no protest.
     pub fn unease(&self) -> f64 {
         self.world.run.in_force.organisation.protest.map_or(0.0, |protest| protest.margin)
     }

@@ -6,7 +6,7 @@ use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::units::PartyId;
 
-/// What a party wants to do.
+/// An action that a member has chosen, and that the world then applies.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Intent {
     /// Cast a ballot; in a consent round, `Yes` says that nothing stands in the way. A ballot
@@ -16,21 +16,23 @@ pub enum Intent {
     Mark(PartyId, Slot, Mark),
     /// Object to a proposal, on this ground.
     Object(PartyId, Slot, Ground),
-    /// Lose satisfaction over a pending proposal, which looks this bad in units of merit.
+    /// Lose satisfaction over a pending proposal. The number is how bad the proposal looks to the
+    /// member, in units of merit.
     Dread(PartyId, Slot, f64),
     /// Warn the others that a proposal's money would be diverted.
     Tell(PartyId, Slot),
-    /// Rule on the n-th hearing of the day, with the numbers of judges who uphold and who strike.
+    /// Rule on an objection. Holds the index among today's hearings, the number of judges who
+    /// uphold the objection, and the number who strike it down.
     Rule(u32, u32, u32),
-    /// Give notice, or take it back.
+    /// Give notice to leave the organisation, or retract a notice that was given.
     Notice(PartyId),
     /// Join a protest, or leave it.
     Protest(PartyId),
-    /// Respond otherwise than without the discussion: more in favour, or else less. The response
-    /// itself is an intent of its own.
+    /// Record that the discussion changed a member's response: `true` if towards support, `false`
+    /// if away from it. The response itself is a separate intent.
     ChangeMind(PartyId, Slot, bool),
-    /// Respond otherwise than sincerely, for the sake of one's bloc: more in favour, or else less.
-    /// The response itself is an intent of its own.
+    /// Record that a member followed its bloc instead of its sincere opinion: `true` if towards
+    /// support, `false` if away from it. The response itself is a separate intent.
     FollowBloc(PartyId, Slot, bool),
     /// Cast no ballot, so as not to count towards a quorum.
     Boycott(PartyId, Slot),

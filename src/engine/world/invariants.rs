@@ -14,10 +14,10 @@ pub enum Breach {
     /// Staked money appeared or vanished.
     #[error("what is staked does not add up")]
     Stakes,
-    /// A count is larger than its electorate.
+    /// A stage's tally has more seats or more weight than its electorate.
     #[error("a stage counts more seats or more weight than it has")]
     Electorate,
-    /// A number is not finite.
+    /// A position in issue space, or a level of trust, is infinite or NaN.
     #[error("a position or a level of trust is not a finite number")]
     NotFinite,
     /// A cell's motivation left its bounds.

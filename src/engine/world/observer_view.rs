@@ -9,7 +9,7 @@ use std::sync::Arc;
 #[derive(Clone, Copy)]
 pub struct ObserverView<'w>(pub &'w World<'w>);
 
-/// What the members of a stage's body weigh in it.
+/// The voting weight of each member of the body that decides a stage.
 #[derive(Clone)]
 pub struct StageWeights(Arc<WeightTable>);
 
@@ -33,7 +33,7 @@ impl ObserverView<'_> {
         StageWeights(self.0.seats().weights(Some(self.0.stage_row_of(proposal, stage))))
     }
 
-    /// Returns the proposals that a party reads a day.
+    /// Returns the number of routine proposals that a member can read in a day.
     pub fn attention(self, party: PartyId) -> f64 {
         self.0.attention.reading_queue.rate_of(party) / self.0.run.days_per_tick
     }

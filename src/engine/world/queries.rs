@@ -91,8 +91,8 @@ impl<'s> World<'s> {
         self.decisions.open_proposals.open().len()
     }
 
-    /// Returns the pairs of a current member and an open proposal, summed over the ticks so far.
-    /// This measures the simulation's work.
+    /// Returns the number of current members times the number of open proposals, summed over the
+    /// ticks so far. This measures the simulation's work.
     pub fn pairs(&self) -> u64 {
         self.run.n_pairs
     }
@@ -141,14 +141,16 @@ impl<'s> World<'s> {
         self.attack.next_discovery(&self.run)
     }
 
-    /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only
-    /// sources that still have a proposer count.
+    /// Returns whether locked stages, which have too few members or votes to pass anything, stop
+    /// some proposals, and whether they stop all proposals permanently. Only streams that still
+    /// have a proposer count.
     pub fn locked(&self) -> (bool, bool) {
         let locks = self.bodies.locks(&self.run, &self.members);
         (locks.some, locks.all_for_good)
     }
 
-    /// Returns whether a locked stage that nobody can refill stops some proposals.
+    /// Returns whether some proposals are stopped permanently, by a stage that has too few members
+    /// or votes to pass anything and whose body cannot be refilled.
     pub(crate) fn has_lasting_lock(&self) -> bool {
         self.bodies.locks(&self.run, &self.members).some_for_good
     }
@@ -231,13 +233,13 @@ impl<'s> World<'s> {
         self.attention.may_hold_meeting(&self.run)
     }
 
-    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick
-    /// and has not been taken up.
+    /// Returns whether a body has business for a meeting: an objection, an audit, or a proposal
+    /// that reached the body by `notified_by` and has not been taken up.
     pub(crate) fn has_business(&self, body: BodyId, notified_by: Tick) -> bool {
         self.attention.has_business(&self.decisions, body, notified_by)
     }
 
-    /// Returns the open proposal at this position, if there is one.
+    /// Returns the slot at an index of the list of open proposals; `None` past its end.
     pub(crate) fn open_proposal_at(&self, position: usize) -> Option<Slot> {
         self.decisions.open_proposal_at(position)
     }
@@ -259,7 +261,7 @@ impl<'s> World<'s> {
         self.decisions.closing_worths()
     }
 
-    /// Returns whether any source has an idea in this tick.
+    /// Returns whether an idea for a proposal arises in any stream in this tick.
     pub(crate) fn has_due_ideas(&self) -> bool {
         self.decisions.has_due_ideas(&self.run)
     }
@@ -276,7 +278,7 @@ impl<'s> World<'s> {
             && self.members.has_token_backing(&self.run, kind, false)
     }
 
-    /// Returns what each vote of an elector weighs in a regular election.
+    /// Returns a function that gives the weight of each elector's votes in a regular election.
     pub(crate) fn elector_weights<'w>(
         &'w self,
         election: &Election,
@@ -334,14 +336,14 @@ impl<'s> World<'s> {
         self.finance.spendable_money(&self.run)
     }
 
-    /// Returns the next payment of income and of dues, and all further tranches of the funders who
-    /// would pay one today, in major units.
+    /// Returns the next payment of income and of dues, plus all further tranches of the funders who
+    /// would pay one today, less the fixed costs that are owed or next due; in major units.
     pub(crate) fn expected_payments(&self) -> f64 {
         self.finance.expected_payments(&self.run, &self.members, &self.attitudes)
     }
 
-    /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with
-    /// the largest pledge has left.
+    /// Returns the forecast of funding until the end of the run; `None` if there is no funder, or
+    /// the funder with the largest pledge has left.
     pub(crate) fn funding_outlook(&self) -> Option<FundingOutlook> {
         self.finance.funding_outlook(&self.run, &self.members)
     }

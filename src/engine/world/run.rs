@@ -21,20 +21,22 @@ pub(super) struct Run<'s> {
     pub evolves: bool,
     pub features: Features,
     pub days_per_tick: f64,
-    /// The cost from which a purchase moves satisfaction in full, in major units.
+    /// The typical cost of work or a purchase, in major units. A purchase of at least this cost has
+    /// its full effect on satisfaction.
     pub typical_payment: f64,
-    /// Rows of the table of members, those kept for newcomers included.
+    /// The number of rows in the table of members, including those reserved for newcomers.
     pub n_rows: usize,
     pub replicate: u64,
     pub rng: RandomSource,
     pub now: Tick,
-    /// Pairs of a member and an open proposal, summed over the ticks so far.
+    /// The number of members times the number of open proposals, summed over the ticks so far.
     pub n_pairs: u64,
     /// Whether the dependence on funders is measured at every reporting date, or only at the last.
     pub tracks_dependency: bool,
 }
 
-/// The replicate whose people everybody gets where people are fixed: one that no run has.
+/// The replicate number from which members are drawn if all runs share the same members. No real
+/// run has this number.
 const FIXED_REPLICATE: u64 = u64::MAX;
 
 impl<'s> Run<'s> {
@@ -76,8 +78,8 @@ impl<'s> Run<'s> {
         }
     }
 
-    /// Returns more proposals than will come in all but one run of a million, so that a run need
-    /// not grow its tables.
+    /// Returns an upper bound on the number of proposals that holds in all but one run of a
+    /// million, so that tables can be allocated once.
     pub(crate) fn most_proposals(&self) -> usize {
         let scenario = self.day_zero;
         let rates = scenario
@@ -112,7 +114,7 @@ impl<'s> Run<'s> {
         every.latest(Ticks(self.now.0), self.in_force.clock).0 == self.now.0
     }
 
-    /// Draws lots: a function that puts the parties in a random order, at the cost of one random
+    /// Returns a function that gives each member a random sort key, at the cost of one random
     /// number.
     pub(super) fn draw_lots(
         &self,
@@ -127,7 +129,8 @@ impl<'s> Run<'s> {
         }
     }
 
-    /// Ends a tick that had so many pairs of a member and an open proposal.
+    /// Moves to the next tick, and adds this tick's members times open proposals to the run's
+    /// total.
     pub(super) fn advance_clock(&mut self, n_pairs: u64) {
         self.n_pairs += n_pairs;
         self.now.0 += 1;

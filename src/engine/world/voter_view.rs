@@ -27,7 +27,7 @@ pub struct Seen {
     pub stage: StageId,
     /// The time until the stage closes; `None` if no day is set.
     pub time_left: Option<Ticks>,
-    /// What the member weighs in the stage.
+    /// The member's voting weight in the stage.
     pub weight: Weight,
     /// The weight in favour.
     pub weight_for: Weight,
@@ -37,7 +37,8 @@ pub struct Seen {
     pub electorate: Weight,
     /// The number of the run, by which a voter can keep state.
     pub replicate: u64,
-    /// Whether another run is simulated beside this one; false in that other run.
+    /// Whether a counterfactual run without deference to funders is simulated beside this run;
+    /// false in the counterfactual itself.
     #[doc(hidden)]
     pub has_counterfactual: bool,
 }
@@ -87,7 +88,8 @@ impl View<'_> {
         }
     }
 
-    /// Returns a uniform number, which is new in each stage, round and revision of a proposal.
+    /// Returns a member's uniform random number for a proposal, which is new in each stage, round
+    /// and revision.
     pub(crate) fn voter_draw(&self, member: PartyId, slot: Slot) -> f64 {
         let decisions = &self.world.decisions;
         let state = &decisions.states[slot.idx()];

@@ -20,7 +20,7 @@ use folkmoot_study::stress::{
 };
 use serde_json::{Value, json};
 
-/// The runs of each rule set in a brief.
+/// The number of runs of each rule set in a brief.
 const BRIEF_RUNS: u64 = 1_000;
 
 /// Runs a job, and publishes each list of cards as soon as it is known. Only the brief returns

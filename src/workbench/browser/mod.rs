@@ -56,12 +56,13 @@ enum Request {
     /// Returns the question to ask before running a meeting of unknown origin, or null if none is
     /// needed.
     Question(Setup),
-    /// The first message about a job, with the meeting that it works on.
+    /// Asks for a job's initial status message, and the `Setup` of the meeting that the job works
+    /// on.
     Prepare {
         kind: JobKind,
         id: u64,
     },
-    /// Starts on the results of a revision.
+    /// Loads a revision of the meeting and computes the first step of its results.
     Task {
         setup: Setup,
         revision: u64,
@@ -83,14 +84,14 @@ enum Request {
         setup: Setup,
         shell: Shell,
     },
-    /// A slide of the presentation.
+    /// Asks for a slide of the presentation.
     Slide {
         setup: Setup,
         request: SlideRequest,
     },
-    /// Every metric of the first run of the draft.
+    /// Asks for every metric of the first run of the proposed rules.
     FirstRun(Setup),
-    /// Every metric of one run.
+    /// Asks for every metric of one run of a scenario text.
     Metrics {
         text: String,
         replicate: u64,
@@ -148,7 +149,8 @@ impl Worker {
         Worker { app: App::new(Page { publish, runner: Runner::new(1) }), task: None }
     }
 
-    /// Answers with `{"answer": VALUE}` or `{"error": MESSAGE}`.
+    /// Carries out a JSON request from the page. Returns `{"answer": VALUE}` or `{"error":
+    /// MESSAGE}`.
     pub fn answer(&mut self, request: &[u8]) -> String {
         let answer = parse(request).and_then(|request| self.carry_out(request));
         answer

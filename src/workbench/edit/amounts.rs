@@ -10,7 +10,8 @@ const MULTIPLES: [(&str, f64); 10] = [
     ("mio", 1e6), ("bn", 1e9), ("mn", 1e6), ("k", 1e3), ("m", 1e6),
 ];
 
-/// Reads `900 000`, `900.000`, `€900,000.50`, `900k` or `1.2 million`; `None` for anything else.
+/// Parses a typed sum of money, such as `900 000`, `900.000`, `€900,000.50`, `900k` or `1.2
+/// million`, into major units. Returns `None` if the text is not an amount.
 ///
 /// Money is not written with three decimals, so a point or comma before exactly three digits
 /// normally separates thousands.

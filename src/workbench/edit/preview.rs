@@ -10,7 +10,7 @@ use serde::Serialize;
 pub struct Preview {
     /// Removed lines with their old numbers, and added lines with their new ones.
     pub lines: Vec<ChangedLine>,
-    /// Comments, and the keys `title` and `question`, that mention a value which has been replaced.
+    /// The comments, and the keys `title`, `summary` and `question`, that mention a replaced value.
     pub mentions: Vec<Mention>,
 }
 
@@ -56,7 +56,8 @@ impl Preview {
     }
 }
 
-/// Returns the part of a line that is written for people, and what it is called.
+/// Finds the prose in a line of TOML: a title, summary, question or comment. Returns a label such
+/// as `the comment`, and the text.
 fn prose(line: &str) -> Option<(&'static str, &str)> {
     match line.split_once('=').map(|(key, _)| key.trim()) {
         Some("title") => Some(("the title", line)),
@@ -66,8 +67,8 @@ fn prose(line: &str) -> Option<(&'static str, &str)> {
     }
 }
 
-/// Returns whether a text has the value as a whole, with or without separators of thousands and a
-/// space before `%`.
+/// Returns whether `text` contains `value` other than as part of a longer word or number. Ignores
+/// thousands separators and a space before `%`.
 fn has_value(text: &str, value: &str) -> bool {
     let words = folkmoot_base::format::words(text)
         .into_iter()

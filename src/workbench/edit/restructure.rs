@@ -79,7 +79,8 @@ fn value_span(text: &str, difference: &Difference) -> Option<(std::ops::Range<us
     ))
 }
 
-/// Converts a new value; a table gets a header if `has_header`.
+/// Converts a `Tree` to a `toml_edit` item. A table gets its own header line if `has_header` is
+/// set, and is inline otherwise.
 fn item(new: &Tree, has_header: bool) -> Option<Item> {
     let (Tree::Table(entries), true) = (new, has_header) else {
         return in_lines(new).parse().ok().map(Item::Value);
@@ -170,9 +171,9 @@ fn rearrange_values(values: &mut Array, origins: &[Option<usize>], new: &[Tree])
     Some(())
 }
 
-/// Returns the space and comments before each new element of a list or an inline table, and before
-/// the closing bracket, given those of the old ones. A comment on the line of an element stays with
-/// it, and so do the lines above it.
+/// Returns the whitespace and comments before each element of a rearranged list or inline table,
+/// and before the closing bracket. `old` holds these gaps before the change, and `origins` each
+/// element's old index. An element keeps the comment on its line and the comment lines above it.
 fn rearrange_gaps(old: &[String], origins: &[Option<usize>], opening: &str) -> Vec<String> {
     let split = |at: usize| old[at].split_at(old[at].find('\n').unwrap_or(0));
     let n_old = old.len() - 1;
@@ -237,7 +238,7 @@ fn rearrange_tables(
     Some(())
 }
 
-/// Visits a table and those below it, if they have a header.
+/// Calls `visit` on each table that has a header line, among `table` and its descendants.
 fn visit_headers(table: &mut Table, visit: &mut dyn FnMut(&mut Table)) {
     if !table.is_implicit() && !table.is_dotted() {
         visit(table);
@@ -270,7 +271,8 @@ fn detach_banners(root: &mut Table) -> Vec<(isize, String)> {
     banners
 }
 
-/// Puts each banner before the first header at or after its position, or else at the end.
+/// Puts back the section comments that `detach_banners` took out: each before the first table
+/// header at or after its old position, or else at the end of the file.
 fn attach_banners(document: &mut DocumentMut, banners: Vec<(isize, String)>) {
     let mut positions = Vec::new();
     visit_headers(document.as_table_mut(), &mut |table| positions.extend(table.position()));

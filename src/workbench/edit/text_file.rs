@@ -40,6 +40,8 @@ pub struct TextFile {
 }
 
 impl TextFile {
+    /// Reads the scenario file at `path`, keeping both its text and its raw bytes.
+    ///
     /// # Errors
     /// When the file is missing, too large or not text.
     pub fn read(path: &Path) -> Result<TextFile, Problems> {
@@ -56,7 +58,7 @@ impl TextFile {
             .map_err(|error| unreadable(&path.display().to_string(), &error).into())
     }
 
-    /// Returns a file that is nowhere on disk.
+    /// Creates a `TextFile` that holds `text` and has no path on disk.
     pub fn in_memory(text: &str) -> TextFile {
         TextFile { text: text.to_owned(), path: PathBuf::new(), bytes: Vec::new() }
     }

@@ -7,14 +7,14 @@ use toml::de::{DeTable, DeValue};
 /// A TOML value. Equality ignores spelling and the order of keys.
 #[derive(Clone, Debug)]
 pub enum Tree {
-    /// `plain` is the content of a string, or the digits of a number; `toml` is the author's
-    /// spelling.
+    /// A scalar value. `plain` is the content of a string, or the digits of a number; `toml` is the
+    /// author's spelling.
     Leaf {
         plain: String,
         toml: String,
     },
     List(Vec<Tree>),
-    /// Entries in the order of the text.
+    /// A table's keys and values, in the order of the text.
     Table(Vec<(String, Tree)>),
 }
 
@@ -27,7 +27,7 @@ impl Tree {
         Ok(Tree::of_table(&Document::parse(name, text)?.root, text))
     }
 
-    /// Converts a table whose spans point into `source`.
+    /// Converts a parsed TOML table to a `Tree`. The table's spans must point into `source`.
     pub(super) fn of_table(table: &DeTable, source: &str) -> Tree {
         let mut entries = Vec::from_iter(table);
         entries.stable_sort_by_key(|(key, _)| key.span().start);
@@ -72,12 +72,13 @@ impl Tree {
         if let Tree::List(elements) = self { Some(elements) } else { None }
     }
 
-    /// Returns the name of a stage or a member.
+    /// Returns the value of this table's `name` key, which stages and listed members have.
     pub fn name(&self) -> Option<&str> {
         self.child("name").map(Tree::plain)
     }
 
-    /// Returns the value of a key; in a list, the element with this name, or else this index.
+    /// Returns the value of the key `word` in a table. In a list, returns the element named `word`,
+    /// or else the element whose index is `word`.
     pub fn child(&self, word: &str) -> Option<&Tree> {
         let at = self.position(word)?;
         self.elements().map_or_else(
@@ -99,7 +100,8 @@ impl Tree {
         split_path(path).try_fold(self, |tree, (_, word)| tree.child(word))
     }
 
-    /// Replaces or removes the value at a dotted path. Does nothing if there is none.
+    /// Replaces the value at a dotted path, or removes it if `value` is `None`. Does nothing if the
+    /// path does not exist.
     pub fn put(&mut self, path: &str, value: Option<Tree>) {
         self.put_at(&split_path(path).map(|(_, word)| word).collect::<Vec<_>>(), value);
     }
@@ -220,13 +222,13 @@ pub struct Difference<'t> {
 }
 
 impl Difference<'_> {
-    /// Returns the dotted path.
+    /// Returns the dotted path at which the two trees differ.
     pub fn path(&self) -> String {
         self.steps.iter().fold(String::new(), |path, (word, _)| join(&path, word))
     }
 }
 
-/// Lists the differences; in each table, removed keys come last.
+/// Lists the places where two trees differ. Within each table, removed keys come last.
 pub fn differences<'t>(old: &'t Tree, new: &'t Tree) -> Vec<Difference<'t>> {
     let mut found = Vec::new();
     collect_differences(

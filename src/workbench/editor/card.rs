@@ -27,7 +27,7 @@ pub(crate) struct Card {
 
 #[derive(Serialize)]
 struct BodyCard {
-    /// The key and the name of each group, and whether it sits here.
+    /// The key and the display name of each group, and whether the group sits in this body.
     seats: Vec<(String, String, bool)>,
     /// The ways of deciding on offer, with their labels; empty if the body has no step on the map.
     rules: &'static [(BodyRule, &'static str)],
@@ -110,7 +110,8 @@ fn body_controls(form: &Form, scenario: &Scenario, body: &Body, own: Vec<Control
     counts.chain(own).chain(limits).collect()
 }
 
-/// Returns whether a step waits for the meetings of a body, or an objection or an election may.
+/// Returns whether the meetings of the body named `key` can affect a decision: a stage waits for
+/// them, or the body judges objections or elects a body.
 fn decides_at_meetings(scenario: &Scenario, key: &str) -> bool {
     let is_it = |at: usize| scenario.bodies[at].name == key;
     let elects =

@@ -9,20 +9,22 @@ use folkmoot_model::scenario::{NONE, Scenario, split_path};
 use folkmoot_study::command_line::{Edit, Line};
 use serde::Serialize;
 
-/// Keys that no run reads.
+/// The top-level scenario keys that do not affect a simulation.
 const DESCRIPTIVE_KEYS: [&str; 8] =
     ["title", "summary", "question", "currency", "names", "without", "ranges", "facts"];
 
 #[derive(Serialize)]
 pub struct Change {
     pub label: String,
-    /// The values of the baseline and the draft, if both are simple.
+    /// The displayed values of the baseline and the draft; `None` unless both are scalars or named
+    /// options.
     pub values: Option<[String; 2]>,
     /// The whole change in a few words.
     pub text: String,
 }
 
-/// Lists the changes that affect the rules.
+/// Describes each difference between the baseline and the draft, apart from those in
+/// `DESCRIPTIVE_KEYS` and those that resolve to the same value.
 pub fn changes(pair: &Pair) -> Vec<Change> {
     let [baseline, draft] = &pair.sides;
     let matters = |found: &Difference| {

@@ -18,13 +18,13 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{NONE, Problems, Scenario, split_path};
 use serde::Serialize;
 
-/// A what-if on the page.
+/// A what-if (a ready-made amendment or event) as the page lists it, with its current values.
 #[derive(Serialize)]
 pub struct Choice {
     pub id: &'static str,
-    /// The texts before, between and after the fields.
+    /// The fixed pieces of the what-if's sentence: before, between and after its input fields.
     pub texts: Vec<String>,
-    /// The texts with the labels of the values between them.
+    /// The what-if's whole sentence: `texts` with the labels of the current values filled in.
     pub label: String,
     pub is_event: bool,
     /// Whether the page shows the lever table instead of this what-if.
@@ -40,7 +40,8 @@ impl Offer {
         self.fields.iter().map(|field| field.usual.clone()).collect()
     }
 
-    /// Returns whether every value is an option of its field. A limit may be any sum.
+    /// Returns whether `values` has one valid option for each field of the what-if. The what-if
+    /// `LIMIT` accepts any value.
     fn accepts(&self, values: &[String]) -> bool {
         let is_option = |(field, value): (&Field, &String)| {
             self.what_if.id == LIMIT || field.options.iter().any(|[own, _]| own == value)
@@ -156,7 +157,7 @@ pub(crate) fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
         && !differences(&before, &draft.authored).iter().all(|it| is_covered(it.path()))
 }
 
-/// Lists what the page offers.
+/// Lists the what-ifs that the page offers for these rules, marking those chosen in `settings`.
 pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
     let scenario = &pair.sides[1].scenario;
     let choice = |what_if: &'static WhatIf, mut fields: Vec<Field>| {
@@ -226,7 +227,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
     offered.chain(WHAT_IFS.iter().filter(is_unlisted).map(|it| choice(it, Vec::new()))).collect()
 }
 
-/// Chooses a what-if with these values, or takes it back.
+/// Turns the what-if `id` on with `values` in its fields, or off if `values` is `None`.
 pub(crate) fn choose(
     session: &mut Session,
     id: &str,
@@ -265,7 +266,8 @@ pub(crate) fn choose(
     }
 }
 
-/// Makes `wanted` the chosen what-ifs, as one step. Changes nothing if any of them fails.
+/// Turns on exactly the what-ifs in `wanted`, as one undo step. Changes nothing if any of them
+/// fails.
 pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Rejection> {
     let before = settings(session, session.valid_pair()?);
     let dropped = before.keys().filter(|id| !wanted.contains_key(*id)).map(|id| (id, None));
@@ -309,8 +311,9 @@ fn propose(
     Ok(with_it(&draft.text).or_else(|error| instead.find_map(Result::ok).ok_or(error))?)
 }
 
-/// Returns the draft's text with one term of exit chosen or taken back. The terms share a table,
-/// which the baseline may lack, so both are written anew.
+/// Returns the draft's text with a what-if on the terms of exit turned on, or off if `values` is
+/// `None`. These what-ifs share a table, which the baseline may lack, so all chosen ones are
+/// written anew.
 fn with_exit_term(
     pair: &Pair,
     offer: &Offer,
@@ -332,7 +335,7 @@ fn with_exit_term(
     apply("", &text, &edits)
 }
 
-/// Returns a text in which all that a proposal edits is as in the baseline.
+/// Undoes the what-if `offer` in a scenario text, restoring the baseline's values and stages.
 fn taken_back(text: &str, offer: &Offer, baseline: &Side) -> Result<String, Problems> {
     let text = transfer(text, &offer.edited, &baseline.authored)?;
     let mut tree = Tree::parse("", &text)?;

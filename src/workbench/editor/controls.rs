@@ -10,7 +10,7 @@ use folkmoot_base::written::Length;
 use folkmoot_model::scenario::{Basis, MECHANISMS, Scenario, Term, number, split_path};
 use serde::{Deserialize, Serialize};
 
-/// Tables that describe the world and not the rules, with their labels.
+/// The scenario tables that hold assumptions about the world rather than rules, with their labels.
 pub(crate) const ASSUMED_TABLES: [(&str, &str); 10] = [
     ("adversary", "dishonest members"),
     ("captured", "what counts as capture"),
@@ -48,7 +48,8 @@ const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
 /// The most controls that a section shows before "All settings".
 const MAX_COMMON: usize = 4;
 
-/// Returns whether a key describes the circumstances, so that an edit applies to the baseline too.
+/// Returns whether the key at `path` describes the organisation's circumstances rather than its
+/// rules, so that an edit applies to the baseline too.
 pub(crate) fn is_circumstance(path: &str) -> bool {
     let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     match words[..] {
@@ -69,7 +70,7 @@ pub(crate) fn is_circumstance(path: &str) -> bool {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Scope {
     All,
-    /// Of a group or a cell, only the keys whose default is an assumption.
+    /// Shows only those keys of a group or a cell whose default is an assumption.
     Assumptions,
 }
 
@@ -81,7 +82,7 @@ pub(crate) enum Widget {
     Field,
     /// A field with a slider over `choices`.
     Slider,
-    /// A field between two buttons.
+    /// A field for a count, between buttons that lower and raise it.
     Stepper,
     Select,
     Checkboxes,
@@ -91,7 +92,7 @@ pub(crate) enum Widget {
 
 #[derive(Clone, Serialize)]
 pub(crate) struct Choice {
-    /// What the page sends back; empty removes the key.
+    /// The value that the page sends when this choice is picked. An empty value removes the key.
     pub value: String,
     pub label: String,
     pub is_chosen: bool,
@@ -103,14 +104,14 @@ pub(crate) struct Control {
     pub path: String,
     pub label: String,
     help: String,
-    /// What the chosen option means.
+    /// The help text of the chosen option, if the key has named options.
     option: Option<String>,
-    /// The default and its evidence.
+    /// The catalogue's description of the key's default value and of the evidence for it.
     default: &'static str,
     widget: Widget,
-    /// The value as it is shown; empty if there is none.
+    /// The draft's value as display text; empty if the key has no value.
     pub text: String,
-    /// The baseline's value, if it differs.
+    /// The baseline's value as display text, if it has one that differs from the draft's.
     baseline: Option<String>,
     pub choices: Vec<Choice>,
     pub is_common: bool,
@@ -121,7 +122,7 @@ pub(crate) struct Control {
     has_assumed_default: bool,
 }
 
-/// The values that the controls show.
+/// Builds the form controls of the editor from the values of the baseline and the draft.
 pub(crate) struct Form<'p> {
     pair: &'p Pair,
     scenario: &'p Scenario,
@@ -177,8 +178,8 @@ impl<'p> Form<'p> {
         controls
     }
 
-    /// Returns whether the author has not set a key of a group, and nothing else in the scenario
-    /// would give it an effect.
+    /// Returns whether `path` is a key of a group that the author has not set and that would have
+    /// no effect in this scenario. Such a key gets no control.
     fn is_idle(&self, path: &str) -> bool {
         let draft = &self.pair.sides[1];
         let words = split_path(path).collect::<Vec<_>>();

@@ -16,8 +16,8 @@ use folkmoot_study::facts::{Counter, Habits, Rate, check_against_rules, fit_to_f
 /// such as a special meeting.
 const YEARS_OF_RARE_EVENTS: f64 = 10.0;
 
-/// The relative gap up to which the tables' estimate of a workload is used in place of the
-/// simulated workload.
+/// The largest relative gap between the estimated and the simulated requests a year at which the
+/// estimate, which the authority tables show, is used.
 const MAX_GAP_OF_ESTIMATE: f64 = 0.15;
 
 /// Writes a typed rate to `facts.KIND.PATH` in the baseline and the draft, and fits the assumptions
@@ -53,8 +53,9 @@ pub(crate) fn state_fact(
     Ok(fitted.sentences.join(" "))
 }
 
-/// Returns a text in which guessed numbers of requests are facts too. Matching a rate changes how
-/// many ideas are submitted, and would otherwise move the workload.
+/// Returns a side's scenario text without its `decided_is_guess` flags, so that fitting holds
+/// guessed numbers of requests fixed. Fitting a rate changes how many ideas are submitted, and
+/// would otherwise move the workload.
 fn with_counts_held(side: &Side) -> Result<String, Problems> {
     let mut tree = side.authored.clone();
     for (kind, _) in &side.scenario.facts {
@@ -63,8 +64,8 @@ fn with_counts_held(side: &Side) -> Result<String, Problems> {
     rewrite("", &side.text, tree)
 }
 
-/// Returns the yearly requests behind a rate as the tables show them, or as they are simulated if
-/// that is clearly another number.
+/// Estimates the requests a year in the kind of decision of `rate`. Uses the figure of the
+/// authority tables, unless the simulated count differs from it by more than `MAX_GAP_OF_ESTIMATE`.
 fn guessed_count(scenario: &Scenario, rate: &Rate) -> f64 {
     let requests = scenario.sources.iter().filter(|it| !it.is_attack() && !it.is_motion);
     let own = requests.filter(|source| scenario.kinds[source.kind.idx()].name == rate.kind);
@@ -74,7 +75,8 @@ fn guessed_count(scenario: &Scenario, rate: &Rate) -> f64 {
     if is_near { estimate } else { rate.n_decided }
 }
 
-/// Reads a count in a year, or a percentage as a share.
+/// Parses the value that the user typed for `rate`: a count per year, or a percentage, which is
+/// returned as a share from 0 to 1.
 fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
     let number = read_amount(typed.trim().trim_end_matches('%'), "");
     let (value, expected) = if rate.is_share {

@@ -1,4 +1,5 @@
-//! The edits of the lever table: the choice of a lever, of a row, and of the assumption.
+//! Handles the user's choices in the lever table, which compares several values of one rule: which
+//! rule to vary, which value to propose, and what to assume about the members.
 
 use super::operations::marked_as_known;
 use super::parts::correct;
@@ -8,7 +9,8 @@ use crate::session::levers::Lever;
 use crate::session::{Pair, Session, Side};
 use folkmoot_model::scenario::Problems;
 
-/// The value of the row that has the present rules, where the draft has other changes too.
+/// The value that identifies the lever table's row for the unchanged baseline. That row is needed
+/// where the draft changes more than the lever.
 pub(crate) const PRESENT_RULES: &str = "present_rules";
 
 /// The menu value that resets an assumption to what the saved file states.
@@ -28,7 +30,8 @@ fn find<'p>(pair: &'p Pair, id: &str) -> Result<Lever<'p>, Rejection> {
     levers.into_iter().find(|it| it.rule.id() == id).ok_or_else(|| not_offered("a lever", id, &ids))
 }
 
-/// Shows the table of a lever, and makes the row with this value the draft.
+/// Shows the table of the lever `id`. If `value` is given, also makes the rules in that value's row
+/// the draft.
 pub(super) fn choose(
     session: &mut Session,
     id: &str,
@@ -55,7 +58,8 @@ pub(super) fn choose(
     Ok(())
 }
 
-/// Corrects the assumption of a lever under all rule sets, in one step of Undo.
+/// Sets the assumption shown with the lever `id`, such as attendance, to `value` in both the
+/// baseline and the draft, as one undo step.
 pub(crate) fn assume(session: &mut Session, id: &str, value: &str) -> Result<(), Rejection> {
     let pair = session.valid_pair()?.clone();
     let draft = &pair.sides[1].scenario;
@@ -86,7 +90,8 @@ fn with_value(value: &str, side: &Side, paths: &[String]) -> Result<String, Prob
     }
 }
 
-/// Returns the text of a rule set in which some keys and their ranges are as in the file.
+/// Returns a side's scenario text with the keys at `paths`, and their ranges, reset to their values
+/// in the saved `file`.
 fn with_values_of(file: &Tree, side: &Side, paths: &[String]) -> Result<String, Problems> {
     let mut tree = side.authored.clone();
     for path in paths.iter().flat_map(|path| [path.clone(), join("ranges", path)]) {

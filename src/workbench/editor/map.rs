@@ -28,7 +28,8 @@ pub struct Map {
     /// team decides alone up to some cost.
     pub steps: Vec<Step>,
     pub teams: Row,
-    /// One sentence for each table row of the other kinds of decision, saying who decides.
+    /// Sentences that say who decides the kinds of decision that the map does not draw, one per row
+    /// of the authority table, cut off at `MAX_OTHER_ROWS` lines.
     pub other_kinds: Vec<String>,
     pub guesses: Vec<Guess>,
 }
@@ -48,7 +49,8 @@ pub struct Part {
     path: Option<String>,
     pub name: String,
     pub detail: String,
-    /// The funder's pledge as a share of the largest funder's pledge.
+    /// The length of a funder's bar: its pledge as a share of the largest pledge. `None` for other
+    /// parts.
     bar: Option<f64>,
 }
 

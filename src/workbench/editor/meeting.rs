@@ -31,7 +31,7 @@ pub struct Meeting {
     /// The whole amendment in words, taken from the table of who decides what where a row changes.
     /// Empty unless `has_other_changes` is set.
     pub proposal: String,
-    /// The name of each proposal, and whether it is the draft.
+    /// The name of each saved amendment, and whether that amendment equals the current draft.
     named: Vec<(String, bool)>,
 }
 
@@ -77,7 +77,8 @@ fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
     format!("The amendment: {}", rows.join(" "))
 }
 
-/// Keeps the draft under a name, in place of any proposal of that name.
+/// Saves the draft as a named amendment, replacing any of that name. Fails if the draft changes
+/// nothing, or `MAX_NAMED_PROPOSALS` others are saved already.
 pub(crate) fn keep(session: &mut Session, name: &str, summary: &str) -> Result<(), Rejection> {
     let name = checked_name(name, "Name")?.to_owned();
     let summary = visible(summary.trim()).into_owned();
@@ -123,7 +124,7 @@ fn replace_draft(session: &mut Session, text: String) -> Result<(), Rejection> {
     Ok(())
 }
 
-/// Makes a named proposal the draft.
+/// Replaces the draft with the saved amendment `name`, applied to the current baseline.
 pub(crate) fn recall(session: &mut Session, name: &str) -> Result<(), Rejection> {
     let found = session.named.iter().find(|it| it.name == name).cloned();
     let unknown = || Rejection::invalid(format!("There is no amendment \u{2018}{name}\u{2019}."));

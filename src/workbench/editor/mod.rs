@@ -72,7 +72,8 @@ const NAMED_SECTIONS: [(&str, &str); 5] = [
 const CONTROL_SECTIONS: [&str; 6] =
     ["exit", "treasury", "audit", "sanctions", "protest", "reputation"];
 
-/// What the user is looking at. A request may leave out what does not change.
+/// Which parts of the editor the user has open. In a request, a field that is `None` stays
+/// unchanged.
 #[derive(Default, Deserialize)]
 pub struct Selection {
     section: Option<Section>,
@@ -84,7 +85,7 @@ pub struct Selection {
     unwritten: authority::Unwritten,
 }
 
-/// The rule set whose two tables are shown.
+/// The rule set for which the tables "Who is there?" and "Who decides what?" are shown, if any.
 #[derive(Clone, Copy, PartialEq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum TablesOf {
@@ -95,7 +96,8 @@ enum TablesOf {
 
 #[derive(Clone, Deserialize, serde::Serialize)]
 struct Section {
-    /// Empty for the general settings.
+    /// The dotted path of the scenario table whose settings are shown; empty for the general
+    /// settings.
     path: String,
     scope: Scope,
 }
@@ -178,7 +180,8 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
     view
 }
 
-/// Identifies the two rule sets, so that the page can tell whether a job is about the current ones.
+/// Returns the SHA-256 hashes of the resolved baseline and draft, so that the page can tell whether
+/// a job is about the current rules.
 pub fn fingerprint(pair: &Pair) -> [String; 2] {
     pair.scenarios().map(|scenario| sha256(scenario.resolved.as_bytes()))
 }
@@ -195,7 +198,8 @@ fn first_section(scenario: &Scenario) -> Section {
     }
 }
 
-/// Returns the diagram of each kind of decision, with the path of each station but the last.
+/// Returns the flowchart of each kind of decision as JSON, with the scenario paths of the kind and
+/// of its stages.
 fn kinds(scenario: &Scenario) -> Value {
     scenario.kinds.iter().zip(flowcharts(scenario)).map(|(kind, chart)| {
         let stages = kind.route.iter().map(|stage| stage_path(&kind.name, &stage.name));

@@ -29,7 +29,8 @@ pub enum Operation {
         path: String,
         value: String,
     },
-    /// Adds a part to the map; only a funder needs an amount.
+    /// Adds a funder, body or team to both rule sets. `amount` is the pledge, which only a funder
+    /// needs.
     AddPart {
         kind: PartKind,
         name: String,
@@ -43,23 +44,24 @@ pub enum Operation {
     RemovePart {
         path: String,
     },
-    /// Corrects how a body decides.
+    /// Sets the decision rule of a body in both rule sets.
     SetRule {
         path: String,
         rule: BodyRule,
     },
-    /// Corrects whether a group sits in a body.
+    /// Sets whether a group sits in a body, in both rule sets.
     Seat {
         path: String,
         group: String,
         sits: bool,
     },
-    /// Corrects the place of a body's step on the route.
+    /// Moves a body's stage one place earlier or later on the main route, in both rule sets.
     MoveBody {
         path: String,
         is_earlier: bool,
     },
-    /// Edits the two tables: in the draft if it is proposed, and otherwise on both sides.
+    /// Edits the tables "Who is there?" and "Who decides what?": in the draft if `is_proposed`, and
+    /// otherwise in both rule sets.
     Tables {
         #[serde(default)]
         is_proposed: bool,
@@ -71,17 +73,18 @@ pub enum Operation {
         id: String,
         values: Option<Vec<String>>,
     },
-    /// Shows the table of a lever, and with a value makes that row the draft.
+    /// Shows the table that compares values of the rule `id`. If `value` is given, the draft takes
+    /// that value.
     Lever {
         id: String,
         value: Option<String>,
     },
-    /// Corrects the assumption of a lever under all rule sets.
+    /// Sets the assumption shown with the lever `id`, such as attendance, in both rule sets.
     Assume {
         id: String,
         value: String,
     },
-    /// Chooses exactly these what-ifs.
+    /// Turns on the what-ifs in `settings`, and turns off all others.
     Settings {
         settings: Settings,
     },
@@ -121,7 +124,7 @@ pub enum Operation {
         kind: String,
         mechanism: String,
     },
-    /// Swaps a stage with the one before or after it.
+    /// Swaps the stages at `index` and `to` in the draft's route for a kind of decision.
     MoveStep {
         kind: String,
         index: usize,
@@ -132,13 +135,14 @@ pub enum Operation {
         index: usize,
     },
     Undo,
-    /// Discards the draft for the file on disk.
+    /// Discards the draft and loads the file from disk again.
     Reload,
 }
 
 impl Operation {
-    /// Returns a notice for the user about this operation: what a paste leaves out, or that a line
-    /// of settings from version 0.2.0 meant one objection.
+    /// Returns a notice for the user about this operation, if it needs one: which parts of pasted
+    /// tables are ignored, or that the what-if "Funders only object" needs more objections than it
+    /// did in version 0.2.0.
     pub(crate) fn notice(&self, session: &Session) -> Option<String> {
         if let Operation::Tables { edit: authority::TableEdit::PasteTables { text }, .. } = self {
             return authority::describe_left_out(text);
@@ -324,7 +328,8 @@ pub(super) fn marked_as_known(text: &str, path: &str) -> Result<String, Problems
     rewrite("", text, tree)
 }
 
-/// Copies a value from one side to the other. The baseline must stay valid.
+/// Copies the value at `path` from side `from` (0 is the baseline, 1 the draft) to the other side.
+/// Fails if the baseline would become invalid.
 fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Rejection> {
     let source = session
         .pair
@@ -341,7 +346,8 @@ fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Reje
     Ok(())
 }
 
-/// Returns a text in which a key has a value, or has been removed.
+/// Returns a scenario text with the key at `path` set to `value`, or removed if `value` is `None`.
+/// Setting a cost limit also moves the adjoining limit of the neighbouring stage.
 fn write_value(
     name: &str,
     text: &str,

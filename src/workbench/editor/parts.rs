@@ -13,7 +13,8 @@ use serde::Deserialize;
 
 const MAX_NAME_LENGTH: usize = 60;
 
-/// Words that a scenario or a column of its results uses for something else.
+/// Keys that a new funder, body or team may not take, because scenarios or result columns already
+/// use them.
 const RESERVED_KEYS: [&str; 12] = [
     "adversary",
     "community_seat",
@@ -181,7 +182,8 @@ fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
     ])
 }
 
-/// Splits the path of a part that the draft has into its table and its key.
+/// Splits the path of a group, body or cell into its table and its key. Returns `None` for any
+/// other path, or if `draft` lacks the part.
 pub(crate) fn table_and_key<'p>(draft: &Side, path: &'p str) -> Option<[&'p str; 2]> {
     let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     let [table @ ("people" | "bodies" | "cells"), key] = words[..] else { return None };
@@ -289,7 +291,7 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
     (tree, also)
 }
 
-/// Removes the ranges of the values of a part.
+/// Removes the entries of the scenario's `ranges` table whose paths lie at or below `part`.
 pub(super) fn remove_ranges_of(tree: &mut Tree, part: &str) {
     let paths = entries(tree, "ranges").iter().map(|(path, _)| path.clone());
     let own: Vec<String> =
@@ -309,7 +311,8 @@ pub(super) fn remove_elements(
     removed
 }
 
-/// Returns whether a value, or the path of an edit in it, names one of these parts.
+/// Returns whether any of `names` occurs in `tree`, as a value or as a word after the first in a
+/// dotted key.
 fn mentions(tree: &Tree, names: &[&str]) -> bool {
     match tree {
         Tree::Leaf { plain, .. } => names.contains(&plain.as_str()),

@@ -26,7 +26,8 @@ pub fn problems(problems: &[Problem], text: &str) -> Value {
     }).collect()
 }
 
-/// Returns the path of the innermost entry, at or below `path`, whose key or value contains a byte.
+/// Returns the dotted path of the innermost TOML entry, at or below `path`, whose key or value
+/// covers the byte offset `at`.
 fn path_at(path: String, key: std::ops::Range<usize>, node: &Node, at: usize) -> Option<String> {
     // A stage without a name has been given one, with the span of the whole stage.
     let mut written = entries(node).filter(|(key, _)| key.span() != node.span());
@@ -42,7 +43,9 @@ fn path_at(path: String, key: std::ops::Range<usize>, node: &Node, at: usize) ->
         .or_else(|| (key.contains(&at) || node.span().contains(&at)).then_some(path))
 }
 
-/// Returns a drafting flaw with the names that people use; `None` if it speaks of other keys.
+/// Rewords the warning about a drafting flaw, with display names in place of keys. Returns `None`
+/// if the problem is no drafting flaw, or quotes a key that is not the name of a group, body or
+/// other part.
 fn in_plain_words(problem: &Problem, text: &str) -> Option<String> {
     let tree = problem.flaw.and_then(|_| Tree::parse("", text).ok())?;
     let is_counted = problem.flaw == Some(Flaw::ShortWindow);

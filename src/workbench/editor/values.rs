@@ -5,7 +5,7 @@ use crate::edit::{Tree, amount_as_toml, quoted, read_amount};
 use folkmoot_base::format;
 use folkmoot_model::scenario::{Scenario, Term, shown, split_path};
 
-/// Returns the key of the catalogue at a path, in which names may be quoted.
+/// Looks up a dotted path in the catalogue of scenario keys. Names in the path may be quoted.
 pub(crate) fn term_at(path: &str) -> Option<&'static Term> {
     Term::at(
         &split_path(path).map(|(_, word)| word.replace('.', "_")).collect::<Vec<_>>().join("."),
@@ -16,7 +16,8 @@ pub(crate) fn mechanism(key: &str) -> Option<&'static Term> {
     Term::at(&format!("decisions.*.route.*.{key}"))
 }
 
-/// Returns the first form of a value; for an option such as `{ seats = COUNT }`, the form inside.
+/// Returns the first syntax that the catalogue lists for a key's value, such as `TIME`. For an
+/// option written `{ seats = COUNT }`, returns the inner `COUNT`.
 pub(crate) fn form(term: &Term) -> &str {
     let first = term.forms.first().map_or("", String::as_str);
     let inner = first
@@ -31,8 +32,8 @@ pub(crate) fn has_short_form(term: &Term) -> bool {
     !term.settings.is_empty() && ["TIME", "SHARE"].contains(&form(term))
 }
 
-/// Returns whether a number is money. The parameters of a distribution have the unit of the key
-/// that it belongs to.
+/// Returns whether a key's value is an amount of money. The parameters of a distribution, except
+/// `sigma` and `alpha`, have the unit of the key that the distribution belongs to.
 fn is_money(term: &Term) -> bool {
     let owner =
         term.path.rsplitn(3, '.').nth(2).and_then(Term::at).filter(|owner| owner.is_random());
@@ -40,7 +41,8 @@ fn is_money(term: &Term) -> bool {
     form(term) == "NUMBER" && owner.filter(|_| has_unit).unwrap_or(term).is_money
 }
 
-/// Returns the names that a key can refer to; none if it takes any text.
+/// Returns the names of the bodies, groups, cells, kinds or stages that are valid values of a key.
+/// The list is empty if the key takes free text.
 pub(crate) fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String> {
     let bodies = scenario.bodies.iter().map(|body| body.name.clone());
     let with_bodies = |words: &[&str]| {
@@ -98,7 +100,7 @@ fn present_seats(path: &str, scenario: &Scenario) -> Option<u32> {
     Some(body.seats(&scenario.groups))
 }
 
-/// Returns the value that chooses an option.
+/// Returns a TOML value that selects `option`: its quoted name, or a table with example settings.
 pub(crate) fn option_example(option: &Term, path: &str, scenario: &Scenario) -> String {
     let is_word = option.forms.first() == Some(&quoted(&option.name));
     if is_word {
@@ -152,8 +154,8 @@ pub(crate) fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
     }
 }
 
-/// Writes a number as TOML, with `_` between thousands. Commas separate thousands only where three
-/// decimals make no sense.
+/// Rewrites a typed number as TOML, with `_` between thousands; `None` if it is no finite number.
+/// Commas count as thousands separators only if `has_few_decimals` is set.
 fn plain_number(text: &str, has_few_decimals: bool) -> Option<String> {
     let is_thousands = text.split('.').next()?.split(',').skip(1).all(|group| group.len() == 3);
     let digits = if has_few_decimals && is_thousands {

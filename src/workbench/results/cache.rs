@@ -28,8 +28,8 @@ const MAX_TRIAL_BYTES: usize = 64_000_000;
 /// The most logged requests that the cache keeps. Each takes about 1 kB.
 const MAX_LOGGED_REQUESTS: usize = 40_000;
 
-/// The most pairs of rule sets whose results are cached: enough for a deck with three amendments
-/// and every event.
+/// The most pairs of rule sets whose results are cached: enough for a presentation with three
+/// amendments and every event.
 const MAX_PAIRS: usize = 16;
 
 /// Trials are run in batches of at most this many, which is all that a cancellation loses.
@@ -43,7 +43,8 @@ struct Runs {
 }
 
 impl Runs {
-    /// Estimates the memory: a trial has about 100 values, and 10 more for each group.
+    /// Estimates the bytes that these cached runs take. A trial has about 100 values, and 10 more
+    /// for each group.
     fn bytes(&self) -> usize {
         let n_amounts = self.courses.len().min(N_CHARTED_RUNS) * N_DATES as usize;
         self.trials.n() * 16 * (100 + 10 * self.n_groups) + 8 * n_amounts
@@ -100,7 +101,8 @@ impl Cache {
         self.runs.peek(&key_of(&[scenario]), |runs| runs.trials.n()).unwrap_or(0)
     }
 
-    /// Returns trials 0 to `n - 1` of both scenarios, and the courses of those runs.
+    /// Returns the metrics of the first `n` runs of both scenarios, and each run's `Course` (its
+    /// money and counts). Simulates the runs that are not cached.
     pub(super) fn side_by_side(
         &self,
         scenarios: [&Scenario; 2],
@@ -112,7 +114,8 @@ impl Cache {
         Ok((Trials::side_by_side(&[&one.trials, &other.trials], n), [one.courses, other.courses]))
     }
 
-    /// Returns trials 0 to `n - 1` of any number of rule sets.
+    /// Returns the metrics of the first `n` runs of each rule set, simulating the runs that are not
+    /// cached.
     pub(super) fn trials(
         &self,
         sets: &[&Scenario],
@@ -158,7 +161,7 @@ impl Cache {
         self.logs.get(&sha256(scenario.resolved.as_bytes()), stop, &record)
     }
 
-    /// Returns the sections of the form that need no runs.
+    /// Returns the two sections of the comparison form that follow from the rules without any run.
     pub(super) fn sections(
         &self,
         sets: &[&Scenario],
@@ -167,8 +170,9 @@ impl Cache {
         self.sections.get(&key_of(sets), stop, &|| Ok(sections_from_rules(sets)))
     }
 
-    /// Returns the power balance between the sides under each rule set. `depth` decides whether it
-    /// includes the figures from runs and from staged disputes.
+    /// Returns what funders, staff and other sides of a dispute can approve, stop or withdraw under
+    /// each rule set. `depth` decides whether figures from runs and from staged disputes are
+    /// included.
     pub(super) fn rights(
         &self,
         sets: &[&Scenario],
@@ -193,7 +197,8 @@ impl Cache {
         self.rights.get(&format!("{key} {n_watched} {n_disputes}"), stop, &stage)
     }
 
-    /// Returns the runs of a pair under other assumptions, if they have been made.
+    /// Returns the cached runs of two rule sets under other plausible assumptions; `None` until
+    /// `check` has made them.
     pub(super) fn worlds(&self, pair: [&Scenario; 2]) -> Option<Arc<Worlds>> {
         self.worlds.peek(&key_of(&pair), Option::clone)?
     }
@@ -214,7 +219,8 @@ impl Cache {
         Ok(())
     }
 
-    /// Counts the habits of the first of two rule sets over `n` runs.
+    /// Measures, over `n` runs of the first rule set, the rates that users can check against their
+    /// records, such as the share of requests that pass.
     pub(super) fn habits(
         &self,
         pair: [&Scenario; 2],

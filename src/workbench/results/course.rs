@@ -1,4 +1,5 @@
-//! Runs trials, and notes from the same runs how the money and the requests went.
+//! Runs trials, and records each run's money, funded requests and missed quorums for the meeting
+//! view.
 
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::event::{Event, Outcome};
@@ -34,13 +35,15 @@ pub(crate) struct Course {
     /// The number of honest requests that were carried out.
     pub n_funded: u32,
     pub n_harmful: u32,
-    /// `money_uncommitted` after each tick of [`charted_ticks`].
+    /// The uncommitted money after each tick of [`charted_ticks`], in major units. Empty after the
+    /// first `N_CHARTED_RUNS` runs.
     pub money_left: Vec<f64>,
     /// By body, the share of its meetings that missed their quorum.
     pub missed_quorum: Vec<Option<f64>>,
 }
 
-/// Returns the first tick, the last, and evenly spaced ones between them, counted from 1.
+/// Returns the ticks, counted from 1, at which the money left is recorded for the chart: about
+/// `N_DATES` evenly spaced ticks, including the first and the last.
 pub(crate) fn charted_ticks(scenario: &Scenario) -> Vec<u32> {
     let last = scenario.horizon.0;
     (1..last).step_by(last.div_ceil(N_DATES).max(1) as usize).chain([last]).collect()

@@ -20,13 +20,15 @@ pub const MAX_TRIALS: usize = 1_000;
 /// The fewest trials from which a difference can be significant.
 pub(crate) const MIN_TRIALS: usize = 50;
 
-/// The significance level of each of the four looks from 50 to 400 trials: about three standard
-/// errors.
+/// The significance level of each of the four interim tests, at 50 to 400 trials: about three
+/// standard errors.
 const INTERIM_LEVEL: f64 = 0.0025;
-/// The significance level of the last look, which brings the total to 5 %.
+/// The significance level of the final test, at `MAX_TRIALS` trials. With the interim tests, it
+/// totals 5 %.
 const FINAL_LEVEL: f64 = 0.04;
 
-/// Returns the findings of `compare` from the baseline to the draft, at the level of this look.
+/// Compares the baseline with the draft, as `folkmoot compare` does, and returns the findings. The
+/// significance level depends on the number of trials so far.
 pub(crate) fn findings_of(
     trials: &Trials,
     scenarios: [&Scenario; 2],
@@ -79,7 +81,8 @@ pub(crate) fn label_of(row: Criterion) -> &'static str {
     }
 }
 
-/// Formats the level of a criterion on one side, as the sentences give it.
+/// Formats a criterion's value under rule set `side` (0 is the baseline, 1 the draft), as the
+/// findings quote it. Returns a dash if there is no value.
 pub(crate) fn level(
     trials: &Trials,
     scenario: &Scenario,
@@ -94,7 +97,8 @@ pub(crate) fn level(
     quoted.or_else(alone).unwrap_or_else(|| "\u{2013}".to_owned())
 }
 
-/// Returns the significance test for the look at `n_trials` trials.
+/// Returns the significance test to apply after `n_trials` trials. Below `MIN_TRIALS`, nothing is
+/// significant.
 fn test_after(n_trials: usize) -> SignificanceTest {
     let level = match n_trials {
         ..MIN_TRIALS => 0.0,

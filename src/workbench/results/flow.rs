@@ -11,8 +11,8 @@ use folkmoot_study::requests::{Log, Request};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// Returns, by kind of decision, a line of text for each station and the share of all requests on
-/// each arrow, keyed `FROM-TO`.
+/// Returns the figures of each kind of decision's route diagram as JSON: a line of counts for each
+/// box, and the share of the kind's requests on each arrow, keyed `FROM-TO`.
 pub(crate) fn flow(scenario: &Scenario, log: &Log) -> Value {
     let kinds = scenario.kinds.iter().enumerate().map(|(at, kind)| {
         let is_of_kind = |source: usize| scenario.sources[source].kind.idx() == at;

@@ -8,7 +8,7 @@ use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_study::form::{ComparisonForm, SimulatedForm};
 use std::sync::atomic::AtomicBool;
 
-/// The name of a draft that has not been kept.
+/// The display name of a draft that the user has not saved as a named amendment.
 pub(crate) const DRAFT: &str = "The amendment";
 
 /// Builds comparison forms from `n_runs` cached runs. With no runs, a form has its lines but no
@@ -41,7 +41,8 @@ fn blank(sets: &[&Scenario]) -> ComparisonForm {
 }
 
 impl FormMaker<'_> {
-    /// Returns the whole form of the baseline, and of the draft if that differs.
+    /// Builds the full comparison form, with a column for the baseline and, if it differs, one for
+    /// the draft.
     pub(crate) fn of_draft(self, task: &Staged) -> Result<ComparisonForm, Halt> {
         let sets = task.rule_sets();
         let mut form = blank(&sets);
@@ -85,7 +86,8 @@ impl FormMaker<'_> {
         Ok(simulated)
     }
 
-    /// Returns the block "Overall" for the baseline and all named proposals.
+    /// Builds a comparison form with only the summary section "Overall", for the baseline and all
+    /// named amendments.
     pub(crate) fn overall(self, task: &Staged) -> Result<ComparisonForm, Halt> {
         let mut form = self.of_named(task)?.form;
         let mut overall = form.overall();

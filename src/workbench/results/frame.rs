@@ -16,7 +16,8 @@ use folkmoot_study::export::brief::alerts::describe_alerts;
 use folkmoot_study::export::brief::numbers::{describe_shortfall_period, duration_words};
 use serde_json::{Value, json};
 
-/// The rows that are always shown if they have a value. Others follow when they differ.
+/// The criteria that the results table shows if they have a value. Other criteria are added when
+/// the rule sets differ in them.
 const USUAL_ROWS: [Criterion; 6] = [
     Criterion::Power,
     Criterion::Shortfall,
@@ -30,7 +31,8 @@ const USUAL_ROWS: [Criterion; 6] = [
 /// row, unless the headline names it.
 const MIN_FURTHER_ROW_SIZE: f64 = 0.5;
 
-/// A difference below this part of its threshold reads as "too small" even if it is significant.
+/// The fraction of its threshold below which a difference is reported as too small, even if it is
+/// significant.
 const NEGLIGIBLE_SIZE: f64 = 0.01;
 
 /// The number of criteria that the presentation shows.
@@ -121,7 +123,8 @@ fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> 
     [alerts.join(" ").trim_end_matches('.').to_owned(), format!("{main}. {qualifier}")]
 }
 
-/// Returns the main sentence, and the one that qualifies it.
+/// Returns the headline of the results and its subtitle. They list the differences between the rule
+/// sets, or name the group with most voting power if the draft changes nothing.
 fn headline(pair: &Pair, trials: &Trials, findings: &Findings) -> [String; 2] {
     if pair.is_unchanged() {
         let balance = trials.power_balance(1, &pair.sides[1].scenario);
@@ -266,7 +269,8 @@ fn power_rows(balances: &[PowerBalance; 2]) -> Value {
     }).collect()
 }
 
-/// Returns each change of the scenarios, with the days on which it begins as shares of the horizon.
+/// Returns the timeline of the scenarios' declared changes as JSON. For each change and rule set,
+/// it has the median and the range of the starting day, as shares of the horizon.
 fn timeline(trials: &Trials, scenarios: [&Scenario; 2]) -> Value {
     let timelines = [0, 1].map(|set| trials.timeline(set, scenarios[set]));
     let horizon = scenarios

@@ -69,7 +69,7 @@ pub use crate::session::TRIALS_BEFORE_CHECK;
 /// The most runs that one step adds to each row of the lever table.
 const LEVER_BATCH: usize = 60;
 
-/// How much of a task is compared.
+/// How much detail a comparison of rule sets computes. Each level includes the one before.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Depth {
     /// Only the metrics of the runs, so that the first figures come quickly.
@@ -86,7 +86,8 @@ pub(crate) enum Depth {
 pub(crate) enum Step {
     First,
     Look(usize),
-    /// Brings each row of the lever table to `n_runs`, after the look at `n_looked` runs.
+    /// Brings each row of the lever table up to `n_runs` runs. `n_looked` is the number of runs
+    /// that the main comparison has reached.
     Lever {
         n_runs: usize,
         n_looked: usize,
@@ -225,7 +226,7 @@ impl Runner {
         }))
     }
 
-    /// Publishes the lever table with the figures that need no further run.
+    /// Publishes the lever table with its cached figures, or with pending cells if there are none.
     fn publish_lever(
         &self,
         task: &Staged,
@@ -243,7 +244,8 @@ impl Runner {
         Ok(())
     }
 
-    /// Makes the runs of a [`Step::Lever`], and returns the next step.
+    /// Brings each row of the lever table up to `n_runs` runs, publishes the table if these are its
+    /// first or final figures, and returns the next step.
     fn advance_lever(
         &self,
         task: &Staged,

@@ -11,7 +11,8 @@ use serde_json::{Value, json};
 /// The indices of the baseline and the draft among the rule sets of the trials.
 pub(crate) const SIDES: [usize; 2] = [0, 1];
 
-/// Returns the criteria that may get a tipping point, the most important first.
+/// Returns the criteria of the findings, the most important first, as candidates for the search for
+/// tipping points.
 pub(crate) fn ranked_rows(findings: &Findings) -> Vec<Criterion> {
     distinct(findings.iter().filter_map(row_of))
 }

@@ -20,21 +20,23 @@ use std::sync::atomic::AtomicBool;
 
 const MAX_EXAMPLES: usize = 20;
 
-/// A request of a run, as `folkmoot trace` names it.
+/// Identifies one simulated request by its replicate and its name in `folkmoot trace`.
 #[derive(Deserialize, Serialize)]
 pub(crate) struct Subject {
     replicate: u32,
     proposal: String,
-    /// Whether the full traces are wanted.
+    /// Whether the answer should include the request's day-by-day history under both rule sets.
     #[serde(default, skip_serializing)]
     with_traces: bool,
 }
 
-/// Lists requests that show the difference between the rule sets, with the story of the first.
+/// Picks up to `MAX_EXAMPLES` requests that show the difference between the rule sets, and returns
+/// them with a description of the first.
 ///
-/// Those that reach a changed stage come first. Among them, those with another outcome lead:
-/// dishonest ones before the rest, and the most frequent kind of change first. Then come those
-/// whose wait differs most, and those that pass most steps.
+/// Requests that are decided under both rule sets at nearly the same cost come first, and among
+/// them those that reach a changed stage. Next, a changed outcome leads: dishonest requests before
+/// the rest, and the most frequent kind of change first. The others are ranked by the difference in
+/// their wait, then by the steps that they pass.
 pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     let mut matched: Vec<(usize, [&Request; 2])> = Vec::new();
     for (replicate, (before, after)) in logs[0].runs.iter().zip(&logs[1].runs).enumerate() {
@@ -193,7 +195,8 @@ fn describe(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Val
     }))
 }
 
-/// Returns the time of the decision, or of the last stage that ended.
+/// Returns the tick at which a request was decided. For an undecided request, returns the end of
+/// its last finished stage, or else its submission.
 fn end(request: &Request) -> Tick {
     request
         .decided

@@ -8,7 +8,8 @@ use folkmoot_study::experiment::brief::Criterion;
 use folkmoot_study::folder::csv_table;
 use std::sync::atomic::AtomicBool;
 
-/// Returns one row per replicate and rule set, with the criteria of the results table.
+/// Runs `MAX_TRIALS` trials of the baseline and the draft, and returns a CSV file with a row per
+/// rule set and replicate, and a column per criterion.
 pub(crate) fn trials_csv(
     pair: &Pair,
     threads: usize,

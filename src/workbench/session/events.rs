@@ -1,4 +1,5 @@
-//! The edits of the what-ifs that happen under both rule sets.
+//! Builds the scenario edits for events, such as a funder leaving. An event is a what-if that
+//! happens under both rule sets.
 
 use super::Side;
 use super::what_ifs::Field;
@@ -65,7 +66,8 @@ pub(super) fn describe_notice(Side { scenario, .. }: &Side, values: &[String]) -
     format!("{who} notice after {}", duration_words(values[1].parse().unwrap_or_default()))
 }
 
-/// Returns whether any decision spends money, or a funder takes part in the usual ones.
+/// Returns whether any kind of decision spends money, or a paying group sits in a body on the main
+/// route.
 pub(super) fn funders_matter(Side { scenario, .. }: &Side) -> bool {
     let mut seated = usual_steps(scenario).flat_map(|(_, body)| groups_of(scenario, body));
     scenario.kinds.iter().any(|kind| kind.pays_out) || seated.any(gives_money)

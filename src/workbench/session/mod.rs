@@ -41,10 +41,10 @@ use what_ifs::Offer;
 /// view shows no more runs than this.
 pub const TRIALS_BEFORE_CHECK: usize = 200;
 
-/// Undo keeps at most this much text.
+/// The most bytes of scenario text that the undo history keeps. The latest step is always kept.
 const MAX_HISTORY_BYTES: usize = 16_000_000;
 
-/// A valid rule set.
+/// One valid rule set of a session, the baseline or the draft: its text and what is parsed from it.
 #[derive(Clone)]
 pub struct Side {
     pub text: String,
@@ -60,7 +60,8 @@ pub struct Side {
     pub(crate) offers: OnceLock<Vec<Offer>>,
     /// The most damaging plan of overcharging against this rule set, computed on first use.
     worst_plan: OnceLock<Option<overcharging::Plan>>,
-    /// The seed that the text gives; `scenario` may have another.
+    /// The seed that this side's text states. A baseline's `scenario` uses the draft's seed
+    /// instead.
     own_seed: u64,
     tables: Vec<PathBuf>,
     /// The stamps of the files in `tables` when they were read, to detect changes on disk.
@@ -106,14 +107,15 @@ pub struct Session {
     staged: Option<Staged>,
     pub events: Settings,
     pub named: Vec<NamedProposal>,
-    /// The id of the lever that the user has chosen.
+    /// The id of the rule whose values the user has chosen to compare in the lever table; `None`
+    /// for the default.
     pub(crate) lever: Option<String>,
     /// The answers on the start page from which the scenario was written, if it was.
     pub answers: Option<Answers>,
     /// The errors of the draft; empty if it is valid.
     pub errors: Vec<Problem>,
-    /// The key of the last edit; empty for the whole text. Further edits of it are undone together
-    /// with that one.
+    /// The key of the control that made the last edit; an empty string for the text editor. Further
+    /// edits with that key join the same undo step. With `None`, the next edit starts a new step.
     pub last_key: Option<String>,
     history: VecDeque<[String; 2]>,
     /// The stamps of the table files that `pair` uses, from when the texts were last loaded.
@@ -226,7 +228,8 @@ impl Session {
         self.load();
     }
 
-    /// Makes several changes that one undo takes back, or none if one fails.
+    /// Runs `work` so that all its changes form one undo step. If `work` fails, restores the texts
+    /// and the events.
     pub fn as_one_step(
         &mut self,
         work: impl FnOnce(&mut Session) -> Result<(), Rejection>,
@@ -260,7 +263,8 @@ impl Session {
             .find_map(|[_, draft]| Tree::parse("", draft).ok()?.at(path).cloned())
     }
 
-    /// Reads a text as if the file contained it, with its own seed or the given one.
+    /// Parses and validates a scenario text as if the session's file contained it, reusing a loaded
+    /// side if possible. `seed` overrides the text's own seed.
     pub fn load_side(&self, text: &str, seed: Option<u64>) -> Result<Arc<Side>, Problems> {
         let mut known = self
             .pair
@@ -300,7 +304,8 @@ impl Session {
         }))
     }
 
-    /// Reads the baseline and the draft.
+    /// Parses the baseline and the draft, giving both the draft's seed and the baseline's unit of
+    /// value and prices. An invalid baseline is replaced by the draft.
     fn load_sides(&self, texts: &[String; 2]) -> Result<[Arc<Side>; 2], Problems> {
         let draft = self.load_side(&texts[1], None)?;
         let baseline =
@@ -314,8 +319,9 @@ impl Session {
         Ok([baseline, Arc::new(Side { scenario, shared_defaults, ..Arc::unwrap_or_clone(draft) })])
     }
 
-    /// Reads both texts. If the baseline is invalid, as a file may be when it is opened, the first
-    /// valid draft takes its place.
+    /// Raises the revision and parses both texts into `pair`, or records the draft's `errors`. If
+    /// the baseline is invalid, as a file may be when it is opened, the first valid draft takes its
+    /// place.
     fn load(&mut self) {
         self.revision += 1;
         match self.load_sides(&self.texts) {
@@ -369,8 +375,9 @@ impl Session {
         (self.file, self.conflict) = (file, None);
     }
 
-    /// Writes the draft if `confirmed` is the `receipt` of a preview that still holds. Otherwise
-    /// returns a new preview.
+    /// Writes the draft to the file if `confirmed` is the `receipt` of an earlier preview, and
+    /// neither the file nor the draft has changed since. Otherwise writes nothing, and returns a
+    /// preview of the changes with a new receipt.
     pub fn save(&mut self, confirmed: Option<&str>) -> Result<Value, Rejection> {
         self.valid_pair()?;
         if !opened_folder::contains(&self.path) {

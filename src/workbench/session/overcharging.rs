@@ -10,7 +10,8 @@ use folkmoot_study::command_line::Edit;
 use folkmoot_study::runs::Worker;
 use std::sync::atomic::AtomicBool;
 
-/// The replicates by which the plans are ranked. The page shows none of them.
+/// The replicates of the pilot runs that rank the overcharging plans. They lie apart from the
+/// replicates that the page shows.
 const PILOT_RUNS: std::ops::Range<u64> = 100_000..100_006;
 
 /// The shares of a request that the thief may keep, each as a percentage and in words.

@@ -151,7 +151,8 @@ pub(super) fn facilitator(Side { scenario, .. }: &Side, _: &[String]) -> Option<
         .then(|| vec![(join("bodies", &body.name) + ".facilitator", group)])
 }
 
-/// Returns the last step that only larger requests reach, unless its limit is the teams'.
+/// Returns the last step of the main route that applies only above some cost. Skips a step whose
+/// lower limit is the previous step's upper limit, such as a team's.
 pub(super) fn upper_step(side: &Side) -> Option<Step<'_>> {
     let is_own = |step| adjoining_limit(&upper_path(&side.scenario, step)?, &side.authored);
     usual_steps(&side.scenario)
@@ -162,7 +163,8 @@ fn upper_path(scenario: &Scenario, step: Step) -> Option<String> {
     Some(step_path(scenario, step)? + ".when.cost_above")
 }
 
-/// Returns a choice among some multiples of the sum above which requests reach a step.
+/// Returns a menu of new values for the cost above which requests reach `step`: a quarter, half,
+/// twice and four times the present limit. Empty if there is no such limit.
 pub(super) fn limit_field_of(side: &Side, step: Option<Step>) -> Vec<Field> {
     let field = |now: f64| {
         let options =
@@ -181,7 +183,8 @@ pub(super) fn upper_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     Some(vec![(upper_path(&side.scenario, upper_step(side)?)?, amount)])
 }
 
-/// Returns the last deciding step that only larger requests reach, unless its limit is the teams'.
+/// Returns the last step of the main route that applies only above some cost. Skips advisory steps,
+/// and steps that begin at the limit up to which teams decide alone.
 pub(super) fn row_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     let of_teams = own_limit(scenario).map(|(_, sum)| sum);
     usual_steps(scenario).rfind(|(stage, _)| {
@@ -190,7 +193,8 @@ pub(super) fn row_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     })
 }
 
-/// Returns the paths of all limits of the main route at which a step begins or ends with this sum.
+/// Returns the paths of the `cost_above` and `cost_at_most` keys on the main route that equal
+/// `sum`, in major units.
 pub(super) fn limits_at(scenario: &Scenario, sum: f64) -> Vec<String> {
     let Some(kind) = main_kind(scenario) else { return Vec::new() };
 
@@ -234,8 +238,11 @@ pub(super) fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
     Some(step_path(scenario, step)? + ".vote.quorum.participation")
 }
 
-/// Returns the last body on the main route that has a quorum, or else could have one. Also returns
-/// the quorum's path, and its value as a share of the seats.
+/// Picks the body on the main route whose quorum the what-if changes. Returns the body, the
+/// quorum's path, and its value as a share of the seats (0 if unset).
+///
+/// Only bodies of more than two seats count. Meetings are preferred to ballots, then a quorum
+/// stated as a share, then any stated quorum, then the later step.
 pub(super) fn quorum_of(side: &Side) -> Option<(&Body, String, f64)> {
     let mut candidates = Vec::new();
     for step @ (stage, body) in usual_steps(&side.scenario).rev() {
@@ -305,7 +312,8 @@ pub(crate) fn vote_rule(body: &Body) -> String {
     format!("vote = {{ body = {}{period} }}", quoted(&body.name))
 }
 
-/// Gives a stage another mechanism, and drops the keys and the steps that only suit the old one.
+/// Returns the edits that replace a stage's mechanism with the TOML in `rule`. They drop the keys
+/// that suit only the old mechanism, and the stages that become unreachable.
 pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Edit>> {
     const KEPT_KEYS: [&str; 3] = ["when", "recuse", "on_pass"];
     let path = step_path(&side.scenario, step)?;

@@ -1,4 +1,4 @@
-//! The rule sets as they are run: with the chosen events on top of the texts.
+//! Applies the chosen events to a session's rule sets, giving the scenarios that are simulated.
 
 use super::what_ifs::{ASSUMED_ATTACK, ATTACK, OVERCHARGING};
 use super::{Pair, Session, Settings, Side, what_ifs};
@@ -74,9 +74,9 @@ pub struct Staged {
     /// The baseline and the draft without the events, with the scope of their comparison; `None` if
     /// there are no events.
     pub(crate) calm: Option<[Arc<Side>; 2]>,
-    /// The named proposals that are still valid.
+    /// The named amendments that still give a valid scenario, with the events applied.
     pub(crate) named: Vec<StagedProposal>,
-    /// The id of the lever that the user has chosen.
+    /// The id of the rule whose values the lever table compares; `None` for the default.
     pub(crate) lever: Option<String>,
 }
 
@@ -94,7 +94,7 @@ impl Staged {
         self.pair.scenarios()[..if self.pair.is_unchanged() { 1 } else { 2 }].to_vec()
     }
 
-    /// Returns the named proposal that is the draft.
+    /// Returns the named amendment whose rules equal the current draft's, if there is one.
     pub(crate) fn kept_draft(&self) -> Option<&StagedProposal> {
         self.named
             .iter()
@@ -116,12 +116,14 @@ fn with_scope(sides: &[Arc<Side>; 2]) -> [Arc<Side>; 2] {
 }
 
 impl Session {
-    /// Returns the rule sets with the events, unless the draft is invalid.
+    /// Returns the rule sets to simulate, with the chosen events applied. Fails if the draft is
+    /// invalid.
     pub fn staged(&self) -> Result<&Staged, Rejection> {
         self.valid_pair().map(|_| self.staged.as_ref().expect("every valid pair is staged"))
     }
 
-    /// Replaces the events, unless they do not fit the rules.
+    /// Replaces the chosen events. Fails, changing nothing, if they cannot be applied to both rule
+    /// sets.
     pub fn set_events(&mut self, events: Settings) -> Result<(), Rejection> {
         self.with_events(&self.texts, &events)?;
         self.events = events;
@@ -135,7 +137,7 @@ impl Session {
         self.load();
     }
 
-    /// Chooses the scenario's own attack as an event, or takes it back.
+    /// Turns on or off the event that includes the scenario's own adversary in the runs.
     pub(crate) fn show_assumed_attack(&mut self, is_shown: bool) {
         if self.events.contains_key(ASSUMED_ATTACK) != is_shown {
             self.events.remove(ASSUMED_ATTACK);
@@ -144,7 +146,8 @@ impl Session {
         }
     }
 
-    /// Chooses the lever whose table is shown; `None` leaves the choice to the draft.
+    /// Chooses the rule whose values the lever table compares. `None` picks the first lever that
+    /// the draft changes, or else the first of all.
     pub(crate) fn show_lever(&mut self, id: Option<String>) {
         if self.lever != id {
             self.lever = id;
@@ -157,7 +160,8 @@ impl Session {
         self.load();
     }
 
-    /// Returns the baseline and the draft of a named proposal, without events.
+    /// Returns the current baseline, and that baseline with a named amendment applied, both without
+    /// events. Returns `None` if the amendment no longer applies.
     pub fn named_sides(&self, proposal: &NamedProposal) -> Option<[Arc<Side>; 2]> {
         let draft = proposal.applied_to(&self.texts[0]).ok()?;
         self.load_sides(&[self.texts[0].clone(), draft]).ok()

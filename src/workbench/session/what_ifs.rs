@@ -36,16 +36,16 @@ pub struct WhatIf {
 #[derive(Clone, Serialize)]
 pub struct Field {
     pub(super) label: &'static str,
-    /// Each value with its label.
+    /// The menu's options, each as a value and its label.
     pub options: Vec<[String; 2]>,
-    /// The value until another is chosen.
+    /// The value that the menu selects by default.
     pub usual: String,
 }
 
 /// The chosen what-ifs by id, each with the values of its fields.
 pub type Settings = BTreeMap<String, Vec<String>>;
 
-/// A what-if that gives a valid scenario.
+/// A what-if that can be offered for a baseline, because its default values give a valid scenario.
 #[derive(Clone)]
 pub struct Offer {
     pub what_if: &'static WhatIf,
@@ -53,7 +53,8 @@ pub struct Offer {
     /// The baseline with the what-if applied. It still has the `removed_steps`, so that routes can
     /// be compared step by step.
     pub edited: Tree,
-    /// The paths of the steps that no request would reach any more.
+    /// The paths of the stages that the what-if removes, because no request would reach them any
+    /// more.
     pub(crate) removed_steps: Vec<String>,
 }
 
@@ -68,9 +69,11 @@ pub const NOTICE: &str = "funder_leaves";
 pub(crate) const EXIT_TERMS: [&str; 2] = ["notice_period", "refund"];
 pub const OVERCHARGING: &str = "overcharging";
 
-/// The event whose argument is a plan from a stress test.
+/// The id of the event that adds an attack found by a stress test. Its one value is the `adversary`
+/// table as TOML.
 pub const ATTACK: &str = "attack";
-/// The scenario's own attack, which is left out unless this event is chosen.
+/// The id of the event that includes the scenario's own adversary, who is otherwise left out of the
+/// runs.
 pub const ASSUMED_ATTACK: &str = "assumed_attack";
 
 type Edits = fn(&Side, &[String]) -> Option<Vec<Edit>>;
@@ -203,7 +206,8 @@ pub static WHAT_IFS: [WhatIf; 25] = [
 ];
 
 impl WhatIf {
-    /// Returns edits that show, without a run, whether the what-if applies.
+    /// Returns edits with which to test whether this what-if gives a valid scenario; `None` if it
+    /// does not apply. For overcharging, uses the first plan, since finding the worst needs runs.
     pub(crate) fn sample_edits(&self, side: &Side, values: &[String]) -> Option<Vec<Edit>> {
         match self.id {
             OVERCHARGING => Some(overcharging::plans(&side.scenario).into_iter().next()?.edits),

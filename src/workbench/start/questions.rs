@@ -12,8 +12,9 @@ use std::ops::RangeInclusive;
 /// The most rows in the form's list of funders, or of teams.
 pub(crate) const MAX_ROWS: usize = 30;
 
-/// Each question, the noun and the sentence of each of its rows, and a further sentence. `{ID}`
-/// stands for a field; in row N its id is `ID_N`.
+/// The start page's questions. Each has its title, the noun and sentence template of its repeating
+/// rows (empty if it has none), and a closing template. `{ID}` stands for a field; in row N its id
+/// is `ID_N`.
 #[rustfmt::skip]
 const QUESTIONS: [(&str, [&str; 2], &str); 6] = [
     ("Who gives the money?", ["funder", "{funder_count} \u{d7} {funder_name}, with {funder_amount} each"], "That is the whole sum, in {currency}, for {years} years. It is paid {pays}"),
@@ -24,7 +25,8 @@ const QUESTIONS: [(&str, [&str; 2], &str); 6] = [
     ("Can a funder leave and take back unspent money?", ["", ""], "{exit}"),
 ];
 
-/// The id of a field, its label, its first value in each row, and its choices if it has any.
+/// The fields of the start page's form. Each has an id, a label, a default value for each row, and
+/// the labels of its choices if it is a menu.
 #[rustfmt::skip]
 pub(crate) const FIELDS: [(&str, &str, &[&str], &[&str]); 18] = [
     ("funder_count", "Number of funders in row", &["1", "1", "1"], &[]),
@@ -47,7 +49,8 @@ pub(crate) const FIELDS: [(&str, &str, &[&str], &[&str]); 18] = [
     ("exit", "Right to leave", &["0"], &["Yes, with 30 days\u{2019} notice", "Yes, at once", "No"]),
 ];
 
-/// Describes the form: each question as a list of texts and fields, and the same for its rows.
+/// Returns the start page's form as JSON. Each question's sentence, and that of its repeating rows,
+/// is a list of fixed texts and input fields.
 pub fn describe() -> Value {
     let part = |part: &str| match FIELDS.iter().find(|(id, ..)| part.strip_prefix('{') == Some(id))
     {
@@ -89,7 +92,8 @@ impl Answers {
         checked_name(self.text(id), &label(id)).map(str::to_owned)
     }
 
-    /// Returns the numbers of the rows that are not blank; the first if all are.
+    /// Returns the numbers, from 1, of the form's rows in which any of the fields `ids` is filled.
+    /// Returns only row 1 if all are blank.
     pub(crate) fn rows(&self, ids: &[&str]) -> Vec<usize> {
         let is_filled =
             |n: &usize| ids.iter().any(|id| !self.text(&format!("{id}_{n}")).is_empty());

@@ -58,7 +58,8 @@ fn team_names(answers: &Answers) -> Result<Vec<String>, Rejection> {
         .collect()
 }
 
-/// Writes a valid scenario from the answers.
+/// Returns the TOML scenario that the start page's answers describe. Fails if an answer or the
+/// resulting scenario is invalid.
 pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
     let funders = funders(answers)?;
     let teams = team_names(answers)?;
@@ -110,7 +111,8 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
     Ok(text)
 }
 
-/// Returns the line of a funder's table that says when it pays; empty if all is paid at the start.
+/// Returns the `tranches` line of a funder's TOML table, for yearly or monthly payments; empty if
+/// all is paid at the start.
 fn tranches(answers: &Answers) -> Result<String, Rejection> {
     let (a_year, every) = [(0.0, ""), (1.0, "1 year"), (12.0, "1 month")]
         [answers.optional_count("pays", 0..=2)? as usize];

@@ -62,7 +62,8 @@ impl Presenter {
         Ok(Slide { lever, ..slide })
     }
 
-    /// Returns the kept proposals, and the draft if it is none of them.
+    /// Returns the amendments to present: the named ones, plus the draft if it differs from them
+    /// and from the baseline.
     fn proposals(&self) -> Vec<NamedProposal> {
         let Setup { texts, named, .. } = &self.setup;
         let content = |text: &str| Tree::parse("", text).ok();
@@ -118,7 +119,8 @@ impl Presenter {
         Ok(Slide { outline, ..slide })
     }
 
-    /// Returns a slide of the whole deck without waiting for its verdicts.
+    /// Computes the slide at index `at`, skipping the runs under other assumptions that its
+    /// verdicts need. Sets `awaits_verdicts` if the slide should have verdicts.
     fn quick_slide(&mut self, at: usize, stop: &AtomicBool) -> Result<Slide, Rejection> {
         let topics = self.outline()?;
         let at = at.min(topics.len() - 1);
@@ -141,7 +143,8 @@ impl Presenter {
         self.slide(request.at, TRIALS_BEFORE_CHECK, true, stop)
     }
 
-    /// Stages the present rules beside a draft and some named proposals, under these events.
+    /// Loads `draft`, the `named` amendments and `events` into the session beside the present
+    /// rules, and returns the rule sets to simulate.
     fn stage(
         &mut self,
         draft: &str,
@@ -230,7 +233,8 @@ impl Presenter {
     }
 }
 
-/// Names the what-ifs of the draft, or else the rows that it changes.
+/// Describes the draft's changes for a slide: the labels of the chosen what-ifs if they explain all
+/// of them, or else the changed rows of who decides what, or else the changed keys.
 fn describe_proposal(session: &Session) -> Result<Vec<String>, Rejection> {
     let pair = session.valid_pair()?;
     let meeting = Meeting::of(session, pair);

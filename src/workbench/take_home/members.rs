@@ -64,7 +64,8 @@ pub(super) fn with_lists(text: &str, tables: &[String]) -> String {
     })
 }
 
-/// Returns a text in which the members of each group are numbered instead of named.
+/// Returns a scenario text in which the names of listed members are replaced by `member 1`, `member
+/// 2` and so on.
 pub(super) fn without_names(text: &str) -> String {
     let Ok(document) = Document::parse(text) else { return text.to_owned() };
     let people = document.get("people").and_then(Item::as_table_like);
@@ -88,7 +89,8 @@ fn n_listed(scenarios: &[&Scenario]) -> usize {
         .unwrap_or(0)
 }
 
-/// Refuses to prepare a meeting whose lists of members are too long.
+/// Returns an error if any of the scenarios lists more than `MAX_LISTED_MEMBERS` individual
+/// members, too many for a saved meeting.
 pub fn check_size(scenarios: &[&Scenario]) -> Result<(), Rejection> {
     let n = n_listed(scenarios);
     if n <= MAX_LISTED_MEMBERS {
@@ -102,7 +104,8 @@ pub fn check_size(scenarios: &[&Scenario]) -> Result<(), Rejection> {
     )))
 }
 
-/// Says what a reader can unpack from a saved meeting, if that includes a list of members.
+/// Returns a privacy warning that readers can extract the members' names and data from a saved
+/// meeting; `None` if no scenario lists members.
 pub fn describe_contents(scenarios: &[&Scenario]) -> Option<String> {
     let n = n_listed(scenarios);
     if n == 0 {

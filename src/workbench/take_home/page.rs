@@ -24,7 +24,7 @@ use std::sync::atomic::AtomicBool;
 
 const MAX_STORED_STATES: usize = 64;
 
-/// The most that the data of a page may take when it is unpacked.
+/// The most bytes to which the data embedded in a saved page may decompress.
 const MAX_DATA_BYTES: u64 = 500_000_000;
 
 /// The styles, scripts and engine that all saved pages of one build embed. A page that saves
@@ -32,11 +32,11 @@ const MAX_DATA_BYTES: u64 = 500_000_000;
 #[derive(serde::Deserialize)]
 pub struct Shell {
     pub style: String,
-    /// The import map of the scripts.
+    /// The JSON import map that embeds each JavaScript module as a data URL.
     pub imports: String,
-    /// The WebAssembly module, packed; empty if the build has none.
+    /// The simulation engine's WebAssembly module, in Base64; empty if the build has none.
     pub engine: String,
-    /// The start page with its examples, packed; empty without the engine.
+    /// The start page's data and examples, as gzipped JSON in Base64; empty without the engine.
     pub library: String,
 }
 
@@ -85,12 +85,13 @@ impl Shell {
         }
     }
 
-    /// Returns the page that has no meeting yet.
+    /// Renders the HTML of the workbench's start page, with no meeting loaded.
     pub fn start_page(&self) -> String {
         self.page_without_results("Try your rules", &json!({}))
     }
 
-    /// Returns a page that holds a meeting, and leaves its results to whoever opens it.
+    /// Renders an HTML page that embeds a meeting without any results. They are computed when the
+    /// meeting is opened.
     pub(crate) fn meeting_page(&self, setup: &Setup) -> Result<String, Rejection> {
         let (title, data) = title_and_data(setup)?;
         Ok(self.page_without_results(&title, &data))
@@ -122,7 +123,8 @@ pub struct Page {
 pub struct Preparation<'p> {
     pub runner: Runner,
     pub stop: &'p AtomicBool,
-    /// Receives the share of the parts that are done, and the name of the next.
+    /// The progress callback. It receives the share of the work that is done, from 0 to 1, and a
+    /// label for the next part.
     pub report: &'p dyn Fn(f64, &str),
 }
 
@@ -223,7 +225,8 @@ fn title_and_data(setup: &Setup) -> Result<(String, Value), Rejection> {
     ))
 }
 
-/// Returns the meeting in the text of the page `name`.
+/// Extracts the saved meeting from the HTML of a page. `name` is the file name for the error if the
+/// meeting is missing, damaged or too large.
 pub fn read_page(name: &str, html: &str) -> Result<Setup, Problems> {
     #[derive(serde::Deserialize)]
     struct Data {
@@ -269,9 +272,9 @@ fn unpacked(element: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// Returns the further settings whose results a page stores: each row of the lever with each
-/// combination of the chosen what-ifs if those are few enough, each what-if switched alone, and
-/// each event for each group.
+/// Lists the other choices of what-ifs whose results a page without the engine stores, fewer than
+/// `MAX_STORED_STATES`. These are each value of the lever with each combination of the chosen
+/// what-ifs (if few enough), each what-if toggled alone, and each event for each group.
 fn other_settings(
     Meeting { what_ifs, settings, .. }: &Meeting,
     lever: Option<LeverRule>,
@@ -345,7 +348,8 @@ impl PageTemplate<'_> {
         meeting.what_ifs.iter().any(|choice| choice.is_event && choice.is_chosen)
     }
 
-    /// Returns a text whose numbers do not break over lines.
+    /// Prepares a text for the page: keeps its numbers from breaking over lines, and makes hidden
+    /// characters visible.
     fn whole(&self, text: &str) -> String {
         with_unbroken_numbers(&visible_lines(text))
     }

@@ -18,10 +18,12 @@ use folkmoot_study::runs::MODEL_VERSION;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-/// The format in which each text is whole, as requests and links have it.
+/// The version number of the meeting format in which each scenario text is complete. Requests and
+/// links use it.
 const PLAIN_FORMAT: u32 = 1;
 
-/// The format of pages and of the browser's storage, which holds each list of members once.
+/// The version number of the meeting format that stores each list of members only once. Saved pages
+/// and the browser's storage use it.
 const PACKED_FORMAT: u32 = 2;
 
 #[derive(Clone, Deserialize, Serialize)]
@@ -31,7 +33,7 @@ pub struct Setup {
     pub texts: [String; 2],
     pub events: Settings,
     pub named: Vec<NamedProposal>,
-    /// The id of the chosen lever.
+    /// The id of the rule whose values the lever table compares; `None` for the default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) lever: Option<String>,
     answers: Option<Answers>,
@@ -44,7 +46,7 @@ pub struct Setup {
 #[derive(Deserialize, Serialize)]
 struct Stored {
     texts: [String; 2],
-    /// The lists of members, to which the packed texts refer by their places.
+    /// The lists of members as TOML, to which the packed scenario texts refer by index.
     #[serde(default)]
     tables: Vec<String>,
     events: Settings,

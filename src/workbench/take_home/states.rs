@@ -42,7 +42,8 @@ impl Presenter {
         Ok(Presenter { runner, session, setup })
     }
 
-    /// Returns to the meeting as it was opened, so that no result depends on those before it.
+    /// Restores the session to the meeting as it was opened, so that no result depends on what was
+    /// computed before.
     pub(super) fn reset(&mut self) {
         self.session.named.clone_from(&self.setup.named);
         self.session.lever.clone_from(&self.setup.lever);
@@ -50,8 +51,9 @@ impl Presenter {
         self.session.set_fitting_events(self.setup.events.clone());
     }
 
-    /// Computes the meeting view with the what-ifs in `settings`, or with the meeting's own.
-    /// `extent` gives the number of runs, and whether to compute verdicts.
+    /// Computes the meeting view from `n` runs, with the what-ifs in `settings`, or with the
+    /// meeting's own if that is `None`. With `checks`, also runs the rule sets under other
+    /// assumptions to give verdicts.
     pub fn state(
         &mut self,
         settings: Option<&Settings>,
@@ -133,7 +135,8 @@ impl Presenter {
     }
 }
 
-/// Returns the value of each metric in one run, by its id.
+/// Simulates one replicate of a scenario text, and returns a JSON object with each metric's value
+/// by id.
 pub fn metrics(text: &str, replicate: u64) -> Result<Value, Rejection> {
     let scenario = Scenario::parse("rules", text)?;
     let never = AtomicBool::new(false);

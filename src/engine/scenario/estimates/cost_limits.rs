@@ -12,8 +12,8 @@ const NO_LIMIT: Money = Money(u64::MAX);
 impl Scenario {
     /// Reports costs that are likely to be asked for, and on which no stage of a route decides.
     ///
-    /// * `is_thorough`: also those above a limit that are not likely, and those that pass fewer
-    ///   stages than smaller and larger ones.
+    /// * `is_thorough`: whether also to report unlikely costs above a limit, and costs that pass
+    ///   fewer stages than both smaller and larger ones.
     pub(crate) fn cost_gap_defects(&self, is_thorough: bool) -> Vec<Defect> {
         let mut found = Vec::new();
         for (idx, kind) in self.kinds.iter().enumerate() {

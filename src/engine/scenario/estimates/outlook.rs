@@ -10,8 +10,8 @@ use folkmoot_base::units::{BodyId, CellId, ChangeId, DAYS_PER_MONTH, GroupId, Ti
 /// early as it can.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outlook {
-    /// Work asked of each cell / its capacity at motivation 1, from 0; above 1 its queue grows for
-    /// ever. Where rules change, it is that of the busiest version.
+    /// For each cell, the work asked of it divided by its capacity at motivation 1; above 1 its
+    /// queue grows for ever. Where rules change, the busiest version counts.
     pub loads: Vec<f64>,
     /// Months until requests and fixed costs have used the money of a run down to the reserve;
     /// `None` where no money limits anything, or nothing costs any.
@@ -115,8 +115,8 @@ impl Scenario {
         came.is_some() && !starts.iter().enumerate().any(sends_away)
     }
 
-    /// Returns when members come to a group within a run, and how many; those of its own `joins`
-    /// aside.
+    /// Returns the times within a run at which founders or changes bring members to a group, each
+    /// with their number. Newcomers from the group's own `joins` rate are left out.
     fn arrivals(&self, id: GroupId, starts: &[Option<Ticks>]) -> Vec<(Ticks, u32)> {
         let group = &self.groups[id.idx()];
         let brought = self.changes.iter().zip(starts).filter_map(|(change, start)| {
@@ -135,8 +135,8 @@ impl Scenario {
             .collect()
     }
 
-    /// Returns the newcomers whom a group's own `joins` is expected to bring, and the middle of the
-    /// time in which they come.
+    /// Returns the mean time of arrival and the expected number of the newcomers that a group's
+    /// `joins` rate brings; `None` without that rate, or if the group never forms.
     fn expected_newcomers(&self, group: &Group, arrivals: &[(Ticks, u32)]) -> Option<(Ticks, f64)> {
         let rate = group.membership.joins?;
         let from = arrivals.iter().map(|(at, _)| at.0).min()?;

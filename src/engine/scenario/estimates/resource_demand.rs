@@ -10,22 +10,23 @@ use crate::scenario::expected_merit::submitted_by;
 use crate::scenario::{ChangeSet, Group, Length, Scenario};
 use folkmoot_base::units::{GroupId, KindId, Ticks};
 
-/// Memory that one run may be expected to take, bytes. It may take twice that, and has to stay
-/// within a gigabyte.
+/// The largest estimated memory of one run that is accepted, in bytes. A run may take twice its
+/// estimate, and has to stay within a gigabyte.
 pub const MOST_MEMORY: f64 = 4e8;
 
-/// Ideas that one run may be expected to have. Hundreds of thousands that wait at a time are read
-/// by nobody, and take minutes.
+/// The largest expected number of ideas in one run that is accepted. Hundreds of thousands that
+/// wait at a time are read by nobody, and take minutes.
 pub(crate) const MOST_IDEAS: f64 = 100_000.0;
 
 /// Ticks that one run may last.
 pub const MOST_TICKS: u32 = 10_000_000;
 
-/// Values that one run may leave at reporting dates, dates times metrics: many runs wait together
-/// to be written.
+/// The most time-series values of one run: reporting dates times metrics. The limit exists because
+/// many runs wait together to be written.
 pub(crate) const MOST_VALUES: u64 = 200_000;
 
-/// Runs of one scenario, or of all points of a sweep: each is a row of about a kilobyte.
+/// The most runs of one scenario, or of all points of a sweep together. Each run is a row of about
+/// a kilobyte.
 pub const MOST_RUNS: u64 = 100_000_000;
 
 /// The bytes that even the smallest run needs. `tests/it/engine/alloc.rs` measures this and the
@@ -58,7 +59,7 @@ pub struct Demand {
     pub dates: u32,
     /// The number of metrics that have a value at each reporting date.
     pub dated: usize,
-    /// Bytes that follow from parties, from proposals, and from the rest.
+    /// The estimated bytes for the members, for the proposals, and for everything else.
     pub memory: [f64; 3],
 }
 

@@ -14,9 +14,9 @@ impl Scenario {
             .filter(|it| it.pays != Pays::Nothing && (it.per_day > 0.0 || it.is_attack()))
     }
 
-    /// Returns the median cost of an honest request for work or a purchase, under the first rules
-    /// that have any; otherwise the smallest amount. Unlike `value.reference_cost`, it cannot be
-    /// set and ignores streams that pay nothing.
+    /// Returns the median cost of an honest request for work or a purchase, under the first version
+    /// of the rules that has any; otherwise one minor unit. Unlike `value.reference_cost`, it
+    /// cannot be set and ignores streams that pay nothing.
     pub(crate) fn median_request_cost(&self) -> Money {
         let median = self.all_versions().find_map(|(.., rules)| {
             let paying = rules

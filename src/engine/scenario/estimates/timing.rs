@@ -11,10 +11,12 @@ use folkmoot_base::rules::route::{self, Decider, Ending, Judge, Stage, Step};
 use folkmoot_base::units::{BodyId, Money, StageId, Ticks, gcd};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Days of the calendar, times stages and revisions, that are walked at most.
+/// The most steps of a walk by exact dates: ticks of the calendar's cycle times stages and
+/// revisions. Above it, the wider bounds without dates are used.
 const MAX_SEARCH_STEPS: u64 = 200_000;
 
-/// Bounds on the time from the submission of a request, while no body is empty.
+/// The shortest and longest times from the submission of a request to its decision, provided that
+/// no body is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timing {
     /// The shortest time until a request is accepted; `None` if the time limits never allow that.
@@ -22,7 +24,7 @@ pub struct Timing {
     /// The longest time until a request is decided either way, or a stage that can stay open for
     /// ever.
     pub worst: Result<Ticks, StageId>,
-    /// What no clock limits and `worst` leaves out, each a clause after `unless`.
+    /// The open-ended delays that `worst` leaves out, each as a clause to follow the word "unless".
     pub unless: BTreeSet<&'static str>,
     /// The times between meetings of the bodies that may postpone the request.
     pub recesses: BTreeSet<Ticks>,
@@ -120,9 +122,10 @@ struct RouteTimeEstimator<'s> {
     decision_kind: &'s Kind,
     proposal_cost: Money,
     proposer_body: BodyId,
-    /// Whether stages end as late as they can, or as early.
+    /// Whether stages end as late as they can (`true`), or as early as they can.
     is_worst_case: bool,
-    /// Whether meetings and rounds fall on their dates, or wherever is worst and best.
+    /// Whether meetings and rounds fall on their real dates. If `false`, each wait is taken at its
+    /// shortest or longest.
     uses_calendar_dates: bool,
     /// Ticks after which all calendars met so far repeat.
     calendar_cycle_ticks: u64,

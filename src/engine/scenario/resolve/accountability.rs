@@ -8,8 +8,8 @@ use crate::scenario::{
 };
 use folkmoot_base::units::{BodyId, SourceId};
 
-/// Returns the name of a stream of motions in a case. There are several of one aim if a change
-/// edits how they are decided.
+/// Returns the name of a stream of motions to suspend, reinstate or dismiss a member. If changes of
+/// the rules give one `aim` several procedures, the later streams are numbered from 2.
 fn stream_name(
     all: &[(CaseMotion, ProposedFile)],
     aim: CaseMotion,
@@ -22,7 +22,8 @@ fn stream_name(
 }
 
 impl Resolver<'_, '_> {
-    /// Appends the streams of the motions in a case, and of those to remove a member from a body.
+    /// Appends the streams of motions to suspend, reinstate, dismiss or remove a member, and to
+    /// confirm an appointment. Also sets each body's `removal`, `confirmation` and `complaints`.
     pub(super) fn add_motion_streams(&mut self, bodies: &mut [Body], sources: &mut Vec<Source>) {
         let file = self.file;
         let all = &self.shared.case_motions;

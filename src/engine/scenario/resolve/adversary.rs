@@ -285,7 +285,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Resolves the prices that the adversary pays. Only insiders can be free.
+    /// Resolves the prices that the adversary pays, and reports an error if a request or a bribe
+    /// costs nothing.
     pub(super) fn resolve_attack_prices(&mut self) -> Prices {
         let prices = self.file.prices.clone().unwrap_or_default();
         prices

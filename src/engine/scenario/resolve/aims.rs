@@ -44,7 +44,8 @@ impl Resolver<'_, '_> {
         self.warn(&self.ideal_path(group), message, hint);
     }
 
-    /// Warns if all constituents want the same, and it is not the purpose.
+    /// Warns if all groups in `constituents` share one `ideal` that differs from the organisation's
+    /// purpose.
     fn check_shared_ideal(&mut self, groups: &[Group]) {
         let file = self.file;
         if !groups.iter().any(has_ideal) {

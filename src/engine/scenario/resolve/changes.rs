@@ -120,7 +120,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Rejects keys that need another, and a name that would not make a column of its own.
+    /// Reports a change with `wait` but no `after`, with `confirm` but not both `proposed` and
+    /// `lasts`, or with a name that gives no unique column name.
     fn check_change(&mut self, at: usize, Declared { name, path, file, .. }: &Declared) {
         if file.wait.is_some() && file.after.is_empty() {
             let hint = "name a change in `after`, or use `at` for a time from the start";

@@ -119,7 +119,7 @@ impl Resolver<'_, '_> {
 
     /// Resolves a name that may be a group's or a body's.
     ///
-    /// * `prefers_body`: which is meant where a group and a body have the same name.
+    /// * `prefers_body`: whether the body is meant where a group and a body have the same name.
     fn resolve_among(&mut self, path: &str, name: &str, prefers_body: bool) -> Among {
         let [is_group, is_body] = [&self.names.groups, &self.names.bodies]
             .map(|names| names.iter().any(|known| known == name));

@@ -8,7 +8,8 @@ use folkmoot_base::units::{BodyId, GroupId};
 /// is not among the funders; assumed.
 const LEAST_SHARE_OF_FUNDERS: f64 = 0.01;
 
-/// Marks the members of a top-level cell, and those who approve spending unless they are funders.
+/// Sets `defers` for each group that sits in a top-level cell, or that approves spending and gives
+/// less than `LEAST_SHARE_OF_FUNDERS` of all pledges.
 pub(super) fn mark_deferring_groups(
     groups: &mut [Group],
     bodies: &[Body],

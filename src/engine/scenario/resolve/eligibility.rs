@@ -9,7 +9,8 @@ use folkmoot_base::units::{BodyId, Ticks};
 use folkmoot_base::written::Length;
 
 impl Resolver<'_, '_> {
-    /// Returns the conditions on the seats of one of these bodies.
+    /// Resolves and checks the conditions for holding a seat in the body `id`: required and
+    /// incompatible seats, term limits, deputies and inactivity.
     pub(super) fn resolve_eligibility(
         &mut self,
         id: BodyId,
@@ -68,7 +69,8 @@ impl Resolver<'_, '_> {
         Some(TermLimit { terms, returns_after })
     }
 
-    /// Checks the `terms` and `returns_after` of the table at a path, and returns the latter.
+    /// Checks a term limit's `terms` and `returns_after` (given as `wait`), and returns that wait
+    /// in ticks; `None` if it is not set.
     pub(super) fn resolve_term_limit_wait(
         &mut self,
         path: &str,

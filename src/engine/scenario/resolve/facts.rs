@@ -6,7 +6,8 @@ use crate::scenario::FactsFile;
 use folkmoot_base::format::percent;
 use folkmoot_base::units::Ratio;
 
-/// Shares are rounded, so two of them may add up to this.
+/// The largest accepted sum of the stated shares `passed` and `lapsed`. It exceeds 1 because both
+/// may be rounded.
 const MAX_SUM_OF_SHARES: f64 = 1.011;
 
 impl Resolver<'_, '_> {

@@ -45,7 +45,8 @@ impl<'a> Resolver<'a, '_> {
         }
     }
 
-    /// Returns the path and the text of the meetings of the body at this place.
+    /// Returns the key path and the parsed `meets` table of the body or cell with the body index
+    /// `at`; `None` if it does not meet.
     fn written_meetings(&self, at: usize) -> Option<(String, &'a MeetsFile)> {
         let bodies = self.file.bodies.0.iter().map(|(name, body)| ("bodies", name, &body.meets));
         let cells = self.file.cells.0.iter().map(|(name, cell)| ("cells", name, &cell.meets));
@@ -197,7 +198,8 @@ fn proxies(
     })
 }
 
-/// Returns the stages at a meeting from which a proposal can go straight to another stage.
+/// Returns the stages that are decided at a meeting, and from which a proposal can go straight to
+/// the stage `later`.
 fn meeting_stages_before(route: &Route, later: StageId) -> Vec<&Stage> {
     let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]);
     let costs: Vec<Money> = bounds.flatten().chain([Money(u64::MAX)]).collect();
@@ -219,7 +221,8 @@ fn meeting_stages_before(route: &Route, later: StageId) -> Vec<&Stage> {
         .collect()
 }
 
-/// Returns whether two votes are held by one body, or by two that meet on the same dates.
+/// Returns whether both stages are votes, held by one body or by two that meet on the same calendar
+/// dates.
 fn meet_together(bodies: &[Body], one: &Stage, other: &Stage) -> bool {
     let dates = |stage: &Stage| {
         let Decider::Body(body) = stage.decider else { return None };

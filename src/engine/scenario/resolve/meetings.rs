@@ -338,7 +338,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Returns the months in the order of the year; January if the list is wrong.
+    /// Converts month names to sorted indices from 0, and reports unknown or repeated names.
+    /// Returns January alone if no name is valid.
     fn resolve_months(&mut self, path: &str, names: &[String]) -> Vec<usize> {
         let path = format!("{path}.months");
         let mut months = Vec::new();

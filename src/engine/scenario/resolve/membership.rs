@@ -8,7 +8,8 @@ use folkmoot_base::math;
 use folkmoot_base::rules::weight::Measure;
 
 impl Resolver<'_, '_> {
-    /// Returns the membership of a group or cell.
+    /// Returns how members join and leave the group or cell with this name, with enough spare party
+    /// ids for its newcomers and the insiders' false names.
     pub(super) fn membership(&self, name: &str) -> Membership {
         let (count, written) = self.written_membership(name);
         let arrivals = self.max_arrivals(name, count, written, true);
@@ -16,7 +17,8 @@ impl Resolver<'_, '_> {
         Membership { spare_rows: (newcomers + self.max_false_names(name)) as u32, ..written }
     }
 
-    /// Returns the most names that the insiders in a group can add to it.
+    /// Returns the most false names that the adversary's insiders can add to the group called
+    /// `name`.
     fn max_false_names(&self, name: &str) -> f64 {
         let Some(AdversaryFile { insiders, plan, .. }) = &self.file.adversary else { return 0.0 };
         let people = self.file.people.0.iter().find(|(group, _)| group == name);
@@ -144,8 +146,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Returns how many members a group has over a whole run, in all but about one run of a
-    /// million.
+    /// Returns an upper bound on the number of people who are ever in a group during a run,
+    /// founders included. It holds in all but about one run of a million.
     ///
     /// * `follows_splits`: whether those count who come from a cell that splits.
     fn max_arrivals(

@@ -91,7 +91,7 @@ struct Resolver<'a, 't> {
     durations: Clockwork,
     precision: Grain,
     problems: Vec<Problem>,
-    /// Whether all of the file could be read: what counts members or streams is only checked then.
+    /// Whether the whole file could be parsed. Checks that count members or streams run only then.
     is_fully_parsed: bool,
 }
 
@@ -335,7 +335,7 @@ impl<'a, 't> Resolver<'a, 't> {
         self.durations.ticks(path, length)
     }
 
-    /// Refuses a length of zero.
+    /// Reports an error at `path` if a duration is 0.
     fn check_nonzero_duration(&mut self, path: &str, length: Length) {
         if length.0 == 0 {
             self.report_error(path, "expected a length of time above 0, found 0");
@@ -386,7 +386,8 @@ impl<'a, 't> Resolver<'a, 't> {
         report::extend(&mut self.problems, severity, std::iter::once_with(|| make(self.document)));
     }
 
-    /// Returns whether no more errors are listed, so that the search for a hint can be skipped.
+    /// Returns whether the list of errors has reached its limit, so that the search for a hint can
+    /// be skipped.
     fn is_error_list_full(&self) -> bool {
         report::is_full(&self.problems, Severity::Error)
     }

@@ -24,9 +24,10 @@ pub(crate) struct Symbols {
     pub changes: Vec<String>,
 }
 
-/// Words that metrics and designs use for groups of their own making.
+/// The names that no group may have, because metrics and experiment designs use them for groups of
+/// their own making.
 const RESERVED_GROUP_NAMES: [&str; 3] = ["top", "all", "none"];
-/// Words that stand where a body's name may stand.
+/// The names that no body or cell may have, because they are keywords wherever a body can be named.
 const RESERVED_BODY_NAMES: [&str; 3] = ["own_cell", "nobody", "other_members"];
 
 /// The name of the streams of the adversary's own proposals.

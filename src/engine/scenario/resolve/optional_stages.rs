@@ -6,7 +6,8 @@ use crate::scenario::file::route::UrgentFile;
 use folkmoot_base::rules::{Asks, Route};
 
 impl Resolver<'_, '_> {
-    /// Checks the optional stages of the route at this path.
+    /// Reports an optional stage that only escalations reach, and warns if a request can skip every
+    /// stage that asks anybody.
     pub(super) fn check_optional_stages(&mut self, path: &str, route: &Route) {
         for (at, stage) in route.iter().enumerate().filter(|(_, stage)| stage.optional.is_some()) {
             let path = format!("{path}.{at}.optional");

@@ -10,7 +10,8 @@ use folkmoot_base::rules::exit::{Charging, ForkRight, Notice, Takes, Window};
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Ratio, Weight};
 
-/// Every reader hears every speaker, so their number bounds the cost of a judgement.
+/// The largest value of `vigilance.voices`, the number of speakers in a discussion. Every reader
+/// hears every speaker, so that number bounds the cost of a judgement.
 const MAX_VOICES: u32 = 100;
 
 impl Resolver<'_, '_> {

@@ -43,7 +43,8 @@ pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
 /// The most spare copies of one scenario that are kept for reuse.
 const MAX_SPARES: usize = 8;
 
-/// A sound scenario under attack, with the file of each of its versions.
+/// A valid scenario with an adversary, cached with the parsed file of each version of its rules, so
+/// that another plan of attack can be resolved quickly.
 pub(crate) struct ResolvedVersions {
     scenario: Scenario,
     /// Copies that are no longer in use. Copying many versions takes longer than resolving a plan.
@@ -111,7 +112,8 @@ impl ResolvedVersions {
         scenario.too_large.is_none().then_some(scenario)
     }
 
-    /// Takes back a scenario that [`ResolvedVersions::with_adversary`] returned.
+    /// Keeps a scenario from [`ResolvedVersions::with_adversary`] for reuse, unless there are
+    /// already `MAX_SPARES` spare copies.
     pub(crate) fn recycle(&self, scenario: Scenario) {
         let mut spares = self.spares.lock().unwrap_or_else(PoisonError::into_inner);
         if spares.len() < MAX_SPARES {

@@ -252,7 +252,9 @@ impl Resolver<'_, '_> {
             .collect()
     }
 
-    /// Returns the group that chairs a vote.
+    /// Returns the group whose member has the casting vote. If `group` names an elected office,
+    /// that is the office's first group with seats in the deciding body. Reports an error and
+    /// returns `None` for `own_cell` or a federation.
     pub(super) fn resolve_chair(
         &mut self,
         path: &str,

@@ -380,7 +380,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Warns of names that stand in two groups: whoever is meant, they are two parties.
+    /// Warns if a member's name is listed in two groups, because each listing counts as a separate
+    /// member.
     fn check_duplicate_members(&mut self) {
         let file = self.file;
         let groups = file.people.0.iter().filter(|(_, group)| !group.members.is_empty());

@@ -7,7 +7,9 @@ use folkmoot_base::rules::{Asks, Route, Stage};
 use folkmoot_base::units::StageId;
 
 impl Resolver<'_, '_> {
-    /// Gives each stage of a route the stage to which the limit of its body refers.
+    /// Sets `beyond` in each stage whose body has a `limit.beyond`, to the later stage that decides
+    /// on requests above that limit. Advisory stages are skipped. A missing stage is an error if
+    /// the kind moves money.
     pub(super) fn resolve_referrals(&mut self, kind: &str, route: &mut Route) {
         let file = self.file;
         let moves_budgets = file.proposals.0.iter().any(|(_, stream)| {

@@ -82,8 +82,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Warns of a share that asks for other seats than the simple fraction that it was rounded
-    /// from.
+    /// Warns if a rounded share, such as 66.7 %, requires a different number of `seats` than the
+    /// simple fraction that it stands for.
     pub(super) fn check_rounded_share(
         &mut self,
         path: &str,

@@ -4,16 +4,18 @@
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::{CaseMotion, ProposedFile, Sanctions};
 
-/// The union over all versions of what edits can add.
+/// The seats, motions and arrivals that any version of the rules has, so that all versions resolve
+/// to the same ids.
 #[derive(Clone, Default)]
 pub(crate) struct Shared {
     /// Pairs of a group and a body in which it has seats in some versions only.
     pub changing_seats: Vec<(String, String)>,
-    /// The ways in which the motions of a case are proposed.
+    /// Each distinct way in which a motion to suspend, reinstate or dismiss a member is proposed,
+    /// in any version.
     pub(crate) case_motions: Vec<(CaseMotion, ProposedFile)>,
     /// Groups that a stream admits members to, each with the applications per day in one version.
     pub applications: Vec<(String, f64)>,
-    /// Whether any stream brings ideas.
+    /// Whether any cell or stream brings proposals, in any version of the rules.
     pub has_arrivals: bool,
     /// Whether a version other than the first is being resolved.
     pub is_edited: bool,

@@ -13,7 +13,8 @@ use folkmoot_base::written::Length;
 const MAX_SUM_OF_PAYMENTS: f64 = 1e17;
 
 impl Resolver<'_, '_> {
-    /// Resolves the limit of a kind of decision or a cell.
+    /// Resolves the spending limit of a kind of decision or a cell. Reports an error for `beyond`,
+    /// which only the limit of a body may have.
     pub(super) fn resolve_limit(
         &mut self,
         path: &str,
@@ -125,7 +126,8 @@ impl Resolver<'_, '_> {
         wallet
     }
 
-    /// Returns the body whose wallet a stream refills.
+    /// Returns the body whose wallet a stream refills; `None` if it refills none. Reports an error
+    /// if that body has no wallet, or if the stream also spends its money at once.
     pub(super) fn resolve_refill(&mut self, path: &str, stream: &ProposalsFile) -> Option<BodyId> {
         let name = stream.refills.as_ref()?;
         let path = format!("{path}.refills");
@@ -150,7 +152,8 @@ impl Resolver<'_, '_> {
         Some(self.body_id(&path, name))
     }
 
-    /// Returns the body whose wallet a group pays into.
+    /// Returns the body whose wallet a group pays into; `None` if it pays into the common pool.
+    /// Reports an error beside an `earmark`, and warns if the group pledges nothing.
     pub(super) fn resolve_pays_into(
         &mut self,
         path: &str,
@@ -172,8 +175,9 @@ impl Resolver<'_, '_> {
         Some(body)
     }
 
-    /// Returns the body that a key names for its wallet. A cell cannot be named, because its wallet
-    /// goes back to the pool when it closes.
+    /// Looks up the body called `name` as the holder of a wallet, and reports an error if it has no
+    /// wallet. Naming a cell is an error too, because a cell's wallet goes back to the pool when
+    /// the cell closes.
     pub(super) fn resolve_account(&mut self, path: &str, name: Option<&String>) -> Option<BodyId> {
         let name = name?;
         if self.names.cells.contains(name) {

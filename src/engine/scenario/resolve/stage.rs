@@ -7,7 +7,8 @@ use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::rules::{self, Draft, Mechanism, Resolve};
 use folkmoot_base::units::{Money, Ticks};
 
-/// The resolver and the key path of one rule or attack move, through which that resolves itself.
+/// The context in which one rule or attack move is resolved: the resolver, and the key path at
+/// which problems are reported.
 pub(super) struct RuleContext<'r, 'f, 'd> {
     pub path: String,
     pub resolver: &'r mut Resolver<'f, 'd>,

@@ -14,7 +14,8 @@ use folkmoot_base::units::Ratio;
 use folkmoot_parser::versions::declared::declared_changes;
 use folkmoot_parser::versions::{VersionFiles, at_change, with_rules_of};
 
-/// Resolves a file and all its versions. `complete` tells whether all of it could be read.
+/// Resolves a scenario file and every version of the rules that its declared changes can produce.
+/// Returns the scenario and the problems found. `complete` is whether the whole file was parsed.
 pub(crate) fn resolve_versions(
     files: &VersionFiles,
     document: &Document,
@@ -69,7 +70,8 @@ pub(crate) fn resolve_versions(
     (scenario, problems)
 }
 
-/// Adds the copy without deference, where the funders' leverage is measured.
+/// If the funders' leverage is measured, stores its baseline in `scenario.unmoved`: a copy of the
+/// scenario in which nobody defers to funders.
 pub(super) fn add_unmoved_copy(scenario: &mut Scenario) {
     if scenario.organisation.leverage.measured {
         let mut unmoved = scenario.clone();

@@ -57,7 +57,8 @@ impl Resolver<'_, '_> {
     }
 
     /// Converts a number of votes to the scenario's unit of weight. Rounds up if reaching the
-    /// amount is enough, and down if it must be exceeded.
+    /// amount is enough (`is_inclusive`), and down if it must be exceeded. Reports an error if
+    /// `amount` is `None` or the weighting is not linear.
     fn convert_weight_amount(
         &mut self,
         path: &str,

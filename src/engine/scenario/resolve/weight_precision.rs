@@ -18,11 +18,11 @@ use crate::scenario::file::{DistributionSpec, GroupFile, MemberFile, Traits};
 use folkmoot_base::units::{Money, Weight, common_measure};
 use num_bigint::BigUint;
 
-/// Most that all seats may weigh together, and most hundredths that all may pledge: a quarter of
-/// what fits.
+/// The largest total weight of all seats, and the largest total of money in hundredths: a quarter
+/// of what fits in a `u64`.
 const MAX_TOTAL_WEIGHT: u64 = u64::MAX / 4;
 
-/// The decimal places of a vote that count, unless a register is finer.
+/// The decimal places to which votes are counted, unless listed token holdings need more.
 const DEFAULT_DECIMALS: u32 = 6;
 
 /// The most decimal places that a token can have.
@@ -40,7 +40,7 @@ pub(crate) struct Grain {
     divisor: BigUint,
     /// The multiplier of the integer holdings.
     factor: BigUint,
-    /// Units of weight in a hundredth of money.
+    /// The units of weight in one hundredth of a major unit of money.
     pub per_hundredth: u64,
 }
 

@@ -82,12 +82,13 @@ impl Resolver<'_, '_> {
         sources
     }
 
-    /// Returns the number of ideas that a stream of this rate is expected to have in a run.
+    /// Returns the expected number of ideas for proposals in a whole run, at `per_day` ideas a day.
     pub(super) fn expected_idea_count(&self, per_day: f64) -> f64 {
         per_day * self.file.horizon.0 as f64 / DAY_MS as f64
     }
 
-    /// Returns whether work, a purchase or the adversary is paid by a kind of decision.
+    /// Returns whether the named kind of decision approves spending: work or purchases that have a
+    /// cost, or the adversary's proposals.
     pub(super) fn is_used_to_pay(&self, kind: &str) -> bool {
         let file = self.file;
         let has_cost =

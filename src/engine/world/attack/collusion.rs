@@ -23,15 +23,16 @@ pub(crate) struct Recruitment {
 pub(in crate::world) struct Bribe {
     pub proposal: ProposalId,
     pub amount: Money,
-    /// Whether the bribe is paid only if the request is.
+    /// Whether the bribe is paid only if the dishonest proposal is accepted and paid.
     pub on_success: bool,
 }
 
-/// Who works for the adversary besides those with whom it began.
+/// The members whom the adversary has recruited or bribed during the run.
 #[derive(Default)]
 pub(super) struct Colluders {
     recruits: Vec<PartyId>,
-    /// Bribes for open requests, in order, each with what comes back if the request is not paid.
+    /// The bribes taken for open proposals, sorted by proposal and member, each with the amount
+    /// that the adversary gets back if the proposal is not paid.
     bribes: Vec<((ProposalId, PartyId), Money)>,
     /// A buffer for the shortlist: each candidate's rank, lot and id.
     ranked_candidates: Vec<(u64, u64, PartyId)>,
@@ -95,7 +96,8 @@ impl Attack {
         self.unanswered_thefts.iter_mut().for_each(|theft| theft.transfer(from, to));
     }
 
-    /// Makes insiders of so many members of a body, as far as the budget goes.
+    /// Hires up to `to.seats` members of `to.body` as insiders, as far as the adversary's budget
+    /// goes.
     pub(crate) fn hire_recruits(
         &mut self,
         run: &Run,
@@ -113,8 +115,8 @@ impl Attack {
         }
     }
 
-    /// Returns whether a party takes a bribe; `None` if it has taken one already, or the budget
-    /// does not cover another.
+    /// Offers a member a bribe, books it if it is taken, and returns whether it was. Returns `None`
+    /// if the member is already bribed for this proposal, or the budget does not cover the amount.
     pub(crate) fn offer_bribe(
         &mut self,
         run: &Run,
@@ -159,8 +161,9 @@ impl Attack {
         self.refund_attack_cost(Money(if is_paid { 0 } else { promised }));
     }
 
-    /// Returns the first recruit who confesses over a request. It is a recruit no more, and all
-    /// hidden thefts show today.
+    /// Draws whether a recruited insider confesses over a dishonest proposal, and returns the first
+    /// who does. That member leaves the list of recruits, and all hidden thefts are discovered
+    /// today. Nobody confesses if the insiders are declared loyal.
     pub(crate) fn draw_confessor(
         &mut self,
         run: &Run,
@@ -216,7 +219,8 @@ impl Attack {
             + diverted.major() * given.max(self.token_supply_share(members.table.tokens()[p]))
     }
 
-    /// Shortlists so many members of a body who are no insiders.
+    /// Shortlists up to `seats` active members of a body who are not yet insiders, and returns
+    /// their number. `shortlisted` reads the list.
     pub(crate) fn shortlist_members(
         &mut self,
         run: &Run,
@@ -230,8 +234,8 @@ impl Attack {
         self.shortlist(run, members, bodies.seats.members(body).filter(is_free), Some(pick), seats)
     }
 
-    /// Puts the best `most` of some parties on the shortlist, and returns how many they are. Equals
-    /// are ordered by lot.
+    /// Replaces the shortlist for hiring or bribing with the first `most` of `parties` in the order
+    /// of `pick`, and returns its length. Ties are broken by lot.
     pub(super) fn shortlist(
         &mut self,
         run: &Run,

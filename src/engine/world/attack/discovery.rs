@@ -11,7 +11,7 @@ use folkmoot_base::units::{BodyId, KindId, Money, PartyId, ProposalId, Tick, sha
 /// The most days until a theft is discovered, once somebody has reported it.
 const MAX_DAYS_AFTER_TIP_OFF: f64 = 3.0;
 
-/// Days within which the other thefts of a known thief are found, if they are; assumed.
+/// The most days that a look into an exposed thief's other payments takes to find a theft; assumed.
 const MAX_DAYS_TO_OPEN_BOOKS: f64 = 30.0;
 
 /// Diverted money that nobody has noticed yet.
@@ -47,7 +47,8 @@ impl Attack {
         true
     }
 
-    /// Examines the thefts that no audit has seen.
+    /// Audits each hidden theft that no audit has seen. It is discovered today with the probability
+    /// `thoroughness` times the diverted share of its cost.
     pub(crate) fn audit_hidden_thefts(
         &mut self,
         run: &Run,
@@ -66,7 +67,7 @@ impl Attack {
     /// Examines a payment, and discovers a theft in it today with the probability `thoroughness`
     /// times the diverted share.
     ///
-    /// * `address`: the purpose and position of the random number.
+    /// `purpose` and `draw` address the random number.
     pub(crate) fn examine_payment(
         &mut self,
         run: &Run,
@@ -91,7 +92,8 @@ impl Attack {
         }
     }
 
-    /// Returns the next theft that shows today. Its proposer is exposed, and has its books opened.
+    /// Removes and returns the next hidden theft that is discovered today. Exposes its proposer,
+    /// whose other payments are then examined.
     pub(crate) fn take_discovered_theft(
         &mut self,
         run: &Run,
@@ -106,8 +108,8 @@ impl Attack {
         Some(found)
     }
 
-    /// Examines the hidden thefts of a known thief. A theft has one random number for this, so a
-    /// second look finds nothing new.
+    /// Examines the hidden thefts of an exposed thief, which may bring their discovery forward. A
+    /// theft has one random number for this, so a second look finds nothing new.
     fn open_books(&mut self, run: &Run, decisions: &Decisions, thief: PartyId) {
         let chance = chance_to_find_in_books(run.in_force.organisation.vigilance.reaction.0);
         for theft in &mut self.hidden_thefts {
@@ -147,7 +149,8 @@ impl Attack {
         self.distrust_of(run, members, party) < 1.0
     }
 
-    /// Returns the facilitator and the liaison of a body. Nobody holds a role who is not believed.
+    /// Returns the facilitator and the liaison of a body, in that order; `None` for an unfilled
+    /// role. A fully distrusted member holds no role.
     pub(crate) fn role_holders(
         &self,
         run: &Run,

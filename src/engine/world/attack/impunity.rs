@@ -1,12 +1,13 @@
-//! Discovered thefts to which the organisation has given no answer.
+//! Tracks impunity: discovered thefts whose proposer has met no sanction.
 
 use crate::world::{Attack, Bodies, Decisions, Members, Run};
 use folkmoot_base::units::{PartyId, ProposalId, Tick};
 
-/// Days that funders give the organisation to answer a theft; assumed.
+/// The days after a theft's discovery that funders wait for a sanction; assumed.
 const DAYS_TO_ANSWER: f64 = 30.0;
 
-/// A thief's thefts within so many days count as one, however the sum was split; assumed.
+/// The span of days within which one thief's thefts count as one affair, however the sum was split;
+/// assumed.
 const DAYS_OF_ONE_AFFAIR: f64 = 90.0;
 
 /// A discovered theft whose proposer has met no lasting sanction since it was paid.
@@ -19,7 +20,7 @@ pub(super) struct UnansweredTheft {
 }
 
 impl UnansweredTheft {
-    /// Follows a member who moves to another row.
+    /// Updates the thief's id if it is `from`, a member who has been given the new id `to`.
     pub(super) fn transfer(&mut self, from: PartyId, to: PartyId) {
         if self.thief == from {
             self.thief = to;
@@ -28,7 +29,7 @@ impl UnansweredTheft {
 }
 
 impl Attack {
-    /// Notes a theft that has been discovered today.
+    /// Records a theft that was discovered today as awaiting a sanction. `severity` is 0 to 1.
     pub(crate) fn await_answer(
         &mut self,
         run: &Run,
@@ -48,9 +49,10 @@ impl Attack {
         self.track_records.note_removal(party, run.now);
     }
 
-    /// Forgets the thefts that have been answered, and returns `U`: the summed severity of the
-    /// others whose time for an answer is over, up to 1 for each thief and affair. A suspension
-    /// answers a theft only while it lasts.
+    /// Forgets the thefts whose thief has left, lost a seat or been barred, and returns the
+    /// impunity `U`: the summed severity of the other thefts that have been known for
+    /// `DAYS_TO_ANSWER`, up to 1 for each thief and affair. A suspended thief's thefts do not count
+    /// while the suspension lasts.
     #[inline]
     pub(crate) fn update_impunity(
         &mut self,

@@ -7,10 +7,11 @@ use folkmoot_base::units::{GroupId, Money, PartyId, Weight, share_of};
 /// The adversary's spending, with the funds and the token supply on which its prices depend.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ledger {
-    /// All money, less the fixed costs. Prices are shares of it, unless the scenario gives
-    /// `prices.funds`.
+    /// The organisation's pledges, opening balance and expected revenue, less its fixed costs; the
+    /// money requested in a run if that leaves nothing. Prices are shares of this amount, unless
+    /// the scenario gives `prices.funds`.
     pub funds: Money,
-    /// All tokens, in the unit in which they are weighed.
+    /// The total supply of tokens, in units of voting weight.
     pub supply: Weight,
     /// What the adversary has paid or promised, less what has come back.
     pub spent: Money,
@@ -111,7 +112,8 @@ impl Attack {
         run.in_force.organisation.prices.request.of(self.price_base(run))
     }
 
-    /// Returns the price of a false name in a group; `None` if no body would seat it.
+    /// Returns the price of one false name in a group: that of a request, plus the identity
+    /// checks of the group's bodies. Returns `None` if none of these bodies has an `identity` rule.
     pub(crate) fn price_of_name(&self, run: &Run, group: GroupId) -> Option<Money> {
         let bodies = run.in_force.bodies.iter().filter(|body| body.groups.contains(&group));
         let checks =
@@ -132,7 +134,7 @@ impl Attack {
         Money(contribution(run, members, party).0.saturating_add(tokens as u64))
     }
 
-    /// Returns what tokens are worth before anybody trades, in hundredths.
+    /// Returns what tokens are worth before anybody trades, in hundredths of a major unit of money.
     pub(super) fn token_value(&self, run: &Run, tokens: Weight) -> f64 {
         match run.in_force.organisation.prices.token {
             Some(each) => each.0 * Money::MAJOR as f64 * tokens.0 as f64 / run.in_force.per_token,

@@ -12,7 +12,8 @@ pub(super) struct TokenPosition {
     tokens_bought: Weight,
     /// What the bought tokens have cost.
     purchase_cost: Money,
-    /// Tokens that were sold and not bought again: they weigh on the price.
+    /// The tokens that the insiders sold and have not bought again, which lower the price of later
+    /// sales.
     sold: Weight,
     /// The tokens on loan, and the tick at whose start they go back.
     loan: Option<(Weight, Tick)>,
@@ -25,8 +26,9 @@ impl TokenPosition {
 }
 
 impl Attack {
-    /// Buys as many of the `asked` tokens as the market and the budget allow, and returns them with
-    /// their price.
+    /// Pays for as many of the `asked` tokens as the market and the budget allow, and returns their
+    /// amount and price; `None` if that is no tokens. `agreed` is a price for all of `asked` that
+    /// replaces the market's.
     pub(crate) fn pay_for_tokens(
         &mut self,
         run: &Run,
@@ -133,7 +135,7 @@ impl Attack {
         self.position.loan.take_if(|(_, due)| *due <= run.now).map(|(tokens, _)| tokens)
     }
 
-    /// Returns what the insiders hold that was bought or borrowed.
+    /// Returns the tokens that the insiders hold by purchase or on loan.
     pub(crate) fn extra_tokens(&self) -> Weight {
         Weight(self.position.tokens())
     }

@@ -38,9 +38,9 @@ pub(in crate::world) struct Attack {
     unanswered_thefts: Vec<impunity::UnansweredTheft>,
     /// The number of the adversary's proposals so far, including harmless ones.
     n_proposals: u32,
-    /// Whether the insiders oppose what others bring today.
+    /// Whether the insiders oppose the proposals that other members submit today.
     blocking: bool,
-    /// Whether the insiders have begun to name self-dealing.
+    /// Whether the insiders give self-dealing as their ground when they oppose a proposal.
     accuses: bool,
     /// Whether the insiders stay away today, instead of voting against.
     boycotts: bool,
@@ -79,12 +79,12 @@ impl Attack {
         self.boycotts = false;
     }
 
-    /// Makes the insiders stay away today.
+    /// Makes the insiders boycott today's votes and meetings.
     pub(crate) fn boycott(&mut self) {
         self.boycotts = true;
     }
 
-    /// Returns whether a party is an insider who stays away today.
+    /// Returns whether a member is an insider who boycotts today's votes and meetings.
     #[inline]
     pub(crate) fn is_boycotting(&self, members: &Members, party: PartyId) -> bool {
         self.boycotts && members.table.bought()[party.idx()]
@@ -186,7 +186,8 @@ impl Attack {
         }
     }
 
-    /// Counts a proposal of the adversary's, and returns its number.
+    /// Counts a new proposal by the adversary, and returns its serial number, from 0. A proposal
+    /// that diverts money also counts as an open attempt at theft.
     pub(crate) fn count_proposal(&mut self, diverted: Money) -> u32 {
         let number = self.n_proposals;
         self.n_proposals += 1;
@@ -195,7 +196,9 @@ impl Attack {
         number
     }
 
-    /// Returns whether a party brought an open proposal forward, or works for whoever did.
+    /// Returns whether a member is committed to an open proposal: as an insider or for a bribe if
+    /// it is the adversary's, and otherwise as a proposer who backs its own proposals. Proposing a
+    /// motion commits nobody.
     pub(crate) fn is_behind(
         &self,
         run: &Run,

@@ -1,4 +1,4 @@
-//! Insiders who are named by their office.
+//! Hires as insiders whoever holds the seats of a body that the adversary targets.
 
 use crate::event::Event;
 use crate::reuse::reusable;
@@ -6,7 +6,7 @@ use crate::scenario::{Adversary, InsiderOffice};
 use crate::world::{Attack, Bodies, Members, Run};
 use folkmoot_base::units::{BodyId, PartyId};
 
-/// The holders of the adversary's office who work for it.
+/// The insiders who were hired because they hold a seat in the body that the adversary targets.
 #[derive(Default)]
 pub(super) struct Officers {
     pub hired: Vec<PartyId>,
@@ -17,8 +17,9 @@ pub(super) struct Officers {
 reusable!(Officers: hired);
 
 impl Attack {
-    /// Hires holders of the adversary's office; `false`, and nothing done, if no seat has changed
-    /// since the last time.
+    /// Hires seat holders of the body that the adversary targets, up to its number of insiders and
+    /// within its budget. Returns `false`, and does nothing, if it targets no body or no seat has
+    /// changed since the last call.
     pub(crate) fn hire_officers(
         &mut self,
         run: &Run,

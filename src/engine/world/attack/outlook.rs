@@ -48,7 +48,8 @@ impl Attack {
             .min()
     }
 
-    /// Returns the first tick in which a move may act, as seen from one stream.
+    /// Returns the first tick in which a move of the adversary's plan may act through the proposal
+    /// stream `id`; `None` if no move can before the horizon.
     fn next_action(
         &self,
         run: &Run,

@@ -8,7 +8,8 @@ use crate::world::{Attack, Attention, Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
-/// Meetings that do not follow a period are numbered by their tick, from here.
+/// The offset that is added to the tick to number a non-periodic meeting in the key of its random
+/// numbers.
 const FIRST_DATED_MEETING: u64 = 1 << 32;
 
 impl Attention {
@@ -166,7 +167,8 @@ pub(in crate::world) fn known_absentees(
     )
 }
 
-/// Returns the address of the random numbers of today's regular meeting; `None` if a body has none.
+/// Returns the key of the random numbers of a body's regular meeting today; `None` if the body has
+/// no regular meeting today.
 pub(in crate::world) fn regular_meeting(run: &Run, id: BodyId) -> Option<Key> {
     let body = &run.in_force.bodies[id.idx()];
     let Meetings { every, convening, .. } = body.meets.as_ref()?;

@@ -55,15 +55,17 @@ impl Attention {
 /// powers of 2, and its probability between theirs, which settles nearly every draw.
 struct ChancesToExamine {
     diffusion: f64,
-    /// At `k`, the probability for the share `2^(1 - k)`; 0 until it is needed.
+    /// At index `k`, the probability of examining for the vote share `2^(1 - k)`; 0 until it is
+    /// needed.
     edges: [f64; N_EDGES],
-    /// The last share for which the power was worked out, with that power.
+    /// The last vote share whose probability was computed exactly, and that probability.
     last: (f64, f64),
 }
 
 const N_EDGES: usize = 65;
 
-/// A relative margin that is far above the error of a power.
+/// The relative safety margin around the cached probabilities, far above the rounding error of
+/// `pow`.
 const EDGE_MARGIN: f64 = 1e-9;
 
 impl ChancesToExamine {
@@ -71,7 +73,8 @@ impl ChancesToExamine {
         ChancesToExamine { diffusion, edges: [0.0; N_EDGES], last: (1.0, 1.0) }
     }
 
-    /// Returns `luck >= share^diffusion`, for a share from 0 to 1.
+    /// Returns whether a member with this vote share, 0 to 1, only skims a proposal: `luck >=
+    /// share^diffusion` for the uniform random number `luck`.
     #[inline]
     fn skims(&mut self, share: f64, luck: f64) -> bool {
         if share.to_bits() != self.last.0.to_bits() {

@@ -19,9 +19,10 @@ use std::cell::LazyCell;
 /// A member's priority for one of the limited turns to speak; the greatest speak.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Precedence {
-    /// An ordinary member, ranked by voting weight, or under a facilitator by its context as bits.
+    /// An ordinary member, ranked by voting weight, or under a facilitator by its understanding
+    /// (the bits of its `context`).
     Member(u64),
-    /// An insider under a facilitator who is one too.
+    /// An insider whom the facilitator, also an insider, prefers to all ordinary members.
     Favoured(u64),
     Liaison,
 }
@@ -57,10 +58,10 @@ impl Discussion {
 }
 
 impl Readers {
-    /// Returns what a party makes of a proposal once it has heard these speakers.
+    /// Returns a member's evidence on a proposal's merit and loss after hearing these speakers.
     ///
-    /// * `error`: its own, in standard deviations.
-    /// * `merit`, `loss`: the truth.
+    /// * `error`: the member's own error of judgement, in standard deviations.
+    /// * `merit`, `loss`: the proposal's true merit and true loss from theft.
     #[inline(never)]
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can read")]
     pub(crate) fn evidence_after(
@@ -98,7 +99,8 @@ pub(in crate::world) struct Floor<'w> {
 }
 
 impl Floor<'_> {
-    /// Returns the facilitator and the liaison of a body for a proposal.
+    /// Returns a body's facilitator and liaison for a proposal, in that order. The proposer, the
+    /// subject of a motion and fully distrusted members hold no role.
     fn roles(self, decisions: &Decisions, body: BodyId, slot: Slot) -> [Option<PartyId>; 2] {
         let table = &decisions.proposals;
         let at = decisions.states[slot.idx()].proposal.idx();
@@ -319,8 +321,8 @@ impl Attention {
         }
     }
 
-    /// Records the facilitator of a discussion, and lets the liaison examine the proposal at the
-    /// expense of the days that follow.
+    /// Records the facilitator of a discussion, and lets the liaison examine the proposal. That
+    /// reading is deducted from the liaison's attention on the following days.
     fn take_up_roles(
         &mut self,
         Floor { run, members, .. }: Floor,

@@ -9,7 +9,7 @@ use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::random::Purpose;
 use folkmoot_base::units::PartyId;
 
-/// An answer that the members of a stage owe today.
+/// A duty of a stage's members to respond to a proposal today, by signing or by voting.
 #[derive(Clone, Copy)]
 enum Duty {
     Signature,

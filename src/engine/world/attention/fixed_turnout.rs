@@ -23,8 +23,8 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 impl Attention {
-    /// Notes who of a group will take part in the stage that opens, and when. Whoever has read the
-    /// proposal does not wait.
+    /// Draws which members of a group with a stated turnout take part in the stage that opens, and
+    /// on which day. Participants who have already read the proposal act today.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(super) fn schedule_turnout(
         &mut self,
@@ -98,8 +98,9 @@ impl Attention {
     }
 }
 
-/// Returns the random numbers of a group's members for the open stage, and their turnout at the
-/// proposal's interest.
+/// Returns the stream of random numbers that decide which of a group's members take part in the
+/// open stage, and the probability of taking part: `turnout` adjusted for the interest in the
+/// proposal.
 pub(super) fn turnout_draws(
     run: &Run,
     decisions: &Decisions,

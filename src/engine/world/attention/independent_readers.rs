@@ -318,15 +318,16 @@ fn queue_unread(
     }
 }
 
-/// Returns whether `-stretch * ln(u)` may be below `reach`, without a logarithm: `-ln u >= 2 (1 -
-/// u) / (1 + u)` for u in (0, 1].
+/// Returns whether a reader's need of attention, `-stretch * ln(u)`, may be below the attention
+/// available, `reach`. Avoids the logarithm by the bound `-ln u >= 2 (1 - u) / (1 + u)` for u in
+/// (0, 1].
 #[inline(always)]
 fn may_finish_in_time(u: f64, stretch: f64, reach: f64) -> bool {
     2.0 * (1.0 - u) * stretch < (1.0 + u) * reach
 }
 
-/// Lists, by their place in the batch, the unread readers who need less than so many days, and
-/// returns how many they are.
+/// Writes to `places` the batch indices of the members who may act, have not read the proposal and
+/// will finish it in less than `days`. Returns their number.
 #[inline(always)]
 fn list_readers_in_time(
     marks: &[Flags],

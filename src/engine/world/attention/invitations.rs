@@ -43,7 +43,8 @@ impl Attention {
         }
     }
 
-    /// Lays a proposal before those members of a group who may act, unless they hear of it at a
+    /// Asks a range of a group's members to read a proposal: by the group's stated turnout if the
+    /// stage has a deadline, and otherwise by their attention, unless the stage is decided at a
     /// meeting.
     #[inline(always)]
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
@@ -85,8 +86,9 @@ impl Attention {
         }
     }
 
-    /// Lets members go on reading during a stage that only time decides, if they react to what they
-    /// learn. The readers are those who may protest, or else those who decided before.
+    /// Lets members go on reading a proposal during a timelock or other waiting stage, unless both
+    /// `reaction` and `candour` are 0. The readers are the members who may protest, or else those
+    /// who decided before.
     pub(crate) fn invite_observers(
         &mut self,
         run: &Run,

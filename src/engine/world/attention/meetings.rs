@@ -49,7 +49,8 @@ pub(super) struct Agenda {
     pub n_canvassed: usize,
     pub special: Option<Sitting>,
     pub reconvened: Option<Sitting>,
-    /// The day and the powers of the last meeting, where a stage may follow at the same one.
+    /// The day of the body's last meeting, and what that meeting could decide. Kept only if a stage
+    /// may follow another at the same meeting.
     last_meeting: Option<(Tick, MeetingPowers)>,
     last_attendees: Vec<PartyId>,
 }
@@ -62,7 +63,7 @@ pub(super) struct Sitting {
     pub notified_by: Tick,
 }
 
-/// A meeting that falls on this day.
+/// A meeting of one body that is held today.
 #[derive(Clone, Copy)]
 pub(in crate::world) struct Meeting {
     /// The key that addresses the meeting's random numbers.
@@ -70,14 +71,15 @@ pub(in crate::world) struct Meeting {
     pub is_regular: bool,
     /// Whether it is a regular or special meeting, and not only a reconvened one.
     is_first_attempt: bool,
-    /// The tick by which the items of a first attempt must have come; `None` if none can have had
-    /// notice.
+    /// The last tick on which an item may have reached the body to have due notice for this regular
+    /// or special meeting; `None` if no item can have.
     notified_by: Option<Tick>,
-    /// The tick by which reconvened items must have come; `None` if no business is reconvened.
+    /// The last tick on which an item may have reached the body to count as reconvened business;
+    /// `None` if no business is reconvened.
     reconvened: Option<Tick>,
 }
 
-/// What a meeting may do, with those who have come.
+/// Which business a meeting may decide, given its attendance, quorum and notice.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct MeetingPowers {
     /// Whether somebody has come, and the quorum for some of its business is met.
@@ -85,11 +87,13 @@ pub(in crate::world) struct MeetingPowers {
     /// How many items the meeting can still take up.
     pub slots: u32,
     presence: Presence,
-    /// Whether a first attempt has its quorum.
+    /// Whether this is a regular or special meeting, not only a reconvened one, and has its quorum.
     is_quorate: bool,
-    /// The tick by which an item must have come, for the business that has its quorum.
+    /// The last tick on which an item may have reached the body to be taken up under the quorum
+    /// that was met; `None` if no item qualifies.
     notified_by: Option<Tick>,
-    /// The tick by which an item must have come to have had notice, whatever the quorum.
+    /// The last tick on which an item may have reached the body to have due notice, whatever the
+    /// quorum; `None` if no item can have.
     has_notice: Option<Tick>,
     waives_notice: bool,
 }
@@ -98,7 +102,8 @@ pub(in crate::world) struct MeetingPowers {
 #[derive(PartialEq, Eq)]
 enum Admission {
     QuorumMissed,
-    /// Unless notice is waived, an item must have come by this tick; `None` if none can have.
+    /// The quorum is met. Unless notice is waived, an item must have reached the body by this tick;
+    /// `None` if no item can have had notice.
     IfNotifiedBy(Option<Tick>),
 }
 
@@ -265,7 +270,8 @@ impl Attention {
         is_held
     }
 
-    /// Returns what the meeting under way may do. Reconvened business keeps its own quorum.
+    /// Tests a meeting's attendance against its quorum, emits `Met`, and returns which business the
+    /// meeting may decide. Reconvened business has its own quorum.
     pub(crate) fn check_quorum(
         &self,
         events: &mut Vec<Event>,
@@ -356,8 +362,8 @@ impl Attention {
         }
     }
 
-    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick
-    /// and has not been taken up.
+    /// Returns whether a body has business for a meeting: an objection, an audit, or a proposal
+    /// that reached the body by `notified_by` and has not been taken up.
     pub(crate) fn has_business(
         &self,
         decisions: &Decisions,
@@ -394,8 +400,9 @@ impl Attention {
         self.has_business_by(decisions, body, notified_by)
     }
 
-    /// Deals with the oldest items that somebody present may act on; the others wait and take no
-    /// slot.
+    /// Takes up the proposals on a body's agenda, oldest first, up to the meeting's limit on items.
+    /// A proposal that lacks its quorum, its notice or an attendee who may act waits, and does not
+    /// count towards the limit.
     pub(crate) fn handle_agenda(
         &mut self,
         floor: Floor,
@@ -421,8 +428,8 @@ impl Attention {
         }
     }
 
-    /// Puts a stage that has just opened before those who attended today's meeting of its body. It
-    /// needs no notice and no slot, but its quorum.
+    /// Puts a stage that has just opened before the members who attended today's meeting of its
+    /// body. Notice and the limit on items do not apply, but the stage's quorum does.
     pub(crate) fn continue_meeting(
         &mut self,
         floor: Floor,

@@ -11,8 +11,8 @@ use folkmoot_base::random::{Key, Lineage, Purpose};
 use folkmoot_base::units::PartyId;
 
 impl Attention {
-    /// Returns how many voting periods a member who has not voted by the end of the first would
-    /// take to do so.
+    /// Returns how long a member who missed a vote would have needed to cast a ballot, as a
+    /// multiple of the voting period; infinite if it never would.
     pub(crate) fn periods_to_turn_out(
         &self,
         run: &Run,
@@ -47,7 +47,8 @@ impl Attention {
     }
 }
 
-/// Draws the interest that all members take in a proposal.
+/// Draws the factor by which a proposal interests all members more or less than usual; 1 if
+/// `salience` is 0.
 pub(in crate::world) fn draw_interest(run: &Run, lineage: Lineage) -> f64 {
     match run.in_force.organisation.participation.salience.0 {
         spread if spread > 0.0 => behaviour::attention::interest(

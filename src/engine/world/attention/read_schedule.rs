@@ -28,8 +28,8 @@ pub(in crate::world) fn reader_batches(range: Range<usize>) -> impl Iterator<Ite
     range.step_by(READER_BATCH_SIZE).map(move |first| first..end.min(first + READER_BATCH_SIZE))
 }
 
-/// A little less than one: a day that rounding puts after the right one is looked at a day early
-/// instead, never late.
+/// The factor on a reading time by which rounding errors can schedule a reader a day early, but
+/// never late.
 const JUST_BELOW_ONE: f64 = 1.0 - 1e-15;
 
 /// Returns the ticks after today until a reader finishes `left` items' worth of reading; `u32::MAX`
@@ -42,7 +42,7 @@ pub(in crate::world) fn ticks_to_wait(left: f64, rate: f64) -> u32 {
 /// A proposal with its slot. Another proposal may have taken the slot by the scheduled day.
 pub(in crate::world) type Subject = (Slot, ProposalId);
 
-/// A reader to look at, and the uniform number that its error of judgement follows from.
+/// A scheduled reader, and the uniform random number from which its error of judgement is computed.
 pub(in crate::world) type Entry = (PartyId, f64);
 
 /// The readers who may finish on one day, grouped by proposal.
@@ -78,13 +78,14 @@ impl DayEntries {
 /// The days on which independent readers will finish their proposals.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReadSchedule {
-    /// Items that each party reads a tick.
+    /// Each member's reading rate, in routine proposals per tick.
     pub rates: Vec<f64>,
     /// The attention that each party owes, in items; empty until somebody owes any.
     attention_debt: Vec<f64>,
     indebted_readers: Vec<PartyId>,
     entries_by_day: Vec<DayEntries>,
-    /// Buffers of days that have been worked off: only as many are kept as days are noted ahead.
+    /// The emptied buffers of processed days, kept for reuse. There are only as many as days are
+    /// scheduled ahead.
     spare_buffers: Vec<DayEntries>,
     /// Scratch buffers for one batch of readers.
     pub bench: ReaderBatchBuffers,
@@ -99,7 +100,7 @@ pub(in crate::world) struct ReaderBatchBuffers {
     pub numbers: Vec<f64>,
     /// The uniform numbers that errors of judgement follow from.
     pub luck: Vec<f64>,
-    /// The ticks that each reader will take.
+    /// The ticks until each reader finishes the proposal.
     pub waits: Vec<u32>,
 }
 
@@ -172,7 +173,8 @@ impl ReadSchedule {
 pub(in crate::world) struct ScheduleWriter<'c> {
     schedule: &'c mut ReadSchedule,
     item_being_read: Subject,
-    /// Days on which somebody has been noted: a bit for each.
+    /// One bit for each day of the circular schedule, set once this writer has added a reader to
+    /// that day.
     started_days_mask: u64,
 }
 
@@ -190,7 +192,7 @@ impl ScheduleWriter<'_> {
         self.add_after(reader, ticks_to_wait(left, self.rate(reader.0)), from);
     }
 
-    /// Notes a reader for so many ticks after `from`.
+    /// Schedules a reader to finish `wait` ticks after `from`.
     #[inline(always)]
     pub(crate) fn add_after(&mut self, reader: Entry, wait: u32, from: Tick) {
         let at = (from.0 as usize + wait as usize) % SCHEDULE_WINDOW_DAYS;

@@ -35,12 +35,12 @@ impl Flags {
     /// The reader objected in the stage that last asked it.
     pub(crate) const OBJECTED: Flags = Flags(1 << 4);
 
-    /// The reader is entitled in the stage that was last open to its body.
+    /// The reader has a seat in the stage that was last open to its body.
     pub(crate) const SEATED: Flags = Flags(1 << 5);
     /// The reader has voted for the proposal in some stage.
     pub(crate) const APPROVED: Flags = Flags(1 << 6);
-    /// The uniform number that the reader's error follows from has been drawn, with those of its
-    /// group.
+    /// The uniform random number for the reader's error of judgement has been drawn into
+    /// `Readers::luck`, together with those of its group.
     pub(crate) const MAY_ERR: Flags = Flags(1 << 7);
 
     /// Returns whether any flag in `marks` is set.
@@ -151,10 +151,10 @@ pub(in crate::world) struct Readers {
     /// * else, once drawn: the attention in items that it still needed when the proposal was last
     ///   queued. For independent readers: of salience 1, since the stage opened.
     pub number: Vec<f64>,
-    /// The uniform numbers that errors follow from, of groups that share their attention and draw
-    /// them together; else empty.
+    /// Each reader's uniform random number for its error of judgement, filled only for groups that
+    /// draw them together (see `caches_error_draws`). Empty if there is no such group.
     pub luck: Vec<f64>,
-    /// Groups whose numbers have been drawn.
+    /// For each group, whether its members' needs of attention have been drawn into `number`.
     pub drawn: Vec<bool>,
     /// The stream of errors of the group that read last, whose next reader is likely to find its
     /// number in the same block.
@@ -301,8 +301,8 @@ fn work_out_queued(marks: &mut [Flags], numbers: &mut [f64], stretch: f64) {
     }
 }
 
-/// Groups of more than these have their errors of judgement drawn together, others one by one when
-/// somebody has read: the numbers are the same.
+/// The largest group whose errors of judgement are drawn one by one, as each member reads. A larger
+/// group draws them together; the numbers are the same.
 const MAX_SIZE_FOR_SINGLE_DRAWS: u32 = 8;
 
 /// Returns whether the errors of a group's members are drawn together and kept with the proposal.

@@ -34,9 +34,9 @@ pub(in crate::world) struct JudgementContext<'w> {
 }
 
 impl JudgementContext<'_> {
-    /// Draws for a group what its members need, if that has not been done for this proposal, and
-    /// for some groups the numbers that errors follow from: see [`caches_error_draws`]. Whoever has
-    /// read it already needs nothing.
+    /// Draws, once per proposal, the random numbers that set how much attention each member of a
+    /// group needs to read it. Members who have read it are skipped. For some groups, also draws
+    /// the numbers for the errors of judgement: see [`caches_error_draws`].
     fn draw_for_group(
         &self,
         state: &mut ProposalState,
@@ -227,8 +227,8 @@ impl Attention {
         }
     }
 
-    /// Makes a proposal conspicuous to the members who have not read it, after an objection or a
-    /// warning.
+    /// Raises a proposal's weight in the attention of its remaining readers to the scenario's
+    /// `alarm`, after an objection or a warning. Does nothing if the weight is raised already.
     pub(crate) fn raise_salience(
         &mut self,
         run: &Run,
@@ -292,7 +292,8 @@ impl Attention {
         });
     }
 
-    /// Lets the judges of a hearing read its proposal, at the expense of the days that follow.
+    /// Lets the judges of an objection examine its proposal. That reading is deducted from their
+    /// attention on the following days.
     pub(crate) fn read_for_hearing(
         &mut self,
         run: &Run,

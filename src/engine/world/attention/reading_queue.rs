@@ -21,7 +21,7 @@ use crate::world::Slot;
 use folkmoot_base::units::{PartyId, ProposalId};
 use std::ops::Range;
 
-/// One unread item.
+/// An unread proposal in one member's reading queue.
 #[derive(Clone, Copy, Debug)]
 struct UnreadItem {
     finish_clock: f64,
@@ -45,7 +45,7 @@ pub(in crate::world) struct ReadingAssignment {
 /// [`Scenario::shares_attention`](crate::scenario::Scenario::shares_attention).
 const NO_DESK: u32 = u32::MAX;
 
-/// The reading of one member who shares its attention among its items.
+/// The reading queue of one member who divides its attention among its unread proposals.
 #[derive(Clone, Debug)]
 struct Desk {
     clock: f64,
@@ -53,7 +53,7 @@ struct Desk {
     /// changed, so that the next tick takes the exact path.
     speed: f64,
     next_finish_clock: f64,
-    /// Items read in a tick.
+    /// The member's reading rate, in routine proposals per tick.
     rate: f64,
     debt: f64,
     party: PartyId,
@@ -61,8 +61,9 @@ struct Desk {
 }
 
 impl Desk {
-    /// Computes one tick exactly, for a reader who finishes something, owes attention or has other
-    /// items than yesterday.
+    /// Advances this reading queue by one tick exactly, and calls `finished` for each proposal
+    /// read. This is the slow path, for a reader who finishes a proposal, owes attention or whose
+    /// queue has changed.
     #[inline(never)]
     fn read_closely(&mut self, finished: &mut impl FnMut(PartyId, Slot)) {
         let owed = self.debt.min(self.rate);
@@ -111,7 +112,8 @@ impl Desk {
     }
 }
 
-/// What all parties have to read.
+/// The unread proposals of all members: their reading queues, and the schedule of independent
+/// readers.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReadingQueue {
     /// The index of each party's reading queue in `desks`.
@@ -172,12 +174,13 @@ impl ReadingQueue {
         self.places_in_use.extend(parties.map(|parties| place(parties.start)..place(parties.end)));
     }
 
-    /// Returns the items that a party reads in a tick.
+    /// Returns a member's reading rate, in routine proposals per tick.
     pub(in crate::world) fn rate_of(&self, party: PartyId) -> f64 {
         self.independent_schedule.rates[party.idx()]
     }
 
-    /// Sets the rate of a party that has nothing to read yet.
+    /// Sets the reading rate, in routine proposals per tick, of a member who has nothing to read
+    /// yet.
     pub(in crate::world) fn set_rate(&mut self, party: PartyId, rate: f64) {
         self.independent_schedule.rates[party.idx()] = rate;
         if self.has_desk(party) {

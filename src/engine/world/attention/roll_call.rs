@@ -7,13 +7,13 @@ use folkmoot_base::rules::delegation::liquid;
 use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::units::{BodyId, PartyId};
 
-/// The count at the start of a meeting.
+/// The attendance of a meeting, counted at its start for the quorum.
 #[derive(Clone, Copy)]
 pub(in crate::world) struct RollCall {
     pub n_in_person: u32,
     /// Absent members who count as present, because their delegates attend.
     pub n_represented: u32,
-    /// Members who hold a seat.
+    /// The number of the body's active seat holders, present or not.
     pub n_members: u32,
     pub presence: Presence,
 }

@@ -11,7 +11,7 @@ use crate::scenario::{Pays, Scenario, Source, Wallet};
 use crate::world::{Attention, Decisions, Finance, Members, Run, Slot};
 use folkmoot_base::units::{BodyId, Money, PartyId, share_of};
 
-/// How far members look ahead to the top-ups of a wallet; assumed.
+/// The days ahead for which members count a wallet's future top-ups as available; assumed.
 const DAYS_OF_FORESIGHT: f64 = 366.0;
 
 /// Readers keep their pace until the urgency has changed by this factor, so that not every payment
@@ -25,7 +25,7 @@ pub(in crate::world) struct Scrutiny {
     pub stakes: f64,
     /// The request's share of the wallet or pool that would pay for it, 0 to 1.
     pub payer_stakes: f64,
-    /// The attention that reading the request takes, in items.
+    /// The attention that reading the request takes, where a routine proposal takes 1.
     pub need: f64,
     /// The penalty that readers apply because the request leaves little money, in units of merit.
     pub strain: f64,
@@ -37,7 +37,8 @@ impl Scrutiny {
         Scrutiny { stakes: 0.0, payer_stakes: 0.0, need: 1.0, strain: 0.0 };
 }
 
-/// Returns a proposal's urgency, which is 1 for routine business.
+/// Returns the factor by which members read a proposal sooner than routine business, given its
+/// share of the money (`stakes`) and the distrust of its proposer.
 pub(in crate::world) fn urgency_under(rules: &Scenario, stakes: f64, distrust: f64) -> f64 {
     behaviour::attention::urgency(
         stakes,
@@ -161,7 +162,8 @@ pub(in crate::world) fn scrutiny(
     }
 }
 
-/// Returns the share of an amount in major units that a cost takes, 0 to 1.
+/// Returns `cost` as a share of `amount`, which is in major units. The share is capped at 1, and is
+/// 1 if the amount is 0.
 fn share_of_major(cost: Money, amount: f64) -> f64 {
     share_of(cost.major(), amount).map_or(1.0, |share| share.min(1.0))
 }

@@ -13,10 +13,11 @@ use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
 impl Attention {
-    /// Returns the next proposal for which a special meeting of a body could be called today.
+    /// Picks the next proposal for which a special meeting of a body could be called today, lets
+    /// the possible callers read it, and returns it; `None` if there is no such proposal.
     ///
-    /// * `readers`: is filled with the members who could call it and have read the proposal, in
-    ///   order.
+    /// * `readers`: is filled with the members who could call the meeting and have read the
+    ///   proposal, sorted by id.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn begin_canvass(
         &mut self,
@@ -46,7 +47,9 @@ impl Attention {
         Some(slot)
     }
 
-    /// Calls a special meeting if the supporters of a proposal, given in order, are enough.
+    /// Calls a special meeting of a body for a proposal if the call is automatic, or if
+    /// `supporters`, sorted by id, are enough of its members or a majority of a body that may call
+    /// it.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn end_canvass(
         &mut self,
@@ -95,8 +98,9 @@ impl Attention {
         }
     }
 
-    /// Returns the oldest item that has not been canvassed since the last meeting, and that no
-    /// meeting is due to take up soon.
+    /// Returns the oldest proposal on a body's agenda that somebody wants a special meeting for,
+    /// that has not been considered for one since the last meeting, and that no other meeting takes
+    /// up soon. Returns `None` while a special meeting is pending.
     fn next_item_to_canvass(
         &mut self,
         run: &Run,

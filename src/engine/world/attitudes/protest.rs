@@ -11,7 +11,7 @@ use folkmoot_base::rules::dual_governance::machine::{Machine, State};
 use folkmoot_base::rules::weight::Totals;
 use folkmoot_base::units::{PartyId, Ratio, Tick, Ticks, Weight};
 
-/// How far a protest has come.
+/// The state of a dual-governance protest, and the tick on which its rage quit ends.
 #[derive(Default)]
 pub(super) struct ProtestState {
     /// The state machine of the protest; `None` where nobody may protest.

@@ -22,8 +22,8 @@ pub(in crate::world) struct Concerns {
     /// The losses that members expect from proposals, in order of proposal and party.
     expected_losses: Vec<ExpectedLoss>,
     passed_today: Vec<(Slot, BodyId)>,
-    /// The revision of the treasury and the rules by which open proposals were last weighed; `None`
-    /// once trust has changed.
+    /// The treasury's revision and the rules' version at which the scrutiny of open proposals was
+    /// last computed; `None` once the distrust of any member has changed.
     weighed_by: Option<(u64, VersionId)>,
 }
 
@@ -47,7 +47,8 @@ impl Concerns {
 }
 
 impl Attitudes {
-    /// Returns whether money, rules or trust have changed since the last call.
+    /// Returns whether the scrutiny of open proposals must be recomputed, because money, rules or
+    /// distrust have changed since the last call.
     pub(crate) fn must_reweigh(&mut self, run: &Run, finance: &Finance) -> bool {
         let state = Some((finance.treasury.revision(), run.version));
         std::mem::replace(&mut self.concerns.weighed_by, state) != state
@@ -58,7 +59,7 @@ impl Attitudes {
         !self.concerns.passed_today.is_empty()
     }
 
-    /// Closes this share of the gap between the distrust of a party and full distrust.
+    /// Raises the distrust of a member by the share `by` of its distance from full distrust, 1.
     pub(crate) fn raise_distrust(&mut self, members: &mut Members, party: PartyId, by: f64) {
         self.concerns.weighed_by = None;
         let distrust = members.table.distrust_mut(party);

@@ -137,8 +137,8 @@ impl Bodies {
         self.take_office(run, events, party, body, place, is_new_term);
     }
 
-    /// Returns the seat of an outgoing holder who must make way for a party, because their group
-    /// has all the seats that it may have.
+    /// Returns the office of an outgoing holder from `party`'s group who must step down for it,
+    /// because the group is at its cap on seats; `None` if nobody must.
     fn fellow_in_the_way(
         &self,
         run: &Run,

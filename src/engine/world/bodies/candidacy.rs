@@ -10,7 +10,7 @@ use folkmoot_base::units::{BodyId, PartyId, Tick};
 /// One member's record of service in one body, for term limits and bars.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Service {
-    /// Terms in a row, until `count_resets_on`.
+    /// The number of consecutive terms served. It counts as 0 from `count_resets_on` on.
     n_terms: u32,
     /// The end of the last term counted in `n_terms`.
     counted_until: Tick,
@@ -69,7 +69,8 @@ impl Bodies {
             || self.has_too_many_seats(run, party, body)
     }
 
-    /// Returns how many more seats of a body the group of a party may take today.
+    /// Returns how many more seats of a body a member's group may win today; `usize::MAX` if there
+    /// is no cap per group.
     pub(crate) fn n_places_for(
         &self,
         run: &Run,
@@ -89,8 +90,9 @@ impl Bodies {
             .saturating_sub(self.elected_seats.staying(body, run.now).filter(is_fellow).count())
     }
 
-    /// Returns whether a party has as many other seats as a limit allows. Without a cooling-off
-    /// time, a seat that is also filled today does not count.
+    /// Returns whether a rule on incompatible seats keeps a member out of `body`, because of seats
+    /// that it holds elsewhere or left within a cooling-off time. Without such a time, a seat that
+    /// is also up for election today does not count.
     pub(super) fn has_too_many_seats(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
         let counts = |other: BodyId, cooling_off: Option<Length>| match cooling_off {
             None => self.elected_seats.staying(other, run.now).any(|holder| holder == party),

@@ -7,7 +7,8 @@ use crate::world::{Bodies, Members, Run};
 use folkmoot_base::rules::{Count, Ending, Facts, Next, Side, Stage};
 use folkmoot_base::units::{BodyId, Money, PartyId, SourceId, StageId, Ticks};
 
-/// Which proposals the locked stages stop.
+/// Whether locked stages, which can pass nothing, stop some proposals, some permanently, or all
+/// permanently.
 #[derive(Default)]
 pub(in crate::world) struct Locks {
     pub some: bool,
@@ -15,7 +16,7 @@ pub(in crate::world) struct Locks {
     pub all_for_good: bool,
 }
 
-/// Which stages are locked.
+/// The stages that are locked: they have too few members or votes to pass anything.
 #[derive(Default)]
 pub(in crate::world) struct Deadlocks {
     /// Whether each stage row is locked.
@@ -130,7 +131,8 @@ impl Bodies {
         electorate
     }
 
-    /// Returns whether a stage is locked and the route leads nowhere from there.
+    /// Returns whether a mandatory stage can pass nothing, and so always rejects a proposal or
+    /// sends it back for revision.
     fn is_dead_end(
         &self,
         run: &Run,
@@ -160,8 +162,8 @@ impl Bodies {
         matches!(next, Next::Reject | Next::Revise { .. })
     }
 
-    /// Returns whether a later election, or the end of a suspension or a bar, could fill an empty
-    /// seat of the body.
+    /// Returns whether an empty seat of a body could be filled later: by an election, the end of a
+    /// suspension or a bar, or a member becoming eligible or active.
     fn can_refill_seat(&self, run: &Run, members: &Members, body: BodyId) -> bool {
         let is_candidate = |(seat, party): (u32, PartyId)| {
             members.table.active()[party.idx()]

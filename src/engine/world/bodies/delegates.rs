@@ -20,7 +20,8 @@ pub(in crate::world) struct Delegates {
 }
 
 impl Delegates {
-    /// Draws who trusts whom.
+    /// Draws each member's delegate for a new run, for every kind of decision that allows
+    /// delegation.
     pub(crate) fn restart(&mut self, scenario: &Scenario, random: &RandomSource) {
         *self = Delegates { by_kind: take_each(&mut self.by_kind, scenario.kinds.len()) };
         for (at, (kind, delegates)) in scenario.kinds.iter().zip(&mut self.by_kind).enumerate() {
@@ -47,7 +48,8 @@ impl Delegates {
     }
 }
 
-/// Appends whom each member of a group trusts.
+/// Draws and appends each group member's delegate, or `None` for a member without one. `trust`
+/// gives the probability of delegating and the group from which delegates come.
 fn draw_delegates(
     delegates: &mut Vec<Option<PartyId>>,
     group: &Group,

@@ -46,9 +46,10 @@ impl Bodies {
         self.elected_seats.voters = voters;
     }
 
-    /// Takes those present as the voters in a body's election, or else returns the day to which it
-    /// is postponed. The first election is held at a founding meeting, which needs no quorum.
-    /// Proxies may count towards a quorum, but do not vote.
+    /// Makes a meeting's attendees the voters in a body's election. Returns `Err` with the day to
+    /// which the election is postponed if no meeting can be held or its quorum is missed. The first
+    /// election is held at a founding meeting, which needs no quorum. Proxies may count towards a
+    /// quorum, but do not vote.
     pub(crate) fn gather_voters_at_meeting(
         &mut self,
         run: &Run,
@@ -99,8 +100,8 @@ impl Bodies {
     }
 }
 
-/// Returns the electors of a body and their meetings, if it is elected at one under the rules in
-/// force.
+/// Returns the body that elects `body`, with its rules for meetings; `None` unless the election is
+/// held at a meeting under the rules in force.
 pub(in crate::world) fn electing_meetings<'s>(
     run: &Run<'s>,
     body: BodyId,

@@ -6,8 +6,8 @@ use folkmoot_base::rules::Weighting;
 use folkmoot_base::units::{BodyId, GroupId, KindId, SourceId, StageId, VersionId};
 use std::collections::BTreeMap;
 
-/// Who decides in a row, and how the seats are weighed. Rows that agree in this have the same
-/// electorate.
+/// The body that decides a stage, and how its seats are weighted. Stage rows with equal values
+/// share one table of weights.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Electorate {
     pub body: Option<BodyId>,

@@ -6,7 +6,7 @@ use std::ops::Range;
 /// Consecutive seats of a body whose holders are consecutive parties of one group.
 #[derive(Clone, Debug)]
 pub struct SeatRun {
-    /// The group's row.
+    /// The group's index in the scenario.
     pub group: usize,
     /// The first party in this run of seats.
     pub first: PartyId,

@@ -18,13 +18,14 @@ use std::sync::Arc;
 pub struct StageRow {
     /// The deciding body; `None` where time alone decides.
     pub body: Option<BodyId>,
-    /// Seats of the body that take part.
+    /// The number of the body's seats, counted from the first, that the stage covers, whether held
+    /// or not. Where one member decides alone, they end with the first held seat.
     pub seats: u32,
     /// The index of the row's weight table among the current snapshots.
     weight_table_idx: usize,
-    /// All seats with their weight.
+    /// The number and total weight of the held seats that take part in the stage.
     pub electorate: Side,
-    /// The electorate of each seat run.
+    /// The electorate of each of the body's groups, in seat order.
     pub groups: Vec<GroupFacts>,
 }
 
@@ -231,7 +232,8 @@ impl Seats {
         })
     }
 
-    /// Returns what consecutive members of a row's body weigh in it, if they hold their seats.
+    /// Returns the voting weights of a range of members in a stage row. A weight is meaningful only
+    /// if the member holds its seat.
     pub(crate) fn weights_in(&self, row: usize, parties: Range<usize>) -> &[Weight] {
         self.snapshots.get(self.stage_rows[row].weight_table_idx).of(parties)
     }
@@ -259,12 +261,14 @@ impl Seats {
         self.stage_rows.len()
     }
 
-    /// Returns one of each set of rows that have the same body and weigh it in the same way.
+    /// Returns the index of the first stage row for each distinct combination of body and
+    /// weighting.
     pub(crate) fn distinct_rows(&self) -> impl Iterator<Item = usize> {
         (0..self.n_rows()).filter(|at| self.layout.rows[*at].same_electorate_as >= *at)
     }
 
-    /// Weighs the seats of every row anew, for those who hold them now.
+    /// Recomputes the voting weights and the electorate of every stage row for the current seat
+    /// holders, and raises `version`.
     pub(in crate::world) fn rebuild_stage_rows(
         &mut self,
         scenario: &Scenario,
@@ -361,7 +365,8 @@ impl Seats {
 }
 
 impl StageRow {
-    /// Counts the seats that are held.
+    /// Sets the row's electorate, in total and by group, from the held seats and their weights.
+    /// With `is_alone`, only the first held seat counts.
     fn count_held_seats(&mut self, roll: BodySeats, table: &WeightTable, is_alone: bool) {
         self.groups.clear();
         self.groups.resize(roll.seat_runs.len(), GroupFacts::default());

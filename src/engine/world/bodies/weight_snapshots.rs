@@ -6,7 +6,7 @@ use folkmoot_base::units::Weight;
 use std::ops::{Index, Range};
 use std::sync::Arc;
 
-/// Weights by party, from the first party of a body to its last.
+/// Voting weights indexed by member, covering the ids from a body's first member to its last.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct WeightTable {
     first_party: usize,

@@ -12,7 +12,8 @@ use folkmoot_base::units::{KindId, PartyId, ProposalId};
 #[derive(Default)]
 pub(in crate::world) struct AdmissionQueue {
     waiting: Vec<ProposalId>,
-    /// Each proposer's standing, by kind and party; empty until the first proposal is counted.
+    /// Each proposer's open proposals and last rejection, by kind and member; empty until the first
+    /// proposal is counted.
     applicants: Vec<Applicant>,
 }
 

@@ -15,10 +15,11 @@ use folkmoot_base::rules::{GroupFacts, Side};
 use folkmoot_base::units::{BodyId, PartyId};
 use std::ops::Range;
 
-/// The panel that was drawn last, and the numbers that it was drawn by. Kept for their buffers.
+/// The panel of members that was last drawn by lot, and the random numbers of that draw. Both are
+/// kept so that their buffers are reused.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Panel {
-    /// Who was drawn, in order of their ids.
+    /// The members of the panel, sorted by id.
     members: Vec<PartyId>,
     lottery_draws: Vec<(f64, PartyId)>,
 }

@@ -15,7 +15,8 @@ impl Decisions<'_> {
         has_period && self.stage_state(slot).closes <= now
     }
 
-    /// Gives an open stage today's weights, and counts it anew.
+    /// Gives an open stage today's voting weights, and recounts it. With `has_successors`, the
+    /// proposal must come before a meeting again.
     pub(crate) fn reweigh_electorate(
         &mut self,
         bodies: &Bodies,

@@ -21,7 +21,8 @@ pub(in crate::world) struct Rounds {
     /// tick, and the next round must not count on it.
     promised_money: Money,
     promised_at: Tick,
-    /// See [`Decisions::decisive_groups_in_joint_ballots`].
+    /// The proposals that were decided together in the tick `promised_at`, each paired with every
+    /// group that was decisive for it.
     swings: Vec<(GroupId, ProposalId)>,
 }
 
@@ -219,7 +220,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// Enters the requests and the ballots of all but the `absent` members.
+    /// Fills `table` with the costs and ballots of a funding round's `waiting` proposals, leaving
+    /// out the ballots of the `absent` members.
     fn fill_table(&self, rule: &Round, waiting: &[Slot], absent: &Range<usize>, table: &mut Table) {
         table.clear();
         table.requests.extend(waiting.iter().map(|slot| {
@@ -253,8 +255,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// Returns the groups that cast a ballot on any of the proposals, with their members; none if
-    /// nobody asks who was decisive.
+    /// Returns the groups that cast a ballot on any of the proposals, each with its range of member
+    /// indices. Returns nothing if the search for decisive members is switched off.
     fn groups_that_acted(
         &self,
         run: &Run,

@@ -51,8 +51,9 @@ impl Decisions<'_> {
         }
     }
 
-    /// Returns whether a stage waits for a panel, or the holders on a record date, of whom nobody
-    /// is left, although the body has members.
+    /// Returns whether a stage with a fixed electorate (a drawn panel, or the holders on a record
+    /// date) has lost all of it while the body still has members. Applies only at meetings, and in
+    /// bodies with a rule on inactivity.
     fn has_lost_its_members(
         &self,
         run: &Run,

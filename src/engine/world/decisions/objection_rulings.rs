@@ -22,7 +22,7 @@ struct PendingObjection {
     ground: Ground,
 }
 
-/// Marks an objection that has been judged today.
+/// The sentinel in `PendingObjection::due_at` for an objection that was judged today.
 const RULED_TODAY: Tick = Tick(u32::MAX - 1);
 
 /// An objection, and the judges who are asked about it today.
@@ -33,7 +33,7 @@ pub struct Hearing {
     n_judges: usize,
 }
 
-/// Objections that wait, and the hearings of the day with their judges.
+/// The objections that await a ruling, and today's hearings with their judges.
 #[derive(Default)]
 pub(in crate::world) struct PendingObjections {
     objections: Vec<PendingObjection>,

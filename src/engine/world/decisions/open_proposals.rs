@@ -59,7 +59,8 @@ impl OpenProposals {
 }
 
 impl<'s> Decisions<'s> {
-    /// Returns the open proposal at this position, if there is one.
+    /// Returns the slot at an index of the list of open proposals, oldest first; `None` past its
+    /// end.
     pub(crate) fn open_proposal_at(&self, position: usize) -> Option<Slot> {
         self.open_proposals.open().get(position).copied()
     }

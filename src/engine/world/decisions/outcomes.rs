@@ -65,8 +65,8 @@ impl<'s> Decisions<'s> {
         (state.stage_state.accusers, state.round) = (0, 0);
     }
 
-    /// Fixes the step and the delivered value of a proposal that is being carried out, measured
-    /// from the present position. Returns the step.
+    /// Records how a proposal that is being carried out moves the organisation from its present
+    /// position, and the value that it delivers. Returns that move in issue space.
     pub(crate) fn fix_step(&mut self, work: &Work, proposal: ProposalId) -> Point {
         let row = proposal.idx();
         let step = self.remaining_step(work, row);
@@ -92,7 +92,8 @@ impl<'s> Decisions<'s> {
         self.open_proposals.strike(self.proposals.slot[at]);
     }
 
-    /// Returns the honest and the diverted money in the first `n_parts` of `count` parts.
+    /// Returns the honest money and the diverted money in the first `n_parts` of a proposal's
+    /// `count` equal instalments, rounded down.
     pub(crate) fn released_after(
         &self,
         proposal: ProposalId,
@@ -109,8 +110,9 @@ impl<'s> Decisions<'s> {
         self.states[self.proposals.slot[proposal.idx()].idx()].approvers
     }
 
-    /// Returns a proposal's step from the present course. It still aims at the same target, so
-    /// proposals that were pending together cannot overshoot it.
+    /// Returns the move in issue space that a proposal would make from the organisation's present
+    /// position. The move still aims at the original target, so proposals that were pending
+    /// together cannot overshoot it.
     pub(crate) fn remaining_step(&self, work: &Work, row: usize) -> Point {
         let Proposals { step, pull, origin, .. } = &self.proposals;
         std::array::from_fn(|axis| {

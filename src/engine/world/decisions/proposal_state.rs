@@ -9,15 +9,17 @@ use crate::world::attention::readers::{Flags, Readers, StageAction};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, ProposalId, StageId};
 use std::sync::Arc;
 
-/// An open proposal.
+/// The working state of a proposal while it is open: its current stage, its readers, and what
+/// carries over between stages.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct ProposalState {
     pub proposal: ProposalId,
     /// The stage that is open, or the last that was.
     pub stage_state: StageState,
-    /// Appeals so far in this stage: each is a sitting of its own.
+    /// The number of appeals so far in this stage, each of which is heard by a new jury.
     pub round: u8,
-    /// Whether the proposer has been caught stealing since readers last judged the proposal.
+    /// Whether silent readers should judge the proposal again, because distrust of its proposer has
+    /// risen or a new speaker has been heard.
     pub doubted: bool,
     /// How conspicuous the proposal is in a reading queue: 1 until somebody objects.
     pub salience: f64,
@@ -36,8 +38,8 @@ pub(in crate::world) struct ProposalState {
     /// For a motion to change the rules: its effect on each party's voting power and on the
     /// purpose, in units of merit. Empty for any other proposal.
     pub voting_power_gains: Vec<f64>,
-    /// Each group's share in the proposal's target. Empty for a motion, or a proposal of the
-    /// adversary's.
+    /// The share that each group's wishes have in the proposal's direction. Empty for a motion, and
+    /// for a proposal of the adversary's.
     pub target_shares: Vec<(GroupId, f64)>,
     /// The merit that the proposal would have if no money were diverted.
     pub cover_merit: f64,
@@ -149,7 +151,8 @@ impl ProposalState {
         is_further
     }
 
-    /// Changes the merit that readers expect of a motion, by its subject.
+    /// Sets the merit that readers expect of a motion before reading it to `prior(subject)`. Does
+    /// nothing for other proposals.
     pub(crate) fn presume(&mut self, prior: impl Fn(Subject) -> f64) {
         self.motion.iter_mut().for_each(|motion| motion.prior = prior(motion.subject));
     }

@@ -32,8 +32,9 @@ impl Decisions<'_> {
         }
     }
 
-    /// Sends an accepted proposal to a higher body, because others have used up the limit since it
-    /// was approved. Returns whether the limit provides for that.
+    /// Sends an accepted proposal to a higher stage, because others have used up the spending limit
+    /// of `body` since it was approved. Returns `false` if the limit names no higher stage, the
+    /// proposal fits the limit, or it has been referred that far before.
     pub(in crate::world) fn try_refer_accepted(
         &mut self,
         run: &Run,
@@ -52,7 +53,8 @@ impl Decisions<'_> {
     }
 
     /// Refers a proposal that exceeds a body's spending limit, and returns the higher stage.
-    /// Returns `None` if the proposal fits the limit, or has been referred that far before.
+    /// Returns `None` if the limit names no such stage, the proposal fits the limit, or it has been
+    /// referred that far before.
     fn try_refer(
         &mut self,
         run: &Run,

@@ -13,11 +13,13 @@ const N_ACTS: usize = StageAction::ALL.len();
 /// From this many seats on, one vectorised pass for each act is faster than one pass for all.
 const MIN_SEATS_FOR_VECTORS: usize = 64;
 
-/// The total seats and weight, and the heaviest seat, for each act within one run of seats.
+/// For each possible act (yes, no, objection and so on), the total seats and weight and the
+/// heaviest seat among one group's seats in a stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct SeatRunActions {
     totals_by_act: [Side; N_ACTS],
-    /// One more than the greatest weight of an entitled seat; 0 if there is none.
+    /// For each act, one more than the greatest weight of an entitled seat that took it; 0 if none
+    /// did.
     weight_bounds: [u64; N_ACTS],
 }
 

@@ -31,7 +31,8 @@ impl Decisions<'_> {
         step
     }
 
-    /// Returns whether a proposal is an emergency.
+    /// Returns whether a proposal is an emergency, by a fixed draw with its kind's `urgent_share`.
+    /// Motions and the adversary's proposals never are.
     pub(crate) fn is_urgent(&self, run: &Run, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         run.in_force.kinds[self.kind_of(run, proposal).idx()].urgent_share.is_some_and(|share| {

@@ -23,7 +23,8 @@ pub(in crate::world) struct StageState {
     pub stage: StageId,
     /// The stage's row of [`Seats`].
     pub row: usize,
-    /// The row that stands for this stage of its kind, whoever proposes and in whichever version.
+    /// The row of `Seats` that identifies this stage of this kind of decision across all proposers
+    /// and versions of the rules.
     pub shared_row: usize,
     /// Whether the stage has opened and not ended.
     pub live: bool,
@@ -43,7 +44,8 @@ pub(in crate::world) struct StageState {
     pub by_group: bool,
     /// Whether a ballot against can be a veto.
     pub takes_vetoes: bool,
-    /// Whether a joint ballot has chosen the proposal; `None` before the round ends.
+    /// Whether a funding round or a joint ballot has chosen the proposal; `None` before the round
+    /// ends.
     pub chosen: Option<bool>,
     /// Each party's mark for the proposal on a joint ballot; empty under other rules.
     pub ballots: Vec<Mark>,
@@ -66,11 +68,13 @@ pub(in crate::world) struct StageState {
     pub groups: Vec<GroupFacts>,
     /// Each party's voting weight when the stage opened, or when its electorate last changed.
     pub weight: Arc<WeightTable>,
-    /// By group: its run of seats in the body; [`NO_SEAT_RUN`] without one.
+    /// For each group, the index of its range of seats in the deciding body; [`NO_SEAT_RUN`] if it
+    /// has none.
     pub run_of: Vec<u32>,
     /// Each party's delegated weight, where silent seats are represented; else empty.
     pub mandates: Vec<DelegatedWeight>,
-    /// Members with a given turnout who are still to come, with their day; the next is the last.
+    /// The members of groups with a stated turnout who have yet to take part, each with the day on
+    /// which it will. Sorted with the earliest last.
     pub expected: Vec<Reverse<(Tick, PartyId)>>,
 }
 
@@ -144,7 +148,8 @@ impl StageState {
         })
     }
 
-    /// Returns how many of the first seats of its body can take part.
+    /// Returns how many seats of the deciding body, counted from the first, can take part;
+    /// `u32::MAX` if deputies decide.
     pub(crate) fn n_seats(&self, seats: &Seats) -> u32 {
         if self.has_deputies { u32::MAX } else { seats.row(self.row).seats }
     }
@@ -184,7 +189,8 @@ impl StageState {
         self.claim.is_missing = !is_made;
     }
 
-    /// Notes an answer to the standing claim, and starts the window for answers again.
+    /// Counts a bonded answer in a dispute, and restarts the `window` for the next answer, within
+    /// the stage's time limit `patience`.
     pub(crate) fn note_answer(&mut self, now: Tick, window: Ticks, patience: Option<Ticks>) {
         self.claim.answers += 1;
         // An answer comes at the end of a tick, so its full window starts with the next tick.

@@ -8,10 +8,10 @@ use crate::world::{Attitudes, Bodies, Evolution, Members, Run, Subject};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{ChangeId, PartyId, Tick, VersionId};
 
-/// Where a change stands.
+/// The phase of a declared change of the rules, from waiting to expiry.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {
-    /// The change waits to be triggered. Its gates are checked from the given tick on.
+    /// The change waits to be triggered. Its conditions are checked from the given tick on.
     Waiting(Tick),
     /// The motion for the change is open.
     Proposed,
@@ -34,7 +34,7 @@ struct ChangeState {
     is_confirmation_open: bool,
 }
 
-/// The state of every change.
+/// The phase of every declared change of the rules, and the set of changes in force.
 #[derive(Default)]
 pub(in crate::world) struct Changes {
     states: Vec<ChangeState>,
@@ -118,7 +118,8 @@ impl Evolution {
         std::mem::take(&mut self.forecast)
     }
 
-    /// Returns the lasting rules without a change, and with it.
+    /// Returns the versions of the rules without the change `id` and with it. Other temporary
+    /// changes are left out of both.
     pub(crate) fn versions_without_and_with(&self, run: &Run, id: ChangeId) -> [VersionId; 2] {
         // A temporary change would hide what the motion does once it has expired.
         let expires = |other: &ChangeId| matches!(self.changes.states[other.idx()].phase, Phase::InForce(until) if until < Tick::NEVER);
@@ -200,7 +201,8 @@ impl Evolution {
     }
 }
 
-/// Returns the phase of a change that has ended or failed today.
+/// Returns the phase of a change that has ended or failed today: waiting until `again_after` has
+/// passed, or forever if it cannot recur.
 fn resting(run: &Run, id: ChangeId) -> Phase {
     Phase::Waiting(
         run.day_zero.changes[id.idx()].again_after.map_or(Tick::NEVER, |pause| run.now + pause),

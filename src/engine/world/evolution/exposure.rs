@@ -12,7 +12,8 @@ use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, Money, PartyId, VersionId};
 
-/// The members of a larger body are not each other's colleagues; assumed.
+/// The largest body whose members count as colleagues, who collude more readily than outsiders;
+/// assumed.
 const MAX_TEAM_SIZE: usize = 9;
 
 /// The days that a series of requests lasts; assumed.
@@ -51,14 +52,15 @@ impl Exposure {
     }
 }
 
-/// Requests of one kind by the members of one body, under some rules.
+/// One way of asking for money: proposals of one kind of decision by the members of one body, under
+/// one version of the rules.
 #[derive(Clone, Copy)]
 struct Channel<'r> {
     rules: &'r Scenario,
     kind: &'r Kind,
     body: BodyId,
-    /// Whether the change alters a bound on a series of requests, so that members think of the
-    /// longest one.
+    /// Whether the change alters a limit per period, a wallet or a queue. Members then fear the
+    /// longest possible series of requests, however much they trust the proposers.
     are_totals_at_issue: bool,
 }
 
@@ -97,7 +99,8 @@ impl<'r> Channel<'r> {
         Some((body, self.rules.bodies[body.idx()].wallet?))
     }
 
-    /// Returns whether the same totals, wallets and queues bound a series in another channel.
+    /// Returns whether `other` has the same limits per period, wallet, stage queues and cap on open
+    /// proposals, which bound a series of requests.
     fn has_same_totals(self, other: Channel<'r>) -> bool {
         let totals = |channel: Channel<'r>| {
             let of_bodies = channel.rules.bodies.iter().filter_map(|body| body.limit);
@@ -116,7 +119,7 @@ impl<'r> Channel<'r> {
             && self.kind.admission.open_at_most == other.kind.admission.open_at_most
     }
 
-    /// Returns the number of requests that the body honestly brings in the time of a series, and
+    /// Returns the expected number of the body's honest requests of this kind in `SERIES_DAYS`, and
     /// the money that they ask for, in major units.
     fn usual_requests(self) -> (f64, f64) {
         let is_own = |source: &&Source| {
@@ -132,7 +135,8 @@ impl<'r> Channel<'r> {
         (n_requests, money)
     }
 
-    /// Returns the most requests of this cost that `n_proposers` can get through in a series.
+    /// Returns the most requests of this cost that `n_proposers` can get through the route in
+    /// `SERIES_DAYS`; from 1 to `MAX_REQUESTS_IN_SERIES`.
     fn n_requests(self, cost: Money, n_proposers: f64) -> f64 {
         let clock = self.rules.clock;
         let mut most = MAX_REQUESTS_IN_SERIES;
@@ -261,7 +265,9 @@ impl Forecast<'_> {
         })
     }
 
-    /// Returns a channel's largest exposure over all costs that could be approved.
+    /// Returns the largest share of the money at hand that a channel lets a thief take, times the
+    /// risk that the theft passes, over all costs that could be approved. One request and a series
+    /// are maximised separately.
     fn exposure(&self, channel: Channel, groups: &mut Vec<GroupFacts>) -> Exposure {
         let most = self.largest_request(channel);
         // The risk is the same within a band of costs, so only the top of each counts.

@@ -119,7 +119,8 @@ impl Gates<'_, '_> {
         self.observe(id, indicator, recent.bounds(), value)
     }
 
-    /// Returns whether a value is defined and within its bounds, and notes it if so.
+    /// Returns whether an indicator's value is defined and within `bounds`, and if so emits
+    /// `Observed`.
     fn observe(
         &mut self,
         id: ChangeId,

@@ -14,7 +14,7 @@ use changes::Changes;
 use chronicle::Chronicle;
 use forecast::ForecastBuffers;
 
-/// The changes of the rules, and what their gates read.
+/// The state of the declared changes of the rules, and the history that their conditions read.
 #[derive(Default)]
 pub(in crate::world) struct Evolution {
     changes: Changes,

@@ -22,7 +22,8 @@ impl Finance {
         self.treasury.allocate_budget(cell, missing.min(self.free_above_reserve(run, false)));
     }
 
-    /// Divides money among the cells' budgets, or wallets where they have one; dust stays free.
+    /// Divides `amount` equally among the open cells' budgets, or wallets where they have one, as
+    /// far as there is free money. The remainder of the division stays in the pool.
     pub(crate) fn distribute_to_budgets(
         &mut self,
         run: &Run,

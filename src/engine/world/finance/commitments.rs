@@ -17,7 +17,7 @@ struct Commitment {
     running_total: Money,
 }
 
-/// The commitments of a run, in order of time.
+/// The log of the money committed to proposals under each spending limit, in order of time.
 #[derive(Default)]
 pub(in crate::world) struct Commitments {
     entries: Vec<Commitment>,
@@ -26,7 +26,8 @@ pub(in crate::world) struct Commitments {
 reusable!(Commitments: entries);
 
 impl Commitments {
-    /// Makes room for this many proposals, each under a kind, a cell and a body.
+    /// Reserves capacity for `n_proposals`, with three entries each: for the limits of a kind, a
+    /// cell and a body.
     pub(crate) fn make_room(&mut self, n_proposals: usize) {
         self.entries.reserve(3 * n_proposals);
     }

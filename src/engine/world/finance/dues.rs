@@ -47,7 +47,7 @@ struct Arrears {
     owed: Money,
 }
 
-/// The accounts by party; empty unless there are dues.
+/// Each member's account of dues; empty if the scenario has no dues.
 #[derive(Default)]
 pub(in crate::world) struct DuesAccounts {
     accounts: Vec<Account>,
@@ -198,7 +198,7 @@ pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyI
     Money(dues.amount.0.saturating_mul(n_payments.into()).saturating_add(pledge.0))
 }
 
-/// Returns one payment of dues by each of today's members, in major units.
+/// Returns the total of one payment of dues by every current member, in major units.
 pub(super) fn next_dues(run: &Run, members: &Members) -> f64 {
     let groups = run.in_force.groups.iter().enumerate();
     groups
@@ -211,8 +211,8 @@ pub(super) fn next_dues(run: &Run, members: &Members) -> f64 {
         .sum()
 }
 
-/// Returns the arrears that begin today, if a member has stopped paying. Insiders do not risk their
-/// votes.
+/// Draws whether a member stops paying dues today, and returns the new arrears with the day on
+/// which they will be paid; `None` if it pays. Insiders always pay, so as not to risk their votes.
 fn draw_arrears(run: &Run, members: &Members, party: PartyId, dues: Dues) -> Option<Arrears> {
     let rate = dues.arrears.filter(|_| !members.table.bought()[party.idx()])?;
     let today = Key::NONE.nth(run.now.0.into());

@@ -101,14 +101,15 @@ impl DueInstalments {
         self.schedules.retain(|schedule| schedule.n_paid < schedule.terms.count);
     }
 
-    /// Forgets a schedule, and returns it.
+    /// Removes and returns the schedule of instalments at index `at`.
     pub(crate) fn cancel(&mut self, at: usize) -> Schedule {
         self.schedules.remove(at)
     }
 }
 
 impl Finance {
-    /// Cancels a schedule, and returns the honest money that it has released and all that it frees.
+    /// Cancels the remaining instalments of schedule `at`, and returns their money to its account.
+    /// Returns the honest money paid so far, and the amount cancelled.
     pub(crate) fn free_unpaid(
         &mut self,
         decisions: &Decisions,

@@ -52,7 +52,9 @@ impl Finance {
         Money(self.treasury.free().0.saturating_sub(reserve.0))
     }
 
-    /// Returns the most that one proposal of a source could be paid today; limits aside.
+    /// Returns the most that one proposal of a stream could be paid today, ignoring spending
+    /// limits: its wallet, or else the larger of the spendable pool and its cell's budget. Without
+    /// a wallet, an unlimited treasury gives `u64::MAX`.
     pub(crate) fn money_within_reach(&self, run: &Run, source: &Source) -> Money {
         if let Some(body) = run.in_force.wallet_of(source) {
             return self.treasury.wallet_of(body);
@@ -180,7 +182,8 @@ impl Finance {
         left.map_or(Money(0), |left| Money(asked.0.saturating_sub(left.0)).min(cost))
     }
 
-    /// Returns the control that keeps an accepted proposal from being paid.
+    /// Returns the spending limit, wallet or reserve that keeps an accepted proposal from being
+    /// paid; `None` if none does, even if the pool lacks the money.
     pub(crate) fn blocking_control(
         &self,
         run: &Run,
@@ -261,7 +264,8 @@ impl Finance {
             .unwrap_or(Money(u64::MAX))
     }
 
-    /// Returns what is left of a member's own total in this period; `None` if the limit sets none.
+    /// Returns what is left of a member's `per_member` allowance under a spending limit in this
+    /// period; `None` if the limit sets none.
     fn left_for_member(
         &self,
         run: &Run,
@@ -279,7 +283,8 @@ impl Finance {
     }
 }
 
-/// Returns the control under which a new proposal is too large to be considered.
+/// Returns the kind of decision or the cell whose limit on a single request `cost` exceeds; `None`
+/// if it exceeds neither.
 pub(in crate::world) fn exceeded_request_limit(
     run: &Run,
     source: &Source,

@@ -9,7 +9,8 @@ use folkmoot_base::units::{GroupId, Money, PartyId, Tick, Ticks};
 
 const DAYS_PER_YEAR: f64 = 365.0;
 
-/// The money for the rest of a run, in major units.
+/// The money for the rest of a run, and how much of it the largest funder could withhold or take
+/// back, in major units.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct FundingOutlook {
     /// What can be spent now, and what is due before the run ends.
@@ -108,8 +109,8 @@ impl Finance {
         at_hand.max(yearly)
     }
 
-    /// Returns the outlook until the end of the run; `None` if nobody pledges or pays dues, or the
-    /// largest funder has left.
+    /// Returns the money available until the end of the run, and how much of it depends on the
+    /// largest funder; `None` if nobody pledges or pays dues, or that funder has left.
     pub(crate) fn funding_outlook(&self, run: &Run, members: &Members) -> Option<FundingOutlook> {
         let given = |party: PartyId| contribution(run, members, party);
         let funders = self.treasury.funders();

@@ -65,7 +65,7 @@ impl Stakes {
         };
     }
 
-    /// Notes money that nobody gets back.
+    /// Adds to the total of staked money that has been forfeited.
     pub(in crate::world) fn record_forfeit(&mut self, amount: Money) {
         self.forfeited += amount;
     }
@@ -160,9 +160,10 @@ impl Finance {
         true
     }
 
-    /// Pays out what is staked on claims about a proposal; what the rule does not pay is lost.
+    /// Pays out the bonds of the disputes over a proposal. What the rule does not pay is forfeited.
     ///
-    /// * `stage`: of this stage only; `None` for all.
+    /// * `stage`: the only stage to settle; `None` for all.
+    /// * `is_right`: whether the claim that the proposal should pass has prevailed.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn settle_stakes(
         &mut self,

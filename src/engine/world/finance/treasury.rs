@@ -57,8 +57,9 @@ pub struct Treasury {
     /// Whether money comes in other than from the funders who are there at the start.
     has_other_money: bool,
     lost: Money,
-    /// Free money of the opening balance and of the dues of members without a pledge, and what came
-    /// when no funder was left to be credited with it.
+    /// The free money that belongs to no funder: the opening balance, the dues of members without a
+    /// pledge, and income when no funder was left. Under pro-rata charging, spending does not
+    /// reduce it.
     unowned: Money,
     /// The pool shares that no funder can withdraw: those bought by the opening balance and by the
     /// dues of members without a pledge.
@@ -79,8 +80,8 @@ pub struct Treasury {
 }
 
 impl Treasury {
-    /// Starts over without money. A scenario in which nobody pledges anything has no treasury:
-    /// money limits nothing.
+    /// Empties the treasury for a new run. Spending is unlimited until a funder is added or other
+    /// money is expected.
     pub(in crate::world) fn restart(&mut self, charging_rule: Charging, n_cells: usize) {
         *self = Treasury {
             charging_rule,
@@ -153,7 +154,7 @@ impl Treasury {
         self.rescale_pool_shares(self.uncommitted);
     }
 
-    /// Adds to the free pool what no funder can withdraw.
+    /// Pays money into the free pool that no funder can withdraw on leaving.
     pub(in crate::world) fn receive_unowned(&mut self, amount: Money) {
         self.paid_in += amount;
         self.unowned += amount;
@@ -193,7 +194,9 @@ impl Treasury {
         }
     }
 
-    /// Promises money to work by a cell (`None`: to anything else); `false` if there is not enough.
+    /// Commits `cost` to work by `cell`, or to a purchase if that is `None`. With `from_budget`,
+    /// the cell's budget pays if it covers the whole cost; otherwise the free pool does. Returns
+    /// `false` if there is too little money, which never happens in an unlimited treasury.
     pub(in crate::world) fn try_commit_funds(
         &mut self,
         cost: Money,
@@ -226,7 +229,8 @@ impl Treasury {
         self.budgets[cell.idx()] += amount;
     }
 
-    /// Pays for work that is done, or for something bought.
+    /// Books committed money as spent on completed work or a purchase. Does nothing in an unlimited
+    /// treasury.
     pub(in crate::world) fn spend(&mut self, amount: Money) {
         if self.is_limited() {
             self.committed -= amount;
@@ -242,7 +246,8 @@ impl Treasury {
         }
     }
 
-    /// Takes free money from funders by the charging rule.
+    /// Takes `cost` out of the free pool, and debits the funders' unspent balances by the charging
+    /// rule. `cell` selects the earmarked money that is used first.
     fn charge_funders(&mut self, cost: Money, cell: Option<CellId>) {
         self.revision += 1;
         self.uncommitted -= cost;

@@ -30,7 +30,8 @@ pub(in crate::world) struct ExitNotice {
 #[derive(Default)]
 pub(in crate::world) struct Exits {
     notices: Vec<ExitNotice>,
-    /// The members whom a change sends away with notice, until the terms let them give it.
+    /// The members whom a declared change requires to leave, and who have not yet been able to give
+    /// notice.
     planned: Vec<PartyId>,
     /// No notice runs out before this day.
     earliest_expiry: Tick,
@@ -51,7 +52,8 @@ impl Exits {
         &self.notices
     }
 
-    /// Returns whether a fork is under way.
+    /// Returns whether a fork is under way: a joint exit of members whose window for joining is
+    /// still open.
     pub(crate) fn is_forking(&self) -> bool {
         self.fork_closes_at.is_some()
     }
@@ -252,7 +254,8 @@ impl Members {
         events.push(Event::GaveNotice(notice.party, notice.reason));
     }
 
-    /// Lists those who leave today, with what each is paid, and forgets their notices.
+    /// Moves the notices that run out today to the list of leavers, and computes each leaver's
+    /// refund. Also ends a fork whose window has closed.
     pub(crate) fn take_due_notices(&mut self, run: &Run, finance: &Finance) {
         let now = run.now;
         self.exits.leaving_today.clear();

@@ -15,7 +15,7 @@ pub struct Ideals {
 }
 
 impl Ideals {
-    /// Forgets everybody and keeps the buffers.
+    /// Removes all ideal points for a new run with `n_axes` axes, and keeps the buffers.
     pub(in crate::world) fn restart(&mut self, n_axes: usize) {
         *self = Ideals {
             has_all_axes: n_axes > 2,

@@ -15,7 +15,8 @@ impl MemberTable {
 }
 
 impl Members {
-    /// Turns an unused row into a false name of the insider `owner`. The name holds nothing so far.
+    /// Turns the unused row `name` into a Sybil account of the insider `owner`, with the owner's
+    /// judgement and ideal point. `divide_holding` then sets its tokens and contribution.
     pub(crate) fn make_name(&mut self, name: PartyId, owner: PartyId) {
         let table = &mut self.table;
         let p = name.idx();
@@ -28,8 +29,8 @@ impl Members {
         self.ideal_points.copy(owner, name);
     }
 
-    /// Divides the tokens and the voting contribution of a member equally among it and the rows of
-    /// its new names. It keeps the remainder.
+    /// Divides the tokens and the voting contribution of `owner` equally among the owner and its
+    /// new Sybil accounts, the rows `names`. The owner keeps the remainder.
     pub(crate) fn divide_holding(&mut self, owner: PartyId, names: std::ops::Range<usize>) {
         let own = owner.idx();
         let n_names = names.len() as u64;
@@ -44,8 +45,9 @@ impl Members {
         }
     }
 
-    /// Returns whether a party gets past the check of identity in a body. Where there is none,
-    /// members are known persons.
+    /// Returns whether a party passes a body's check of identity, which may catch a Sybil account
+    /// or wrongly exclude an honest member. A body without a check accepts all real members and no
+    /// Sybil account.
     pub(super) fn is_identity_accepted(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
         let body = &run.in_force.bodies[body.idx()];
         let is_person = self.table.is_person(party);

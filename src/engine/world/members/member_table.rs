@@ -14,7 +14,8 @@ columns! {
         off_course: f64,
         /// The parameters by which the party judges the proposals that it reads.
         judging: Judging,
-        /// Level of `F` below which the party leaves.
+        /// The value of staying (satisfaction less its deductions; `F` in the model) below which
+        /// the party wants to leave.
         exit_threshold: f64,
         /// The party's satisfaction with the organisation.
         satisfaction: f64,
@@ -24,13 +25,13 @@ columns! {
         active: bool,
         /// Whether the party does what the adversary wants.
         bought: bool,
-        /// Whether the party sits in a top-level cell.
+        /// Whether the party's group defers to funders, so that its wishes shift towards theirs.
         leads: bool,
-        /// Money pledged.
+        /// The money that the party has pledged.
         pledge: Money,
         /// Value contributed in kind; no rows where nobody contributes any.
         in_kind: Money,
-        /// Voting tokens.
+        /// The party's tokens, in units of voting weight.
         tokens: Weight,
         /// Points of reputation; no rows where nobody earns any.
         reputation: Weight,
@@ -136,12 +137,13 @@ impl MemberTable {
         &mut self.satisfaction[party.idx()]
     }
 
-    /// Lends everybody's satisfaction to `Attitudes`, with the column `off_course`.
+    /// Returns every member's satisfaction mutably, together with its squared distance from the
+    /// organisation's position.
     pub(in crate::world) fn satisfaction_and_distances(&mut self) -> (&mut [f64], &[f64]) {
         (&mut self.satisfaction, &self.off_course)
     }
 
-    /// Lends everybody's satisfaction to `Attitudes`, with the column `bought`.
+    /// Returns every member's satisfaction mutably, together with whether the member is an insider.
     pub(in crate::world) fn satisfaction_and_insiders(&mut self) -> (&mut [f64], &[bool]) {
         (&mut self.satisfaction, &self.bought)
     }

@@ -82,7 +82,8 @@ impl Members {
         self.revision
     }
 
-    /// Returns the mean context of the members of a group; 0 if it has none.
+    /// Returns the mean understanding of proposals (`context`, 0 to 1) of a group's members; 0 if
+    /// it has none.
     pub(crate) fn mean_context_of(&self, run: &Run, group: GroupId) -> f64 {
         let contexts = self.members_of(run, group).map(|party| self.table.context[party.idx()]);
         share_of(contexts.clone().sum(), contexts.count() as f64).unwrap_or(0.0)

@@ -5,7 +5,8 @@ use crate::reuse::reusable;
 use crate::world::Members;
 use folkmoot_base::units::{BodyId, PartyId, ProposalId, Tick};
 
-/// Who has been removed from which body, and who may be.
+/// The members who have been removed from a body, and the motions for removal that are open or
+/// about to be brought.
 #[derive(Default)]
 pub(in crate::world) struct Removals {
     /// The members whose thefts were discovered at the start of this tick.
@@ -47,7 +48,8 @@ impl Removals {
         self.pending.push((party, body, motion));
     }
 
-    /// Forgets a motion that is over, and returns it.
+    /// Removes the pending motion for a removal at index `at`, and returns its member, body and
+    /// proposal.
     pub(crate) fn take_pending(&mut self, at: usize) -> (PartyId, BodyId, ProposalId) {
         self.pending.remove(at)
     }
@@ -57,7 +59,8 @@ impl Removals {
         self.removed.push((party, body, until));
     }
 
-    /// Lifts the next bar that has run out, and returns whose it was.
+    /// Lifts the next expired ban of a removed member, and returns that member and the body; `None`
+    /// if no ban has expired.
     pub(crate) fn take_expired_bar(&mut self, now: Tick) -> Option<(PartyId, BodyId)> {
         let at = self.removed.iter().position(|(.., until)| *until <= now)?;
         let (party, body, _) = self.removed.remove(at);

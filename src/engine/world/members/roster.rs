@@ -45,7 +45,7 @@ pub(in crate::world) struct Roster {
     /// The tick in which each party joined.
     joined_at: Vec<Tick>,
     calendar: BinaryHeap<Reverse<(Tick, Due)>>,
-    /// By cell, person-days lent to it per day.
+    /// For each cell, the labour that other groups lend to it, in person-days per day.
     lent_days: Vec<f64>,
     n_rows_unused: usize,
     has_late_funders: bool,
@@ -127,7 +127,8 @@ impl Roster {
 }
 
 impl Members {
-    /// Notes who sits in a top-level cell under the rules in force.
+    /// Updates the column `leads`, which marks the members who defer to funders, for the rules in
+    /// force.
     pub(crate) fn update_leaders(&mut self, run: &Run) {
         for (at, group) in run.day_zero.groups.iter().enumerate() {
             self.table.leads[group.parties()].fill(run.in_force.groups[at].defers);
@@ -209,8 +210,9 @@ impl Members {
         self.roster.has_late_funders |= self.table.pledge[party.idx()] > Money(0);
     }
 
-    /// Puts the members of a group whom a change may send away in the order of their lots, and
-    /// returns how many they are.
+    /// Shuffles the members of a group whom a declared change may send away, and returns their
+    /// number. `Roster::leaver` reads the result. false names are left out and, with `notice`,
+    /// so are members whose exit is already planned.
     pub(crate) fn draw_leavers(
         &mut self,
         run: &Run,
@@ -242,7 +244,7 @@ impl Members {
         self.roster.schedule(run.now + Ticks(1), Due::Newcomer(group));
     }
 
-    /// Counts the labour that those who are there lend to each cell.
+    /// Recomputes the person-days per day that current members lend to each cell.
     pub(super) fn count_lent_days(&mut self, run: &Run) {
         self.roster.lent_days.fill(0.0);
         for (at, lends) in run
@@ -304,7 +306,8 @@ impl Members {
         }
     }
 
-    /// Returns the ticks until the next newcomer of a group's Poisson stream.
+    /// Draws the ticks until a group's next newcomer joins; infinite if the group has no rate of
+    /// joining.
     fn joining_gap(&self, run: &Run, id: GroupId) -> f64 {
         let group = &run.day_zero.groups[id.idx()];
         let Some(rate) = group.membership.joins.filter(|rate| rate.count > 0.0) else {

@@ -7,7 +7,8 @@ use folkmoot_base::random::{Key, Purpose, RandomSource, Stream, axes};
 use folkmoot_base::units::{GroupId, Money, Point, Weight, distance_squared};
 
 impl Members {
-    /// Fills the table and the ideal points, group by group.
+    /// Draws the traits, holdings and ideal point of every member and possible newcomer, group by
+    /// group.
     pub(super) fn draw_members(&mut self, run: &Run) {
         let scenario = run.day_zero;
         let rngs = &run.people_rng();
@@ -94,7 +95,8 @@ impl GroupSampler<'_> {
     }
 }
 
-/// Draws one number for each member of a group in turn; a fixed number costs no draw.
+/// Returns a function that draws one value from `law` per call, for a group's members in turn. A
+/// fixed value uses no random number.
 pub(in crate::world) fn member_sampler(
     rng: &RandomSource,
     group: &Group,

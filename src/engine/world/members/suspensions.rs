@@ -12,7 +12,8 @@ pub(in crate::world) enum Suspension {
     None,
     /// The given motion to suspend is open.
     Proposed(ProposalId),
-    /// The suspension begins in the first tick in which `at_most` allows it.
+    /// The suspension is decided, and begins as soon as the cap on suspensions per period
+    /// (`at_most`) allows.
     Due,
     /// The suspension ends at the start of the given tick, or sooner if the open motion to
     /// reinstate passes.

@@ -7,7 +7,8 @@ use folkmoot_base::rules::weight::{Basis, Totals};
 use folkmoot_base::units::{KindId, PartyId, Ratio, Weight};
 
 impl MemberTable {
-    /// Returns the tokens of the insiders who are there, or of all others who are.
+    /// Returns the total tokens of the active insiders or, if `insiders` is `false`, of all other
+    /// active members.
     pub(in crate::world) fn tokens_held(&self, insiders: bool) -> Weight {
         self.on_side(insiders).map(|p| self.tokens[p]).sum()
     }

@@ -7,7 +7,7 @@ use crate::behaviour::judgement::{Judging, evidence_weights};
 use crate::scenario::Training;
 use crate::world::{Members, Run};
 
-/// The context to which a trained member falls back, and how fast.
+/// The level of understanding (`context`) to which a trained member falls back, and how fast.
 #[derive(Clone, Copy)]
 pub(super) struct Forgetting {
     original_context: f64,
@@ -16,7 +16,8 @@ pub(super) struct Forgetting {
 }
 
 impl Members {
-    /// Raises the context of a group's active members by a training course.
+    /// Raises the understanding of proposals (`context`) of a group's active members by a training
+    /// course. The gain fades with the course's half-life.
     pub(crate) fn train(&mut self, run: &Run, Training { group, gain, half_life, .. }: Training) {
         let retention = retention(run.days_per_tick, half_life.in_days());
         self.forgetting.reserve(run.n_rows.saturating_sub(self.forgetting.len()));

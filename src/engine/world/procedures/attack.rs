@@ -149,9 +149,10 @@ impl World<'_> {
         )
     }
 
-    /// Returns the insider who asks, of those who may do so today: the one with the most room under
-    /// a limit for each member, then with the fewest rejections in a row, then the first or the
-    /// least suspected.
+    /// Picks the insider who submits the adversary's next proposal; `None` if none may today, or
+    /// the budget does not cover a request. Prefers the insider who least exceeds a per-member
+    /// spending limit, then the fewest rejections in a row, then, with `takes_turns`, the least
+    /// distrusted, and then the first.
     fn choose_insider_proposer(
         &self,
         source: SourceId,

@@ -137,7 +137,8 @@ impl<'s> World<'s> {
         self.evolution.note_motion(id, subject);
     }
 
-    /// Puts the version of the changes in force into effect.
+    /// Switches to the version of the rules that the changes in force produce, and adapts seats,
+    /// meetings, streams and open proposals to it. Does nothing if the version is unchanged.
     fn switch_version(&mut self) {
         let version = self.run.version_with(self.evolution.changes_in_force());
         let before = self.run.in_force;

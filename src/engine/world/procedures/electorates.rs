@@ -97,8 +97,9 @@ impl World<'_> {
         }
     }
 
-    /// Takes a former member out of a stage with all that it did there; `false` if the rule keeps
-    /// its approval.
+    /// Removes a former seat holder from an open stage, with its ballot or objection, and returns
+    /// `true`. Returns `false`, and does nothing, if it voted yes in a council that keeps former
+    /// members' approvals.
     fn unseat(&mut self, slot: Slot, stage: &Stage, party: PartyId) -> bool {
         let ProposalState { readers, proposal, .. } = &self.decisions.states[slot.idx()];
         let proposal = *proposal;

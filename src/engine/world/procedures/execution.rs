@@ -99,7 +99,9 @@ impl World<'_> {
         self.decisions.release_decided_slots(&self.bodies);
     }
 
-    /// Finds the money for an accepted proposal and sets it to its use; `false` if there is none.
+    /// Funds an accepted proposal: refills a wallet, fills budgets, or commits its cost and starts
+    /// paying. Returns `false` if there is too little money. A proposal for budgets takes what
+    /// there is, and never fails.
     fn try_fund_proposal(&mut self, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         let cost = self.decisions.proposals.cost()[at];

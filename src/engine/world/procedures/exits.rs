@@ -140,8 +140,8 @@ impl World<'_> {
         self.decisions.incumbents.withdraw_everywhere(party);
     }
 
-    /// Returns whether anything has happened since parties last considered leaving, and they may
-    /// act on it today.
+    /// Returns whether anything has happened since members last considered leaving, and they may
+    /// give or retract notice today. If so, marks the change as considered.
     pub(crate) fn should_consider_exits(&mut self) -> bool {
         self.attitudes.should_consider_exits(&self.run, &self.members)
     }

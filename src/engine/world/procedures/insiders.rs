@@ -41,8 +41,8 @@ impl World<'_> {
         self.attitudes.update_funder_influence(&self.run, &self.members, &self.finance);
     }
 
-    /// Spreads each insider's holding over `n_names` names, its own included, as far as the
-    /// adversary's budget goes.
+    /// Creates false names for each insider, up to `n_names` accounts including its own and as
+    /// far as the adversary's budget goes, and divides its holdings among them.
     pub(super) fn split_identities(&mut self, n_names: u32) {
         if !self.run.evolves {
             // No group has a row for a further name.
@@ -168,8 +168,8 @@ impl World<'_> {
     }
 
     /// Sells up to `most` of the tokens that the adversary bought, never at a profit: a token is
-    /// worth less by the share of the money that has been stolen. Several lots bring what one
-    /// would.
+    /// worth less by the share of the money that has been stolen. Selling in several lots brings in
+    /// as much as selling at once.
     pub(super) fn sell_tokens(&mut self, most: Weight) {
         let sold = self.transfer_tokens(most.min(self.attack.tokens_bought()), false);
         if sold.0 > 0 {
@@ -205,8 +205,8 @@ impl World<'_> {
         moved
     }
 
-    /// Hires holders of the office, as far as the budget goes. If successors are hired too, former
-    /// holders are dropped.
+    /// Hires seat holders of the body that the adversary targets as insiders, as far as the budget
+    /// goes. If the plan hires successors too, insiders who have lost their seat are dropped.
     pub(super) fn review_officers(&mut self, adversary: &Adversary) {
         let Some(InsiderOffice { body, successors }) = adversary.office else { return };
         if !self.attack.hire_officers(

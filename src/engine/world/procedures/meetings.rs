@@ -7,13 +7,13 @@ use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId};
 
 impl World<'_> {
-    /// Holds the meetings of the day. Objections come first, then proposals, until the slots are
-    /// used up.
+    /// Holds today's meetings of all bodies. Objections come first, then proposals, up to each
+    /// meeting's limit on items.
     ///
-    /// What an attender has not read is read at the meeting, at the expense of the days that
-    /// follow.
+    /// An attendee reads unread proposals at the meeting, which is deducted from its attention on
+    /// the following days.
     ///
-    /// * `absentees`: those who boycott the meeting of a body, in order.
+    /// * `absentees`: the sorted pairs of a body and a member who boycotts its meeting.
     pub(crate) fn hold_meetings(&mut self, absentees: &[(BodyId, PartyId)]) {
         for (at, body) in self.run.in_force.bodies.iter().enumerate() {
             let id = BodyId::at(at);
@@ -104,10 +104,11 @@ impl World<'_> {
         Some(first)
     }
 
-    /// Returns the next proposal for which a special meeting of a body could be called today.
+    /// Picks the next proposal for which a special meeting of a body could be called today, lets
+    /// the possible callers read it, and returns it; `None` if there is no such proposal.
     ///
-    /// * `readers`: is filled with the members who could call it and have read the proposal, in
-    ///   order.
+    /// * `readers`: is filled with the members who could call the meeting and have read the
+    ///   proposal, sorted by id.
     pub(crate) fn begin_canvass(
         &mut self,
         body: BodyId,
@@ -125,7 +126,9 @@ impl World<'_> {
         )
     }
 
-    /// Calls a special meeting if the supporters of a proposal, given in order, are enough.
+    /// Calls a special meeting of a body for a proposal if the call is automatic, or if
+    /// `supporters`, sorted by id, are enough of its members or a majority of a body that may call
+    /// it.
     pub(crate) fn end_canvass(&mut self, body: BodyId, slot: Slot, supporters: &[PartyId]) {
         self.attention.end_canvass(
             &self.run,
@@ -191,7 +194,8 @@ impl World<'_> {
         }
     }
 
-    /// Puts objections that wait for this body before its meeting. Each takes a slot.
+    /// Opens hearings at a body's meeting for the objections that wait for it. Each uses one of
+    /// `slots`, the number of items that the meeting can still take up.
     fn hear_objections(&mut self, body: BodyId, slots: &mut u32) {
         for objection in 0..self.decisions.objections.n_objections() {
             if self.decisions.objections.waits_for(objection, body) && *slots > 0 {

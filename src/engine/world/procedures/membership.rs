@@ -60,8 +60,9 @@ impl World<'_> {
         }
     }
 
-    /// Admits the next newcomer to a group, with the group's trust as its satisfaction. Returns
-    /// `None` if the group has no row left.
+    /// Admits the next newcomer to a group, gives it its initial satisfaction and reputation, and
+    /// registers its tokens and pledge. Returns the newcomer, or `None` if the group has no row
+    /// left.
     pub(super) fn admit_newcomer(&mut self, id: GroupId) -> Option<PartyId> {
         let party = self.occupy_row(id, self.run.now)?;
         let p = party.idx();

@@ -43,7 +43,9 @@ impl World<'_> {
         }
     }
 
-    /// Releases the first instalment of a proposal whose cost has been committed, or all of it.
+    /// Starts paying a proposal whose cost has been committed: releases the first instalment and
+    /// schedules the others, or releases the whole cost if no instalments apply. For a theft, also
+    /// draws the day of discovery.
     pub(super) fn begin_payment(&mut self, proposal: ProposalId) {
         let cost = self.decisions.proposals.cost()[proposal.idx()];
         let applies = |terms: &Instalments| {
@@ -62,7 +64,8 @@ impl World<'_> {
         }
     }
 
-    /// Checks the proposals whose next instalment is due.
+    /// Examines for theft each proposal whose next instalment is due, if its terms provide for a
+    /// check.
     pub(super) fn check_due_instalments(&mut self) {
         for at in 0..self.finance.instalments.schedules().len() {
             if let Some(schedule) = self.finance.instalments.take_due_check(at, self.run.now) {
@@ -79,7 +82,8 @@ impl World<'_> {
         }
     }
 
-    /// Charges the reviewers for their reading, and stops the payments if most of them are opposed.
+    /// Ends the review before an instalment: charges the reviewers' hours, and cancels the
+    /// remaining payments if more than half of the reviewers are opposed.
     pub(crate) fn end_review(&mut self, review: Review, n_opposed: u32) {
         let World { run, members, bodies, decisions, work, .. } = self;
         let mut n_reviewers = 0;

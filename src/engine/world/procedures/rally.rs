@@ -8,9 +8,10 @@ use folkmoot_base::rules::quorum::QuorumBase;
 use folkmoot_base::units::{PartyId, Ticks, Weight};
 
 impl World<'_> {
-    /// Lists the members within reach of a rally, each with the voting periods that it would take
-    /// them to turn out, the soonest first. The list is empty unless the vote ends with this tick,
-    /// led by yes and short of its quorum.
+    /// Fills `candidates` with the non-voters who could be rallied at the last minute to meet a
+    /// quorum, each with the voting periods that it would otherwise take to vote, the soonest
+    /// first. The list is empty unless the vote is outside a meeting, ends with this tick, is led
+    /// by yes and is short of its quorum.
     pub(crate) fn list_rally_candidates(
         &mut self,
         slot: Slot,

@@ -36,7 +36,8 @@ impl World<'_> {
         Some(self.submit_motion_by(proposer, id, motion))
     }
 
-    /// Submits a motion of this proposer.
+    /// Submits a motion in the name of `proposer` through the stream `id`, and returns the new
+    /// proposal.
     pub(super) fn submit_motion_by(
         &mut self,
         proposer: PartyId,

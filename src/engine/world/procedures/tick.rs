@@ -5,8 +5,8 @@ use crate::world::World;
 use crate::world::attention::discussion::Floor;
 
 impl World<'_> {
-    /// Starts a tick: forgets the last one's events. The first tick has those of the elections
-    /// before it.
+    /// Starts a tick: clears the last tick's events and other per-tick state, and lets yesterday's
+    /// readers speak on the forums. The first tick keeps the events of the founding elections.
     #[inline]
     pub(crate) fn begin_tick(&mut self) {
         if self.run.now.0 > 0 {

@@ -20,8 +20,8 @@ impl World<'_> {
         }
     }
 
-    /// Restarts the proposals whose way is altered by a change that has just begun or expired, if
-    /// the change asks for that.
+    /// Restarts the undecided proposals whose stages are altered by a change that has just begun or
+    /// expired, if the change's `pending` asks for a restart.
     pub(super) fn restart_pending(&mut self, id: ChangeId) {
         let in_force = self.evolution.changes_in_force();
         if self.run.day_zero.changes[id.idx()].pending != Pending::Restart {

@@ -27,7 +27,7 @@ struct WorkPackage {
 pub struct CellState {
     /// What the cell works towards, a point in issue space.
     pub position: Point,
-    /// Motivation, 0.1 to 1.5.
+    /// The cell's motivation, 0.1 to 1.5, which multiplies its members' capacity for work.
     pub motivation: f64,
     /// The share of the gap to its target that motivation closes in a tick.
     motivation_adjust_rate: f64,
@@ -37,26 +37,28 @@ pub struct CellState {
     n_decided: u32,
     n_decided_locally: u32,
     n_overruled: u32,
-    /// The share of the cell's decisions that were local.
+    /// The share of the decisions on the cell's proposals that the cell took alone.
     autonomy: f64,
-    /// The share of the cell's non-local decisions in which it was overruled.
+    /// The share of the cell's proposals that were stopped, among those that it did not decide
+    /// alone.
     interference: f64,
     /// Work that the cell could do in the last tick, person-days.
     pub capacity: f64,
-    /// Capacity that had no package to go to in the last tick, person-days.
+    /// The capacity that stayed idle in the last tick for lack of funded work, in person-days.
     pub unused: f64,
     /// Whether the cell has formed, and not been closed.
     pub is_open: bool,
-    /// The mean context of its members; 0 without any.
+    /// The mean understanding of the cell's members, 0 to 1; 0 without members.
     pub(super) context: f64,
-    /// Hours that its members have spent on governance, and not yet missed at work.
+    /// The hours that the cell's members have spent on governance, and that are yet to be deducted
+    /// from their working time.
     pub(super) hours_owed: f64,
 }
 
 impl CellState {
-    /// Starts over at `position`.
+    /// Resets the cell for a new run: open, at `position`, with its base motivation and no work.
     ///
-    /// * `days`: length of a tick.
+    /// * `days`: the length of a tick.
     pub(in crate::world) fn restart(&mut self, position: Point, cell: &Cell, days: f64) {
         let motivation_adjust_rate =
             behaviour::motivation::adjustment(cell.motivation.rate.value(), days);
@@ -131,7 +133,8 @@ impl CellState {
             behaviour::motivation::updated(self.motivation, self.motivation_adjust_rate, target);
     }
 
-    /// Takes the hours owed out of the working hours of a tick, and returns the share that is left.
+    /// Deducts the hours spent on governance from a tick's `working_hours`, and returns the share
+    /// that is left for work. Any excess carries over to later ticks.
     fn pay_hours_owed(&mut self, working_hours: f64) -> f64 {
         let paid = self.hours_owed.min(working_hours);
         self.hours_owed -= paid;
@@ -153,13 +156,14 @@ impl CellState {
         self.waiting += 1;
     }
 
-    /// Gives up the first package, and returns its proposal with the person-days that were left.
+    /// Removes the first proposal from the cell's queue of work, and returns it with its unfinished
+    /// person-days; `None` if the queue is empty.
     pub(in crate::world) fn abandon_next_package(&mut self) -> Option<(ProposalId, f64)> {
         self.work_queue.pop_front().map(|package| (package.proposal, package.remaining_work))
     }
 
-    /// Spends what is left of the tick's capacity until a package is done, and returns its
-    /// proposal.
+    /// Spends the cell's remaining capacity for this tick on its queue until a proposal's work is
+    /// complete, and returns that proposal. Returns `None` once capacity or funded work runs out.
     pub(in crate::world) fn work(&mut self) -> Option<ProposalId> {
         let packages = self.work_queue.iter_mut().filter(|_| self.is_open);
         for (place, package) in packages.enumerate() {
@@ -189,7 +193,8 @@ impl Work {
             (position, motivation);
     }
 
-    /// Updates a cell's motivation, and works out what it can do in this tick.
+    /// Updates a cell's motivation, and computes its capacity for this tick in person-days; 0 for a
+    /// closed cell.
     pub(crate) fn muster(&mut self, run: &Run, members: &Members, id: CellId) {
         let cell = &run.in_force.cells[id.idx()];
         let team = &mut self.cells[id.idx()];

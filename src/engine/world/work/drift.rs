@@ -38,7 +38,8 @@ impl RandomWalk {
     }
 }
 
-/// The walks of the purpose by axis, then those of each cell by axis. A walk of no size has none.
+/// The random walks of the purpose and of each cell in issue space, one for each axis. A purpose or
+/// cell without drift has none.
 #[derive(Default)]
 pub(in crate::world) struct RandomWalks {
     purpose_walks: Vec<RandomWalk>,
@@ -87,7 +88,8 @@ impl Work {
         }
     }
 
-    /// Moves every open cell a share of the way to the organisation's position, after a plan.
+    /// Moves every open cell `share` of the way to the organisation's position, when a proposal
+    /// with `aligns_cells` is carried out.
     pub(crate) fn align_cells(&mut self, share: f64) {
         for cell in self.cells.iter_mut().filter(|cell| cell.is_open) {
             for (at, goal) in cell.position.iter_mut().zip(self.position.course()) {

@@ -15,7 +15,8 @@ impl Work {
         self.hours_in_tick = 0.0;
     }
 
-    /// Counts hours of a member, and charges them to its cell if it has one.
+    /// Adds a member's hours to this tick's total for governance, and to the working time that its
+    /// cell, if any, will lose.
     #[inline]
     pub(crate) fn charge_hours(
         &mut self,
@@ -50,7 +51,8 @@ impl Work {
         }
     }
 
-    /// Charges what members did by themselves in a tick. Meetings and hearings charge their own.
+    /// Charges the hours of governance for the reading, ballots, objections, guests at meetings and
+    /// checks of instalments in a tick's events. Meetings and hearings charge their own hours.
     pub(crate) fn charge_for_events(&mut self, run: &Run, members: &Members, events: &[Event]) {
         let hours = &run.in_force.hours;
         for event in events {

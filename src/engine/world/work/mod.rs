@@ -16,7 +16,8 @@ pub(in crate::world) struct Work {
     pub cells: Vec<CellState>,
     pub position: Position,
     random_walks: RandomWalks,
-    /// The revision of the members from which the cells have their context.
+    /// The revision of the members at which each cell's mean `context` was last computed; `None`
+    /// before the first time.
     context_basis: Option<u64>,
     hours_in_tick: f64,
 }

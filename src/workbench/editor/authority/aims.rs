@@ -1,6 +1,6 @@
 //! A group's aims in words: how far its `ideal` lies from the purpose, along the first axis.
 
-/// One step on the scale of aims.
+/// A named level of how far a group's aims lie from the organisation's purpose.
 #[derive(Clone, Copy)]
 pub(super) struct Aims {
     pub words: &'static str,
@@ -25,7 +25,8 @@ impl Aims {
         Aims::SCALE.into_iter().find(|aims| essence(aims.words) == essence(text))
     }
 
-    /// Finds the step that an ideal stands on; `None` if the ideal is off the scale.
+    /// Finds the level of `SCALE` that equals the first coordinate of a group's ideal point.
+    /// Returns `None` if no level does, or another coordinate is not zero.
     pub(super) fn of_ideal(ideal: &[f64]) -> Option<Aims> {
         let (first, others) = ideal.split_first()?;
         if others.iter().any(|position| position.abs() > 0.0) {

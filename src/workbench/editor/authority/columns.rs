@@ -1,4 +1,4 @@
-//! Which bodies have a column, and in which order.
+//! Chooses and orders the bodies that have a column in the table "Who decides what?".
 
 use super::read::column_name;
 use super::stages::{Costs, columns_of, route_of};
@@ -7,7 +7,7 @@ use super::values::Manner;
 use crate::edit::Tree;
 use folkmoot_base::format::distinct;
 
-/// How the cell `decides` begins for a group that only sits in other bodies.
+/// The prefix of the cell "decides" for a group that only sits in other bodies, as in `as Board`.
 pub(super) const SITS_AS: &str = "as ";
 
 /// Returns whether a row is a body, and not a group that only brings requests or sits in other

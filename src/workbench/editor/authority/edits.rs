@@ -217,7 +217,8 @@ impl Tables {
         }
     }
 
-    /// Gives every reference to a row of the first table its new name.
+    /// Replaces the name `old` of a group or body with `new` in all cells and column headings that
+    /// refer to it.
     pub(super) fn rename(&mut self, old: &str, new: &str) {
         for at in 0..self.people.len() {
             let sources = self.people_in(self.people[at].get(Field::From)).unwrap_or_default();
@@ -353,7 +354,8 @@ impl Tables {
     }
 }
 
-/// Empties the values that make no sense once a field has changed.
+/// Clears the cells of the row `new` that no longer apply after `field` has changed, such as the
+/// quorum of a body that no longer meets.
 fn clear_dependants(new: &mut Row, old: &Row, field: Field) {
     if matches!(field, Field::From | Field::By) && new.get(field).is_empty() {
         [Field::From, Field::By, Field::Term].into_iter().for_each(|it| new.set(it, ""));

@@ -3,14 +3,14 @@
 use super::values::{read_time, without_guess};
 use std::fmt;
 
-/// The notice of a scenario that states none.
+/// The text shown for the notice period to leave if the scenario states none.
 pub(super) const ASSUMED_NOTICE: &str = "about 30 days";
 
 const STAY_DUE: &str = "payments stay due";
 
 /// The notice that a member gives before it leaves.
 pub(super) struct Notice {
-    /// The length as a scenario writes it; `None` leaves it to the default.
+    /// The notice period as a scenario writes it, such as `6 months`; `None` for the default.
     pub length: Option<String>,
     /// Whether a funder owes the parts of its pledge until it has left.
     pub payments_stay_due: bool,

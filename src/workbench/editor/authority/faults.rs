@@ -25,7 +25,8 @@ impl Faults {
         self.0.is_empty()
     }
 
-    /// Refuses the tables if they have any error, with a line for each.
+    /// Returns an error with a line for each recorded fault, up to `MAX_LISTED`, or `Ok` if there
+    /// is none.
     pub(super) fn check(&self) -> Result<(), Rejection> {
         let mut lines: Vec<String> =
             self.0.iter().take(MAX_LISTED).map(|(_, message)| message.clone()).collect();

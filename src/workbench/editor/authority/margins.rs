@@ -8,11 +8,13 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::text::visible;
 use folkmoot_model::table::is_total_label;
 
-/// The headings of remarks, in the singular. Any other unknown heading may be a misspelt rule.
+/// The headings, in the singular, of pasted columns that are ignored as remarks. Any other unknown
+/// heading may be a misspelt rule.
 const REMARKS: [&str; 7] =
     ["remark", "note", "comment", "description", "source", "article", "clause"];
 
-/// Takes the remarks and totals out of both tables, and returns a phrase for each.
+/// Removes the columns of remarks and the rows of totals from both pasted tables. Returns a phrase
+/// that names each removed column or row.
 pub(super) fn strip(people: &mut Grid, decisions: &mut Grid) -> Vec<String> {
     let mut left_out = people.strip_remarks(&[]);
     left_out.extend(decisions.strip_remarks(&people.names()));
@@ -27,7 +29,8 @@ pub(super) fn strip(people: &mut Grid, decisions: &mut Grid) -> Vec<String> {
     distinct(left_out)
 }
 
-/// Returns the label of a row that has a word for a sum, and otherwise only numbers.
+/// Returns the label of a row of totals, whose only cell with letters is a word such as `Total`.
+/// Returns `None` for any other row.
 fn total_label(row: &[String]) -> Option<&String> {
     let mut texts = row.iter().filter(|cell| cell.contains(char::is_alphabetic));
     let label = texts.next()?;
@@ -46,7 +49,8 @@ impl Grid {
         self.rows.iter().filter_map(|row| row.get(column?).cloned()).collect()
     }
 
-    /// Empties the columns of remarks, unless one of the `bodies` has such a name.
+    /// Empties each column with a heading in `REMARKS`, unless one of the `bodies` has that name.
+    /// Returns a phrase that names each emptied column.
     fn strip_remarks(&mut self, bodies: &[String]) -> Vec<String> {
         let mut left_out = Vec::new();
         for (at, heading) in self.headings.iter_mut().enumerate() {

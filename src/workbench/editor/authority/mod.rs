@@ -57,7 +57,7 @@ use std::sync::Arc;
 use tables::{Field, Row, Tables};
 use values::Manner;
 
-/// The tables with which "From your bylaws" begins.
+/// The starter tables, as tab-separated text, that "From your bylaws" on the start page opens.
 const FIRST_TABLES: &str = "\
 currency\t€
 name\tpeople\teach pays\tchosen from\tdecides\tquorum
@@ -264,7 +264,8 @@ fn written(
     Ok(text)
 }
 
-/// Returns the tables of a side, with what has been entered and is not in its text yet.
+/// Returns the tables to display for a rule set: those read from its scenario, plus the `unwritten`
+/// entries that the scenario cannot hold yet.
 fn shown(side: &Side, rows: &[authority::Row], unwritten: &Unwritten, revision: u64) -> Tables {
     let mut tables = read::tables(side, rows);
 
@@ -293,7 +294,8 @@ fn shown(side: &Side, rows: &[authority::Row], unwritten: &Unwritten, revision: 
     tables
 }
 
-/// Returns whether a body was entered with a ballot, whose terms no stage holds yet.
+/// Returns whether the user entered that a body decides by ballot, but the body votes in no stage
+/// yet, so that the scenario cannot store the ballot's terms.
 fn awaits_its_ballot(side: &Side, row: &Row, entered: &Row) -> bool {
     Manner::read(row.get(Field::Decides)) == Some(Manner::AnyDay)
         && matches!(Manner::read(entered.get(Field::Decides)), Some(Manner::Ballot(_)))

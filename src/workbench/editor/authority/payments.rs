@@ -13,7 +13,7 @@ pub(super) struct Payments {
     pub dues: Option<Sum>,
 }
 
-/// A promised total, as a number of equal parts.
+/// The money that a member promises, paid in `n_parts` equal instalments.
 #[derive(PartialEq)]
 pub(super) struct Pledge {
     pub part: Sum,
@@ -21,7 +21,8 @@ pub(super) struct Pledge {
 }
 
 impl Payments {
-    /// Reads a pledge, dues, or both with `and` between them.
+    /// Parses the cell "each pays": a pledge, dues, or both joined by `and`. Returns `None` if the
+    /// text is invalid.
     pub(super) fn read(typed: &str, currency: &str) -> Option<Payments> {
         let mut payments = Payments::default();
         for text in in_lower_case(typed).split(" and ").filter(|text| !text.is_empty()) {

@@ -41,7 +41,8 @@ pub(super) fn tables(side: &Side, rows: &[authority::Row]) -> Tables {
     reader.tables
 }
 
-/// Returns the name of the column of a stage's body.
+/// Returns the column heading for the body with the scenario key `body`; `None` if the tables have
+/// no row for that body.
 pub(super) fn column_name<'t>(tables: &'t Tables, body: &str) -> Option<&'t str> {
     if body == OWN_CELL {
         return Some(OWN_TEAM);
@@ -65,7 +66,7 @@ struct Reader<'s> {
 }
 
 impl Reader<'_> {
-    /// Returns a value in the author's spelling, or else its default.
+    /// Returns the scenario's value at `path` as the author wrote it, or else its default.
     fn value(&self, path: &str) -> Option<&Tree> {
         self.side.authored.at(path).or_else(|| self.side.resolved.at(path))
     }
@@ -105,7 +106,8 @@ impl Reader<'_> {
         self.tables.general.set(Field::Refund, refund.map_or(SEE_DETAILS, |it| it.words));
     }
 
-    /// Adds a row with only a name for each body, and for each group that is not a body's own.
+    /// Adds the rows of "Who is there?", with names only: one for each body, and one for each group
+    /// that does not share a body's row.
     fn list_people(&mut self) {
         let scenario = &self.side.scenario;
         let is_cell = |key: &str| scenario.cells.iter().any(|cell| cell.name == key);
@@ -155,7 +157,8 @@ impl Reader<'_> {
         self.tables.people.push(row);
     }
 
-    /// Returns what a part is called, with a number if an earlier row has that name.
+    /// Returns the display name of the group or body at `path`, with a number appended if that name
+    /// is taken.
     fn free_name(&self, path: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
         let name = capital(&self.side.scenario.called(key_of(path)));
         let mut names = (1..).map(|n| if n == 1 { name.clone() } else { format!("{name} ({n})") });
@@ -287,7 +290,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Reads when a body decides, its quorum, its proxies and how many take part.
+    /// Fills a body's row with when the body decides, its quorum, its proxies and its attendance or
+    /// turnout.
     fn read_manner(&self, row: &mut Row) {
         let votes = votes_of(&self.side.authored, key_of(&row.path));
         let is_by_ballot = votes.iter().all(|vote| vote.child("period").is_some());
@@ -369,7 +373,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Reads how many requests come, and what they typically cost.
+    /// Fills in a kind of decision's streams, requests a year and median cost from its `sources`,
+    /// ignoring motions.
     fn read_requests(&self, kind: &mut Kind, sources: &[&Source]) {
         let requests: Vec<&Source> = sources.iter().copied().filter(|it| !it.is_motion).collect();
         if requests.is_empty() {
@@ -426,7 +431,8 @@ fn meetings(meets: &Tree) -> Meetings {
     }
 }
 
-/// Words the quorum of a meeting or a ballot.
+/// Formats the quorum of a meeting or a ballot for a table cell: empty if there is none, and "see
+/// Details" if a cell cannot express it.
 fn describe_quorum(quorum: &Tree) -> String {
     let text = match quorum.entries() {
         [] if quorum.plain() == "none" => return String::new(),

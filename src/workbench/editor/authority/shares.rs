@@ -15,7 +15,8 @@ pub(super) struct Share {
     pub toml: String,
 }
 
-/// Reads `2/3`, `two thirds`, `4 of 6`, `10 %` or `0.1`.
+/// Parses a share such as `2/3`, `two thirds`, `4 of 6`, `10 %` or `0.1`. Returns `None` unless the
+/// text is a share from 0 to 1.
 pub(super) fn read_share(text: &str) -> Option<Share> {
     let fraction = read_seats_of(text);
     let text = fraction.as_deref().unwrap_or(text);
@@ -57,8 +58,8 @@ pub(super) fn read_seats_of(text: &str) -> Option<String> {
     Some(format!("{}/{}", read_count(some)?, read_count(all.trim_start_matches("the "))?))
 }
 
-/// Writes a decimal as a percentage, or as the fraction that a spreadsheet has worked out.
-/// Rounded up to 66.67 %, two thirds would need five of six votes.
+/// Formats a share as a percentage, or as a fraction such as `2/3` if it is a recurring decimal, as
+/// spreadsheets produce. Rounded up to 66.67 %, two thirds would need five of six votes.
 fn decimal_as_toml(value: f64) -> String {
     let is_near = |n_parts: f64| (value - (value * n_parts).round() / n_parts).abs() < MAX_ROUNDING;
     match RECURRING.into_iter().map(f64::from).find(|below| is_near(*below)) {

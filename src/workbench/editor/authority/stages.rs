@@ -6,10 +6,11 @@ use crate::edit::Tree;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::number;
 
-/// What a stage names as its body if the asking team decides.
+/// The value of a stage's `body` key which means that the proposing team decides.
 pub(super) const OWN_CELL: &str = "own_cell";
 
-/// The costs above one amount and up to another; `None` is no limit.
+/// The range of costs to which a stage applies: more than `above`, up to and including `at_most`.
+/// `None` means no limit.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Costs {
     pub above: Option<Money>,

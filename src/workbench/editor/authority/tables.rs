@@ -47,7 +47,8 @@ impl Field {
 
     pub(super) const OF_EXIT: [Field; 2] = [Field::Notice, Field::Refund];
 
-    /// The general circumstances, and then the terms of exit, which are rules.
+    /// The fields shown above the two tables: the general circumstances, then the terms of exit,
+    /// which are rules.
     pub(super) const ABOVE_TABLES: [Field; 6] = [
         Field::Organisation,
         Field::Currency,
@@ -170,7 +171,8 @@ impl Row {
     }
 }
 
-/// A kind of decision.
+/// A kind of decision in the table "Who decides what?", with its cost bands and its streams of
+/// requests.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Kind {
     pub row: Row,
@@ -183,15 +185,17 @@ pub(super) struct Kind {
 pub(super) struct Band {
     /// The cost above which the band begins; `None` for the first band.
     pub above: Option<Money>,
-    /// The filled cells, by the name of their column.
+    /// The decision rule of each body that decides in this cost band, by the name of the body's
+    /// column.
     pub cells: BTreeMap<String, Word>,
 }
 
-/// A table of the scenario from which requests come.
+/// A source of requests: its path in the scenario and its yearly rates.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Stream {
     pub path: String,
-    /// The yearly rate of ideas; `None` if requests come on fixed dates.
+    /// The ideas for requests that arise in a year, including those never submitted; `None` if
+    /// requests come on fixed dates.
     pub ideas_a_year: Option<f64>,
     pub requests_a_year: f64,
 }
@@ -240,12 +244,13 @@ impl Tables {
         self.general.get(Field::Currency)
     }
 
-    /// Finds a row of the first table, in any letter case.
+    /// Finds the row of a group or body in "Who is there?" by name, ignoring case.
     pub(super) fn person(&self, name: &str) -> Option<&Row> {
         self.people.iter().find(|row| is_same_name(row.name(), name))
     }
 
-    /// Finds the rows of a list such as `A, B and C`; `None` unless it names only rows, each once.
+    /// Finds the rows of the groups and bodies in a list such as `A, B and C`. Returns `None` if a
+    /// name is unknown or repeated.
     pub(super) fn people_in(&self, list: &str) -> Option<Vec<&Row>> {
         const SEPARATORS: [&str; 6] = [", and ", ",", ";", " and ", " & ", " + "];
 

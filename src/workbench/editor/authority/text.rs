@@ -104,7 +104,7 @@ struct Sheet {
     people: Grid,
     decisions: Grid,
     faults: Faults,
-    /// A phrase for each column of remarks and each row of totals.
+    /// A phrase that names each column of remarks and each row of totals that the paste ignores.
     left_out: Vec<String>,
 }
 
@@ -169,7 +169,8 @@ impl Sheet {
         Ok(sheet)
     }
 
-    /// Returns the first currency sign in a cell that is a sum.
+    /// Infers the currency from the first currency sign in a cell with a digit. Returns `None` if
+    /// there is no such sign, or the sheet has a line for the currency.
     fn currency_sign(&self) -> Option<char> {
         let rows = self.people.rows.iter().chain(&self.decisions.rows);
         let cells = rows.flat_map(|row| &row[1..]).chain(self.general.iter().map(|(_, it)| it));
@@ -243,7 +244,8 @@ pub(super) fn find_field(heading: &str, fields: &[Field]) -> Option<Field> {
     fields.iter().copied().find(|field| field.heading() == heading.trim_end_matches(':'))
 }
 
-/// What a column holds.
+/// The meaning of a pasted column: a fixed field, a body's decision rules, or nothing if it has no
+/// heading.
 #[derive(Clone, PartialEq)]
 enum Column {
     Field(Field),
@@ -252,7 +254,8 @@ enum Column {
 }
 
 impl Grid {
-    /// Reads the headings, each of which is a field or else one of these bodies.
+    /// Matches each heading to one of `fields` or else one of `bodies`. Fails on an unknown or
+    /// repeated heading.
     fn columns(&self, fields: &[Field], bodies: &[String]) -> Result<Vec<Column>, Rejection> {
         let mut columns = Vec::new();
         for heading in &self.headings {
@@ -436,7 +439,8 @@ fn read_kind(
     Ok(kind)
 }
 
-/// Reads the sum above which a further band of a kind begins.
+/// Parses the "above" cell of a pasted row: the cost above which its band begins, or `None` for the
+/// lowest band. Fails if the cell is no amount, or `kind` has that band already.
 fn read_limit(tables: &Tables, kind: &Kind, line: &Line) -> Result<Option<Money>, Rejection> {
     let typed = line.get(Field::Above).unwrap_or_default();
     let refused = |expected: &str| refusal(kind.row.name(), "above", expected, typed);

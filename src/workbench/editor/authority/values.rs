@@ -39,7 +39,7 @@ const PERIODS: [(&str, [&str; 2], Option<&str>); 5] = [
     ("1 year", ["year", "yearly"], Some("year")),
 ];
 
-/// Returns a text with single spaces and none around it; empty for a dash.
+/// Trims a typed cell and collapses its whitespace. A cell with only a dash becomes empty.
 pub(super) fn tidy(typed: &str) -> String {
     let text = typed.split_whitespace().collect::<Vec<_>>().join(" ");
     // The accounting format writes zero as a dash after the sign of the currency.
@@ -51,7 +51,7 @@ pub(super) fn in_lower_case(typed: &str) -> String {
     tidy(typed).to_lowercase()
 }
 
-/// Reads a whole number from 1, in words or digits.
+/// Parses a whole number from 1 to `MAX_COUNT`, written in digits or, up to twelve, as a word.
 pub(super) fn read_count(text: &str) -> Option<u32> {
     if let Some(n) = (1..=12).find(|n| count(*n) == text) {
         return Some(n);
@@ -75,7 +75,8 @@ pub(super) fn read_time(text: &str) -> Option<String> {
     is_unit.then(|| format::with_noun(n, unit))
 }
 
-/// Reads `a month`, `per month`, `monthly`, `every 2 months` or `three times a year`.
+/// Parses a frequency, such as `a month`, `per month`, `monthly`, `every 2 months` or `three times
+/// a year`. Returns the interval as a scenario writes it, such as `4 months`.
 fn read_period(text: &str) -> Option<String> {
     let times = text.strip_suffix(" a year").and_then(|often| match often {
         "once" => Some(1),
@@ -96,7 +97,8 @@ fn read_period(text: &str) -> Option<String> {
     read_time(starts.iter().find_map(|start| text.strip_prefix(start)).unwrap_or(text))
 }
 
-/// Returns the key of the period of the calendar that has this length.
+/// Returns the scenario keyword of the calendar period of length `time`, such as `quarter` for `3
+/// months`, if there is one.
 pub(super) fn calendar_period(time: &str) -> Option<&'static str> {
     PERIODS.iter().find(|(own, ..)| *own == time)?.2
 }
@@ -115,7 +117,7 @@ pub(super) fn read_money(text: &str, currency: &str) -> Option<Money> {
     amount.filter(|amount| *amount <= MAX_AMOUNT).map(in_hundredths)
 }
 
-/// An amount, which may recur.
+/// An amount of money, which recurs at the interval `every` if that is set.
 #[derive(PartialEq)]
 pub(super) struct Sum {
     pub amount: Money,
@@ -123,7 +125,8 @@ pub(super) struct Sum {
 }
 
 impl Sum {
-    /// Reads `50 a month` or `50/month`; a bare amount may be followed by the words `single`.
+    /// Parses a recurring amount, such as `50 a month` or `50/month`, or a one-off amount, which
+    /// may end in the suffix passed as `single`, such as `once`.
     pub(super) fn read(text: &str, currency: &str, single: &str) -> Option<Sum> {
         let text = in_lower_case(&text.replace('/', " per "));
         if let Some(amount) = read_money(text.trim_end_matches(single), currency) {
@@ -149,7 +152,8 @@ impl Sum {
 pub(super) const ONCE: &str = "once";
 const A_REQUEST: &str = "a request";
 
-/// Reads what a body may approve: one sum, or two of which only one recurs.
+/// Parses a body's spending limits: a limit per request, a limit per period, or both joined by
+/// `and`. Returns `None` if the text is invalid.
 pub(super) fn read_limits(text: &str, currency: &str) -> Option<Vec<Sum>> {
     let text = in_lower_case(text);
     let parts = text.split(" and ").filter(|part| !part.is_empty());
@@ -165,7 +169,7 @@ pub(super) fn limits_in_words(sums: &[Sum], currency: &str) -> String {
     words.join(" and ")
 }
 
-/// When a body decides.
+/// How a group or body takes decisions: not at all, on any day, by ballot or at meetings.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Manner {
     NoVote,
@@ -334,7 +338,8 @@ impl fmt::Display for Term {
     }
 }
 
-/// Splits a value into whether it is a guess, and the rest.
+/// Returns whether a cell starts with `about `, which marks a guess, and the text without that
+/// prefix.
 pub(super) fn without_guess(text: &str) -> (bool, &str) {
     (text.starts_with(GUESS), text.trim_start_matches(GUESS))
 }

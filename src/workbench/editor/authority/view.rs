@@ -61,7 +61,8 @@ struct Decision {
     path: String,
     /// The name of the kind of decision, followed by the band's range of costs.
     label: String,
-    /// The cost above which the band begins, in hundredths; `None` for the first band.
+    /// The cost above which the band begins, in hundredths of the currency; `None` for the first
+    /// band.
     above: Option<u64>,
     limit: String,
     costs: String,
@@ -87,7 +88,8 @@ struct Cell {
     recuses: bool,
     now: Option<String>,
     options: Vec<String>,
-    /// The cell's stage, if no word of the tables can express its rule.
+    /// The description and path of the cell's stage, if its rule is too complex to edit in the
+    /// tables.
     fixed: Option<FixedStage>,
     /// The position of the cell's stage on the route, from 1; `None` if the stages run from left to
     /// right.
@@ -258,7 +260,8 @@ impl Viewer<'_> {
         Some(FixedStage { text: format!("{called}{case}: {}", stage.text), ..stage })
     }
 
-    /// Returns the lines of the bodies that have a filled cell.
+    /// Returns a sentence on the members and meetings of each of `bodies` whose column is in `way`,
+    /// the columns that decide in a cost band.
     fn describe_bodies(&self, bodies: &[String], way: &[&str]) -> Vec<String> {
         let mut lines = Vec::new();
         for line in self.table.bodies.iter().filter(|line| bodies.contains(&line.body)) {

@@ -1,4 +1,5 @@
-//! The words of a body's cell, and the stages that they stand for.
+//! Parses and formats the decision rules in the cells of "Who decides what?", such as "two sign",
+//! and recognises them in a scenario's stages.
 
 use super::shares::{read_seats_of, read_share, share_in_words};
 use super::values::{USUAL_PERIOD, in_lower_case, read_count, read_time};
@@ -265,7 +266,8 @@ impl fmt::Display for Word {
     }
 }
 
-/// Returns the time to object in a stage, if it is not the usual one and a cell can say it.
+/// Returns a stage's objection window as text. Returns `None` if the stage has none, or the window
+/// is `USUAL_PERIOD` or cannot be written in a cell.
 pub(super) fn window_of(stage: &Tree) -> Option<String> {
     read_time(stage.at("optimistic.window")?.plain()).filter(|time| time != USUAL_PERIOD)
 }

@@ -22,12 +22,12 @@ pub(crate) struct Comparison<'s> {
     pub trials: Trials,
     pub courses: [Vec<Arc<Course>>; 2],
     pub findings: Findings,
-    /// The logged requests of each rule set; `None` in the first looks, which do not wait for the
+    /// The logged requests of each rule set; `None` in interim results, which do not wait for the
     /// logs.
     pub logs: Option<[Arc<Log>; 2]>,
 }
 
-/// When the money runs out, as the brief reports it.
+/// The mean month in which the money runs out, and the share of runs in which it does.
 #[derive(Clone, Copy)]
 pub(crate) struct RunOut {
     pub month: f64,
@@ -94,7 +94,8 @@ impl<'s> Comparison<'s> {
         finding
     }
 
-    /// Returns the share of a body's meetings that miss their quorum; `None` if it has none.
+    /// Returns the mean share of a body's meetings that miss their quorum under rule set `side`;
+    /// `None` if no run has such a share.
     pub(super) fn missed_quorum(&self, side: usize, body: &str) -> Option<f64> {
         let at = self.scenarios[side].bodies.iter().position(|it| it.name == body)?;
         let shares =
@@ -102,7 +103,9 @@ impl<'s> Comparison<'s> {
         mean(&shares.collect::<Vec<_>>())
     }
 
-    /// Divides the mean wait among the bodies; `None` without the logs.
+    /// Splits the mean wait for a decision into the time spent at each body, and returns it with
+    /// the selection of requests that it covers. Returns `None` if the requests have not been
+    /// logged.
     pub(super) fn waits(&self) -> Option<(Selection, Waits)> {
         let n_sides = 1 + usize::from(self.differs);
         let logs = self.logs.as_ref()?.each_ref().map(Arc::as_ref);
@@ -126,7 +129,8 @@ impl<'s> Comparison<'s> {
         }
     }
 
-    /// Returns a mean over the runs, and half the width of its interval.
+    /// Returns the mean of `of` over the runs of rule set `side`, and the half-width of its 95 %
+    /// confidence interval; `None` if no run has a value.
     pub(crate) fn estimate(
         &self,
         side: usize,
@@ -146,7 +150,8 @@ impl<'s> Comparison<'s> {
         self.estimate(side, |course| course.spent).map_or(NO_VALUE.to_owned(), text)
     }
 
-    /// Formats what is paid on dishonest requests; `None` if nothing is.
+    /// Formats the mean sum per run paid on dishonest requests under rule set `side`; `None` if it
+    /// is zero.
     pub(crate) fn dishonest_text(&self, side: usize) -> Option<String> {
         let (mean, half) = self.estimate(side, |it| it.spent.and(Some(it.dishonest.major())))?;
         (mean > 0.0).then(|| money(&self.scenarios[side].currency, mean, half))
@@ -180,7 +185,7 @@ impl<'s> Comparison<'s> {
         level(&self.trials, self.scenarios[1], &self.findings, side, row)
     }
 
-    /// Returns the verdict on a difference in the words of the form; empty after too few runs.
+    /// Returns a finding's verdict as the comparison form words it; empty before `MIN_TRIALS` runs.
     pub(crate) fn verdict(&self, finding: &Finding) -> String {
         if self.trials.n() < MIN_TRIALS { String::new() } else { finding.remark() }
     }

@@ -42,16 +42,17 @@ use serde::Serialize;
 pub(crate) struct Look<'t> {
     pub task: &'t Staged,
     pub form: ComparisonForm,
-    /// The block "Overall" for the named proposals; `None` without any.
+    /// The comparison form's summary section for the baseline and the named amendments; `None` if
+    /// no amendment is named.
     pub kept: Option<ComparisonForm>,
     /// The effect of the amendment: the baseline compared with the draft.
     pub proposal: Comparison<'t>,
     /// The effect of the events: the baseline without them compared with the baseline with them;
     /// `None` without events.
     pub event: Option<Comparison<'t>>,
-    /// The power balance of `proposal`.
+    /// Who can approve, stop or withdraw what, under the baseline and the draft.
     pub rights: Rights,
-    /// The assumed rates shown under "Check against your records:"; empty before the last look.
+    /// The assumed rates shown under "Check against your records:"; empty in interim results.
     pub habits: Rates,
 }
 
@@ -60,14 +61,15 @@ pub(crate) struct Look<'t> {
 #[derive(Serialize)]
 pub struct Summary {
     pub n: usize,
-    /// The runs that failed, under the baseline and the draft together.
+    /// The number of runs that failed, under the baseline and the draft together.
     #[serde(skip)]
     pub n_failed: u64,
     /// Whether every difference has been run under other assumptions.
     pub is_checked: bool,
     pub title: String,
     pub form: ComparisonForm,
-    /// The block "Overall" for the named proposals; `None` without any.
+    /// The comparison form's summary section for the baseline and the named amendments; `None` if
+    /// no amendment is named.
     pub kept: Option<ComparisonForm>,
     /// Three texts: the form in plain sentences, an empty string, and a note on where many requests
     /// are never answered.
@@ -85,7 +87,7 @@ pub struct Summary {
     /// The assumed rates, as fields that the user can correct.
     rates: Vec<rates::Rate>,
     agreement: String,
-    /// The power balance; it has no lines without a proposal.
+    /// The comparison form's lines on the power balance; empty if the draft changes nothing.
     pub rights: PowerBlock,
 }
 

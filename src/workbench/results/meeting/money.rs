@@ -14,9 +14,9 @@ use std::sync::Arc;
 
 #[derive(Serialize)]
 pub struct Chart {
-    /// The chart in a sentence.
+    /// A sentence that gives the median money left at the start and at the end.
     pub description: String,
-    /// Where the money is at the end.
+    /// A sentence on the mean amounts spent, promised and left at the end of a run.
     pub caption: Option<String>,
     /// The number of characters in the largest amount, for the width of the axis labels.
     pub n_letters: usize,
@@ -25,7 +25,8 @@ pub struct Chart {
     /// The outline of the band from the 5th to the 95th percentile under the last rule set, as SVG
     /// points.
     pub band: String,
-    /// The median without the events, and its label.
+    /// The baseline's median money left without the events, as SVG points, and the line's label;
+    /// `None` if no event is chosen.
     pub reference: Option<[String; 2]>,
     pub amounts: Vec<Label>,
     pub months: Vec<Label>,

@@ -20,7 +20,8 @@ pub(super) struct Rate {
     kind: String,
     path: String,
     label: String,
-    /// The stated value, or else the simulated one.
+    /// The rate as display text: the value stated in the scenario's facts, or else the simulated
+    /// value.
     text: String,
     /// The simulated value, if its text differs from `text`.
     simulated: Option<String>,

@@ -115,8 +115,9 @@ impl Assumption {
         DAYS_PER_READING.map(|days| [rate(days), label(days.into())]).into()
     }
 
-    /// Returns the keys that a choice sets in a rule set. The draft says who sits in the body, so
-    /// that a group behaves alike under both rule sets.
+    /// Returns the paths of the attention, turnout or attendance keys that hold this assumption in
+    /// `scenario`. The body's groups are taken from `draft`, so that a group behaves alike under
+    /// both rule sets.
     pub(crate) fn paths(&self, scenario: &Scenario, draft: &Scenario) -> Vec<String> {
         let mut groups: Vec<&Group> = scenario.groups.iter().collect();
         groups.retain(|group| self.groups_in(draft).any(|it| it.name == group.name));
@@ -142,7 +143,8 @@ impl Assumption {
     }
 }
 
-/// Returns the days between two readings for those members of a group who read at all.
+/// Returns the days per request read for each listed member of a group, or the group's median if
+/// none is listed. Members who never read are skipped.
 fn days_per_reading(group: &Group) -> Vec<f64> {
     let usual = group.attention.median();
     let listed = group.members.iter().map(|member| member.attention.unwrap_or(usual));

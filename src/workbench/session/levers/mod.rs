@@ -1,7 +1,9 @@
-//! The levers: rules with one value, such as a limit or the time to object, that a room negotiates.
+//! The levers: rules with one value, such as a limit or the time to object, that a meeting
+//! negotiates.
 //!
-//! A lever moves the draft. Its values lie around that of the present rules, so that they stay the
-//! same while the room tries them. Only a rule that the present rules lack starts from the draft.
+//! Choosing a lever's value changes the draft. The offered values lie around the present rule's
+//! value, so that they stay the same while the meeting tries them. If only the draft has the rule,
+//! they lie around the draft's value.
 
 mod assumption;
 mod rule;
@@ -21,7 +23,8 @@ use std::sync::Arc;
 /// One rule of a draft, with the values that it can be given.
 pub(crate) struct Lever<'s> {
     pub rule: LeverRule,
-    /// The key that holds the value. Other limits of the same row move with it.
+    /// The dotted path of the scenario key that holds the rule's value. For a cost limit, other
+    /// stages' limits at the same boundary move with it.
     pub path: String,
     /// The step of the draft that the rule is about; `None` for a term of exit.
     pub step: Option<Step<'s>>,
@@ -54,13 +57,15 @@ impl<'s> Lever<'s> {
         levers
     }
 
-    /// Returns the lever with this id, or else the first that the draft moves, or else the first.
+    /// Picks the lever to show: the one with this `id`, or else the first whose value the draft
+    /// changes, or else the first in `levers`.
     pub(crate) fn chosen<'l>(levers: &'l [Lever<'s>], id: Option<&str>) -> Option<&'l Lever<'s>> {
         let named = levers.iter().find(|it| Some(it.rule.id()) == id);
         named.or_else(|| levers.iter().find(|it| it.is_moved())).or(levers.first())
     }
 
-    /// Returns a lever of the baseline, unless the draft no longer has that rule.
+    /// Builds the lever for `rule` with its values in `baseline` and `draft`; `None` unless both
+    /// have that rule at the same place.
     fn found_in(baseline: &'s Side, rule: LeverRule, draft: &'s Side) -> Option<Lever<'s>> {
         let path = rule.path(baseline)?;
         let mut step = None;
@@ -79,7 +84,8 @@ impl<'s> Lever<'s> {
         Some(Lever { rule, path, step, present, proposed, baseline, draft })
     }
 
-    /// Returns whether the draft gives the rule another value, or brings the rule in.
+    /// Returns whether the draft changes this rule's value. A rule that the baseline lacks counts
+    /// as changed only if it is an objection window.
     pub(crate) fn is_moved(&self) -> bool {
         match &self.present {
             Some(present) => present.text != self.proposed.text,
@@ -104,7 +110,8 @@ impl<'s> Lever<'s> {
         values
     }
 
-    /// Returns the text of the draft with one of the [`Lever::values`].
+    /// Returns the draft's scenario text with this rule set to `value`, one of the
+    /// [`Lever::values`].
     pub(crate) fn draft_with(&self, value: &LeverValue) -> Result<String, Problems> {
         if value.text == self.proposed.text {
             return Ok(self.draft.text.clone());

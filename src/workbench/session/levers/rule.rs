@@ -23,7 +23,8 @@ pub(crate) enum LeverRule {
     Refund,
 }
 
-/// One value of a lever.
+/// One value that a negotiable rule can take, such as a window of 7 days. It gives a row of the
+/// lever table.
 #[derive(Clone)]
 pub(crate) struct LeverValue {
     /// The value in the form that the page sends and the settings store, such as `7 days` or `50%`.
@@ -69,7 +70,8 @@ impl LeverRule {
         matches!(self, LeverRule::Notice | LeverRule::Refund)
     }
 
-    /// Returns the title of the table, given the name of the rule's body with its article.
+    /// Returns the question that titles this rule's lever table. `body` is the name of the rule's
+    /// body with its article.
     pub(crate) fn question(self, body: &str) -> String {
         match self {
             LeverRule::Window => format!("How long may {body} object?"),
@@ -82,7 +84,7 @@ impl LeverRule {
         }
     }
 
-    /// Returns the heading above the values.
+    /// Returns the heading of the lever table's first column, which lists the rule's values.
     pub(crate) fn heading(self) -> &'static str {
         match self {
             LeverRule::Window => "Time to object",
@@ -103,7 +105,8 @@ impl LeverRule {
         (self.what_if().edits)(side, &[value.to_owned()]).unwrap_or_default()
     }
 
-    /// Returns the key that holds the value; `None` if the rule set has no such rule.
+    /// Returns the dotted path of the scenario key that holds this rule's value; `None` if the rule
+    /// set has no such rule.
     pub(super) fn path(self, side: &Side) -> Option<String> {
         let applies = match self {
             LeverRule::Notice | LeverRule::Refund => (self.what_if().has_effect)(side),
@@ -118,7 +121,9 @@ impl LeverRule {
         Some(self.edits(side, &field.usual).into_iter().next()?.0)
     }
 
-    /// Returns the step that the rule is about. For a team's limit, that is the step above it.
+    /// Returns the stage and body that this rule concerns. For a team's limit, that is the stage
+    /// for requests above the limit. Returns `None` for terms of exit, or if there is no such
+    /// stage.
     pub(super) fn step(self, side: &Side) -> Option<Step<'_>> {
         let mut steps = usual_steps(&side.scenario);
 

@@ -47,7 +47,8 @@ impl Treasury {
         self.total_pool_shares = self.unowned_shares;
     }
 
-    /// Adds a bill to the fixed costs that are owed, and returns what the free money pays of them.
+    /// Adds a bill to the fixed costs that are owed, pays as much of them as the free pool covers,
+    /// and returns the amount paid.
     pub(in crate::world) fn pay_costs(&mut self, bill: Money) -> Money {
         self.costs_owed += bill;
         let paid = self.costs_owed.min(self.uncommitted);
@@ -153,7 +154,8 @@ impl Treasury {
         self.take_fee(fee).map(|paid| self.training_fees += paid).is_some()
     }
 
-    /// Returns what a fee takes from the free money; `None` if there is not enough.
+    /// Takes a fee from the free pool, and returns the amount taken: 0 in an unlimited treasury.
+    /// Returns `None`, and takes nothing, if the pool holds too little.
     fn take_fee(&mut self, fee: Money) -> Option<Money> {
         if !self.is_limited() {
             return Some(Money(0));

@@ -14,7 +14,7 @@ use folkmoot_base::units::Money;
 const EXPEL: &str = "Expel a member";
 const DISMISSAL: &str = "sanctions.dismiss.proposed";
 
-/// The default number of requests a year.
+/// The requests a year that are assumed for a new kind of decision if the user gives no number.
 const USUAL_REQUESTS: f64 = 4.0;
 /// The default sigma of the lognormal distribution of costs.
 const USUAL_SPREAD: f64 = 0.7;

@@ -114,7 +114,8 @@ impl<'t> Route<'t> {
         self.scenario.at(&join("bodies", body_of(stage)?))
     }
 
-    /// Returns the meetings at which a vote or consent is sought, if they are in named months.
+    /// Returns the `meets` table of a stage's body, if the stage is a vote or consent taken at
+    /// meetings that are held in named months.
     fn dated_meetings(self, stage: &Tree) -> Option<&'t Tree> {
         let rule = stage.child("vote").or(stage.child("consent"))?;
         if rule.child("period").is_some() || stage.child("at").map(Tree::plain) == Some("any_day") {
@@ -125,7 +126,8 @@ impl<'t> Route<'t> {
     }
 }
 
-/// Returns whether some limit within a table sends what exceeds it to the named stage.
+/// Returns whether any spending limit in `table`, at any depth, refers the requests that exceed it
+/// to the stage named `stage`.
 fn is_beyond_a_limit(table: &Tree, stage: &str) -> bool {
     table.child("beyond").map(Tree::plain) == Some(stage)
         || table.entries().iter().any(|(_, inner)| is_beyond_a_limit(inner, stage))

@@ -156,7 +156,8 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Returns the paths of the groups that are no teams, and all of whose members sit in a body.
+    /// Returns the paths of the groups whose members can give proxies in `body`: the groups, other
+    /// than teams, all of whose members sit in it.
     fn groups_with_proxies(&self, body: &Row) -> Vec<String> {
         let mut rows = vec![body];
         if self.tree.at(&format!("{}.drawn", body.path)).is_none() && body.get(Field::By).is_empty()
@@ -167,7 +168,8 @@ impl Writer<'_> {
         groups.filter(|group| group.starts_with("people.")).collect()
     }
 
-    /// Lets proxies count for the quorum of a body's meetings, if there is one.
+    /// Sets `meets.proxies = "count"` for a body that holds meetings, so that proxies count towards
+    /// its quorum. Removes the key instead if the body votes without any quorum.
     fn count_proxies(&mut self, change: &Change) {
         let row = &change.new;
         if self.tree.at(&change.path("meets")).is_none() {

@@ -62,7 +62,8 @@ pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Re
     Ok(rewrite("", text, writer.tree)?)
 }
 
-/// Fills in what follows from other values, and notes where the tables contradict themselves.
+/// Fills in the table values that follow from others, such as a ballot for a body that votes, and
+/// records contradictions in `tables.faults`. Fails if there is no kind of decision.
 pub(super) fn complete(tables: &mut Tables) -> Result<(), Rejection> {
     for at in 0..tables.people.len() {
         let row = &tables.people[at];
@@ -185,7 +186,8 @@ impl Writer<'_> {
         }
     }
 
-    /// Returns the paths of the tables in a section.
+    /// Returns the dotted paths of the entries in a top-level section of the scenario, such as
+    /// `people`.
     fn paths_in(&self, section: &str) -> Vec<String> {
         let entries = self.tree.child(section).map_or(&[][..], Tree::entries);
         entries.iter().map(|(key, _)| join(section, key)).collect()
@@ -226,7 +228,8 @@ impl Writer<'_> {
         self.set_text(&format!("{path}.every"), every);
     }
 
-    /// Returns the row of a body that a field names.
+    /// Returns the row of the body that the cell `field` of `row` names. Fails if the cell names no
+    /// body.
     fn body_named_by(&self, row: &Row, field: Field) -> Result<Row, Rejection> {
         let body = self.new.person(row.get(field)).filter(|it| !it.path.starts_with("people."));
         body.cloned().ok_or_else(|| row.refusal(field, "a name from the first table"))

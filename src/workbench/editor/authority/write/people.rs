@@ -366,7 +366,8 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Removes a group, a body or a team, and its entries in lists.
+    /// Removes the group, body or team at `path` from the scenario, with its ranges and its entries
+    /// in lists of names.
     fn remove_part(&mut self, path: &str) {
         self.remove(path);
         remove_ranges_of(&mut self.tree, path);

@@ -1,4 +1,5 @@
-//! Writes the cells of a kind as its route: in each column, adjacent equal cells are one stage.
+//! Turns the table cells of a kind of decision into its route. In each body's column, equal cells
+//! in adjacent cost bands become one stage.
 
 use super::manner::write_all_terms;
 use super::{USUAL_PERIOD, Writer, as_toml};
@@ -13,10 +14,10 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 
-/// The time after which signatures are no longer awaited; assumed.
+/// The assumed time after which a stage that needs signatures lapses.
 const SIGNING_TIME: &str = "30 days";
 
-/// The keys of a stage that suit any mechanism.
+/// The keys that a stage keeps when its mechanism is replaced.
 const LASTING_KEYS: [&str; 6] = ["name", "when", "recuse", "on_pass", "on_block", "on_lapse"];
 
 /// Adjacent cells of one column that become one stage.
@@ -27,7 +28,7 @@ struct Run<'k> {
     origin: Option<usize>,
 }
 
-/// A stage of the new route.
+/// A stage of the route that is being written, with the table column that it comes from.
 struct Placed {
     stage: Tree,
     /// The index of the stage's column; `None` if the stage fills no cell.
@@ -228,8 +229,8 @@ fn sort_by_column(route: &mut [Placed]) {
     }
 }
 
-/// Puts a new stage before the first of a later column that shares requests with it, and otherwise
-/// behind those of earlier columns.
+/// Inserts a stage into a route after the stages of its own and earlier columns, but before any
+/// stage of a later column whose costs overlap with its own.
 fn insert(route: &mut Vec<Placed>, new: Placed) {
     let costs = Costs::of_stage(&new.stage);
     let follows =

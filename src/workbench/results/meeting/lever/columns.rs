@@ -19,7 +19,7 @@ pub(crate) struct LeverColumn {
 pub(super) enum Measure {
     /// The share of the money requested on which the body with this name decides.
     DecidedBy(String),
-    /// The fewest absentees who can stop a body.
+    /// The fewest members whose absence makes a body miss its quorum.
     Absentees {
         quorum_path: String,
         n_seats: u32,
@@ -48,7 +48,8 @@ impl LeverColumn {
         LeverColumn { label: label.into(), measure }
     }
 
-    /// Returns the columns of a lever, given the baseline and the draft.
+    /// Chooses the measures that a lever's table shows as columns. `sets` holds the baseline and
+    /// the draft.
     pub(super) fn all_of(lever: &Lever, sets: [&Scenario; 2]) -> Vec<LeverColumn> {
         if lever.rule.is_exit_term() {
             return vec![

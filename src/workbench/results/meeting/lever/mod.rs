@@ -28,15 +28,15 @@ pub struct LeverTable {
     /// chosen row may differ.
     key: String,
     pub(crate) question: String,
-    /// The id and the question of every lever.
+    /// The id and the question of each rule that the user can choose to vary.
     menu: Vec<[String; 2]>,
-    /// Whether the table stands before the form.
+    /// Whether the page shows this table above the comparison form.
     pub(crate) comes_first: bool,
     pub(crate) heading: &'static str,
     pub(crate) columns: Vec<LeverColumn>,
     pub(crate) rows: Vec<LeverRow>,
     pub(crate) assumption: Option<AssumptionMenu>,
-    /// The runs of each row so far; 0 while the figures are pending.
+    /// The number of runs behind each row so far; 0 while the figures are pending.
     n_runs: usize,
     pub(crate) footnote: String,
     /// This table under each other value of the assumption. Filled only for a page without the
@@ -46,7 +46,7 @@ pub struct LeverTable {
 
 #[derive(Serialize)]
 pub(crate) struct LeverRow {
-    /// Identifies the rule set of the row.
+    /// The SHA-256 hash of the row's resolved scenario.
     key: String,
     value: String,
     pub label: String,
@@ -58,7 +58,7 @@ pub(crate) struct LeverRow {
 
 #[derive(Serialize)]
 pub(crate) struct AssumptionMenu {
-    /// The words before the menu.
+    /// The start of the sentence that the chosen value of the assumption completes.
     pub lead: String,
     /// The assumption's value in force; empty unless it is one of the usual options.
     pub value: String,
@@ -66,7 +66,7 @@ pub(crate) struct AssumptionMenu {
     pub options: Vec<[String; 2]>,
 }
 
-/// A table without figures, and the rule set of each of its rows.
+/// A lever table whose figures are yet to be simulated, with the scenario of each row.
 pub(crate) struct LeverPlan {
     table: LeverTable,
     scenarios: Vec<Scenario>,
@@ -162,12 +162,14 @@ impl LeverTable {
     }
 }
 
-/// Returns the name of a lever's body with its article; empty if it has none.
+/// Returns the name of the body whose rule the lever varies, such as `the board`; empty if the
+/// lever concerns no body.
 fn name_of_body(lever: &Lever, scenario: &Scenario) -> String {
     lever.step.map(|(_, body)| with_article(&scenario.called(&body.name))).unwrap_or_default()
 }
 
-/// Returns each row with its rule set. A value that makes the rules invalid has no row.
+/// Builds a row without figures, and its scenario, for each value of a lever. Skips values that
+/// make the rules invalid, and puts the baseline first if no row equals it.
 fn rows_of(lever: &Lever, sides: &[Arc<Side>; 2], path: &Path) -> Vec<(LeverRow, Scenario)> {
     let [baseline, draft] = sides.each_ref().map(|side| &side.scenario);
     let row_of = |value: String, label: String, scenario: Scenario| {
@@ -197,7 +199,8 @@ fn rows_of(lever: &Lever, sides: &[Arc<Side>; 2], path: &Path) -> Vec<(LeverRow,
     rows
 }
 
-/// Loads the draft with a value as a session would: with the baseline's unit of value and prices.
+/// Loads the draft with the lever set to `value`, and with the baseline's unit of value and prices.
+/// Returns `None` if the result is invalid.
 fn load_with(
     lever: &Lever,
     value: &LeverValue,

@@ -34,7 +34,8 @@ struct RowRuns {
     disputes: BTreeMap<DisputeKey, DisputeMeans>,
 }
 
-/// The metrics for which disputes are staged, and the most replicates.
+/// The cache key of a row's staged disputes: the ids of the metrics measured, and the limit on
+/// runs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct DisputeKey {
     ids: Vec<String>,

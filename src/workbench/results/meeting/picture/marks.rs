@@ -26,7 +26,7 @@ pub(super) struct Mark {
     /// The request's name. Like `sentence`, it is empty unless the mark is drawn.
     name: String,
     sentence: String,
-    /// The column and the first day of each stay.
+    /// For each body at which the request waits, the index of its column and the day of arrival.
     steps: Vec<(usize, f64)>,
     /// The day of the first objection.
     objected: Option<f64>,
@@ -49,7 +49,7 @@ pub(super) fn month_of(day: f64) -> f64 {
     (day / DAYS_PER_CALENDAR_MONTH).floor() + 1.0
 }
 
-/// Says who asks for what, and what the answer is.
+/// Describes a request in three short sentences: its month, who asks for how much, and its outcome.
 pub(crate) fn describe_request(scenario: &Scenario, request: &Request) -> String {
     let month = month_of(scenario.clock.days(request.submitted.since(Tick(0))));
     let asks = capital(&with_verb(
@@ -142,7 +142,8 @@ impl<'r> ShownRun<'r> {
         if self.most_money() > 0.0 { self.levels(&self.log.money_left, most) } else { Vec::new() }
     }
 
-    /// Returns the sum that has been paid by each day. A budget's money counts where it is spent.
+    /// Returns the running total paid on the shown requests, by day of decision. Grants to budgets
+    /// are left out, since that money counts where it is spent.
     pub(super) fn paid(&self) -> Vec<Level> {
         let spends = |request: &Request| {
             let source = &self.scenario.sources[request.fate.source.idx()];

@@ -34,15 +34,15 @@ const MIN_REPORTED_MISSES: f64 = 0.1;
 #[derive(Serialize)]
 pub struct RequestPicture {
     pub title: String,
-    /// Where many requests are never answered; may be empty.
+    /// Sentences that name the bodies at which many requests lapse unanswered; empty if few do.
     pub lead: String,
     pub columns: Vec<String>,
     pub sides: Vec<PictureSide>,
     pub note: String,
-    /// The run whose requests are the marks.
+    /// The index of the run whose requests are drawn.
     replicate: usize,
     n_days: f64,
-    /// What the requests that pass are called.
+    /// The label for requests that pass: `paid`, or `accepted` if they move no money.
     paid_label: &'static str,
     moments: Vec<Moment>,
 }
@@ -63,7 +63,8 @@ pub struct PictureSide {
     spread: Option<Spread>,
 }
 
-/// A row of the table, and the columns that its requests must pass.
+/// One route in the picture: a kind of decision or range of costs, and the indices of the body
+/// columns that its requests must pass.
 #[derive(Serialize)]
 struct Line {
     label: String,
@@ -166,7 +167,8 @@ impl RequestPicture {
     }
 }
 
-/// Says how long requests wait, or how that changes, and where.
+/// Returns the picture's title: the mean wait for a decision, or how the amendment changes it. May
+/// name the body that accounts for most of it.
 pub(super) fn describe_wait(found: &Comparison, waits: &Waits) -> String {
     let Some(finding) = found.wait_finding() else {
         return "No request is decided in time".to_owned();
@@ -185,7 +187,7 @@ pub(super) fn describe_wait(found: &Comparison, waits: &Waits) -> String {
     }
 }
 
-/// Says on each side where many requests are never answered; empty if few are.
+/// Returns a sentence for each rule set on where many requests lapse unanswered; empty if few do.
 pub(super) fn describe_lapses(waits: &Waits, names: &[&str]) -> String {
     let mut sentences = Vec::new();
     for (side, name) in names.iter().enumerate().take(waits.sides.len()) {
@@ -220,7 +222,8 @@ pub(super) fn rank_runs(logs: &[Arc<Log>; 2]) -> Vec<usize> {
     order
 }
 
-/// Returns, of the more typical half of the runs, the one whose waits are nearest to the means.
+/// Picks the run to draw. Among the more typical half by `rank_runs`, takes the run whose mean
+/// waits are nearest to those of all runs.
 fn typical_replicate(logs: &[Arc<Log>; 2], waits: &Waits) -> usize {
     let error = |run: &usize| -> f64 {
         let errors = waits

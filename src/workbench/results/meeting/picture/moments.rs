@@ -25,8 +25,8 @@ pub(super) struct Exit {
     size: f64,
 }
 
-/// Returns the moments of all rule sets in order of day. A moment that all of them share is listed
-/// once.
+/// Merges the incidents at which the animation pauses, from each rule set's run, in order of day.
+/// An incident that all runs share is listed once.
 pub(super) fn of_sides(runs: &[ShownRun], names: &[&str]) -> Vec<Moment> {
     let by_side: Vec<Vec<Moment>> = runs.iter().map(ShownRun::moments).collect();
 

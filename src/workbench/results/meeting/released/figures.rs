@@ -24,7 +24,7 @@ pub struct Figure {
     pub verdict: Option<String>,
 }
 
-/// The criteria that have a figure wherever they have a value.
+/// The criteria that are always among the key figures if they have a value.
 const USUAL_FIGURES: [Criterion; 2] = [Criterion::Autonomy, Criterion::WaitByMoney];
 
 impl Figure {
@@ -41,8 +41,9 @@ impl Figure {
 }
 
 impl Look<'_> {
-    /// Returns the money spent, the teams' autonomy, the wait and any theft.
-    /// Others take the place of those that these rules do not have.
+    /// Returns up to four key figures: the money spent (or the requests accepted), the teams'
+    /// autonomy, the wait and any theft. Other criteria replace those that have no value under
+    /// these rules.
     pub(crate) fn figures(&self) -> Vec<Figure> {
         let found = &self.proposal;
         let theft = found.scenarios[1].organisation.adversary.is_some().then_some(Criterion::Taken);
@@ -120,7 +121,7 @@ impl Look<'_> {
     }
 }
 
-/// Returns the small print of the figure that stands for a criterion.
+/// Returns the note below a criterion's key figure, which explains what is measured.
 fn finding_note(found: &Comparison, row: Criterion) -> &'static str {
     let shown = found.findings.get(row.finding_id());
     shown.map_or_else(|| found.trials.quantity(row, found.scenarios[1]).note, |it| it.quantity.note)

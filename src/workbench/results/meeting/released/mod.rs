@@ -16,7 +16,7 @@ pub struct PowerBlock {
     note: String,
 }
 
-/// A line of the power balance. Its lists are by rule set.
+/// One measure of the power balance, with a text, a note and a bar for each rule set.
 #[derive(Serialize)]
 struct PowerBlockLine {
     label: String,
@@ -25,7 +25,7 @@ struct PowerBlockLine {
     bars: Vec<Option<f64>>,
 }
 
-/// An entry of a slide's `figures`.
+/// A line of the comparison form, reduced to texts for a slide's JSON key `figures`.
 #[derive(Serialize)]
 pub struct SlideFigure {
     label: String,
@@ -81,7 +81,8 @@ fn texts(line: &FormLine) -> Vec<String> {
     line.cells.iter().map(|cell| cell.text.clone()).collect()
 }
 
-/// Returns the key `headline`. It lists the lines that differ, or the main lines of one rule set.
+/// Builds the JSON key `headline`: a summary, an empty string, and a note on unanswered requests.
+/// The summary lists the form's lines that differ, or its main lines if there is only one rule set.
 pub(super) fn headline(look: &Look) -> [String; 3] {
     let text = if look.proposal.differs {
         look.form.list_differences([0, 1])

@@ -22,8 +22,8 @@ pub struct Row {
     pub money: Share,
     /// The share of voting power under each rule set.
     pub say: Vec<Share>,
-    /// What these members can stop under the present rules, if their share would hide that: `can
-    /// stop every request`.
+    /// A phrase on these members' veto under the present rules, such as `can stop every request`.
+    /// `None` if they have no veto, or at least half of the voting power.
     pub can: Option<String>,
     /// A row for each of the groups that this row sums, if there are several.
     groups: Vec<Row>,
@@ -122,8 +122,8 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
     [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().flat_map(row).collect()
 }
 
-/// Returns whether only some members of a group sit in a body, or a group sits in several. Groups
-/// then hide where power is used.
+/// Returns whether only some members of a group sit in a body, or a group sits in several bodies.
+/// Voting power is then shown by body, since shares by group would hide where it is used.
 fn has_offices(scenario: &Scenario) -> bool {
     let is_office = |body: &Body| {
         body.drawn.is_none() && body.seats(&scenario.groups) < body.members(&scenario.groups)

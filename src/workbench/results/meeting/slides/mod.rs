@@ -13,23 +13,26 @@ use serde::Serialize;
 pub struct Slide {
     /// The short titles of all slides.
     pub outline: Vec<String>,
-    /// What the room is asked before it sees the result; `None` if there is nothing to guess.
+    /// The question that the audience is asked before it sees the result; `None` if there is
+    /// nothing to guess.
     pub question: Option<String>,
-    /// What is proposed, to stand below the question.
+    /// The amendment's changes in words, to show below the question.
     pub changes: Vec<String>,
     /// The slide's title.
     pub sentence: String,
     /// The author's description of an amendment; may be empty.
     pub summary: String,
-    /// The sections to show. Beside them, a page shows only a chart of the money.
+    /// The sections of the comparison form that the slide shows. Beside them, a page draws `chart`
+    /// only if it is the chart of the money.
     pub form: Option<ComparisonForm>,
-    /// The table of the slide "One rule", and of the start page.
+    /// The table that compares values of one rule. Set only for the slide "One rule" and the start
+    /// page.
     pub lever: Option<LeverTable>,
     pub chart: Chart,
     pub footnote: String,
     /// Whether the slide's differences have yet to be run under other assumptions.
     pub awaits_verdicts: bool,
-    /// Where requests go under the rules and the event of this slide.
+    /// The animated picture of where requests go, under the rules and the event of this slide.
     pub requests: Option<RequestPicture>,
     /// The form's main lines as figures. This key, `rights` and `shows_requests` are released, but
     /// no page reads them.
@@ -47,7 +50,7 @@ pub enum Chart {
     Table(Vec<Vec<String>>),
 }
 
-/// One of the three slides of an amendment.
+/// The topic of a slide about an amendment: its changes, the power balance, or speed and effort.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Aspect {
     Changes,
