@@ -167,7 +167,7 @@ pub struct Coalitions {
     pub parties: Vec<PartyId>,
     /// The indices of the scenario's groups that can each force the outcome by acting as one.
     pub groups: Vec<usize>,
-    /// One smallest coalition, in order.
+    /// The parties of the smallest coalition found, in order of id.
     pub smallest: Vec<PartyId>,
     /// Whether `smallest` is proven minimal; `false` if the search was given up.
     pub is_proven: bool,

@@ -70,8 +70,9 @@ impl Scenario {
         self.versions.edited.iter_mut().map(|(_, rules)| rules)
     }
 
-    /// Stores the versions of the rules beyond version 0, and records for each version and kind the
-    /// first version with the same route.
+    /// Stores the versions of the rules beyond version 0. Records, for each version and kind, the
+    /// first version in which the kind has an equal route and its sources have equal `body` and
+    /// `pays`.
     pub(super) fn set_versions(&mut self, edited: Vec<(ChangeSet, Scenario)>) {
         self.versions.edited = edited;
         let first_with_route = |rules: &Scenario, kind: usize| {

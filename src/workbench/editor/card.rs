@@ -83,7 +83,7 @@ pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
 }
 
 /// Returns a body's controls in order: the sizes of its groups that pledge nothing, its `own`
-/// controls, then the cost limits of its stages.
+/// controls, then the `when.cost_above` of its stages in the main route.
 fn body_controls(form: &Form, scenario: &Scenario, body: &Body, own: Vec<Control>) -> Vec<Control> {
     let find = |section: &str, end: &str| {
         let path = format!("{section}.{end}");

@@ -97,8 +97,8 @@ impl Attack {
         self.accuses |= accuses;
     }
 
-    /// Pays the insiders to oppose another member's new proposal, if they obstruct today and the
-    /// budget allows. Returns whether they do.
+    /// Pays the insiders to oppose a new proposal, if they obstruct today, the proposer is not an
+    /// insider and the budget allows. Returns whether the insiders oppose the proposal.
     pub(crate) fn try_obstruct_proposal(
         &mut self,
         run: &Run,

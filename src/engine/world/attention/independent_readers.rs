@@ -327,7 +327,8 @@ fn may_finish_in_time(u: f64, stretch: f64, reach: f64) -> bool {
 }
 
 /// Writes to `places` the batch indices of the members who may act, have not read the proposal and
-/// will finish it in less than `days`. Returns their number.
+/// will finish it in less than `days`. Skips members whose need of attention is not yet computed
+/// (`Flags::LATENT`). Returns the number of indices written.
 #[inline(always)]
 fn list_readers_in_time(
     marks: &[Flags],

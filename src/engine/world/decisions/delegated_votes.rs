@@ -22,7 +22,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// Tallies the approvals and refusals of each group in a proposal's open stage.
+    /// Tallies the approvals and refusals of each group in a proposal's open stage. Vetoes and
+    /// abstentions count as refusals.
     pub(crate) fn count_by_group(&mut self, bodies: &Bodies, slot: Slot) {
         let states = &mut self.states;
         let seats = &bodies.seats;

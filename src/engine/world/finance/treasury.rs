@@ -353,7 +353,7 @@ impl Treasury {
         self.committed
     }
 
-    /// Returns the money paid for work and purchases.
+    /// Returns the money paid for work and purchases, or zero if the treasury is unlimited.
     pub fn spent(&self) -> Money {
         self.spent
     }

@@ -166,8 +166,9 @@ impl Treasury {
         })
     }
 
-    /// Adds to the free pool, for the funders who have not left, in proportion to what they have
-    /// paid in.
+    /// Adds `amount` to the free pool, and credits it to funders in proportion to what they have
+    /// paid in. Skips funders who have left or who pay into a wallet. With no funder to credit, the
+    /// amount has no owner.
     fn credit_remaining_funders(&mut self, amount: Money) {
         let is_credited = |funder: &Funder| !funder.has_left && funder.account.is_none();
         let mut shares: u64 = self

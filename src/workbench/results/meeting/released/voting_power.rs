@@ -122,8 +122,9 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
     [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().flat_map(row).collect()
 }
 
-/// Returns whether only some members of a group sit in a body, or a group sits in several bodies.
-/// Voting power is then shown by body, since shares by group would hide where it is used.
+/// Returns whether a body that is not drawn by lot has fewer seats than members, or a group sits in
+/// several bodies. Voting power is then shown by body, since shares by group would hide where it is
+/// used.
 fn has_offices(scenario: &Scenario) -> bool {
     let is_office = |body: &Body| {
         body.drawn.is_none() && body.seats(&scenario.groups) < body.members(&scenario.groups)
