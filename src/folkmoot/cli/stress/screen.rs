@@ -140,25 +140,28 @@ impl<'a> Renderer<'a> {
             );
         }
 
-        let mut next = if summary.is_unfinished {
-            format!("The page so far is {PAGE}")
+        text + &paragraph(&self.describe_next_steps(summary, is_cut), "")
+    }
+
+    /// Names the files and the options that show more. A full screen has one line for them.
+    fn describe_next_steps(&self, summary: &Summary, is_cut: bool) -> String {
+        let mut next = if is_cut {
+            format!("Details: {PAGE}, or --force --all.")
+        } else if summary.is_unfinished {
+            format!("The page so far is {PAGE}.")
         } else {
-            format!("The page to hand over is {PAGE}")
+            format!("The page to hand over is {PAGE}.")
         };
         if !summary.changes.is_empty() {
-            next += &format!(", and the rules are in {REMEDY}");
+            next += &format!(" Rules: {REMEDY}.");
         }
-        next += if is_cut {
-            ". Details are left out here; the page and --force --all have them."
-        } else if self.all {
-            "."
-        } else {
-            ". More: --force --all."
-        };
+        if !is_cut && !self.all {
+            next += " More: --force --all.";
+        }
         if self.terms.runs == 0 {
-            next += " To search further: --force --search-runs 4000";
+            next += " Search more: --force --search-runs 4000";
         }
-        text + &paragraph(&next, "")
+        next
     }
 
     /// Tells of plans whose runs failed; empty if there are none.

@@ -157,7 +157,7 @@ impl Wording<'_> {
         let most = bounds.filter(is_new).filter_map(Bound::allowed).max()?;
         let excess = if most.major() > found.at_stake { ", more than all the money" } else { "" };
         Some(format!(
-            "A total only slows a theft: over {} the rules still allow {}{excess}.",
+            "A total only slows a theft: over {} it still allows {}{excess}.",
             self.horizon(),
             self.fmt_money(most)
         ))
