@@ -1,4 +1,5 @@
-//! The requests of the page that need no folder, which the server and the browser answer alike.
+//! Answers the page's requests that need no file system. The server and the browser share this
+//! code.
 
 use crate::edit::{Tree, transfer};
 use crate::editor::{self, Operation, Selection};
@@ -13,18 +14,19 @@ use serde_json::{Value, json};
 use std::sync::atomic::AtomicBool;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// The address at which this build is published as a page, for links.
+/// The URL at which this build of the workbench is hosted, if any. Links to a meeting use it.
 const SITE: Option<&str> = option_env!("FOLKMOOT_SITE");
 
-/// Where the workbench runs.
+/// The environment that the workbench runs in: the local server or a browser.
 pub trait Host {
-    /// Whether the pages that it saves have the engine.
+    /// Returns whether the pages that this host saves include the simulation engine.
     fn has_engine(&self) -> bool;
-    /// Returns what computes its results, and has their runs.
+    /// Returns the runner that computes results and caches their runs.
     fn runner(&self) -> &results::Runner;
 
     fn publish(&self, topic: &'static str, data: &Value);
-    /// Replaces the running task with that of a new revision, which may be invalid.
+    /// Stops the running simulations and starts those of the session's new revision, whose scenario
+    /// texts may be invalid.
     fn simulate(&self, session: &Session);
     /// Opens a new scenario with this text, in a file of its own if the host has files.
     fn create(&self, stem: &str, text: &str, revision: u64) -> Result<Session, Rejection>;
@@ -35,7 +37,7 @@ pub trait Host {
 #[serde(rename_all = "snake_case")]
 pub enum Source {
     Answers(Answers),
-    /// Other answers for the open scenario, which keeps what has been edited since.
+    /// Revised answers from the start page for the open scenario, which keeps its later edits.
     RevisedAnswers(Answers),
     Text {
         stem: String,
@@ -45,11 +47,11 @@ pub enum Source {
         stem: String,
         setup: Box<Setup>,
     },
-    /// The two tables, as a spreadsheet copies them; empty for some to start from.
+    /// The two authority tables as tab-separated text. An empty text gives starter tables.
     Tables(String),
 }
 
-/// The body of `POST /api/meeting`, and a part of that of `POST /api/export`.
+/// The privacy options in the body of `POST /api/meeting` and of `POST /api/export`.
 #[derive(Default, Deserialize)]
 pub struct Privacy {
     #[serde(default)]
@@ -68,7 +70,7 @@ struct Fact {
 struct State {
     session: Option<Session>,
     selection: Selection,
-    /// The revision that the host simulates.
+    /// The session's revision number when the host was last asked to simulate it.
     dispatched: u64,
 }
 
@@ -157,7 +159,8 @@ impl<H: Host> App<H> {
         }
     }
 
-    /// Replaces the session with one that starts at the given revision, and answers with a notice about it.
+    /// Replaces the session with the one that `open` creates from the current revision number.
+    /// Answers with `notice` and the new revision.
     pub fn start<E>(
         &self,
         notice: &str,
@@ -189,7 +192,8 @@ impl<H: Host> App<H> {
         Ok(answer)
     }
 
-    /// Notices a change of the file on disk.
+    /// Checks whether the open scenario has changed on disk, and if so publishes the editor's view
+    /// again.
     pub fn check_file(&self) {
         let mut state = self.state();
         if state.session.as_mut().is_some_and(Session::check_file) {
@@ -197,17 +201,19 @@ impl<H: Host> App<H> {
         }
     }
 
-    /// A panic fails only its own request.
+    /// Locks the state even if the mutex is poisoned, so that a panic fails only its own request.
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Restarts whatever work a change has made obsolete, and publishes the editor.
+    /// Publishes the editor's view to the page, after restarting the simulations if the session's
+    /// revision has changed.
     fn publish(&self, State { session, selection, dispatched }: &mut State) {
         let Some(session) = session else { return };
         if std::mem::replace(dispatched, session.revision) != session.revision {
             self.host.simulate(session);
         }
+
         let mut view = editor::view(session, selection);
         view["answers"] = json!(session.answers);
         (view["site"], view["has_engine"]) = (json!(SITE), json!(self.host.has_engine()));
@@ -218,7 +224,8 @@ impl<H: Host> App<H> {
     }
 }
 
-/// Remembers answers, and corrects on both sides whatever differs from the earlier ones.
+/// Stores revised answers from the start page. If the session has earlier answers, applies the
+/// difference to both the baseline and the draft.
 fn revise(session: &mut Session, answers: Answers) -> Result<(), Rejection> {
     let content = |answers| Ok::<_, Rejection>(Tree::parse("", &scenario_text(answers)?)?);
     if let Some(earlier) = &session.answers {

@@ -10,19 +10,19 @@ use folkmoot_model::story::constitution::{chapters, render_markdown};
 #[serde(rename_all = "snake_case")]
 pub enum Format {
     Scenario,
-    /// Numbered articles, as `explain --markdown` prints them.
+    /// The proposed rules as numbered articles, as `explain --markdown` prints them.
     Rules,
     Trials,
-    /// Only the host knows where a job has left the brief.
+    /// The brief as HTML. The host serves it, because only the host knows where a job has left it.
     BriefHtml,
     BriefPdf,
     /// A saved meeting with its results and slides.
     TakeHome,
-    /// One without them, which is ready at once.
+    /// A saved meeting without results or slides, which is ready at once.
     Meeting,
 }
 
-/// How much a saved meeting holds.
+/// The default contents of a saved meeting: an interactive page with results and verdicts.
 pub const USUAL_EXTENT: Extent =
     Extent { n_runs: TRIALS_BEFORE_CHECK, has_verdicts: true, is_interactive: true };
 

@@ -7,8 +7,8 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::time::SystemTime;
 
-/// Returns whether a path stays inside the folder, links included. It need not exist, so the answer
-/// reveals nothing about files outside.
+/// Returns whether a path stays inside the opened folder when symbolic links are followed. The path
+/// need not exist, so the answer reveals nothing about files outside.
 pub fn contains(path: &Path) -> bool {
     let Ok(root) = Path::new(".").canonicalize() else { return false };
     let mut reached = root.clone();
@@ -20,10 +20,10 @@ pub fn contains(path: &Path) -> bool {
     })
 }
 
-/// Returns the paths of a scenario's tables.
+/// Returns the paths of the member tables that the groups of the scenario at `path` name.
 ///
 /// # Errors
-/// When one lies outside the folder, or the text is not TOML.
+/// When a table lies outside the opened folder, or the text is not TOML.
 pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
     let name = path.display().to_string();
     let folder = path.parent().unwrap_or(path);
@@ -41,7 +41,7 @@ pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
     groups.filter_map(|(group, keys)| Some((group, keys.at("table")?.plain()))).map(check).collect()
 }
 
-/// The time of the last change and the size of each of some files.
+/// The modification time and size of each of a list of files; `None` for a missing file.
 pub type Stamps = Vec<Option<(SystemTime, u64)>>;
 
 pub fn stamps<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Stamps {

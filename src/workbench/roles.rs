@@ -13,13 +13,15 @@ use folkmoot_study::export::brief::numbers::duration_words;
 /// A stage, and the body that decides it.
 pub type Step<'s> = (&'s Stage, &'s Body);
 
-/// From so many on, those who pay are members, who do not act as one funder would.
+/// The size from which a paying group counts as a membership, which does not act as one funder
+/// would.
 pub(crate) const MANY_MEMBERS: u32 = 20;
 
-/// The title that the tables give a new scenario.
+/// The title of a new scenario that is made from pasted authority tables.
 pub(crate) const UNTITLED: &str = "Our rules";
 
-/// Returns the title of a scenario, or the name of its organisation if nobody has chosen one.
+/// Returns the title of a scenario, or the name of its organisation if the title is empty or the
+/// default. Returns `None` if that text is empty.
 pub(crate) fn title_of(scenario: &Scenario) -> Option<&str> {
     let title = match scenario.names.get("organisation") {
         Some(name) if scenario.title.is_empty() || scenario.title == UNTITLED => name,
@@ -28,7 +30,7 @@ pub(crate) fn title_of(scenario: &Scenario) -> Option<&str> {
     (!title.is_empty()).then_some(title)
 }
 
-/// Returns what all members of a group pledge, as a mean in major units.
+/// Returns the expected sum of the pledges of a group's members, in major units.
 pub fn pledged(group: &Group) -> f64 {
     let mean = group.pledge.moments().0.max(0.0);
     let listed = group.members.iter().take(group.count as usize);
@@ -44,12 +46,12 @@ pub fn is_team(scenario: &Scenario, group: &Group) -> bool {
     scenario.cells.iter().any(|cell| cell.name == group.name)
 }
 
-/// Returns the groups that pledge money and are no teams, in the order of the file.
+/// Returns the groups that pledge money and are not teams, in file order.
 pub fn funders(scenario: &Scenario) -> impl Iterator<Item = &Group> {
     scenario.groups.iter().filter(|group| pledged(group) > 0.0 && !is_team(scenario, group))
 }
 
-/// Returns the groups that pledge money or pay dues, and are no teams.
+/// Returns the groups that pledge money or pay dues, and are not teams.
 pub(crate) fn payers(scenario: &Scenario) -> impl Iterator<Item = &Group> {
     scenario
         .groups
@@ -61,7 +63,7 @@ pub(crate) fn are_all_payers_members(scenario: &Scenario) -> bool {
     payers(scenario).all(|group| group.count >= MANY_MEMBERS)
 }
 
-/// Returns what all members of a group pay in a run, in major units.
+/// Returns the expected pledges and dues of all members of a group over a run, in major units.
 pub(crate) fn paid_by(scenario: &Scenario, group: &Group) -> f64 {
     let days = scenario.clock.days(scenario.horizon);
     let dues = group.dues.map_or(0.0, |dues| dues.amount.major() * days / dues.every.in_days());
@@ -72,7 +74,7 @@ pub fn groups_of<'s>(scenario: &'s Scenario, body: &'s Body) -> impl Iterator<It
     body.groups.iter().map(|id| &scenario.groups[id.idx()])
 }
 
-/// Returns the kind of decision on which most money is asked.
+/// Returns the kind of decision of the proposal stream that asks for the most money.
 pub fn main_kind(scenario: &Scenario) -> Option<&Kind> {
     Some(&scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()])
 }
@@ -81,14 +83,15 @@ pub fn body_of<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
     if let Decider::Body(id) = stage.decider { Some(&scenario.bodies[id.idx()]) } else { None }
 }
 
-/// Returns the stages of the main route that a named body decides without an escalation.
+/// Returns the stages on the route of `main_kind` that a named body decides without an escalation.
 pub(crate) fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item = Step<'_>> {
     let route = main_kind(scenario).into_iter().flat_map(|kind| kind.route.iter());
     let usual = route.filter(|stage| !stage.guard.only_escalated);
     usual.filter_map(|stage| Some((stage, body_of(scenario, stage)?)))
 }
 
-/// Returns the step that most money passes through; of equals, the first.
+/// Returns the stage among `usual_steps` that most money passes through, with its body. The earlier
+/// stage wins a tie.
 pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     let cost = &scenario.sources[scenario.dearest_source()?.idx()].cost;
     let costs: Vec<_> = (0..100).map(|at| cost.quantile((f64::from(at) + 0.5) / 100.0)).collect();
@@ -100,7 +103,8 @@ pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     usual_steps(scenario).rev().max_by(|one, other| money(one).total_cmp(&money(other)))
 }
 
-/// Returns the last step whose body is not elected, consists mostly of funders, and has most of their money.
+/// Returns the last step whose body is not elected, consists mostly of funders, and represents most
+/// of the funding.
 pub fn funders_step(scenario: &Scenario) -> Option<Step<'_>> {
     let funding = |group: &Group| {
         if group.count < MANY_MEMBERS { paid_by(scenario, group) } else { pledged(group) }
@@ -115,17 +119,19 @@ pub fn funders_step(scenario: &Scenario) -> Option<Step<'_>> {
     })
 }
 
-/// Returns the first step that a body decides without an escalation.
+/// Returns the first stage among `usual_steps` that the body named `key` decides.
 pub(crate) fn step_of<'s>(scenario: &'s Scenario, key: &str) -> Option<Step<'s>> {
     usual_steps(scenario).find(|(_, body)| body.name == key)
 }
 
-/// Returns whether a stage is what a team decides alone, which the map shows as a limit and not as a step.
+/// Returns whether a stage lets a team decide alone up to some cost. The map shows such a stage as
+/// a limit, not as a step.
 pub(crate) fn is_own_limit(stage: &Stage) -> bool {
     stage.decider == Decider::OwnCell && stage.guard.cost_at_most.is_some()
 }
 
-/// Returns whether a scenario says that it knows a value, or gives it a range of its own.
+/// Returns whether an entry in the scenario's `ranges` covers `path`, declaring its value known or
+/// giving it a range.
 pub(crate) fn is_known(scenario: &Tree, path: &str) -> bool {
     let covers = |pattern: &str| {
         let words: Vec<&str> = path.split('.').collect();
@@ -137,7 +143,8 @@ pub(crate) fn is_known(scenario: &Tree, path: &str) -> bool {
     ranges.iter().any(|(pattern, _)| covers(pattern))
 }
 
-/// Returns the name of a group in a sentence: `the core team`, but `City` for a funder of that name.
+/// Returns the name of a group as used in a sentence: `the core team`, but `City` for a funder of
+/// that name.
 pub fn in_sentence(scenario: &Scenario, key: &str) -> String {
     let Some(at) = scenario.groups.iter().position(|group| group.name == key) else {
         return with_article(&scenario.called(key));
@@ -152,20 +159,20 @@ pub fn with_article(name: &str) -> String {
     if name.to_lowercase().starts_with("the ") { name.to_owned() } else { format!("the {name}") }
 }
 
-/// Returns whether a name stands for several, which `Congress` and `campus` do not.
+/// Returns whether a name is plural. `Congress` and `campus` are not, despite their final `s`.
 pub fn is_plural(name: &str) -> bool {
     text::is_plural(name) && !["ss", "us", "is"].iter().any(|end| name.ends_with(end))
 }
 
-/// Returns a group with the form of a verb that suits it: `the partners give`.
+/// Returns a group's name followed by the verb form that agrees with it: `the partners give`.
 pub fn with_verb(scenario: &Scenario, key: &str, [singular, plural]: [&str; 2]) -> String {
     let name = in_sentence(scenario, key);
     let is_one = scenario.groups.iter().any(|group| group.name == key && group.count == 1);
     format!("{name} {}", if is_plural(&name) && !is_one { plural } else { singular })
 }
 
-/// Returns `the lead funder leaves after one year` for a change that only moves whole groups on a
-/// fixed day.
+/// Describes a change that only makes whole groups join or leave on a fixed day, such as `the lead
+/// funder leaves after one year`. Returns `None` for any other change.
 pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
     let is_certain = change.when.is_empty() && change.chance.is_none() && change.proposed.is_none();
     let is_plain = is_certain && !change.never && change.edits.is_empty() && change.at.0 > 0;
@@ -185,7 +192,8 @@ pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
         .then(|| format!("{} after {time}", format::list(&clauses)))
 }
 
-/// Lists what a proposal changes in the table of who decides what.
+/// Lists, as sentences, how the second scenario differs from the first in the table of who decides
+/// what.
 pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
     let table = AuthorityTable::of(&scenarios);
     let rows = table.rows.iter().filter(|row| row.ways[0] != row.ways[1]);
@@ -201,7 +209,8 @@ pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
     format::distinct(lines)
 }
 
-/// Words only the steps of a row that a proposal changes.
+/// Describes the steps of an authority table's row that differ between the present and the proposed
+/// rules, or the whole proposed route if no step is marked as changed.
 fn describe_changed_steps(row: &authority::Row) -> String {
     let [old, new] = [0, 1].map(|set| {
         let changed = row.ways[set].iter().filter(|cell| cell.is_changed);
@@ -216,7 +225,7 @@ fn describe_changed_steps(row: &authority::Row) -> String {
     }
 }
 
-/// Words the way of a row without arrows, which on a slide mean "becomes".
+/// Describes the route of a row under one rule set. Avoids arrows, which on a slide mean "becomes".
 pub(crate) fn way_aloud(row: &authority::Row, set: usize) -> String {
     let cells: Vec<&str> = row.ways[set].iter().map(|cell| cell.text.as_str()).collect();
     cells.join("; then ")

@@ -4,19 +4,20 @@ use super::opinion::is_blatant;
 use crate::world::{Intent, ProposalView, View};
 use folkmoot_base::units::PartyId;
 
-/// Whoever was absent, outvoted, or only sees it now may tell others of what bodies have let pass
-/// today. One is enough.
+/// Appends a warning for each proposal that passed today in which a reader sees a theft and reports
+/// it. The reader may have been absent or outvoted, or may only see the theft now. One reporter is
+/// enough.
 pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
     for (slot, mut readers) in view.let_pass() {
         let proposal = view.passed_matter(slot);
-        let teller = readers.find(|party| tells(view, *party, &proposal));
+        let teller = readers.find(|party| reports_theft(view, *party, &proposal));
         intents.extend(teller.map(|party| Intent::Tell(party, slot)));
     }
 }
 
-/// Whether a party that has read a proposal sees a theft in it, and tells others.
+/// Returns whether a party that has read a proposal sees a theft in it, and reports the theft.
 #[inline(always)]
-pub(crate) fn tells(view: View, party: PartyId, proposal: &ProposalView) -> bool {
+pub(crate) fn reports_theft(view: View, party: PartyId, proposal: &ProposalView) -> bool {
     is_blatant(view.evidence(party, proposal).loss)
         && !view.is_behind(party, proposal)
         && view.speaks_up(party, proposal)

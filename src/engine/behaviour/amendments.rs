@@ -3,30 +3,31 @@
 use folkmoot_base::math;
 use folkmoot_base::units::{Point, distance_squared, moved};
 
-/// What a theft loses, and what honest work gains, per unit of size, in units of merit; assumed, as
-/// are the following.
+/// What a theft loses per unit of size, in units of merit. All constants in this file are assumed.
 const THEFT_LOSS: f64 = 2.5;
+/// What honest work gains per unit of size, in units of merit.
 const HONEST_GAIN: f64 = 0.9;
-/// Probability that a reader opposes a theft, and an honest proposal.
+/// Probability that a reader opposes a theft.
 const OPPOSES_THEFT: f64 = 0.5;
+/// Probability that a reader opposes an honest proposal.
 const OPPOSES_HONEST: f64 = 0.02;
 /// Probability that an honest reader opposes a large theft.
 const OPPOSES_LARGE_THEFT: f64 = 0.9;
-/// Probability that a colleague of the proposer goes along with a theft, and that anybody else
-/// does.
+/// Probability that a colleague of the proposer goes along with a theft.
 const COLLEAGUE_COLLUDES: f64 = 0.8;
+/// Probability that a member who is not the proposer's colleague goes along with a theft.
 const OUTSIDER_COLLUDES: f64 = 0.5;
 /// Largest effect that members credit a change with, in units of merit.
 const MAX_EFFECT: f64 = 2.0;
 
-/// What a route does to one proposal.
+/// How likely a route is to stop one proposal, and how long the route takes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Treatment {
-    /// `stop(0.5)`: the probability that it is stopped if it is a theft.
+    /// `stop(0.5)`: the probability that the route stops the proposal if it is a theft.
     pub stops_theft: f64,
-    /// `stop(0.02)`: the same if it is honest.
+    /// `stop(0.02)`: the probability that the route stops the proposal if it is honest.
     pub stops_honest: f64,
-    /// The days that it takes.
+    /// The days that the proposal takes to pass the route.
     pub days: f64,
 }
 
@@ -53,8 +54,8 @@ pub(crate) fn chances_to_pass_after_asking(
         .map(|opposes| binomial_below(n_seats, reach * opposes, n_to_stop))
 }
 
-/// Returns one term of the forecast: `size_j (gain_j - loss_j)`, where
-/// `gain_j = suspect_j 2.5 Δstop(0.5)` and
+/// Returns the forecast effect of a change of the rules on one proposal, from its treatment under
+/// the old and new rules: `size_j (gain_j - loss_j)`, where `gain_j = suspect_j 2.5 Δstop(0.5)` and
 /// `loss_j = (1 - suspect_j) (0.9 Δstop(0.02) + delay_per_day Δdays)`.
 ///
 /// * `theft`: `suspect_j`, the probability that the proposal was a theft.
@@ -84,13 +85,13 @@ pub fn prior(distrust: f64) -> f64 {
     -THEFT_LOSS * distrust
 }
 
-/// Returns the probability that so many members outside the proposer's team go along with a theft.
+/// Returns the probability that `n` members outside the proposer's team go along with a theft.
 #[inline]
 pub(crate) fn chance_outsiders_collude(n: u32) -> f64 {
     math::pow(OUTSIDER_COLLUDES, f64::from(n))
 }
 
-/// Returns the probability that so many of the proposer's colleagues go along with a theft.
+/// Returns the probability that `n` of the proposer's colleagues go along with a theft.
 #[inline]
 pub(crate) fn chance_colleagues_collude(n: u32) -> f64 {
     math::pow(COLLEAGUE_COLLUDES, f64::from(n))

@@ -6,23 +6,25 @@ use folkmoot_base::math;
 /// The size of the team that `skill` describes.
 const REFERENCE_TEAM_SIZE: f64 = 5.0;
 
-/// Returns a member's context after a course: `context + gain (1 - context)`.
+/// Returns a member's context (understanding, 0 to 1) after a training course: `context + gain (1 -
+/// context)`.
 pub(crate) fn trained(context: f64, gain: f64) -> f64 {
     context + gain * (1.0 - context)
 }
 
-/// Returns the share of a gain that is left after so many days: `2^(-dt / half_life)`.
+/// Returns the share of a gain from training that is left after `days`: `2^(-days / half_life)`.
 pub(crate) fn retention(days: f64, half_life: f64) -> f64 {
     math::pow(2.0, -days / half_life)
 }
 
-/// Returns a context of whose excess over the original this share is left.
+/// Returns a member's context after forgetting: the share `retention` of the gain over `original`
+/// remains.
 pub(crate) fn faded(context: f64, original: f64, retention: f64) -> f64 {
     original + retention * (context - original)
 }
 
-/// Returns the members of a team of five who would do as much as this team:
-/// `5 (members / 5)^returns`, and exactly `members` where `returns` is 1.
+/// Returns a team's effective size under returns to scale, relative to a team of five: `5 (members
+/// / 5)^returns`, and exactly `members` where `returns` is 1.
 #[inline]
 pub(crate) fn effective_members(members: f64, returns: f64) -> f64 {
     if returns.to_bits() == 1_f64.to_bits() {

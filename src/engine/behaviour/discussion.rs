@@ -3,15 +3,15 @@
 
 use folkmoot_base::math;
 
-/// Nobody takes a speaker's error variance for less than this; assumed.
+/// The smallest error variance that listeners attribute to a speaker; assumed.
 const MIN_SPEAKER_VARIANCE: f64 = 0.01;
 
 /// What one speaker says of a proposal.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Statement {
-    /// `t_j`, the weight that listeners give it.
+    /// `t_j`, the weight that listeners give the statement.
     precision: f64,
-    /// `e_j`, in units of merit.
+    /// `e_j`, the speaker's error of judgement, in units of merit.
     error: f64,
     is_lie: bool,
 }
@@ -19,15 +19,16 @@ pub(crate) struct Statement {
 /// How a reader judges after a discussion.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pooled {
-    /// The context that has the variance `v'`.
+    /// The reader's effective context, which corresponds to the pooled error variance `v'`.
     pub context: f64,
-    /// `e' / sqrt(v')`.
+    /// The pooled error in standard deviations, `e' / sqrt(v')`.
     pub error: f64,
-    /// The share of `T` that comes from lying speakers.
+    /// The share of the total precision `T` that comes from lying speakers.
     pub deceived: f64,
 }
 
-/// Returns what a speaker says: `t_j = listening / max(v_j, 0.01)`, and `e_j`.
+/// Returns a speaker's statement, with the precision `t_j = listening / max(v_j, 0.01)` and the
+/// error `e_j`. The statement of a speaker without context has no weight.
 ///
 /// * `listening`: with the factor `1 - k_j`, for the distrust of the speaker.
 /// * `error`: `e_j / sqrt(v_j)`.
@@ -54,6 +55,7 @@ pub(crate) fn pooled(context: f64, error: f64, heard: impl Iterator<Item = State
         errors += statement.precision * statement.error;
         lies += if statement.is_lie { statement.precision } else { 0.0 };
     }
+
     if context >= 1.0 || precision <= 0.0 {
         return Pooled { context, error, deceived: 0.0 };
     }

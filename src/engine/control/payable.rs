@@ -15,16 +15,17 @@ pub(super) struct Demand {
     pub route_beyond: Option<Route>,
     /// The body into whose wallet the money goes.
     pub refills: Option<BodyId>,
-    /// Equally likely costs.
+    /// Equally likely costs of a request, which stand for the distribution of costs in the band.
     pub costs: Vec<Money>,
-    /// Requests a day at each of those costs.
+    /// The number of requests a day at each of the `costs`.
     pub per_day: f64,
-    /// The share of their money that counts, 0 to 1.
+    /// The share of the requested money that can be paid and so counts, 0 to 1.
     pub share: f64,
 }
 
 impl Demand {
-    /// Returns the money that counts, in major units a day.
+    /// Returns the payable `share` of the requested money, in major units a day; 0 for a stream
+    /// that pays nothing.
     pub(super) fn money_per_day(&self, rules: &Scenario) -> f64 {
         if self.source(rules).pays == Pays::Nothing {
             return 0.0;
@@ -71,7 +72,8 @@ impl Demand {
     }
 }
 
-/// Lowers each share to what can be paid. What exceeds a limit with `beyond` moves to a longer route.
+/// Lowers each demand's share to what limits and wallets allow. The excess over a limit with
+/// `beyond` becomes a new demand on a longer route.
 pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
     let bodies = || (0..rules.bodies.len()).map(BodyId::at);
     // What one body refers to another may exceed that one's limit in turn. Referrals lead forward,
@@ -79,6 +81,7 @@ pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
     for _ in 0..=rules.limits().filter(|limit| limit.beyond.is_some()).count() {
         bodies().for_each(|body| cut_to_body_limit(rules, demands, body));
     }
+
     let cells = (0..rules.cells.len()).map(|at| SpendingControl::Cell(CellId::at(at)));
     let kinds = (0..rules.kinds.len()).map(|at| SpendingControl::Kind(KindId::at(at)));
     for control in cells.chain(kinds) {
@@ -87,6 +90,7 @@ pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
         let fit = share_that_fits(rules, demands, &is_covered, *limit);
         scale(demands, &is_covered, fit);
     }
+
     divide_budgets(rules, demands);
     bodies().for_each(|body| cut_to_wallet(rules, demands, body));
 
@@ -176,7 +180,8 @@ fn count_once(
 
 type Filter<'f> = &'f dyn Fn(&Demand) -> bool;
 
-/// Returns the share of some demands that the totals of a limit allow.
+/// Returns the share of the covered demands' money that fits under a limit's totals per period; 1
+/// if the limit has no period.
 fn share_that_fits(rules: &Scenario, demands: &[Demand], is_covered: Filter, limit: Limit) -> f64 {
     let Some(period) = limit.period_days() else { return 1.0 };
     let asks = |group: GroupId| {
@@ -209,7 +214,7 @@ fn scale(demands: &mut [Demand], is_among: Filter, factor: f64) {
     demands.iter_mut().filter(|demand| is_among(demand)).for_each(|demand| demand.share *= factor);
 }
 
-/// Returns the share of `whole` that is at most `most`.
+/// Returns `most / whole`, capped at 1.
 fn share_up_to(most: f64, whole: f64) -> f64 {
     if whole > most { most / whole } else { 1.0 }
 }

@@ -1,4 +1,4 @@
-//! Builds the game of one proposal or motion: who has a say in each stage, and who stands aside.
+//! Builds the game of one proposal or motion: who votes in each stage, and who stands aside.
 
 use super::flows::Flow;
 use super::{
@@ -16,7 +16,7 @@ use folkmoot_base::rules::{Asks, Next, Route, Stage, Vote};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, Weight};
 
-/// What is asked for, and by whom.
+/// A hypothetical proposal or motion whose voting game is analysed: its stream, cost and proposer.
 #[derive(Clone, Copy)]
 pub(super) struct ProposalCase<'w> {
     pub scenario: &'w Scenario,
@@ -24,9 +24,9 @@ pub(super) struct ProposalCase<'w> {
     pub route: &'w Route,
     pub proposal_source: SourceId,
     pub cost_band: CostBand,
-    /// See [`Procedure::own`].
+    /// The proposing team, if it makes a difference; see [`Procedure::own`].
     own: Option<BodyId>,
-    /// The proposer, or the accused of a motion, where that costs a seat on the way.
+    /// The proposer, or the accused of a motion, if that member must stand aside in some stage.
     absent: Option<PartyId>,
 }
 
@@ -41,7 +41,7 @@ impl<'w> ProposalCase<'w> {
         ProposalCase { scenario, world, route, proposal_source, cost_band, own: None, absent: None }
     }
 
-    /// A motion costs nothing, so it takes the stages of the cheapest band.
+    /// Returns the case of a motion, which costs nothing and so takes the cheapest band's stages.
     pub(crate) fn of_motion(world: &'w World<'w>, source: SourceId) -> Self {
         let scenario = world.scenario();
         Self::new(
@@ -55,12 +55,13 @@ impl<'w> ProposalCase<'w> {
         ProposalCase { absent: Some(party), ..self }
     }
 
-    /// Cases of one kind and band with the same key are the same.
+    /// Returns a key that is equal for equivalent cases of one kind and band.
     pub(crate) fn key(&self) -> (Option<PartyId>, Option<BodyId>, Option<BodyId>) {
         (self.absent, self.own, self.own.map(|_| self.source().own_body))
     }
 
-    /// Names the body that brings a motion, if that is also the one to decide.
+    /// Returns the case with `own` set to the proposing team if that team decides a stage of the
+    /// route, and to `None` otherwise.
     pub(crate) fn by_own_cell(self) -> Self {
         ProposalCase {
             own: self
@@ -72,7 +73,7 @@ impl<'w> ProposalCase<'w> {
         }
     }
 
-    /// One case for each proposer who makes a difference.
+    /// Splits the case into one case for each proposer who changes the game.
     pub(crate) fn by_proposer(self) -> Vec<Self> {
         let scenario = self.scenario;
         let source = self.source();
@@ -82,6 +83,7 @@ impl<'w> ProposalCase<'w> {
         let mut recused = stages.iter().flat_map(|(stage, _)| self.recused_groups(*stage));
         let benefits = recused
             .any(|group| scenario.groups[group.idx()].benefits_from != BenefitsFrom::Everything);
+
         let has_limit = scenario
             .limits_on(source, Approvers::default())
             .any(|(by, _)| matches!(by, SpendingControl::Cell(_)));
@@ -89,29 +91,34 @@ impl<'w> ProposalCase<'w> {
         let own = asker
             .or((decides || has_limit).then_some(source.own_body))
             .filter(|_| !scenario.is_dormant(self.proposal_source));
+
         self.proposer_set(&stages)
             .into_iter()
             .map(|absent| ProposalCase { own, absent, ..self })
             .collect()
     }
 
-    /// One case for an accused without a seat on the way, and one for the first of each group with
-    /// seats that no earlier one has.
+    /// Splits a motion into one case for an accused without a seat on the way, and one for the
+    /// first seated member of each group, unless an earlier accused plays the same role.
     pub(crate) fn by_accused(self) -> Vec<Self> {
         if self.scenario.body_confirmed_by(self.proposal_source).is_some() {
             return vec![self];
         }
+
         let (stages, game) = self.compound_game(false);
-        let has_say = |party: &PartyId| {
+        let has_voting_power = |party: &PartyId| {
             stages.iter().any(|(_, participants)| {
                 has_seat(participants, *party) || judges(participants, *party)
             })
         };
         let (mut seated, others): (Vec<PartyId>, Vec<PartyId>) = match self.removal_from() {
-            Some(body) => self.world.seats().members(body).partition(has_say),
-            None => (0..self.world.parties().active().len()).map(PartyId::at).partition(has_say),
+            Some(body) => self.world.seats().members(body).partition(has_voting_power),
+            None => (0..self.world.parties().active().len())
+                .map(PartyId::at)
+                .partition(has_voting_power),
         };
         seated.dedup_by_key(|party| self.scenario.group_of(*party));
+
         let is_alike = |one: PartyId, other: PartyId| {
             game.as_ref().is_ok_and(|game| game.are_alike(&[one, other]))
         };
@@ -133,10 +140,12 @@ impl<'w> ProposalCase<'w> {
             .filter(|(most, _)| band.at_most.is_none_or(|top| *most < top));
         let is_payable =
             largest_payment.is_none_or(|(most, _)| most > band.above.unwrap_or_default());
+
         let is_elected = is_payable
             && !source.is_motion
             && stages.iter().any(|stage| self.election_rule(*stage).is_some());
         let obstacle = stages.iter().find_map(|stage| self.obstacle_to_election_game(*stage));
+
         let mut notes: Vec<&str> =
             stages.iter().flat_map(|stage| self.stage_assumptions(*stage)).collect();
         notes.sort_unstable();
@@ -145,6 +154,7 @@ impl<'w> ProposalCase<'w> {
             stages.iter().flat_map(|stage| self.recused_groups(*stage)).collect();
         recused.sort_unstable();
         recused.dedup();
+
         let is_amendment = self.scenario.change_moved_by(self.proposal_source).is_some();
         Procedure {
             kind: source.kind,
@@ -217,7 +227,7 @@ impl<'w> ProposalCase<'w> {
             .map(BodyId::at)
     }
 
-    /// The accused of a motion, if its seats are vacant while the motion is decided.
+    /// Returns the accused of a motion, if that member is suspended while the motion is decided.
     pub(super) fn suspended(&self) -> Option<PartyId> {
         let is_appeal =
             self.scenario.case_motion_of(self.proposal_source) == Some(CaseMotion::Reinstatement);
@@ -249,6 +259,7 @@ impl<'w> ProposalCase<'w> {
         } else {
             game
         };
+
         let judges = |(stage, participants): &(StageId, Participants)| {
             let body = self
                 .judging_body(*stage)
@@ -265,6 +276,7 @@ impl<'w> ProposalCase<'w> {
                     assembly.seats.iter().map(|(party, _)| *party).collect(),
                 )),
             };
+
         let control = game.map(|game| Control {
             n_parties: game.parties().len(),
             carry: Coalitions::from_game(self.scenario, &game, Acts::Carry),
@@ -282,8 +294,8 @@ impl<'w> ProposalCase<'w> {
         (stages.iter().map(|(stage, _)| *stage).collect(), control)
     }
 
-    /// Whether every proposal needs the approval of a body that has no members yet, and ends there
-    /// without it.
+    /// Returns whether every proposal ends in this stage, because it needs the approval of a body
+    /// that has no members yet.
     pub(super) fn awaits_members(&self, id: StageId) -> bool {
         let stage = &self.route[id.idx()];
         let is_needed = !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Objection;
@@ -293,7 +305,9 @@ impl<'w> ProposalCase<'w> {
             && self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body))
     }
 
-    /// The stages that it may enter with who takes part there, and their game.
+    /// Returns the stages that the proposal may enter, with their participants, and their joint
+    /// voting game or the reason why there is none. With `electors_play`, electors take the place
+    /// of elected members.
     pub(super) fn compound_game(
         &self,
         electors_play: bool,
@@ -322,6 +336,7 @@ impl<'w> ProposalCase<'w> {
             .take(chairs.row(row).electorate.seats as usize);
         let mut seats: Vec<(PartyId, Seat)> =
             holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
+
         if let Some((election, body)) =
             self.election_rule(id).zip(self.deciding_body(id)).filter(|_| electors_play)
         {
@@ -336,19 +351,22 @@ impl<'w> ProposalCase<'w> {
                 seating: Seating::Election(Election { seats: filled, ..election }, electors),
             };
         }
+
         if let Some(suspended) = self.suspended() {
             self.hand_over_office(stage, row, suspended, &mut seats);
         }
+
         let recused: Vec<usize> = self.recused_groups(id).map(GroupId::idx).collect();
         let absent = self.absent.filter(|_| stage.recuses_proposer || self.source().is_motion);
-        let has_say = |party: PartyId| {
+        let has_voting_power = |party: PartyId| {
             Some(party) != absent && !recused.contains(&self.scenario.group_of(party))
         };
         let was_staffed = !seats.is_empty();
-        seats.retain(|(party, _)| has_say(*party));
+        seats.retain(|(party, _)| has_voting_power(*party));
         if was_staffed && seats.is_empty() {
-            seats = self.deputies(id, has_say);
+            seats = self.deputies(id, has_voting_power);
         }
+
         Assembly { seating: self.seating(id, seats.len()), seats }
     }
 
@@ -356,7 +374,7 @@ impl<'w> ProposalCase<'w> {
     pub(crate) fn deputies(
         &self,
         id: StageId,
-        has_say: impl Fn(PartyId) -> bool,
+        has_voting_power: impl Fn(PartyId) -> bool,
     ) -> Vec<(PartyId, Seat)> {
         let Some(body) = self.deciding_body(id).map(|body| &self.scenario.bodies[body.idx()])
         else {
@@ -367,7 +385,7 @@ impl<'w> ProposalCase<'w> {
                 .groups_in_any_version
                 .iter()
                 .position(|group| group.idx() == self.scenario.group_of(party))?;
-            has_say(party).then_some((party, Seat { group, weight: Weight::ONE }))
+            has_voting_power(party).then_some((party, Seat { group, weight: Weight::ONE }))
         };
         let all = body
             .eligibility
@@ -378,7 +396,7 @@ impl<'w> ProposalCase<'w> {
         all.take(if self.route[id.idx()].mechanism.is_alone() { 1 } else { usize::MAX }).collect()
     }
 
-    /// Returns whether so many members all have a say in a stage, or a panel is drawn from them.
+    /// Returns whether all `n_members` vote in a stage, or a panel is drawn from them.
     pub(crate) fn seating(&self, id: StageId, n_members: usize) -> Seating {
         let panel = self
             .scenario
@@ -395,13 +413,13 @@ impl<'w> ProposalCase<'w> {
             .collect()
     }
 
-    /// The body that judges the objections in a stage.
+    /// Returns the body that judges the objections in a stage.
     pub(crate) fn judging_body(&self, id: StageId) -> Option<BodyId> {
         self.route[id.idx()].judges(self.source().own_body)
     }
 
-    /// Recused groups do not judge; of a body that is drawn, only those with a seat in the stage
-    /// do.
+    /// Returns the `members` who may judge objections in a stage. Recused groups may not. In a body
+    /// that is drawn by lot, only members with a seat in the stage may.
     pub(crate) fn able_to_judge(
         &self,
         id: StageId,
@@ -423,7 +441,7 @@ impl<'w> ProposalCase<'w> {
         members
     }
 
-    /// Gives the next member the sole say or the casting vote that a suspended member had.
+    /// Gives the next member the sole decision or the casting vote that a suspended member had.
     fn hand_over_office(
         &self,
         stage: &Stage,
@@ -443,8 +461,8 @@ impl<'w> ProposalCase<'w> {
         }
     }
 
-    /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for
-    /// all who need not.
+    /// Returns the proposers to analyse: the first of each group who must stand aside in some
+    /// stage, and one `None` for all who need not.
     fn proposer_set(&self, stages: &[(StageId, Participants)]) -> Vec<Option<PartyId>> {
         let stays_out = |party: &PartyId| self.stays_out(stages, *party);
         let members =
@@ -458,7 +476,8 @@ impl<'w> ProposalCase<'w> {
             .collect()
     }
 
-    /// Returns whether a member who asks loses a vote, or may not judge.
+    /// Returns whether `party`, as the proposer, would lose a vote or a place as judge in any
+    /// stage.
     pub(super) fn stays_out(&self, stages: &[(StageId, Participants)], party: PartyId) -> bool {
         stages.iter().any(|(stage, participants)| {
             self.route[stage.idx()].recuses_proposer && has_seat(participants, party)
@@ -466,7 +485,7 @@ impl<'w> ProposalCase<'w> {
         })
     }
 
-    /// The body that is asked in a stage.
+    /// Returns the body that decides in a stage; `None` if the stage asks nobody.
     pub(crate) fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
         let Stage { decider, mechanism, .. } = &self.route[stage.idx()];
         decider.body(self.source().own_body).filter(|_| mechanism.asks() != Asks::Nothing)

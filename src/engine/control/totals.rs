@@ -3,31 +3,34 @@
 use crate::scenario::{Approvers, Limit, Pays, Period, Scenario, Source, SpendingControl};
 use folkmoot_base::units::{BodyId, Money, Tick, Ticks};
 
-/// The bounds on some requests. Each is `None` where nothing sets it.
+/// The bounds that limits and wallets put on a stream's payments. A bound that nothing sets is
+/// `None`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Totals {
-    /// The least of the totals, each times its periods in the run.
+    /// The most that can be paid in a run: the least of the totals, each times its periods.
     pub allowed: Option<Money>,
-    /// When that total is first renewed all at once.
+    /// The ticks until the tightest total is first renewed; `None` if its period is rolling, or it
+    /// is not renewed within the run.
     pub renewal: Option<Ticks>,
     /// The most that one request may cost.
     pub largest_cost: Option<Money>,
     /// Whether a request beyond a total goes to a further stage, instead of being refused.
     pub refers: bool,
-    /// Whether a wallet pays. One that decisions or funders refill sets no total.
+    /// Whether the requests are paid from a wallet. A wallet that budgets, decisions or funders
+    /// refill sets no total.
     pub has_wallet: bool,
     /// Every total that the requests count towards.
     pub all: Vec<Total>,
 }
 
-/// The total of one limit or wallet.
+/// The amount that one limit or wallet allows per period, and the number of periods in a run.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Total {
     /// The limit or wallet.
     pub control: SpendingControl,
     /// The sum for one period.
     pub amount: Money,
-    /// `None` for a total that is never renewed.
+    /// The period after which the total is renewed; `None` if it never is.
     pub period: Option<Period>,
     /// The periods that begin in a run.
     pub n_periods: u64,
@@ -108,7 +111,7 @@ impl Totals {
     }
 }
 
-/// Returns the times of a run at which a total is free again for somebody who always uses it at once.
+/// Returns the times in a run at which a total is renewed, if it is always spent at once.
 fn renewals(rules: &Scenario, period: Period) -> Vec<Ticks> {
     let mut all = Vec::new();
     let mut last_use = Tick(0);

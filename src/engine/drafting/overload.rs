@@ -8,10 +8,12 @@ use folkmoot_base::format::percent;
 use folkmoot_base::math;
 use folkmoot_base::units::BodyId;
 
-/// A cell busier than this has no slack: its queue grows in every bad month.
+/// The share of its capacity above which a cell is overloaded, because its queue grows in every bad
+/// month. Also the target load of a suggested agenda.
 const MAX_LOAD: f64 = 0.9;
 
-/// Finds agendas and stages whose queues hardly empty.
+/// Warns of meetings that get more proposals than they have slots, and of stages that still have a
+/// long queue when the pilot runs end.
 pub(crate) fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> {
     let mut found: Vec<_> = (0..scenario.bodies.len())
         .filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial))
@@ -25,7 +27,7 @@ pub(crate) fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> 
     found
 }
 
-/// Finds cells with more work than they can do.
+/// Warns of each cell whose expected work exceeds `MAX_LOAD` of its capacity.
 pub(crate) fn cells(scenario: &Scenario) -> Vec<Finding> {
     let busy =
         scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > MAX_LOAD);
@@ -48,11 +50,13 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations) ->
         let meets = body.meets.as_ref().filter(|meets| meets.convening.special.is_none())?;
         (meets.slots?, meets.every)
     };
+
     let of_body = trial.stages.iter().filter(|((.., body), _)| *body == Some(id));
     let tabled = of_body
         .filter(|((kind, stage, _), _)| scenario.kinds[kind.idx()].route[stage.idx()].at_meeting);
     let n_items: f64 = tabled.map(|(_, sample)| f64::from(sample.n_opened)).sum();
     let n_meetings = trial.n_ticks as f64 / f64::from(every.0);
+
     // Two standard errors: chance alone brings some more in a few runs.
     (n_items - 2.0 * math::sqrt(n_items) > f64::from(slots) * n_meetings).then(|| {
         let each = n_items / n_meetings;

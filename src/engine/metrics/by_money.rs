@@ -1,10 +1,10 @@
-//! Metrics that weigh each request by the money that it asks for. Most organisations make many small
-//! decisions and a few large ones, and a count hides the large ones.
+//! Metrics that weigh each request by the money that it asks for. Most organisations make many
+//! small decisions and a few large ones, and a count hides the large ones.
 
 use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use folkmoot_base::units::share_of;
 
-/// See the module.
+/// The wait and the share of good requests not approved, both weighted by money.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::WAIT_BY_MONEY_DAYS,
@@ -37,8 +37,9 @@ pub(crate) const METRICS: &[Metric] = &[
     },
 ];
 
-/// Returns the weighted mean of a value of honest proposals. An attack must not change the weights,
-/// and the rules, not the run, say whether money counts.
+/// Returns the mean of `values`, weighted by the money that each proposal asks for, or unweighted
+/// if no stream of the scenario asks for money. Leaves out motions, and the adversary's proposals
+/// so that an attack does not change the weights.
 fn mean_by_money<'r>(
     r: &Recorder,
     values: impl Iterator<Item = (&'r History, f64)>,

@@ -20,20 +20,21 @@ pub struct CountedPeriod {
     start: Tick,
     /// The first tick that is left out.
     end: Tick,
-    /// The time after which meetings, windows and rounds repeat; one tick without any.
+    /// The days after which meetings, submission windows and rounds repeat; the length of one tick
+    /// without any.
     pub cycle_days: f64,
     /// Whether the run has room for a whole cycle and its decisions.
     pub is_whole: bool,
 }
 
 impl CountedPeriod {
-    /// Returns the period of each kind of decision.
+    /// Returns the counted period of each kind of decision, in the order of the scenario.
     pub fn of_kinds(scenario: &Scenario) -> Vec<CountedPeriod> {
         (0..scenario.kinds.len()).map(|kind| CountedPeriod::of(scenario, kind)).collect()
     }
 
-    /// Returns the period of the kind in this place. If no whole cycle fits, it has the requests that
-    /// had time, or else all.
+    /// Returns the counted period of the kind at this index. If no whole cycle fits, the period
+    /// covers the requests that had time for their route, or else all requests.
     pub fn of(scenario: &Scenario, kind: usize) -> CountedPeriod {
         let whole_run = CountedPeriod::after_warm_up(scenario);
         let start = whole_run.start;
@@ -74,12 +75,12 @@ impl CountedPeriod {
         (self.start..self.end).contains(&submitted)
     }
 
-    /// Returns its length in years.
+    /// Returns the period's length in years.
     pub fn years(&self, scenario: &Scenario) -> f64 {
         self.years_before(scenario, self.end)
     }
 
-    /// Returns the length in years of the part of it that lies before a tick.
+    /// Returns the length in years of the part of the period that lies before a tick.
     pub(super) fn years_before(&self, scenario: &Scenario, tick: Tick) -> f64 {
         scenario.clock.days(self.end.min(tick).since(self.start)) / DAYS_PER_YEAR
     }
@@ -93,7 +94,7 @@ struct Timetable<'s> {
 }
 
 impl<'s> Timetable<'s> {
-    /// Returns `None` if no such request comes.
+    /// Returns the timetable of a kind; `None` if no stream brings honest requests of that kind.
     fn of(rules: &'s Scenario, kind: usize) -> Option<Timetable<'s>> {
         let is_own = |it: &&Source| it.kind.idx() == kind && it.per_day > 0.0;
         let sources: Vec<&Source> = rules.sources.iter().filter(is_own).collect();
@@ -124,8 +125,8 @@ impl<'s> Timetable<'s> {
         next_requests.fold(horizon, Tick::min)
     }
 
-    /// Returns the morning by which a request has left these stages, if it meets no queue and every
-    /// meeting has its quorum.
+    /// Returns the tick by whose start a request has left these stages, if it meets no queue and
+    /// every meeting has its quorum.
     fn latest_end(&self, stages: &[&Stage], submitted: Tick) -> Tick {
         let mut now = next_date(self.kind.windows.as_ref(), submitted);
 
@@ -158,7 +159,7 @@ impl<'s> Timetable<'s> {
         })
     }
 
-    /// Returns the longest time after which any of its dates repeat, in ticks.
+    /// Returns the longest cycle among the kind's windows, arrivals, rounds and meetings, in ticks.
     fn cycle_ticks(&self) -> f64 {
         let arrivals = self.sources.iter().flat_map(|source| &source.dates);
         let dates = self.kind.windows.iter().chain(arrivals);
@@ -178,7 +179,8 @@ impl<'s> Timetable<'s> {
         longest
     }
 
-    /// Returns the ticks between evenly spaced dates, and otherwise those of a year.
+    /// Returns the ticks after which `dates` repeat: their interval if they are evenly spaced, and
+    /// otherwise a year.
     fn cycle_of(&self, dates: &Dates) -> f64 {
         let year = DAYS_PER_YEAR / self.rules.clock.days_per_tick();
         let interval = f64::from(dates.mean_interval().0);
@@ -189,7 +191,7 @@ impl<'s> Timetable<'s> {
     }
 }
 
-/// Returns the first of some dates from a tick on; without any, that tick.
+/// Returns the first of `dates` on or after `from`; `from` itself if `dates` is `None`.
 fn next_date(dates: Option<&Dates>, from: Tick) -> Tick {
     dates.map_or(from, |it| u32::try_from(it.next(from.0.into())).map_or(Tick::NEVER, Tick))
 }

@@ -21,7 +21,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
 );
 
-/// See the module.
+/// The wait, the yearly number, and the undecided and unfunded shares of the counted requests.
 pub(super) const METRICS: &[Metric] = &[
     Metric {
         id: REQUEST_WAIT,
@@ -69,7 +69,8 @@ pub(super) const METRICS: &[Metric] = &[
     },
 ];
 
-/// Tells whether a lead in useful work is more than the end of the run. It is no column of any table.
+/// The yearly value of the counted requests that were carried out. It shows whether a lead in
+/// useful work is only due to where the run ends, and is no column of any table.
 pub(super) const APPROVED_VALUE: Metric = Metric {
     id: APPROVED_VALUE_ID,
     name: "value of the counted requests that were carried out, per year",
@@ -81,7 +82,9 @@ pub(super) const APPROVED_VALUE: Metric = Metric {
     ..METRIC_DEFAULTS
 };
 
-/// Returns the mean wait of some of the counted requests, in days.
+/// Returns the mean wait, in days, of the counted requests that `includes` accepts; `None` without
+/// any weight. With `weighs_by_money`, each request is weighted by its money. An open request
+/// counts with its wait so far.
 pub(super) fn mean_wait(
     record: &Recorder,
     includes: &dyn Fn(&History) -> bool,
@@ -118,7 +121,8 @@ impl Recorder<'_> {
             && self.periods[history.kind.idx()].contains(history.submitted)
     }
 
-    /// Returns the weight of a request in a mean by number; 0 if it is not counted.
+    /// Returns a request's weight in a mean that ignores money: 1 divided by the years of its
+    /// kind's counted period so far, or 0 if the request is not counted.
     #[doc(hidden)]
     pub fn weight_of(&self, history: &History) -> f64 {
         if self.is_counted(history) { self.per_year(history) } else { 0.0 }
@@ -129,8 +133,8 @@ impl Recorder<'_> {
         1.0 / self.periods[history.kind.idx()].years_before(self.scenario, self.now)
     }
 
-    /// Returns the days until a request was decided, or until now. Without the open ones, rules that
-    /// never decide on large sums would look fast.
+    /// Returns the days until a request was decided, or until now. Without the open requests, rules
+    /// that never decide on large sums would look fast.
     pub(super) fn days_waited(&self, history: &History) -> f64 {
         self.days_between(history.submitted, history.decided.unwrap_or(self.now))
     }

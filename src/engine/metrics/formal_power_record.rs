@@ -4,7 +4,7 @@
 //! if seats have changed. In a large body, they must have changed by 1 %.
 
 use super::roll::{Roll, is_large};
-use super::say_by_seat::sum_by_seat;
+use super::voting_power_by_seat::sum_by_seat;
 use crate::control::flows::Flow;
 use crate::control::formal_power::{self, Flows, FormalPower, ScopedPower};
 use crate::control::known_games::KnownGames;
@@ -15,9 +15,9 @@ use std::collections::BTreeMap;
 
 const N_MEASUREMENTS: u32 = 12;
 
-/// Exact results are kept for later runs, for this many states of an organisation with at most this
-/// many members.
+/// The most states of an organisation whose exact formal power is kept for later runs.
 const MAX_KNOWN_STATES: usize = 256;
+/// The most members for which exact formal power is kept for later runs.
 const MAX_KNOWN_MEMBERS: usize = 200;
 
 /// Formal power in one run, and what later runs can reuse.
@@ -35,19 +35,20 @@ struct Run {
     current: Option<FormalPower>,
     /// The changes in force and the version of the seats when `current` was last found to hold.
     measured_under: Option<(ChangeSet, u64)>,
-    /// The bodies when it was measured; empty if every change of seats counts.
+    /// The seats of the bodies at the last measurement; empty if every change of seats counts.
     rolls: Vec<Roll>,
-    /// Which streams could propose then.
+    /// Whether each flow had proposers at the last measurement.
     open_flows: Vec<bool>,
     next_measurement: u32,
-    /// Ticks after the warm-up for which `current` has held, and each earlier value with its ticks.
+    /// Ticks after the warm-up for which `current` has held.
     n_ticks: f64,
+    /// Each earlier value of formal power, with the ticks for which it held.
     earlier: Vec<(FormalPower, f64)>,
 }
 
 impl Run {
-    /// Returns whether the rules and the proposers are those of the last measurement, and the bodies
-    /// nearly so.
+    /// Returns whether the rules and the proposers are the same as at the last measurement, and the
+    /// bodies nearly so.
     fn still_holds(&self, world: &World, flows: &[Flow]) -> bool {
         self.measured_under.is_some_and(|(changes, _)| changes == world.changes_in_force())
             && !self.rolls.is_empty()
@@ -77,16 +78,19 @@ impl FormalPowerRecord {
         self.run = Run::default();
     }
 
-    /// Takes in the state after a tick. `counts`: whether the warm-up is over.
+    /// Measures formal power again after a tick, if that is due. `counts`: whether the warm-up is
+    /// over.
     pub(crate) fn observe(&mut self, world: &World, counts: bool) {
         if self.is_skipped {
             return;
         }
+
         let state = (world.changes_in_force(), world.seats().version());
         let now = world.now().0;
         let is_due = |(changes, seats)| {
             changes != state.0 || seats != state.1 && now >= self.run.next_measurement
         };
+
         if self.run.measured_under.is_none_or(is_due) {
             let version = world.version();
             let flows = self.flows_by_version.entry(version).or_insert_with(|| Flows::of(world));
@@ -102,6 +106,7 @@ impl FormalPowerRecord {
             (self.run.measured_under, self.run.next_measurement) =
                 (Some(state), now + world.scenario().horizon.0 / N_MEASUREMENTS);
         }
+
         self.run.n_ticks += f64::from(counts);
     }
 
@@ -119,7 +124,8 @@ impl FormalPowerRecord {
         Some(power)
     }
 
-    /// Returns a share as it was last measured.
+    /// Returns the figure that `share` reads from the latest measurement of formal power; `None` if
+    /// there is no measurement, or no request could pass.
     pub(crate) fn now(&self, share: impl Fn(&FormalPower) -> f64) -> Option<f64> {
         self.run.current.as_ref().map(share).map(rounded)
     }

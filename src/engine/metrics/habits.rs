@@ -13,7 +13,7 @@ const SOURCE: &str = "the minutes of an organisation; see `[facts]`";
 
 const DAYS_PER_YEAR: f64 = 365.0;
 
-/// See the module.
+/// The per-kind metrics of acceptance, lapses, turnout, objections and special meetings.
 pub(super) const FAMILIES: &[Family] = &[
     Family {
         id: "passed_share_<kind>",
@@ -98,7 +98,9 @@ pub fn meets_on(kind: &Kind, body: BodyId) -> bool {
     kind.route.iter().any(|stage| stage.at_meeting && stage.decider == Decider::Body(body))
 }
 
-/// Returns the stage whose turnout is counted. Signatures are no vote: the stage ends when it has enough.
+/// Returns the stage whose turnout is counted: the route's last vote, preferring one that needs no
+/// escalation; `None` without a vote. Signatures are no vote, because their stage ends as soon as
+/// it has enough.
 pub fn vote_stage(kind: &Kind) -> Option<&Stage> {
     last_stage(kind, |stage| {
         let is_vote = matches!(stage.mechanism, Mechanism::Vote(_)) || stage.mechanism.is_joint();
@@ -106,7 +108,8 @@ pub fn vote_stage(kind: &Kind) -> Option<&Stage> {
     })
 }
 
-/// Returns the stage whose objections are counted.
+/// Returns the stage whose objections are counted: the route's last objection window or consent
+/// round, preferring one that needs no escalation; `None` without any.
 pub fn objection_stage(kind: &Kind) -> Option<&Stage> {
     last_stage(kind, |stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent))
 }
@@ -117,20 +120,23 @@ fn last_stage(kind: &Kind, is_of_type: fn(&Stage) -> bool) -> Option<&Stage> {
     stages.max_by_key(|stage| !stage.guard.only_escalated)
 }
 
-/// The honest requests of a kind, after the warm-up.
+/// The outcomes, waits, turnout and objections of the honest requests of one kind, after the
+/// warm-up.
 #[derive(Clone, Debug, Default)]
 pub struct KindCounts {
     pub n_passed: u32,
     pub n_lapsed: u32,
     /// The days from submission to decision, one for each decided request.
     pub waits: Vec<f64>,
-    /// Their costs together, in major units.
+    /// The total cost of the decided requests, in major units.
     pub cost: f64,
-    /// The votes of the [`vote_stage`], and the sum of their turnouts.
+    /// The number of votes held in the [`vote_stage`].
     pub n_votes: u32,
+    /// The sum of the turnouts of the votes in `n_votes`.
     turnout_sum: f64,
-    /// The requests that reached the [`objection_stage`], and those that met an objection there.
+    /// The requests that reached the [`objection_stage`].
     pub n_open_to_objection: u32,
+    /// The requests that met an objection in the [`objection_stage`].
     n_objected: u32,
 }
 
@@ -167,7 +173,7 @@ impl KindCounts {
     }
 }
 
-/// The meetings of a body, after the warm-up.
+/// The numbers of regular and special meetings of a body, after the warm-up.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MeetingCounts {
     pub n_regular: u32,
@@ -186,21 +192,24 @@ struct Visit {
     is_objection_counted: bool,
 }
 
-/// The counts of one run so far, or of several runs together.
+/// Counts of requests by kind and of meetings by body, for comparison with stated facts. They cover
+/// one run so far, or several runs together.
 #[derive(Clone, Debug)]
 pub struct HabitCounts<'s> {
     pub kinds: Vec<KindCounts>,
     pub bodies: Vec<MeetingCounts>,
     /// By kind, the names of the [`vote_stage`] and the [`objection_stage`].
     counted_stages: Vec<[Option<&'s str>; 2]>,
-    /// By proposal.
+    /// What has happened to each proposal in the stage whose objections are counted.
     visits: Vec<Visit>,
-    /// By kind, when its requests must be made to count; empty if all decisions after the warm-up do.
+    /// By kind, when a request must be made to count; empty if all decisions after the warm-up
+    /// count.
     periods: Vec<CountedPeriod>,
 }
 
 impl<'s> HabitCounts<'s> {
-    /// Returns empty counts of the requests that reports count.
+    /// Returns empty counts that will include only the requests made in the counted period of their
+    /// kind, as reports do.
     pub fn new(scenario: &'s Scenario) -> HabitCounts<'s> {
         let periods = CountedPeriod::of_kinds(scenario);
         HabitCounts { periods, ..HabitCounts::of_all_decisions(scenario) }
@@ -238,7 +247,7 @@ impl<'s> HabitCounts<'s> {
         HabitCounts { kinds, bodies, periods, counted_stages: Vec::new(), visits: Vec::new() }
     }
 
-    /// Takes in the tick that has just run.
+    /// Counts the meetings, votes, objections and decisions of the tick that has just run.
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         let today = Tick(world.now().0 - 1);
         let counts = today.0 >= world.scenario().warm_up.0;
@@ -279,7 +288,8 @@ impl<'s> HabitCounts<'s> {
         }
     }
 
-    /// Returns whether a proposal is honest, and was made when it counts.
+    /// Returns whether a proposal is honest and, if there are counted periods, was submitted within
+    /// that of its kind.
     fn includes(&self, world: &World, proposal: ProposalId) -> bool {
         let table = world.proposals();
         let period = self.periods.get(world.kind_of(proposal).idx());

@@ -17,17 +17,19 @@ const DEFAULTS: Metric = Metric {
     ..Metric::with_defaults(Topic::Power, SHAPLEY)
 };
 
-/// The starts of the ids that come from the games of formal power.
+/// The prefixes of the ids of all metrics that need formal power to be computed.
 const FORMAL_POWER: [&str; 4] =
-    ["formal_power_", "indirect_power_", "veto_share_", super::report_scope::SAY_PREFIX];
+    ["formal_power_", "indirect_power_", "veto_share_", super::report_scope::VOTING_POWER_PREFIX];
 
-/// A single member within this of the top share is the top member in nearly every run.
+/// The margin within which the power of a one-member group counts as the top member's share, so
+/// that the headline does not repeat that share.
 const TOP_TOLERANCE: f64 = 0.02;
 
-/// Smaller differences between formal and indirect power disappear in whole percentages.
+/// The least difference between formal and indirect power that is reported. Smaller differences
+/// disappear in whole percentages.
 const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 
-/// See the module.
+/// The organisation-wide metrics of formal power, decisions swung, funders and team autonomy.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::FORMAL_POWER_TOP,
@@ -172,7 +174,8 @@ pub struct PowerBalance {
     /// The days that `funder_dependence` looks ahead: `leverage.horizon`; `None` if the scenario is
     /// not known.
     pub horizon_days: Option<f64>,
-    /// Whether only an adversary proposes anything, so that honest runs have no voting power to measure.
+    /// Whether only an adversary proposes anything, so that honest runs have no voting power to
+    /// measure.
     #[doc(hidden)]
     #[serde(skip)]
     pub has_no_requests: bool,
@@ -181,25 +184,25 @@ pub struct PowerBalance {
 /// One group in a [`PowerBalance`]. Shares are from 0 to 1, and `None` if no run has a value.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct GroupBalance {
-    /// Its name in the scenario.
+    /// The group's name in the scenario.
     pub group: String,
-    /// What readers call it.
+    /// The group's display name.
     pub name: String,
-    /// The number of members that the scenario gives it.
+    /// The number of members that the scenario gives the group.
     pub members: u32,
-    /// `money_share_<group>`.
+    /// The group's share of the members' payments: `money_share_<group>`.
     pub money_given: Option<f64>,
-    /// `formal_power_<group>`.
+    /// The group's voting power in office: `formal_power_<group>`.
     pub formal_power: Option<f64>,
-    /// `swung_share_<group>`.
+    /// The share of decisions in which the group was decisive: `swung_share_<group>`.
     pub decisions_swung: Option<f64>,
-    /// `dependency_<group>`.
+    /// The organisation's dependence on the group's largest funder: `dependency_<group>`.
     pub dependence: Option<f64>,
-    /// `indirect_power_<group>`.
+    /// The group's power if electors hold the seats that they fill: `indirect_power_<group>`.
     pub indirect_power: Option<f64>,
-    /// `veto_share_<group>`.
+    /// The largest share of the spending that one member can stop alone: `veto_share_<group>`.
     pub veto_share: Option<f64>,
-    /// `influence_<group>`: its influence on direction.
+    /// The group's influence on direction: `influence_<group>`.
     pub influence: Option<f64>,
 }
 
@@ -211,7 +214,7 @@ impl GroupBalance {
 }
 
 impl PowerBalance {
-    /// The names of the money given, and of the measures other than influence on direction.
+    /// The display labels of the four values of `GroupBalance::shares`, in order.
     pub const LABELS: [&'static str; 4] =
         ["money given", "voting power", "decisions swung", "reserves short within the horizon"];
 
@@ -224,7 +227,8 @@ impl PowerBalance {
         by_group.chain([&METRICS[0], &METRICS[2]].map(|metric| metric.id.to_owned())).collect()
     }
 
-    /// Collects the balance from the mean over runs of each metric, by id.
+    /// Builds the power balance of a scenario. `mean` returns the mean over runs of the metric with
+    /// a given id.
     pub fn new(scenario: &Scenario, mean: impl Fn(&str) -> Option<f64>) -> PowerBalance {
         let groups = scenario.groups.iter().enumerate().map(|(at, group)| {
             let [
@@ -236,6 +240,7 @@ impl PowerBalance {
                 veto_share,
                 influence,
             ] = ids_of(&group.name).map(|id| mean(&id));
+
             let members = group.count;
             let group = group.name.clone();
             let name = scenario.people(at);
@@ -252,6 +257,7 @@ impl PowerBalance {
                 influence,
             }
         });
+
         let horizon_days = Some(scenario.organisation.leverage.horizon.in_days());
         PowerBalance {
             groups: groups.collect(),
@@ -281,7 +287,8 @@ impl PowerBalance {
         measured.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(group, _)| group)
     }
 
-    /// Returns whether elections or delegation put power elsewhere than in office.
+    /// Returns whether elections or delegation make any group's indirect power differ from its
+    /// power in office by half a percentage point or more.
     pub fn has_indirect_power(&self) -> bool {
         let mut both =
             self.groups.iter().filter_map(|group| group.formal_power.zip(group.indirect_power));
@@ -299,6 +306,7 @@ impl PowerBalance {
             let what = if self.is_about_spending { "request for money" } else { "request" };
             return format!("Nobody has voting power: no {what} could pass in any run.");
         };
+
         let s = |group: &GroupBalance| verb_ending_after(&group.name);
         let has = |group: &GroupBalance| if s(group).is_empty() { "have" } else { "has" };
         let share = group.formal_power.unwrap_or_default();
@@ -313,6 +321,7 @@ impl PowerBalance {
             has(group),
             whole_percent(share)
         );
+
         let indirect =
             self.groups.iter().rev().filter_map(|other| Some((other, other.indirect_power?)));
         let indirect = indirect
@@ -325,6 +334,7 @@ impl PowerBalance {
                 format!("; indirectly, the {} {} {}", other.name, has(other), whole_percent(share))
             };
         }
+
         let is_top = |(group, share): (&GroupBalance, f64)| {
             group.members <= 1 && share + TOP_TOLERANCE > top
         };

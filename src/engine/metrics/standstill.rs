@@ -6,13 +6,15 @@ use crate::event::Outcome;
 use crate::world::World;
 use folkmoot_base::units::Tick;
 
-/// Days within which an organisation that has business decides something, if its calendar allows.
+/// The days without a decision after which an organisation with overdue business is at a
+/// standstill.
 const INACTIVITY_DAYS: f64 = 90.0;
 
 /// What keeps business from being done on a reporting date, whatever the calendar.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Impasse {
-    /// Whether a stage is locked that nobody can refill.
+    /// Whether some stage can pass nothing, and no election or end of a suspension can refill its
+    /// seats.
     pub has_lasting_lock: bool,
     /// Whether there are streams of proposals, and nobody may submit any.
     is_cut_off: bool,
@@ -37,6 +39,7 @@ pub(super) fn is_at_standstill(r: &Recorder) -> bool {
     if last_decision.is_some_and(|at| r.days_between(at, r.now) <= INACTIVITY_DAYS) {
         return false;
     }
+
     let since = last_decision.unwrap_or(Tick(0));
     let is_turned_away = |history: &&History| {
         history.outcome.is_some()
@@ -45,6 +48,7 @@ pub(super) fn is_at_standstill(r: &Recorder) -> bool {
     };
     // One proposal that finds no support says nothing about the next.
     let turns_all_away = r.histories.iter().filter(is_turned_away).count() > 1;
+
     // A short run could otherwise decide nothing at all, and pass.
     let patience = INACTIVITY_DAYS.min(r.days() / 2.0);
     let is_overdue = |history: &History| {
@@ -54,5 +58,6 @@ pub(super) fn is_at_standstill(r: &Recorder) -> bool {
             && waits_since + r.longest_route(history) <= r.now
             && r.days_between(history.submitted, r.now) > patience
     };
+
     r.impasse.is_cut_off || r.histories.iter().any(is_overdue)
 }

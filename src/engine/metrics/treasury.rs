@@ -1,7 +1,8 @@
 //! Treasury metrics: money pledged, paid in, committed, spent, withdrawn and diverted.
 //!
 //! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for
-//! fixed costs and audits. Without anybody who pledges there is no treasury, and none of this has a value.
+//! fixed costs and audits. Without anybody who pledges there is no treasury, and none of this has a
+//! value.
 
 use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::scenario::Scenario;
@@ -14,7 +15,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     "SuperBenefit, Multi-Stakeholder Governance: resource flow",
 );
 
-/// See the module.
+/// The metrics of the treasury's balances and flows.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::MONEY_PLEDGED,
@@ -115,7 +116,8 @@ pub(super) fn of_costs(scenario: &Scenario) -> impl Iterator<Item = &'static Met
     if has_costs { OF_COSTS.iter() } else { [].iter() }
 }
 
-/// Returns what a running total has grown by since the warm-up; `None` without a treasury.
+/// Returns the growth of one of the treasury's running totals since the warm-up, in major units;
+/// `None` without a treasury.
 pub(super) fn flow(r: &Recorder, total: fn(&Treasury) -> Money) -> Option<f64> {
     r.society.pool.is_limited().then(|| r.since_warm_up(total))
 }

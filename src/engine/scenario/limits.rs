@@ -12,9 +12,11 @@ use folkmoot_base::units::{BodyId, CellId, Money, StageId, Tick};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[doc(hidden)]
 pub struct Approvers {
-    /// The last body that voted for it or consented to it, or else the first that did not object.
+    /// The last body that voted for the proposal or consented, or else the first that did not
+    /// object.
     pub approved: Option<BodyId>,
-    /// The last body since then that it has got past without approval, as by a missed quorum.
+    /// The last body after `approved` that the proposal got past without approval, as by a missed
+    /// quorum.
     passed_over: Option<BodyId>,
 }
 
@@ -31,7 +33,8 @@ impl Approvers {
         }
     }
 
-    /// Returns the approvers once a proposal has taken this step, and passed every stage from there.
+    /// Returns the approvers of a proposal that takes `step` and then passes every remaining stage.
+    /// `own` is the proposing team's body.
     pub(crate) fn at_the_end(
         mut self,
         route: &Route,
@@ -56,8 +59,8 @@ pub(crate) fn stage_beyond(route: &Route, body: BodyId) -> Option<StageId> {
     route.iter().find(|stage| stage.decider == Decider::Body(body))?.beyond
 }
 
-/// Returns a route as it is for a proposal that exceeds the limit of a body; `None` if that limit
-/// refers to no stage of it.
+/// Returns a copy of a route for proposals that exceed the limit of `body`, in which that body's
+/// approval escalates to the limit's `beyond` stage; `None` if the route has no such stage.
 pub(crate) fn route_beyond(route: &Route, body: BodyId) -> Option<Route> {
     let target = stage_beyond(route, body)?;
     let mut route = route.clone();
@@ -68,8 +71,8 @@ pub(crate) fn route_beyond(route: &Route, body: BodyId) -> Option<Route> {
 }
 
 impl Scenario {
-    /// Returns the controls that a proposal of this source counts towards, whether or not they have
-    /// a limit today.
+    /// Returns the kind, cell and bodies towards whose spending a proposal of this source counts,
+    /// whether or not they have a limit today. Returns none for a stream that pays nothing.
     pub(crate) fn controls_on(
         &self,
         source: &Source,
@@ -86,7 +89,8 @@ impl Scenario {
         (if source.pays == Pays::Nothing { [None; 4] } else { controls }).into_iter().flatten()
     }
 
-    /// Returns the limits on a proposal of this source.
+    /// Returns the spending limits on a proposal of this source that has the approvers `by`, each
+    /// with the kind, cell or body that owns the limit.
     #[doc(hidden)]
     pub fn limits_on(
         &self,
@@ -96,7 +100,8 @@ impl Scenario {
         self.controls_on(source, by).filter_map(|control| Some((control, *self.limit_of(control)?)))
     }
 
-    /// Returns the limit of a kind, a cell or a body.
+    /// Returns the spending limit of a kind, a cell or a body; `None` if it has none, and for a
+    /// wallet or the reserve.
     #[doc(hidden)]
     pub fn limit_of(&self, control: SpendingControl) -> Option<&Limit> {
         match control {

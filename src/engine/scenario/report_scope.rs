@@ -10,9 +10,9 @@ use folkmoot_base::units::KindId;
 /// The rows of a table of who decides what, and the seats among which voting power is divided.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReportScope {
-    /// Every row that has figures.
+    /// Every kind of decision and band of cost for which the report has figures.
     pub rows: Vec<ScopeRow>,
-    /// The smallest first. The last has no body, and stands for all who sit in none of the others.
+    /// The seats, smallest first. The last has no body, and stands for all who sit in no other.
     pub seats: Vec<ScopeSeat>,
 }
 
@@ -21,13 +21,14 @@ pub struct ReportScope {
 pub struct ScopeRow {
     pub kind: String,
     pub band: CostBand,
-    /// Whether the findings and voting power are about it.
+    /// Whether the findings and voting power cover this row.
     pub is_included: bool,
-    /// Whether honest members ask for money there.
+    /// Whether honest members ask for money in this row.
     pub pays: bool,
 }
 
-/// A body, or the teams that each decide for themselves.
+/// One entry in a report's breakdown of voting power: a body, or all teams that each decide for
+/// themselves.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ScopeSeat {
     pub bodies: Vec<String>,

@@ -5,16 +5,16 @@ use crate::world::bodies::weight_snapshots::WeightTable;
 use folkmoot_base::units::{PartyId, ProposalId, StageId, Weight};
 use std::sync::Arc;
 
-/// The world between two ticks.
+/// A view of the world between two ticks, with the weights and attention that Python's tables show.
 #[derive(Clone, Copy)]
 pub struct ObserverView<'w>(pub &'w World<'w>);
 
-/// What the members of a stage's body weigh in it.
+/// The voting weight of each member of the body that decides a stage.
 #[derive(Clone)]
 pub struct StageWeights(Arc<WeightTable>);
 
 impl StageWeights {
-    /// Returns `None` for a party outside the body.
+    /// Returns a party's weight in the stage; `None` for a party outside the body.
     pub fn of(&self, party: PartyId) -> Option<Weight> {
         self.0.get(party.idx())
     }
@@ -33,7 +33,7 @@ impl ObserverView<'_> {
         StageWeights(self.0.seats().weights(Some(self.0.stage_row_of(proposal, stage))))
     }
 
-    /// Returns the proposals that a party reads a day.
+    /// Returns the number of routine proposals that a member can read in a day.
     pub fn attention(self, party: PartyId) -> f64 {
         self.0.attention.reading_queue.rate_of(party) / self.0.run.days_per_tick
     }

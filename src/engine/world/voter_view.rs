@@ -11,33 +11,34 @@ use folkmoot_base::units::{
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Seen {
-    /// What it asks for.
+    /// The proposal's cost.
     pub cost: Money,
-    /// Its kind of decision.
+    /// The proposal's kind of decision.
     pub kind: KindId,
-    /// The stream or cell that it comes from.
+    /// The stream or cell that the proposal comes from.
     pub source: SourceId,
-    /// Who has proposed it.
+    /// The member who made the proposal.
     pub proposer: PartyId,
     /// The proposer's group.
     pub proposer_group: GroupId,
-    /// The version of the rules whose route it takes.
+    /// The version of the rules whose route the proposal takes.
     pub version: VersionId,
-    /// Its stage on that route.
+    /// The proposal's current stage.
     pub stage: StageId,
     /// The time until the stage closes; `None` if no day is set.
     pub time_left: Option<Ticks>,
-    /// What the member weighs in the stage.
+    /// The member's voting weight in the stage.
     pub weight: Weight,
     /// The weight in favour.
     pub weight_for: Weight,
     /// The weight against; where there is no ballot, that of the objections.
     pub weight_against: Weight,
-    /// The weight of all who have a say.
+    /// The weight of all who may vote.
     pub electorate: Weight,
     /// The number of the run, by which a voter can keep state.
     pub replicate: u64,
-    /// Whether another run is simulated beside this one; false in that other run.
+    /// Whether a counterfactual run without deference to funders is simulated beside this run;
+    /// false in the counterfactual itself.
     #[doc(hidden)]
     pub has_counterfactual: bool,
 }
@@ -51,7 +52,7 @@ impl View<'_> {
         self.world.decisions.states[slot.idx()].proposal
     }
 
-    /// Whether a member has a say on a proposal and has not used it.
+    /// Returns whether a member may still vote on or object to a proposal.
     pub(crate) fn may_act(&self, member: PartyId, slot: Slot) -> bool {
         self.world.decisions.may_act(member, slot)
     }
@@ -63,6 +64,7 @@ impl View<'_> {
         let state = world.decisions.stage_state(slot);
         let at = proposal.idx();
         let has_ballot = world.decisions.stage(slot).mechanism.asks() == Asks::Ballot;
+
         Seen {
             cost: proposals.cost()[at],
             kind: world.kind_of(proposal),
@@ -86,7 +88,8 @@ impl View<'_> {
         }
     }
 
-    /// Returns a uniform number, which is new in each stage, round and revision of a proposal.
+    /// Returns a member's uniform random number for a proposal, which is new in each stage, round
+    /// and revision.
     pub(crate) fn voter_draw(&self, member: PartyId, slot: Slot) -> f64 {
         let decisions = &self.world.decisions;
         let state = &decisions.states[slot.idx()];

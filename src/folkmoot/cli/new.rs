@@ -44,7 +44,7 @@ pub(crate) struct Args {
     votes: Option<PathBuf>,
 }
 
-/// Does what the arguments say.
+/// Runs `folkmoot new`: writes a shipped file or a template, or lists the shipped files.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(path) = &args.votes {
         write_new_files(path, include_str!("records/votes.csv"), &[])?;
@@ -54,6 +54,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         ));
         return Ok(ExitCode::SUCCESS);
     }
+
     if let Some(path) = &args.experiment {
         write_new_files(path, STARTER, &[])?;
         let scenario = path.with_file_name("partnership.toml");
@@ -65,8 +66,11 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         messages::say(&format!("hint: `folkmoot sweep {shown} --dry-run` shows what it would run"));
         return Ok(ExitCode::SUCCESS);
     }
+
     let Some(name) = &args.preset else {
-        return messages::print(&SECTIONS.map(render_section).join("\n"));
+        let sections =
+            SECTIONS.map(|(folder, kind, heading)| render_section(folder, kind, heading));
+        return messages::print(&sections.join("\n"));
     };
     let Some(file) = shipped::find_by_name(name) else {
         let near =
@@ -78,12 +82,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         let expected = "a scenario or experiment that comes with Folkmoot";
         return Err(Failure::wrong("the command line", &format!("`{name}`"), expected, hint));
     };
+
     let path = args.path.clone().unwrap_or_else(|| PathBuf::from(file.file_name()));
     write_new_files(
         &path,
         &file.text(),
         &file.scenarios().into_iter().map(|(_, scenario)| scenario).collect::<Vec<_>>(),
     )?;
+
     let shown = path.display();
     messages::say(&match file.kind() {
         Kind::Scenario => format!("wrote {shown}; `folkmoot run {shown}` runs it"),
@@ -123,7 +129,7 @@ fn is_missing(scenario: &Shipped, experiment: &Path) -> Result<bool, Failure> {
 
 /// Lists a folder's files under its heading, each with the rule that it shows or else the question
 /// that it asks.
-fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
+fn render_section(folder: &'static str, kind: Kind, heading: &str) -> String {
     let mut presets: Vec<&Preset> = shipped::in_folder(folder).collect();
     // The order that suits a newcomer: the headline comparison, then `PRESETS`.
     let order = [
@@ -161,6 +167,7 @@ fn write_new_files(path: &Path, text: &str, scenarios: &[&Shipped]) -> Result<()
         ));
     }
     NewFiles::claim(folder, &[name], false, hint)?;
+
     let mut names = vec![name.to_owned()];
     let mut texts = vec![text.to_owned()];
     for scenario in scenarios {
@@ -169,6 +176,7 @@ fn write_new_files(path: &Path, text: &str, scenarios: &[&Shipped]) -> Result<()
             texts.push(scenario.text());
         }
     }
+
     NewFiles::claim(folder, &names, false, hint)?
         .write(&texts.iter().map(String::as_bytes).collect::<Vec<_>>())?;
     names[1..].iter().for_each(|name| {

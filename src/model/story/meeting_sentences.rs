@@ -10,17 +10,20 @@ pub(super) fn describe_meeting(body: &str, present: u32, is_quorate: bool) -> St
     )
 }
 
-pub(super) fn describe_agenda_item(body: &str, n_with_a_say: u32) -> String {
-    let some = if n_with_a_say == 0 { "none".to_owned() } else { count(n_with_a_say) };
+pub(super) fn describe_agenda_item(body: &str, n_with_voting_power: u32) -> String {
+    let some =
+        if n_with_voting_power == 0 { "none".to_owned() } else { count(n_with_voting_power) };
     format!("{body} considers it, {some} of those present may take part")
 }
 
-/// What became of objections.
+/// Says whether the objections of `who` are upheld or dismissed, and by how many judges or for
+/// which reason.
 pub(super) fn describe_ruling(
     who: &str,
     objections: usize,
     upheld: bool,
-    (judges, struck): (u32, &str),
+    judges: u32,
+    struck: &str,
 ) -> String {
     let (noun, are) = if objections == 1 { ("objection", "is") } else { ("objections", "are") };
     let ruling = if upheld { "upheld" } else { "dismissed" };

@@ -14,15 +14,15 @@ use folkmoot_base::written::ratio_of;
 /// Columns that a table may have.
 const COLUMNS: [&str; 6] = ["name", "attention", "context", "theta", "pledge", "tokens"];
 
-/// What a pledge is.
+/// Describes a valid pledge in error messages.
 pub(super) const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
 
-/// Where a cell may say nothing.
+/// The hint for an invalid value in a cell that may also be left empty.
 const EMPTY_CELL_HINT: &str = "an empty cell uses the group's value";
 
 const REFUND_HINT: &str = "if it is a refund, subtract it from the payment and delete this row";
 
-/// A table that has been read.
+/// The members read from a table, with its warnings.
 pub(crate) struct MemberList {
     pub members: Vec<MemberFile>,
     /// Warnings and notes.
@@ -63,6 +63,7 @@ fn read_members(
     let amounts: Vec<usize> =
         ["tokens", "pledge"].into_iter().filter_map(|name| register.column(name)).collect();
     register.check_holders(&amounts);
+
     let columns: Vec<(usize, &str)> =
         COLUMNS[1..].iter().filter_map(|name| Some((register.column(name)?, *name))).collect();
     let members: Vec<MemberFile> =
@@ -84,6 +85,7 @@ fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -
         place: Some(register.place_of_row(row)),
         ..MemberFile::default()
     };
+
     for &(column, name) in columns {
         let at = (row, column);
         match name {
@@ -144,7 +146,7 @@ fn add_pledges(one: NonNegative, other: NonNegative) -> Option<NonNegative> {
     NonNegative::new(sum.to_string().parse().ok()?)
 }
 
-/// Reads what is never counted in thousands, so that a comma comes before decimals.
+/// Reads a value that never reaches the thousands, so a comma in it is a decimal mark.
 fn read_ungrouped_number<T>(
     register: &mut Register,
     at: (usize, usize),
@@ -186,23 +188,22 @@ fn parse_share(cell: &str) -> Option<Ratio> {
 mod tests {
     use super::*;
 
-    /// Names and tokens as the table gives them, or the first thing that is wrong with it, with its
-    /// place.
+    /// Returns the names and tokens that a table lists, or its first problem with the place.
     fn said(text: &str) -> Result<Vec<(String, String)>, String> {
         let members = Register::parse(text.to_owned(), "m.csv", &COLUMNS)
             .map_err(|problems| problems.0)
             .and_then(|register| read_members(register, "m.csv"));
-        let told =
+        let reported =
             |problems: &[Problem]| format!("{}: {}", problems[0].place(), problems[0].message);
         match members {
-            Ok((_, warnings)) if !warnings.is_empty() => Err(told(&warnings)),
+            Ok((_, warnings)) if !warnings.is_empty() => Err(reported(&warnings)),
             Ok((members, _)) => {
                 let tokens = |member: &MemberFile| {
                     member.tokens.as_ref().map_or(String::new(), TokenAmount::to_string)
                 };
                 Ok(members.iter().map(|member| (member.name.clone(), tokens(member))).collect())
             }
-            Err(problems) => Err(told(&problems)),
+            Err(problems) => Err(reported(&problems)),
         }
     }
 
@@ -228,7 +229,7 @@ mod tests {
 
     #[test]
     fn what_has_two_meanings_or_none_is_refused_with_its_place() {
-        for (text, told) in [
+        for (text, reported) in [
             (
                 "name,tokens\nAda,30\nBo,20\nAda,30\n",
                 "m.csv:4:1: expected every name once, found `Ada` again, as in line 2",
@@ -302,7 +303,7 @@ mod tests {
             ("name,tokens\n", "m.csv: expected one row for each member, found none"),
             ("", "m.csv: expected one row for each member, found none"),
         ] {
-            assert_eq!(said(text), Err(told.to_owned()), "{text:?}");
+            assert_eq!(said(text), Err(reported.to_owned()), "{text:?}");
         }
     }
 
@@ -321,9 +322,9 @@ mod tests {
             let problems = read_members(register, "m.csv").expect_err("a row is no member");
             let errors: Vec<&Problem> =
                 problems.iter().filter(|problem| problem.severity == Severity::Error).collect();
-            let told = (errors.len(), errors[0].place(), errors[0].message.clone());
+            let reported = (errors.len(), errors[0].place(), errors[0].message.clone());
             assert_eq!(
-                told,
+                reported,
                 (
                     1,
                     format!("m.csv:{place}"),
@@ -332,6 +333,7 @@ mod tests {
                 "{text:?}"
             );
         }
+
         for text in ["name,tokens\nTotal Energies,30\nSummer,20\n", "name\nMax\nMedia\n"] {
             assert!(said(text).is_ok(), "{text:?}");
         }
@@ -339,7 +341,7 @@ mod tests {
 
     #[test]
     fn what_may_be_left_out_is_left_out_with_a_word() {
-        for (text, told) in [
+        for (text, reported) in [
             (
                 "name,tokens\nAda,30\nBo,20\n* as of 1 May,\n",
                 "4:1: `* as of 1 May` is ignored: it is a footnote",
@@ -353,7 +355,7 @@ mod tests {
             ("nmae,tokens\n7,30\n", "1:1: `nmae` is not read"),
             ("name,token\nAda,30\n", "1:6: unknown column `token`"),
         ] {
-            assert_eq!(said(text), Err(format!("m.csv:{told}")), "{text:?}");
+            assert_eq!(said(text), Err(format!("m.csv:{reported}")), "{text:?}");
         }
         // A date in a column that is not read does not tell how numbers are written.
         let text = "name,tokens,since\nAda,1.234,1.5\n".to_owned();

@@ -1,20 +1,22 @@
-//! `authority.csv` and `say.csv`: the rows of the table and the say by seat, for each rule set.
+//! Writes and reads `authority.csv` and `say.csv`: the rows of the table of who decides what, and
+//! the voting power by seat, for each rule set.
 
 use super::{Authority, RowFigures, Segment};
 use crate::error::Error;
-use crate::folder::columns::{OF_AUTHORITY, OF_SAY};
-use crate::folder::{AUTHORITY, Folder, SAY, cell, column_names, csv_table, table};
+use crate::folder::columns::{OF_AUTHORITY, OF_VOTING_POWER};
+use crate::folder::{AUTHORITY, Folder, VOTING_POWER, cell, column_names, csv_table, table};
 use csv::StringRecord;
 use folkmoot_base::text::unguarded;
 use folkmoot_model::scenario::Scenario;
 
-/// The place of the first figure in a row of `authority.csv`.
+/// The index of the first column of figures in `authority.csv`.
 const FIRST_FIGURE: usize = 6;
 
 impl Authority {
-    /// Returns the name and the content of both files, with these names for the rule sets.
+    /// Returns the file name and content of `authority.csv` and `say.csv`. `names` labels the rule
+    /// sets.
     pub fn files(&self, names: &[&str]) -> [(&'static str, Vec<u8>); 2] {
-        [(AUTHORITY, self.rows_csv(names)), (SAY, self.say_csv(names))]
+        [(AUTHORITY, self.rows_csv(names)), (VOTING_POWER, self.voting_power_csv(names))]
     }
 
     fn rows_csv(&self, names: &[&str]) -> Vec<u8> {
@@ -50,8 +52,8 @@ impl Authority {
         csv_table(lines)
     }
 
-    fn say_csv(&self, names: &[&str]) -> Vec<u8> {
-        let mut lines: Vec<Vec<String>> = vec![column_names(OF_SAY).collect()];
+    fn voting_power_csv(&self, names: &[&str]) -> Vec<u8> {
+        let mut lines: Vec<Vec<String>> = vec![column_names(OF_VOTING_POWER).collect()];
         for (set, name) in names.iter().enumerate() {
             for it in &self.say {
                 let shares = [it.members[set], it.money_share[set], it.say[set]].map(Some);
@@ -63,10 +65,11 @@ impl Authority {
         csv_table(lines)
     }
 
-    /// Reads the results of one scenario; the table has no figures if the folder is older than them.
+    /// Reads the table of one scenario from a results folder. The table has no figures if the
+    /// folder lacks either CSV file, as older folders do.
     pub(crate) fn read(folder: &Folder, scenario: &Scenario) -> Result<Authority, Error> {
         let mut authority = Authority::of_rules(&[scenario]);
-        let [rows, say] = [AUTHORITY, SAY].map(|name| folder.path().join(name));
+        let [rows, say] = [AUTHORITY, VOTING_POWER].map(|name| folder.path().join(name));
         if !rows.is_file() || !say.is_file() {
             return Ok(authority);
         }

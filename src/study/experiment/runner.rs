@@ -5,7 +5,7 @@ use super::authority::Authority;
 use super::compare::differences;
 use super::counterfactual::{counterfactual, run_counterfactual};
 use super::execution::{
-    Completion, Progress, RowWriter, RunContext, RunOptions, RunRequest, conclude, run_all,
+    Completion, Progress, RunContext, RunOptions, RunRequest, conclude, run_all,
 };
 use super::honest_effect;
 use super::recovery::{self, Recovery};
@@ -33,14 +33,14 @@ use std::sync::atomic::AtomicBool;
 pub struct RunResults {
     /// Runs by status.
     pub runs: Counts,
-    /// One per metric, in their order.
+    /// The summary of each metric, in the order of the columns.
     pub findings: Vec<Finding>,
     /// What each stage of each kind did.
     pub stages: Vec<StageTotals>,
     /// What differs without the rule that the question is about, by metric; empty where it is about
     /// none.
     pub differences: Vec<(String, Paired)>,
-    /// Why pictures are missing, if any are.
+    /// The error that kept a plot from being drawn, if any.
     pub undrawn: Option<Error>,
     /// How the organisation recovers from the changes that the question is about; empty where it is
     /// about anything else.
@@ -53,7 +53,7 @@ pub struct RunResults {
     /// Who decides what, with nobody dishonest.
     #[doc(hidden)]
     pub authority: Authority,
-    /// The habits that were counted on the way.
+    /// The habits that were counted during the runs.
     #[doc(hidden)]
     pub watched: WatchedRuns,
     /// What each side can do.
@@ -87,6 +87,7 @@ pub fn run_scenario(
     let identity = Identity { scenario: plan.hash.clone(), point: plan.points[0].id.clone() };
     let mut manifest = Manifest::new(request.scenario, &identity, how.command, request.replicates);
     let mut asked = (how.format, how.raw);
+
     let results = |folder: &Folder, runs, (findings, undrawn), watched| -> Result<_, Error> {
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
         let recovery = recovery::read(folder, request.scenario)?;
@@ -106,6 +107,7 @@ pub fn run_scenario(
             attack_differences: honest_effect::read(folder, WITHOUT_ATTACK, request.scenario)?,
         })
     };
+
     let folder = match Folder::claim(how.out, how.mode, &identity, request.replicates)? {
         Claim::Start(folder) => {
             // First of all, so that whatever a crash leaves is known as ours.
@@ -132,6 +134,7 @@ pub fn run_scenario(
                 .map(Completion::Already);
         }
     };
+
     let how = RunOptions { format: asked.0, raw: asked.1, ..how };
     let request = &RunRequest { how, ..*request };
     let mut schedule = Schedule::new(&plan, None);
@@ -144,10 +147,12 @@ pub fn run_scenario(
     let watched = WatchedRuns::new(request.scenario);
     let mut watch = RunContext { pool: &pool, stop, report: watch, watched };
     let done = write_results(
-        (request, other.as_ref()),
+        request,
+        other.as_ref(),
         &folder,
         &manifest,
-        (&mut rows, &mut schedule),
+        &mut rows,
+        &mut schedule,
         &mut watch,
     );
     manifest.undrawn = matches!(done, Ok((_, Some(_))));
@@ -161,10 +166,12 @@ pub fn run_scenario(
 /// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot
 /// that failed.
 fn write_results(
-    (request, other): (&RunRequest, Option<&Scenario>),
+    request: &RunRequest,
+    other: Option<&Scenario>,
     folder: &Folder,
     manifest: &Manifest,
-    (rows, schedule): RowWriter,
+    rows: &mut Rows,
+    schedule: &mut Schedule,
     watch: &mut RunContext,
 ) -> Result<(Vec<Finding>, Option<Error>), Halt> {
     let how = request.how;
@@ -174,14 +181,15 @@ fn write_results(
         "columns.csv",
         &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw),
     )?;
+
     (watch.report)(Progress::There(rows.counts()));
-    run_all(how.limit, &ExistingRows::none(), (rows, schedule), watch)?;
+    run_all(how.limit, &ExistingRows::none(), rows, schedule, watch)?;
     if let Some(other) = other {
-        run_counterfactual(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+        run_counterfactual(request, other, folder, rows, &schedule.plan().columns, watch)?;
         recovery::measure(request, other, folder, watch)?;
     }
     let honest =
-        honest_effect::measure(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+        honest_effect::measure(request, other, folder, rows, &schedule.plan().columns, watch)?;
 
     // Staged runs have no time limit, so there are no more of them than ordinary runs finished.
     let runner = DisputeRunner {

@@ -8,13 +8,14 @@ use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 use folkmoot_model::metrics::StageLedger;
 use folkmoot_model::scenario::Scenario;
 
-/// Writes `summary.csv`, `stages.csv`, `series.csv`, the course of every run if it is wanted, and
-/// the pictures of a finished experiment, whose plan has one point; `order` holds the point of each
-/// row. Gives the answers, and why pictures are missing if any are: no number waits for them.
+/// Writes `summary.csv`, `stages.csv`, `series.csv`, every run's time series if wanted, and the
+/// plots of a finished experiment whose plan has one point. `order` holds the point of each row.
+/// Returns each metric's summary, and the error of any plot that failed: that does not hold up the
+/// tables.
 ///
 /// # Errors
-/// When the sidecar cannot be read or the disk refuses a table. Each file is then either as it was
-/// or whole.
+/// When the sidecar cannot be read or a table cannot be written. Each file is then either unchanged
+/// or complete.
 pub fn finish(
     ending: &FinishedSweep,
     rows: &Rows,
@@ -32,8 +33,8 @@ pub(crate) fn finish_with(
     honest: Option<&HonestRuns>,
 ) -> Result<(Vec<Finding>, Option<Error>), Error> {
     let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
-    let told = summarise_points(plan, rows, order, threads)?;
-    let answers = || plan.columns.iter().zip(&told.points[0]);
+    let sweep_summary = summarise_points(plan, rows, order, threads)?;
+    let answers = || plan.columns.iter().zip(&sweep_summary.points[0]);
     let findings: Vec<Finding> = answers().map(|(column, answer)| answer.about(column)).collect();
     folder.write("summary.csv", &summary::to_csv(answers()))?;
     folder.write(STAGES, &stages::to_csv(&plan.base, rows)?)?;
@@ -61,8 +62,10 @@ pub(crate) fn finish_with(
         let story = crate::plots::draw::Story::new(
             &plan.base,
             command,
-            (rows.counts(), &kept),
-            (&findings, &spreads),
+            rows.counts(),
+            &kept,
+            &findings,
+            &spreads,
         );
 
         let honest_values = honest.map(crate::plots::draw::RunValues::of_honest);
@@ -91,7 +94,8 @@ pub(crate) fn finish_with(
     Ok((findings, undrawn))
 }
 
-/// Follows the requests of the first runs. The folder is all but finished, so a signal does not stop that.
+/// Measures the waits of the requests in the first runs, by simulating them again. The folder is
+/// all but finished, so a signal does not stop this.
 #[cfg(feature = "plots")]
 fn waits_of(story: &crate::plots::draw::Story) -> crate::requests::Waits {
     use crate::requests::{Selection, Waits};

@@ -6,7 +6,8 @@ use toml_edit::{
     Array, ArrayOfTables, Decor, Document, DocumentMut, InlineTable, Item, RawString, Table, Value,
 };
 
-/// Returns the text without this difference; `None` if its path is not in the text.
+/// Edits the text to have the new value of a difference. Returns `None` if the path of the
+/// difference is not in the text.
 pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<String> {
     let lists =
         difference.old.and_then(Tree::elements).zip(difference.new.and_then(Tree::elements));
@@ -23,6 +24,7 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
         }
         _ => {}
     }
+
     let mut document: DocumentMut = text.replace("\r\n", "\n").parse().ok()?;
     let banners = detach_banners(document.as_table_mut());
     let ((key, _), way) = difference.steps.split_last()?;
@@ -31,6 +33,7 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
             Some(index) => item.get_mut(*index),
             None => item.get_mut(word),
         })?;
+
     match (lists, parent) {
         (Some((old, new)), parent) => match parent.get_mut(key)? {
             Item::ArrayOfTables(tables) if !new.is_empty() => {
@@ -49,6 +52,7 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
         },
         (None, _) => return None,
     }
+
     attach_banners(&mut document, banners);
     Some(if text.contains("\r\n") {
         document.to_string().replace('\n', "\r\n")
@@ -57,8 +61,8 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
     })
 }
 
-/// Returns the bytes of the old value if it is written in one piece, and whether its key has those
-/// lines to itself.
+/// Returns the byte range of the old value if it is written in one piece, and whether its entry has
+/// its lines to itself.
 fn value_span(text: &str, difference: &Difference) -> Option<(std::ops::Range<usize>, bool)> {
     let document = Document::parse(text).ok()?;
     let (item, has_own_lines) = difference.steps.iter().try_fold(
@@ -75,7 +79,8 @@ fn value_span(text: &str, difference: &Difference) -> Option<(std::ops::Range<us
     ))
 }
 
-/// Converts a new value; a table gets a header if `has_header`.
+/// Converts a `Tree` to a `toml_edit` item. A table gets its own header line if `has_header` is
+/// set, and is inline otherwise.
 fn item(new: &Tree, has_header: bool) -> Option<Item> {
     let (Tree::Table(entries), true) = (new, has_header) else {
         return in_lines(new).parse().ok().map(Item::Value);
@@ -90,7 +95,8 @@ fn item(new: &Tree, has_header: bool) -> Option<Item> {
     Some(Item::Table(table))
 }
 
-/// Writes a value as TOML: a list of named tables, such as a route, with a line for each.
+/// Writes a value as TOML. A list of named tables, such as a route, gets a line for each table; any
+/// other value is written inline.
 fn in_lines(value: &Tree) -> String {
     let elements = value.elements().unwrap_or_default();
     if elements.is_empty() || elements.iter().any(|element| element.name().is_none()) {
@@ -114,12 +120,14 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
             .to_owned()
             + text_or_empty(Some(table.trailing())),
     );
+
     match new {
         Some(new) => {
             drop(table.insert(key, new.inline().parse::<Value>().ok()?.decorated(" ", "")))
         }
         None => drop(table.remove(key)),
     }
+
     let origins: Vec<_> =
         table.iter().map(|(key, _)| old.iter().position(|old| old == key)).collect();
     let mut gaps = rearrange_gaps(&gaps, &origins, " ");
@@ -129,6 +137,7 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
         key.leaf_decor_mut().set_prefix(gap);
         value.decor_mut().set_suffix("");
     }
+
     // Dotted keys have no brace of their own.
     if is_dotted {
         table
@@ -150,6 +159,7 @@ fn rearrange_values(values: &mut Array, origins: &[Option<usize>], new: &[Tree])
         old.last().map_or("", |last| text_or_empty(last.decor().suffix())).to_owned()
             + text_or_empty(Some(values.trailing())),
     );
+
     let mut gaps = rearrange_gaps(&gaps, origins, "");
     values.clear();
     values.set_trailing(gaps.pop()?);
@@ -161,9 +171,9 @@ fn rearrange_values(values: &mut Array, origins: &[Option<usize>], new: &[Tree])
     Some(())
 }
 
-/// Returns the space and comments before each new element of a list or an inline table, and before
-/// the closing bracket, given those of the old ones. A comment on the line of an element stays with
-/// it, and so do the lines above it.
+/// Returns the whitespace and comments before each element of a rearranged list or inline table,
+/// and before the closing bracket. `old` holds these gaps before the change, and `origins` each
+/// element's old index. An element keeps the comment on its line and the comment lines above it.
 fn rearrange_gaps(old: &[String], origins: &[Option<usize>], opening: &str) -> Vec<String> {
     let split = |at: usize| old[at].split_at(old[at].find('\n').unwrap_or(0));
     let n_old = old.len() - 1;
@@ -197,6 +207,7 @@ fn rearrange_tables(
     old.iter_mut()
         .for_each(|table| visit_headers(table, &mut |table| positions.extend(table.position())));
     positions.sort_unstable();
+
     // Headers are written in the order of their positions, and those with the same position in the
     // order of the list.
     let mut last = None;
@@ -227,7 +238,7 @@ fn rearrange_tables(
     Some(())
 }
 
-/// Visits a table and those below it, if they have a header.
+/// Calls `visit` on each table that has a header line, among `table` and its descendants.
 fn visit_headers(table: &mut Table, visit: &mut dyn FnMut(&mut Table)) {
     if !table.is_implicit() && !table.is_dotted() {
         visit(table);
@@ -260,7 +271,8 @@ fn detach_banners(root: &mut Table) -> Vec<(isize, String)> {
     banners
 }
 
-/// Puts each banner before the first header at or after its position, or else at the end.
+/// Puts back the section comments that `detach_banners` took out: each before the first table
+/// header at or after its old position, or else at the end of the file.
 fn attach_banners(document: &mut DocumentMut, banners: Vec<(isize, String)>) {
     let mut positions = Vec::new();
     visit_headers(document.as_table_mut(), &mut |table| positions.extend(table.position()));

@@ -4,22 +4,22 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Document, Node, Problems, split_path};
 use toml::de::{DeTable, DeValue};
 
-/// A TOML value. Two are equal whatever their spelling and the order of their keys.
+/// A TOML value. Equality ignores spelling and the order of keys.
 #[derive(Clone, Debug)]
 pub enum Tree {
-    /// `plain` is the content of a string, or the digits of a number; `toml` is the author's
-    /// spelling.
+    /// A scalar value. `plain` is the content of a string, or the digits of a number; `toml` is the
+    /// author's spelling.
     Leaf {
         plain: String,
         toml: String,
     },
     List(Vec<Tree>),
-    /// Entries in the order of the text.
+    /// A table's keys and values, in the order of the text.
     Table(Vec<(String, Tree)>),
 }
 
 impl Tree {
-    /// Parses a scenario. A stage without a name gets that of its mechanism.
+    /// Parses a scenario. An unnamed stage is named after its mechanism.
     ///
     /// # Errors
     /// When the text is not TOML.
@@ -27,7 +27,7 @@ impl Tree {
         Ok(Tree::of_table(&Document::parse(name, text)?.root, text))
     }
 
-    /// Converts a table whose spans point into `source`.
+    /// Converts a parsed TOML table to a `Tree`. The table's spans must point into `source`.
     pub(super) fn of_table(table: &DeTable, source: &str) -> Tree {
         let mut entries = Vec::from_iter(table);
         entries.stable_sort_by_key(|(key, _)| key.span().start);
@@ -72,12 +72,13 @@ impl Tree {
         if let Tree::List(elements) = self { Some(elements) } else { None }
     }
 
-    /// Returns the name of a stage or a member.
+    /// Returns the value of this table's `name` key, which stages and listed members have.
     pub fn name(&self) -> Option<&str> {
         self.child("name").map(Tree::plain)
     }
 
-    /// Returns the value of a key; in a list, the element with this name, or else this index.
+    /// Returns the value of the key `word` in a table. In a list, returns the element named `word`,
+    /// or else the element whose index is `word`.
     pub fn child(&self, word: &str) -> Option<&Tree> {
         let at = self.position(word)?;
         self.elements().map_or_else(
@@ -99,12 +100,13 @@ impl Tree {
         split_path(path).try_fold(self, |tree, (_, word)| tree.child(word))
     }
 
-    /// Replaces or removes the value at a dotted path. Does nothing if there is none.
+    /// Replaces the value at a dotted path, or removes it if `value` is `None`. Does nothing if the
+    /// path does not exist.
     pub fn put(&mut self, path: &str, value: Option<Tree>) {
         self.put_at(&split_path(path).map(|(_, word)| word).collect::<Vec<_>>(), value);
     }
 
-    /// Sets a key to a value that is written as TOML, and adds the tables on its way.
+    /// Sets the key at `path` to the TOML value `toml`, creating any missing parent tables.
     pub(crate) fn set(&mut self, path: &str, toml: &str) {
         let value =
             Tree::parse("", &format!("it = {toml}")).ok().and_then(|it| it.child("it").cloned());
@@ -181,7 +183,7 @@ impl PartialEq for Tree {
     }
 }
 
-/// Returns the content of a value that is no table or list, and whether it is a string.
+/// Returns the content of a scalar value, and whether it is a string.
 fn content(value: &DeValue) -> (String, bool) {
     match value {
         DeValue::String(text) => (text.to_string(), true),
@@ -213,20 +215,20 @@ pub(crate) fn key_of(path: &str) -> &str {
 /// A place where two trees differ: in a leaf, in a key that only one has, or in the elements of a
 /// list.
 pub struct Difference<'t> {
-    /// Each key on the way, or the name and index of an element.
+    /// The path from the root. Each step is a key, or the name and index of a list element.
     pub steps: Vec<(String, Option<usize>)>,
     pub old: Option<&'t Tree>,
     pub new: Option<&'t Tree>,
 }
 
 impl Difference<'_> {
-    /// Returns the dotted path.
+    /// Returns the dotted path at which the two trees differ.
     pub fn path(&self) -> String {
         self.steps.iter().fold(String::new(), |path, (word, _)| join(&path, word))
     }
 }
 
-/// Lists the differences; in each table, removed keys come last.
+/// Lists the places where two trees differ. Within each table, removed keys come last.
 pub fn differences<'t>(old: &'t Tree, new: &'t Tree) -> Vec<Difference<'t>> {
     let mut found = Vec::new();
     collect_differences(
@@ -242,6 +244,7 @@ fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>
         old,
         new,
     };
+
     match (here.old, here.new) {
         (old, new) if old == new => {}
         (Some(old @ Tree::Table(before)), Some(new @ Tree::Table(after))) => {
@@ -265,8 +268,8 @@ fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>
     }
 }
 
-/// Returns, for each new element, the index of the old one that it continues: an equal one, one of
-/// its name, or the one in its place.
+/// Matches each element of `new` to the index of an element of `old`. Prefers an equal element,
+/// then one with the same name, then the one at the same index if the lists are equally long.
 pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
     let mut origins = vec![None; new.len()];
     let mut is_free = vec![true; old.len()];
@@ -275,6 +278,7 @@ pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
         &|from, to| old[from].name().is_some() && old[from].name() == new[to].name(),
         &|from, to| from == to && old.len() == new.len(),
     ];
+
     for continues in tests {
         for (to, origin) in origins.iter_mut().enumerate().filter(|(_, origin)| origin.is_none()) {
             *origin = (to..old.len())

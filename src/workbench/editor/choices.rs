@@ -18,16 +18,16 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{NONE, Problems, Scenario, split_path};
 use serde::Serialize;
 
-/// A what-if on the page.
+/// A what-if (a ready-made amendment or event) as the page lists it, with its current values.
 #[derive(Serialize)]
 pub struct Choice {
     pub id: &'static str,
-    /// The texts before, between and after the fields.
+    /// The fixed pieces of the what-if's sentence: before, between and after its input fields.
     pub texts: Vec<String>,
-    /// The texts with the labels of the values between them.
+    /// The what-if's whole sentence: `texts` with the labels of the current values filled in.
     pub label: String,
     pub is_event: bool,
-    /// Whether the lever table stands on the page in its place.
+    /// Whether the page shows the lever table instead of this what-if.
     pub is_lever: bool,
     pub is_chosen: bool,
     pub fields: Vec<Field>,
@@ -40,7 +40,8 @@ impl Offer {
         self.fields.iter().map(|field| field.usual.clone()).collect()
     }
 
-    /// Returns whether every value is an option of its field. A limit may be any sum.
+    /// Returns whether `values` has one valid option for each field of the what-if. The what-if
+    /// `LIMIT` accepts any value.
     fn accepts(&self, values: &[String]) -> bool {
         let is_option = |(field, value): (&Field, &String)| {
             self.what_if.id == LIMIT || field.options.iter().any(|[own, _]| own == value)
@@ -70,12 +71,14 @@ fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
     baseline.offers.get_or_init(|| WHAT_IFS.iter().filter_map(offer).collect())
 }
 
-/// Returns the values with which the draft has a proposal; `None` if it does not have it.
+/// Returns the field values with which the draft contains an offered proposal, or `None` if the
+/// draft does not contain it.
 fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<String>> {
     if offer.what_if.id == LIMIT {
         let [value, _] = limit_option(&draft.scenario, own_limit(&draft.scenario)?.1);
         return (value != offer.fields[0].usual).then(|| vec![value]);
     }
+
     if let [field] = &offer.fields[..] {
         let is_made = |(path, value): &Edit| {
             let wanted = Tree::parse("", &format!("it = {value}"));
@@ -92,6 +95,7 @@ fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<S
             })
         });
     }
+
     let edits = differences(&baseline.authored, &offer.edited);
     let is_made = |path: String, new: Option<&Tree>| {
         path.starts_with("names")
@@ -100,7 +104,8 @@ fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<S
     edits.iter().all(|edit| is_made(edit.path(), edit.new)).then(Vec::new)
 }
 
-/// Leaves out the time of a right to object, which stays the same right when a lever moves that.
+/// Returns a rule without its `window`, so that a right to object is still recognised after a lever
+/// has changed the time to object.
 fn without_window(rule: &Tree) -> Tree {
     let mut rule = rule.clone();
     rule.put("window", None);
@@ -114,7 +119,7 @@ pub(crate) fn settings(session: &Session, pair: &Pair) -> Settings {
     let mut settings: Settings =
         proposals.filter_map(chosen).chain(session.events.clone()).collect();
 
-    // A moved row includes its last step. Where that step is all, the older id names the change.
+    // Moving a row also moves its last step. If only that step moves, keep the older id.
     if settings.contains_key(ROW_LIMIT) {
         settings.remove(if moves_other_steps(sides[0]) { UPPER_LIMIT } else { ROW_LIMIT });
     }
@@ -152,7 +157,7 @@ pub(crate) fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
         && !differences(&before, &draft.authored).iter().all(|it| is_covered(it.path()))
 }
 
-/// Lists what the page offers.
+/// Lists the what-ifs that the page offers for these rules, marking those chosen in `settings`.
 pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
     let scenario = &pair.sides[1].scenario;
     let choice = |what_if: &'static WhatIf, mut fields: Vec<Field>| {
@@ -166,6 +171,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
             stops.stable_sort_by(|[one, _], [other, _]| size(one).total_cmp(&size(other)));
             stops.dedup();
         }
+
         let mut labels = fields.iter().zip(&values).flat_map(|(field, value)| {
             field
                 .options
@@ -173,6 +179,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
                 .filter(move |[own, _]| own == value)
                 .map(|[_, label]| label.as_str())
         });
+
         let is_many =
             scenario.groups.iter().any(|it| it.count > 1 && values.first() == Some(&it.name))
                 && !(what_if.id == NOTICE && leaves_alone(scenario, &values[0]));
@@ -185,10 +192,12 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
             }
             _ => text.replace("BODY", &body),
         };
+
         let texts: Vec<_> = what_if.label.split("{}").map(text).collect();
         let gap = if what_if.id == LIMIT { " " } else { "" };
         let label =
             texts.iter().flat_map(|text| [text.as_str(), gap, labels.next().unwrap_or_default()]);
+
         Choice {
             id: what_if.id,
             label: label.collect(),
@@ -203,6 +212,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
             values,
         }
     };
+
     // An attack that only the draft or the stress test has is listed while it is chosen.
     let is_unlisted = |it: &&WhatIf| {
         settings.contains_key(it.id) && offers(pair).iter().all(|offer| offer.what_if.id != it.id)
@@ -217,7 +227,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
     offered.chain(WHAT_IFS.iter().filter(is_unlisted).map(|it| choice(it, Vec::new()))).collect()
 }
 
-/// Chooses a what-if with these values, or takes it back.
+/// Turns the what-if `id` on with `values` in its fields, or off if `values` is `None`.
 pub(crate) fn choose(
     session: &mut Session,
     id: &str,
@@ -236,6 +246,7 @@ pub(crate) fn choose(
             found.trim()
         )));
     }
+
     match offer.filter(|offer| offer.what_if.clause.is_none()) {
         Some(offer) => {
             let draft = propose(session, &pair, offer, values.as_deref())?;
@@ -255,7 +266,8 @@ pub(crate) fn choose(
     }
 }
 
-/// Makes these the chosen what-ifs, or changes nothing.
+/// Turns on exactly the what-ifs in `wanted`, as one undo step. Changes nothing if any of them
+/// fails.
 pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Rejection> {
     let before = settings(session, session.valid_pair()?);
     let dropped = before.keys().filter(|id| !wanted.contains_key(*id)).map(|id| (id, None));
@@ -266,7 +278,8 @@ pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Reject
     })
 }
 
-/// Returns the draft with a proposal, or without it. One that rules it out is taken back.
+/// Returns the draft's text with a proposal applied, or taken back if `values` is `None`. Another
+/// proposal that conflicts with it is taken back.
 fn propose(
     session: &Session,
     pair: &Pair,
@@ -298,8 +311,9 @@ fn propose(
     Ok(with_it(&draft.text).or_else(|error| instead.find_map(Result::ok).ok_or(error))?)
 }
 
-/// Returns the draft with one term of exit chosen or taken back. The terms share a table, which the baseline may
-/// lack, so both are written anew.
+/// Returns the draft's text with a what-if on the terms of exit turned on, or off if `values` is
+/// `None`. These what-ifs share a table, which the baseline may lack, so all chosen ones are
+/// written anew.
 fn with_exit_term(
     pair: &Pair,
     offer: &Offer,
@@ -321,7 +335,7 @@ fn with_exit_term(
     apply("", &text, &edits)
 }
 
-/// Returns a text in which all that a proposal edits is as in the baseline.
+/// Undoes the what-if `offer` in a scenario text, restoring the baseline's values and stages.
 fn taken_back(text: &str, offer: &Offer, baseline: &Side) -> Result<String, Problems> {
     let text = transfer(text, &offer.edited, &baseline.authored)?;
     let mut tree = Tree::parse("", &text)?;

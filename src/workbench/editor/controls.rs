@@ -10,7 +10,7 @@ use folkmoot_base::written::Length;
 use folkmoot_model::scenario::{Basis, MECHANISMS, Scenario, Term, number, split_path};
 use serde::{Deserialize, Serialize};
 
-/// Tables that describe the world and not the rules, with their labels.
+/// The scenario tables that hold assumptions about the world rather than rules, with their labels.
 pub(crate) const ASSUMED_TABLES: [(&str, &str); 10] = [
     ("adversary", "dishonest members"),
     ("captured", "what counts as capture"),
@@ -33,7 +33,7 @@ const CHOSEN_KEYS: [&str; 11] = [
 
 const GENERAL_KEYS: [&str; 6] = ["title", "summary", "question", "currency", "horizon", "seed"];
 
-/// Keys of a group, and texts of which a resolved scenario must have one for the key to matter.
+/// Keys of a group that matter only if the resolved scenario contains one of the listed texts.
 const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
     ("alone", &["alone = true"]),
     ("decimals", &["\nmembers = ["]),
@@ -45,10 +45,11 @@ const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
     ("tokens", &["\"tokens\"", "tokens = \""]),
 ];
 
-/// A section shows this many controls before "All settings".
+/// The most controls that a section shows before "All settings".
 const MAX_COMMON: usize = 4;
 
-/// Returns whether a key describes the circumstances, so that an edit applies to the baseline too.
+/// Returns whether the key at `path` describes the organisation's circumstances rather than its
+/// rules, so that an edit applies to the baseline too.
 pub(crate) fn is_circumstance(path: &str) -> bool {
     let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     match words[..] {
@@ -69,7 +70,7 @@ pub(crate) fn is_circumstance(path: &str) -> bool {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Scope {
     All,
-    /// Of a group or a cell, only the keys whose default is an assumption.
+    /// Shows only those keys of a group or a cell whose default is an assumption.
     Assumptions,
 }
 
@@ -81,7 +82,7 @@ pub(crate) enum Widget {
     Field,
     /// A field with a slider over `choices`.
     Slider,
-    /// A field between two buttons.
+    /// A field for a count, between buttons that lower and raise it.
     Stepper,
     Select,
     Checkboxes,
@@ -91,7 +92,7 @@ pub(crate) enum Widget {
 
 #[derive(Clone, Serialize)]
 pub(crate) struct Choice {
-    /// What the page sends back; empty removes the key.
+    /// The value that the page sends when this choice is picked. An empty value removes the key.
     pub value: String,
     pub label: String,
     pub is_chosen: bool,
@@ -103,14 +104,14 @@ pub(crate) struct Control {
     pub path: String,
     pub label: String,
     help: String,
-    /// What the chosen option means.
+    /// The help text of the chosen option, if the key has named options.
     option: Option<String>,
-    /// The default and its evidence.
+    /// The catalogue's description of the key's default value and of the evidence for it.
     default: &'static str,
     widget: Widget,
-    /// The value as it is shown; empty if there is none.
+    /// The draft's value as display text; empty if the key has no value.
     pub text: String,
-    /// The baseline's value, if it differs.
+    /// The baseline's value as display text, if it has one that differs from the draft's.
     baseline: Option<String>,
     pub choices: Vec<Choice>,
     pub is_common: bool,
@@ -121,12 +122,12 @@ pub(crate) struct Control {
     has_assumed_default: bool,
 }
 
-/// The values that the controls show.
+/// Builds the form controls of the editor from the values of the baseline and the draft.
 pub(crate) struct Form<'p> {
     pair: &'p Pair,
     scenario: &'p Scenario,
-    /// The draft as it is written, while it is invalid. Its values then take the place of the last
-    /// valid ones.
+    /// The draft as written, while it is invalid. The controls then show its values instead of the
+    /// last valid ones.
     invalid: Option<Tree>,
 }
 
@@ -158,10 +159,12 @@ impl<'p> Form<'p> {
             (_, None, Some(list)) => self.add_settings(list, path, "", &mut controls),
             (_, None, None) => {}
         }
+
         if scope == Scope::Assumptions && path.contains('.') {
             controls.retain(|control| control.has_assumed_default);
         }
         controls.retain(|control| !self.is_idle(&control.path));
+
         let is_short = controls.len() <= MAX_COMMON + 1
             || !controls.iter().any(|it| it.is_common && it.path != path);
         let is_unused =
@@ -175,8 +178,8 @@ impl<'p> Form<'p> {
         controls
     }
 
-    /// Returns whether the author has not set a key of a group, and nothing else in the scenario
-    /// would give it an effect.
+    /// Returns whether `path` is a key of a group that the author has not set and that would have
+    /// no effect in this scenario. Such a key gets no control.
     fn is_idle(&self, path: &str) -> bool {
         let draft = &self.pair.sides[1];
         let words = split_path(path).collect::<Vec<_>>();
@@ -191,8 +194,8 @@ impl<'p> Form<'p> {
         draft.authored.at(path).is_none() && needed.is_some_and(is_missing)
     }
 
-    /// Adds the controls for the keys of a table. Of the mechanisms of a stage, only the one in use
-    /// has any, and it comes first.
+    /// Adds the controls for the keys of a table. For a stage, the controls of its mechanism come
+    /// first, and unused mechanisms get none.
     fn add_settings(
         &self,
         term: &'static Term,
@@ -209,6 +212,7 @@ impl<'p> Form<'p> {
                 .into_iter()
                 .for_each(|_| self.add_settings(mechanism, &path, "", controls));
         }
+
         // Routes have their diagram, and tables of members are too long for a field.
         let is_elsewhere = |setting: &Term| {
             ["route", "columns"].contains(&setting.name.as_str())
@@ -229,6 +233,7 @@ impl<'p> Form<'p> {
         let chosen_option =
             |value: &Tree| term.options.iter().find(|option| value.child(&option.name).is_some());
         let has_table_options = term.options.iter().any(|option| !option.settings.is_empty());
+
         if let Some(elements) =
             value.and_then(Tree::elements).filter(|_| is_list && has_table_options)
         {
@@ -246,6 +251,7 @@ impl<'p> Form<'p> {
             }
             return;
         }
+
         if has_short_form(term) && !matches!(value, Some(Tree::Table(_))) {
             (control.widget, control.choices) = self.widget(term, path, false);
             controls.push(control);
@@ -256,6 +262,7 @@ impl<'p> Form<'p> {
                 self.add(setting, &join(path, &setting.name), &below, controls)
             });
         }
+
         if !term.settings.is_empty() && term.options.is_empty() && !is_list {
             // A table without required keys exists only if one of them is set.
             let needs_switch = term.settings.iter().any(|setting| setting.required)
@@ -277,6 +284,7 @@ impl<'p> Form<'p> {
             }
             return;
         }
+
         let option = value.and_then(chosen_option).map(|option| (option, join(path, &option.name)));
         if let Some((distribution, path)) =
             option.as_ref().filter(|(option, _)| term.is_random() && !option.settings.is_empty())
@@ -303,6 +311,7 @@ impl<'p> Form<'p> {
                 },
             ));
         }
+
         if option.is_none() || !term.is_random() {
             (control.widget, control.choices) =
                 self.widget(term, path, is_list && !has_table_options);
@@ -330,6 +339,7 @@ impl<'p> Form<'p> {
             self.value(path)
                 .is_some_and(|value| value.plain() == it.name || value.child(&it.name).is_some())
         });
+
         Control {
             path: path.to_owned(),
             label: if is_plain {
@@ -361,6 +371,7 @@ impl<'p> Form<'p> {
                 is_word(tree) || tree.elements().unwrap_or_default().iter().any(is_word)
             })
         };
+
         let options = term.options.iter().filter(|_| !term.is_random());
         let mut choices: Vec<Choice> = options
             .map(|it| {
@@ -375,6 +386,7 @@ impl<'p> Form<'p> {
                     .map(|name| word(value(name), name, self.scenario.called(name))),
             );
         }
+
         match form(term) {
             "FLAG" => (
                 Widget::Switch,
@@ -418,12 +430,14 @@ impl<'p> Form<'p> {
         }
     }
 
-    /// Returns the stops of the catalogue and the values of both sides, in ascending order.
+    /// Returns the positions of a slider or stepper in ascending order: the catalogue's suggested
+    /// values and the values of both sides.
     fn stops(&self, term: &Term, path: &str) -> Vec<Choice> {
         let own = [self.pair.sides[0].resolved.at(path), self.value(path)]
             .into_iter()
             .flatten()
             .map(Tree::plain);
+
         // A change must begin inside the run.
         let is_start = term.path == "changes.*.at";
         let horizon = self.scenario.horizon;
@@ -432,6 +446,7 @@ impl<'p> Form<'p> {
             is_start
                 && Length::parse(text).is_some_and(|it| it.ticks(self.scenario.clock) >= horizon)
         };
+
         let mut stops: Vec<(f64, &str)> = own
             .chain(term.stops.iter().copied().chain(early).filter(|text| !is_late(text)))
             .filter_map(|text| Some((number(text)?, text)))
@@ -439,6 +454,7 @@ impl<'p> Form<'p> {
         let are_equal = |one: f64, other: f64| (one - other).abs() < 1e-9;
         stops.stable_sort_by(|one, other| one.0.total_cmp(&other.0));
         stops.dedup_by(|one, other| are_equal(one.0, other.0));
+
         let stop = |(size, text): (f64, &str)| {
             self.choice(text.to_owned(), text.to_owned(), path, |tree| {
                 number(tree.plain()).is_some_and(|own| are_equal(own, size))

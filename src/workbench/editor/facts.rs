@@ -1,23 +1,27 @@
-//! Corrects a rate under "Check against your records:": states it as a fact, and matches the assumptions to it.
+//! Corrects a rate under "Check against your records:". The rate is stated as a fact, and the
+//! assumptions are fitted to that fact.
 
 use crate::edit::{Tree, apply, join, quoted, read_amount, rewrite};
 use crate::editor::authority::requests_a_year;
 use crate::editor::correct;
 use crate::rejection::Rejection;
-use crate::results::TRIALS_BEFORE_CHECK;
+use crate::session::TRIALS_BEFORE_CHECK;
 use crate::session::{Session, Side};
 use folkmoot_base::format::plain;
 use folkmoot_base::text::{capital, visible};
 use folkmoot_model::scenario::{Problems, Scenario, number};
 use folkmoot_study::facts::{Counter, Habits, Rate, check_against_rules, fit_to_facts};
 
-/// What may be rarer than once a year, such as a special meeting, is stated for so many years.
+/// The period, in years, over which a fact is stated if its event may be rarer than once a year,
+/// such as a special meeting.
 const YEARS_OF_RARE_EVENTS: f64 = 10.0;
 
-/// The tables' estimate of a workload stands if the simulated one is within this share of it.
+/// The largest relative gap between the estimated and the simulated requests a year at which the
+/// estimate, which the authority tables show, is used.
 const MAX_GAP_OF_ESTIMATE: f64 = 0.15;
 
-/// States the fact at a path below those of a kind, on both sides, and returns what was matched.
+/// Writes a typed rate to `facts.KIND.PATH` in the baseline and the draft, and fits the assumptions
+/// to it. Returns sentences that describe the fit.
 pub(crate) fn state_fact(
     session: &mut Session,
     [kind, path]: [&str; 2],
@@ -41,7 +45,7 @@ pub(crate) fn state_fact(
     let fitted = fit_to_facts(scenario, &load, counter)?;
 
     correct(session, "This figure does not fit the rules.", &|side| {
-        // Another value is a part of the proposal, and stays.
+        // A value that differs from the baseline's is part of the amendment, and stays.
         let mut edits = fitted.edits();
         edits.retain(|(path, _)| side.resolved.at(path) == baseline.resolved.at(path));
         apply("", &with_fact(side, rate, value)?, &edits)
@@ -49,8 +53,9 @@ pub(crate) fn state_fact(
     Ok(fitted.sentences.join(" "))
 }
 
-/// Returns a text in which guessed numbers of requests are facts too. Matching a rate changes how
-/// many ideas are submitted, and would otherwise move the workload.
+/// Returns a side's scenario text without its `decided_is_guess` flags, so that fitting holds
+/// guessed numbers of requests fixed. Fitting a rate changes how many ideas are submitted, and
+/// would otherwise move the workload.
 fn with_counts_held(side: &Side) -> Result<String, Problems> {
     let mut tree = side.authored.clone();
     for (kind, _) in &side.scenario.facts {
@@ -59,8 +64,8 @@ fn with_counts_held(side: &Side) -> Result<String, Problems> {
     rewrite("", &side.text, tree)
 }
 
-/// Returns the yearly requests behind a rate as the tables show them, or as they are simulated if
-/// that is clearly another number.
+/// Estimates the requests a year in the kind of decision of `rate`. Uses the figure of the
+/// authority tables, unless the simulated count differs from it by more than `MAX_GAP_OF_ESTIMATE`.
 fn guessed_count(scenario: &Scenario, rate: &Rate) -> f64 {
     let requests = scenario.sources.iter().filter(|it| !it.is_attack() && !it.is_motion);
     let own = requests.filter(|source| scenario.kinds[source.kind.idx()].name == rate.kind);
@@ -70,7 +75,8 @@ fn guessed_count(scenario: &Scenario, rate: &Rate) -> f64 {
     if is_near { estimate } else { rate.n_decided }
 }
 
-/// Reads a count in a year, or a percentage as a share.
+/// Parses the value that the user typed for `rate`: a count per year, or a percentage, which is
+/// returned as a share from 0 to 1.
 fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
     let number = read_amount(typed.trim().trim_end_matches('%'), "");
     let (value, expected) = if rate.is_share {
@@ -87,6 +93,8 @@ fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
     })
 }
 
+/// Returns a side's scenario text with `value` stated as the fact for `rate`.
+///
 /// Every fact needs the number of requests beside it. Until that is stated, a guess stands in.
 fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
     let mut tree = side.authored.clone();

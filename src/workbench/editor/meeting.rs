@@ -14,23 +14,24 @@ use serde::Serialize;
 
 pub const MAX_NAMED_PROPOSALS: usize = 3;
 
-/// A summary must leave room on its slide.
+/// The most characters in an amendment's summary, which must leave room on its slide.
 const MAX_SUMMARY_LENGTH: usize = 300;
 
 #[derive(Serialize)]
 pub struct Meeting {
     pub map: Map,
     pub what_ifs: Vec<Choice>,
-    /// The chosen ones as sentences, for the printout.
+    /// The chosen what-ifs as sentences, for the printout.
     pub ticked: Vec<String>,
     pub settings: Settings,
     /// All that the draft changes, in words.
     pub changes: Vec<String>,
-    /// Whether some of that is no what-if.
+    /// Whether the draft has changes that no chosen what-if accounts for.
     pub has_other_changes: bool,
-    /// If so, the whole proposal in the words of the table of who decides what, as far as that shows it.
+    /// The whole amendment in words, taken from the table of who decides what where a row changes.
+    /// Empty unless `has_other_changes` is set.
     pub proposal: String,
-    /// The name of each proposal, and whether it is the draft.
+    /// The name of each saved amendment, and whether that amendment equals the current draft.
     named: Vec<(String, bool)>,
 }
 
@@ -42,12 +43,15 @@ impl Meeting {
             let content = proposal.applied_to(&baseline.text).and_then(|it| Tree::parse("", &it));
             content.is_ok_and(|content| content == draft.authored)
         };
+
         let what_ifs = choices(pair, &settings);
         let describe = |choice: &Choice| {
             format!("{}: {}.", if choice.is_event { "Event" } else { "Amendment" }, choice.label)
         };
+
         let has_other_changes = has_other_changes(pair, &settings);
         let changes: Vec<String> = changes(pair).into_iter().map(|change| change.text).collect();
+
         Meeting {
             proposal: if has_other_changes {
                 describe_proposal(pair, &changes)
@@ -73,7 +77,8 @@ fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
     format!("The amendment: {}", rows.join(" "))
 }
 
-/// Keeps the draft under a name, in place of any proposal of that name.
+/// Saves the draft as a named amendment, replacing any of that name. Fails if the draft changes
+/// nothing, or `MAX_NAMED_PROPOSALS` others are saved already.
 pub(crate) fn keep(session: &mut Session, name: &str, summary: &str) -> Result<(), Rejection> {
     let name = checked_name(name, "Name")?.to_owned();
     let summary = visible(summary.trim()).into_owned();
@@ -102,7 +107,8 @@ pub(crate) fn forget(session: &mut Session, name: &str) {
     session.set_named(session.named.iter().filter(|it| it.name != name).cloned().collect());
 }
 
-/// Makes the draft one of the two sides with these edits.
+/// Replaces the draft with the result of applying `edits` to the baseline (`side` 0) or to the
+/// draft (`side` 1).
 pub(crate) fn try_edits(
     session: &mut Session,
     side: usize,
@@ -118,7 +124,7 @@ fn replace_draft(session: &mut Session, text: String) -> Result<(), Rejection> {
     Ok(())
 }
 
-/// Makes a named proposal the draft.
+/// Replaces the draft with the saved amendment `name`, applied to the current baseline.
 pub(crate) fn recall(session: &mut Session, name: &str) -> Result<(), Rejection> {
     let found = session.named.iter().find(|it| it.name == name).cloned();
     let unknown = || Rejection::invalid(format!("There is no amendment \u{2018}{name}\u{2019}."));

@@ -1,5 +1,25 @@
-//! The left half of the page: the map and the what-ifs, or the route diagram and the sections of
-//! settings; and the problems of the draft.
+//! The left half of the page, where the user reads and edits the rules.
+//!
+//! It shows either the meeting view (the map and the what-ifs) or the route diagram with sections
+//! of settings, and also the problems of the draft. Data flows in a loop: `view` builds one JSON
+//! message from the session and the `Selection`, the page sends back an `Operation`, and that
+//! operation rewrites the scenario texts. Read `view` in this file first, then `operations.rs`.
+//!
+//! An edit is one of two kinds. A *proposal* changes only the draft. A *correction* of a fact, such
+//! as who sits in a body, changes the baseline too, so that it is not counted as an effect of the
+//! proposal. A *what-if* is a ready-made proposal, or an event that happens under both rule sets.
+//!
+//! - `meeting.rs`, `map.rs` and `card.rs`: the meeting view, its map of funders, bodies and teams,
+//!   and the card that a click on the map opens.
+//! - `parts.rs`, `bodies.rs` and `facts.rs`: corrections. `guesses.rs` lists the guesses that await
+//!   one.
+//! - `choices.rs` and `levers.rs`: choosing what-ifs, and values of a single rule.
+//! - `authority`: the editable tables "Who is there?" and "Who decides what?".
+//! - `controls.rs` and `values.rs`: form controls, generated from the catalogue of keys.
+//! - `changes.rs` and `problems.rs`: how the draft differs from the baseline, and its errors and
+//!   warnings.
+//!
+//! While the draft is invalid, the view is built from the last valid pair of rule sets.
 
 mod authority;
 mod bodies;
@@ -40,7 +60,8 @@ use folkmoot_study::runs::sha256;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-/// The tables of the tab for people and money; those with entries of the author's come first.
+/// The scenario tables whose entries the author names, with their headings. They come first in the
+/// tab for people and money.
 const NAMED_SECTIONS: [(&str, &str); 5] = [
     ("people", "Groups"),
     ("cells", "Teams"),
@@ -51,7 +72,8 @@ const NAMED_SECTIONS: [(&str, &str); 5] = [
 const CONTROL_SECTIONS: [&str; 6] =
     ["exit", "treasury", "audit", "sanctions", "protest", "reputation"];
 
-/// What the user is looking at. A request may leave out what does not change.
+/// Which parts of the editor the user has open. In a request, a field that is `None` stays
+/// unchanged.
 #[derive(Default, Deserialize)]
 pub struct Selection {
     section: Option<Section>,
@@ -63,7 +85,7 @@ pub struct Selection {
     unwritten: authority::Unwritten,
 }
 
-/// The rule set whose two tables are shown.
+/// The rule set for which the tables "Who is there?" and "Who decides what?" are shown, if any.
 #[derive(Clone, Copy, PartialEq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum TablesOf {
@@ -74,7 +96,8 @@ enum TablesOf {
 
 #[derive(Clone, Deserialize, serde::Serialize)]
 struct Section {
-    /// Empty for the general settings.
+    /// The dotted path of the scenario table whose settings are shown; empty for the general
+    /// settings.
     path: String,
     scope: Scope,
 }
@@ -88,7 +111,7 @@ impl Selection {
     }
 }
 
-/// Returns the message for the page.
+/// Builds the `editor` message, from which the page draws its left half.
 pub fn view(session: &Session, selection: &mut Selection) -> Value {
     let draft = session.pair.as_ref().map(|pair| &pair.sides[1]);
     let found = if session.errors.is_empty() {
@@ -110,6 +133,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         "meeting": null,
     });
     let Some(pair) = &session.pair else { return view };
+
     let form = Form::new(pair, &session.texts[1]);
     let scenario = &pair.sides[1].scenario;
     selection.section.get_or_insert_with(|| first_section(scenario));
@@ -122,11 +146,13 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         .filter(exists)
         .cloned()
         .unwrap_or_else(|| first_section(scenario));
+
     let is_presenting = selection.is_presenting == Some(true);
     let limit = what_ifs::own_limit(scenario).filter(|_| is_presenting).and_then(|(path, _)| {
         let controls = form.controls(path.strip_suffix(".when.cost_at_most")?, Scope::All);
         controls.into_iter().find(|control| control.path == path)
     });
+
     let staged = session.staged().ok();
     view["is_presenting"] = is_presenting.into();
     view["meeting"] = json!(Meeting::of(session, pair));
@@ -136,6 +162,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         let is_proposed = side == TablesOf::Proposed;
         view["tables"] = json!(authority::view(session, pair, &selection.unwritten, is_proposed));
     }
+
     view["rules"] = json!({
         "fingerprint": fingerprint(pair),
         "changes": changes(pair),
@@ -153,12 +180,13 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
     view
 }
 
-/// Identifies the two rule sets, so that the page can tell whether a job is about the current ones.
+/// Returns the SHA-256 hashes of the resolved baseline and draft, so that the page can tell whether
+/// a job is about the current rules.
 pub fn fingerprint(pair: &Pair) -> [String; 2] {
     pair.scenarios().map(|scenario| sha256(scenario.resolved.as_bytes()))
 }
 
-/// Returns the stage that has the last word on most of the money.
+/// Returns the section to show initially: the stage that has the last word on most of the money.
 fn first_section(scenario: &Scenario) -> Section {
     let path = scenario.last_word().map(|(source, stage)| {
         let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
@@ -170,7 +198,8 @@ fn first_section(scenario: &Scenario) -> Section {
     }
 }
 
-/// Returns the diagram of each kind of decision, with the path of each station but the last.
+/// Returns the flowchart of each kind of decision as JSON, with the scenario paths of the kind and
+/// of its stages.
 fn kinds(scenario: &Scenario) -> Value {
     scenario.kinds.iter().zip(flowcharts(scenario)).map(|(kind, chart)| {
         let stages = kind.route.iter().map(|stage| stage_path(&kind.name, &stage.name));
@@ -180,7 +209,7 @@ fn kinds(scenario: &Scenario) -> Value {
     }).collect()
 }
 
-/// Says which requests a stage applies to; empty for all.
+/// Describes which requests a stage applies to. Returns an empty string if it applies to all.
 fn condition(stage: &Stage, currency: &str) -> String {
     let limits = [
         ("above", stage.guard.cost_above.filter(|cost| cost.0 > 0)),
@@ -199,7 +228,7 @@ fn section_link(pair: &Pair, path: &str, label: &str) -> Value {
     json!({ "path": path, "label": capital(label), "is_absent": !path.is_empty() && pair.sides[1].resolved.at(path).is_none() })
 }
 
-fn named_sections(pair: &Pair, (table, heading): (&str, &str)) -> Value {
+fn named_sections(pair: &Pair, table: &str, heading: &str) -> Value {
     let draft = &pair.sides[1];
     let names =
         draft.resolved.at(table).map_or(&[][..], Tree::entries).iter().map(|(name, _)| name);
@@ -217,7 +246,11 @@ fn people_sections(pair: &Pair) -> Value {
         json!(["Money and safeguards", controls]),
         json!(["Scenario", [section_link(pair, "", "title and time")]]),
     ];
-    NAMED_SECTIONS.map(|section| named_sections(pair, section)).into_iter().chain(further).collect()
+    NAMED_SECTIONS
+        .map(|(table, heading)| named_sections(pair, table, heading))
+        .into_iter()
+        .chain(further)
+        .collect()
 }
 
 fn assumption_sections(pair: &Pair) -> Value {
@@ -227,6 +260,8 @@ fn assumption_sections(pair: &Pair) -> Value {
     ]);
     [general]
         .into_iter()
-        .chain(NAMED_SECTIONS[..2].iter().map(|section| named_sections(pair, *section)))
+        .chain(
+            NAMED_SECTIONS[..2].iter().map(|(table, heading)| named_sections(pair, table, heading)),
+        )
         .collect()
 }

@@ -23,12 +23,14 @@ pub enum Operation {
         path: String,
         value: String,
     },
-    /// The same on both sides, because it corrects a fact; refused if a side would be invalid.
+    /// Sets a key in both the baseline and the draft, to correct a fact. It is refused if either
+    /// would become invalid.
     SetFact {
         path: String,
         value: String,
     },
-    /// Adds a part to the map; only a funder needs an amount.
+    /// Adds a funder, body or team to both rule sets. `amount` is the pledge, which only a funder
+    /// needs.
     AddPart {
         kind: PartKind,
         name: String,
@@ -42,49 +44,52 @@ pub enum Operation {
     RemovePart {
         path: String,
     },
-    /// Corrects how a body decides.
+    /// Sets the decision rule of a body in both rule sets.
     SetRule {
         path: String,
         rule: BodyRule,
     },
-    /// Corrects whether a group sits in a body.
+    /// Sets whether a group sits in a body, in both rule sets.
     Seat {
         path: String,
         group: String,
         sits: bool,
     },
-    /// Corrects the place of a body's step on the route.
+    /// Moves a body's stage one place earlier or later on the main route, in both rule sets.
     MoveBody {
         path: String,
         is_earlier: bool,
     },
-    /// Edits the two tables: in the draft if it is proposed, and otherwise on both sides.
+    /// Edits the tables "Who is there?" and "Who decides what?": in the draft if `is_proposed`, and
+    /// otherwise in both rule sets.
     Tables {
         #[serde(default)]
         is_proposed: bool,
         #[serde(flatten)]
         edit: TableEdit,
     },
-    /// Chooses a what-if with the values of its fields, or without any takes it back.
+    /// Turns a what-if on with the values of its fields, or off if `values` is `None`.
     WhatIf {
         id: String,
         values: Option<Vec<String>>,
     },
-    /// Shows the table of a lever, and with a value makes that row the draft.
+    /// Shows the table that compares values of the rule `id`. If `value` is given, the draft takes
+    /// that value.
     Lever {
         id: String,
         value: Option<String>,
     },
-    /// Corrects the assumption of a lever under all rule sets.
+    /// Sets the assumption shown with the lever `id`, such as attendance, in both rule sets.
     Assume {
         id: String,
         value: String,
     },
-    /// Chooses exactly these what-ifs.
+    /// Turns on the what-ifs in `settings`, and turns off all others.
     Settings {
         settings: Settings,
     },
-    /// Makes the draft the baseline with these edits, or adds them to the draft.
+    /// Replaces the draft with the baseline plus these edits. With `keeps_draft`, adds the edits to
+    /// the present draft instead.
     Try {
         edits: Vec<Edit>,
         #[serde(default)]
@@ -110,7 +115,7 @@ pub enum Operation {
     Correct {
         path: String,
     },
-    /// Replaces the whole text.
+    /// Replaces the whole scenario text of the draft.
     Text {
         text: String,
     },
@@ -119,7 +124,7 @@ pub enum Operation {
         kind: String,
         mechanism: String,
     },
-    /// Swaps a stage with the one before or after it.
+    /// Swaps the stages at `index` and `to` in the draft's route for a kind of decision.
     MoveStep {
         kind: String,
         index: usize,
@@ -130,13 +135,14 @@ pub enum Operation {
         index: usize,
     },
     Undo,
-    /// Discards the draft for the file on disk.
+    /// Discards the draft and loads the file from disk again.
     Reload,
 }
 
 impl Operation {
-    /// Returns what its sender should know: what a paste leaves out, or that a line of settings of
-    /// 0.2.0 meant one objection.
+    /// Returns a notice for the user about this operation, if it needs one: which parts of pasted
+    /// tables are ignored, or that the what-if "Funders only object" needs more objections than it
+    /// did in version 0.2.0.
     pub(crate) fn notice(&self, session: &Session) -> Option<String> {
         if let Operation::Tables { edit: authority::TableEdit::PasteTables { text }, .. } = self {
             return authority::describe_left_out(text);
@@ -242,8 +248,8 @@ fn add_stage(session: &mut Session, kind: &str, key: &str) -> Result<String, Rej
         .to_owned())
 }
 
-/// Returns both texts after a key is set. A circumstance changes in the baseline too, if that stays
-/// valid.
+/// Returns the texts of the baseline and the draft after a key of the draft is set. A circumstance,
+/// as opposed to a rule, also changes in the baseline if the baseline stays valid.
 fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Rejection> {
     let draft = &session
         .pair
@@ -253,16 +259,19 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
     let term = term_at(path)
         .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
     let value = from_typed(term, typed, &draft.scenario.currency);
+
     // Returning to the value of the file restores its spelling, such as `72 hours` for `3 days`.
     let saved = Tree::parse("", &session.file.text).ok();
     let is_same =
         |old: &&Tree| quantity(old.plain()).is_some_and(|old| quantity(&value) == Some(old));
     let mut known = saved.as_ref().and_then(|tree| tree.at(path)).filter(is_same).cloned();
+
     // A rule that is switched on again gets its earlier settings.
     if !term.settings.is_empty() && term.options.is_empty() && draft.authored.at(path).is_none() {
         known = session.earlier_value(path);
     }
     let value = (!typed.trim().is_empty()).then(|| known.map_or(value, |known| known.inline()));
+
     let edit =
         |text: &str| write_value(&session.name(), text, path, value.as_deref(), &draft.resolved);
     let [old_baseline, old_draft] = session.before_edits_of(Some(path));
@@ -273,12 +282,14 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
     Ok([baseline, edit(old_draft)?])
 }
 
-/// Sets a key on each side that has its part, unless the draft proposes another value.
+/// Corrects a key in the baseline and the draft. A side stays as it is if it lacks the part that
+/// holds the key, or proposes another value.
 fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Rejection> {
     let term = term_at(path)
         .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
     let value = from_typed(term, typed, &session.valid_pair()?.sides[1].scenario.currency);
     let value = Some(value.as_str()).filter(|_| !typed.trim().is_empty());
+
     let part = split_path(path).take(2).fold(String::new(), |part, (_, word)| join(&part, word));
     let name = session.name();
     let key = Some(format!("fact {path}"));
@@ -287,6 +298,7 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
         .resolved
         .at(path)
         .cloned();
+
     parts::correct_control(session, key, &format!("{}:", term.label), &|side| {
         let is_proposal = fact.is_some() && side.resolved.at(path) != fact.as_ref();
         // The value in force keeps its spelling, such as `1 month` for `30 days`.
@@ -306,7 +318,8 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
     })
 }
 
-/// Says that a value is no guess, unless the text gives it a range.
+/// Returns a scenario text in which the value at `path` is marked `known` under `[ranges]`, unless
+/// it already has a range.
 pub(super) fn marked_as_known(text: &str, path: &str) -> Result<String, Problems> {
     let mut tree = Tree::parse("", text)?;
     if tree.at(&join("ranges", path)).is_none() {
@@ -315,7 +328,8 @@ pub(super) fn marked_as_known(text: &str, path: &str) -> Result<String, Problems
     rewrite("", text, tree)
 }
 
-/// Copies a value from one side to the other. The baseline must stay valid.
+/// Copies the value at `path` from side `from` (0 is the baseline, 1 the draft) to the other side.
+/// Fails if the baseline would become invalid.
 fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Rejection> {
     let source = session
         .pair
@@ -332,7 +346,8 @@ fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Reje
     Ok(())
 }
 
-/// Returns a text in which a key has a value, or has been removed.
+/// Returns a scenario text with the key at `path` set to `value`, or removed if `value` is `None`.
+/// Setting a cost limit also moves the adjoining limit of the neighbouring stage.
 fn write_value(
     name: &str,
     text: &str,
@@ -368,7 +383,8 @@ fn required_defaults(path: &str, authored: &Tree, resolved: &Tree) -> Vec<Edit> 
     missing.filter_map(|key| resolved.at(&key).map(|value| (key, value.inline()))).collect()
 }
 
-/// Changes a route of the draft that has a stage with the index `last`.
+/// Applies `change` to the draft's route for a kind of decision. Fails if the route has no stage at
+/// index `last`.
 fn change_route(
     session: &mut Session,
     kind: &str,

@@ -1,5 +1,6 @@
-//! Makes the runs behind every result, and keeps those of recent rule sets. So an undo runs nothing, an edit of
-//! the same rows only the draft, and a slide only what the meeting view has not run.
+//! Makes the runs behind every result, and caches the runs of recent rule sets. An undo therefore
+//! runs nothing, a further edit of the same rows reruns only the draft, and a slide runs only what
+//! the meeting view has not.
 
 use super::course::{Course, N_CHARTED_RUNS, N_DATES, run_trials};
 use super::findings::LOOKS;
@@ -24,10 +25,11 @@ use std::sync::atomic::AtomicBool;
 
 const MAX_TRIAL_BYTES: usize = 64_000_000;
 
-/// A logged request takes about 1 kB.
+/// The most logged requests that the cache keeps. Each takes about 1 kB.
 const MAX_LOGGED_REQUESTS: usize = 40_000;
 
-/// Enough for a deck with three amendments and every event.
+/// The most pairs of rule sets whose results are cached: enough for a presentation with three
+/// amendments and every event.
 const MAX_PAIRS: usize = 16;
 
 /// Trials are run in batches of at most this many, which is all that a cancellation loses.
@@ -41,7 +43,8 @@ struct Runs {
 }
 
 impl Runs {
-    /// Estimates the memory: a trial has about 100 values, and 10 more for each group.
+    /// Estimates the bytes that these cached runs take. A trial has about 100 values, and 10 more
+    /// for each group.
     fn bytes(&self) -> usize {
         let n_amounts = self.courses.len().min(N_CHARTED_RUNS) * N_DATES as usize;
         self.trials.n() * 16 * (100 + 10 * self.n_groups) + 8 * n_amounts
@@ -66,7 +69,8 @@ pub(super) fn halt_of(halt: StudyHalt) -> Halt {
     }
 }
 
-/// Gives a rule set without a scope the one that it has by itself, so that both share their runs.
+/// Returns the scenario with its default scope if it has none, so that it shares its cached runs
+/// with the scoped copy.
 fn with_any_scope(scenario: &Scenario) -> Cow<'_, Scenario> {
     let mut scenario = Cow::Borrowed(scenario);
     if scenario.scope.is_none() {
@@ -97,7 +101,8 @@ impl Cache {
         self.runs.peek(&key_of(&[scenario]), |runs| runs.trials.n()).unwrap_or(0)
     }
 
-    /// Returns trials 0 to `n - 1` of both scenarios, and the courses of those runs.
+    /// Returns the metrics of the first `n` runs of both scenarios, and each run's `Course` (its
+    /// money and counts). Simulates the runs that are not cached.
     pub(super) fn side_by_side(
         &self,
         scenarios: [&Scenario; 2],
@@ -109,7 +114,8 @@ impl Cache {
         Ok((Trials::side_by_side(&[&one.trials, &other.trials], n), [one.courses, other.courses]))
     }
 
-    /// Returns trials 0 to `n - 1` of any number of rule sets.
+    /// Returns the metrics of the first `n` runs of each rule set, simulating the runs that are not
+    /// cached.
     pub(super) fn trials(
         &self,
         sets: &[&Scenario],
@@ -155,7 +161,7 @@ impl Cache {
         self.logs.get(&sha256(scenario.resolved.as_bytes()), stop, &record)
     }
 
-    /// Returns the sections of the form that need no runs.
+    /// Returns the two sections of the comparison form that follow from the rules without any run.
     pub(super) fn sections(
         &self,
         sets: &[&Scenario],
@@ -164,7 +170,9 @@ impl Cache {
         self.sections.get(&key_of(sets), stop, &|| Ok(sections_from_rules(sets)))
     }
 
-    /// Returns the sides of some rule sets, with the figures that a depth includes.
+    /// Returns what funders, staff and other sides of a dispute can approve, stop or withdraw under
+    /// each rule set. `depth` decides whether figures from runs and from staged disputes are
+    /// included.
     pub(super) fn rights(
         &self,
         sets: &[&Scenario],
@@ -189,12 +197,14 @@ impl Cache {
         self.rights.get(&format!("{key} {n_watched} {n_disputes}"), stop, &stage)
     }
 
-    /// Returns the runs of a pair under other assumptions, if they have been made.
+    /// Returns the cached runs of two rule sets under other plausible assumptions; `None` until
+    /// `check` has made them.
     pub(super) fn worlds(&self, pair: [&Scenario; 2]) -> Option<Arc<Worlds>> {
         self.worlds.peek(&key_of(&pair), Option::clone)?
     }
 
-    /// Makes those runs, unless they are known or the rule sets are the same.
+    /// Runs a pair of rule sets under other assumptions, unless those runs are cached or the rule
+    /// sets are equal.
     pub(super) fn check(&self, pair: [&Scenario; 2], stop: &AtomicBool) -> Result<(), Halt> {
         if pair[0].resolved == pair[1].resolved {
             return Ok(());
@@ -209,7 +219,8 @@ impl Cache {
         Ok(())
     }
 
-    /// Counts the habits of the first of two rule sets in so many runs.
+    /// Measures, over `n` runs of the first rule set, the rates that users can check against their
+    /// records, such as the share of requests that pass.
     pub(super) fn habits(
         &self,
         pair: [&Scenario; 2],

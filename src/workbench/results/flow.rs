@@ -11,8 +11,8 @@ use folkmoot_study::requests::{Log, Request};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// Returns, by kind of decision, a line of text for each station and the share of all requests on
-/// each arrow, keyed `FROM-TO`.
+/// Returns the figures of each kind of decision's route diagram as JSON: a line of counts for each
+/// box, and the share of the kind's requests on each arrow, keyed `FROM-TO`.
 pub(crate) fn flow(scenario: &Scenario, log: &Log) -> Value {
     let kinds = scenario.kinds.iter().enumerate().map(|(at, kind)| {
         let is_of_kind = |source: usize| scenario.sources[source].kind.idx() == at;
@@ -45,6 +45,7 @@ fn kind_flow(
     let last = kind.route.len() + 1;
     let mut counts = vec![StationCounts::default(); last + 1];
     let mut arrows = BTreeMap::<String, f64>::new();
+
     for request in requests {
         let mut from = 0;
         let mut go_to = |to: usize| {
@@ -68,6 +69,7 @@ fn kind_flow(
             counts[last].arrived += 1.0;
         }
     }
+
     let horizon = scenario.clock.days(scenario.horizon);
     let per_run = |n: f64| format::short(n / n_runs);
     let text = |(at, StationCounts { arrived, stopped, lapsed, days }): (usize, &StationCounts)| {
@@ -104,6 +106,7 @@ fn kind_flow(
             ),
         }
     };
+
     arrows.values_mut().for_each(|n| *n = (*n / requests.len() as f64).min(1.0));
     json!({ "texts": counts.iter().enumerate().map(text).collect::<Value>(), "arrows": arrows })
 }

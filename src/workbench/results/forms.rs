@@ -8,10 +8,11 @@ use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_study::form::{ComparisonForm, SimulatedForm};
 use std::sync::atomic::AtomicBool;
 
-/// The name of a draft that has not been kept.
+/// The display name of a draft that the user has not saved as a named amendment.
 pub(crate) const DRAFT: &str = "The amendment";
 
-/// Makes forms from a number of runs. With no runs, a form has its lines but no simulated figure.
+/// Builds comparison forms from `n_runs` cached runs. With no runs, a form has its lines but no
+/// simulated figure.
 #[derive(Clone, Copy)]
 pub(crate) struct FormMaker<'a> {
     pub(super) cache: &'a Cache,
@@ -34,13 +35,14 @@ pub(super) fn title_of(task: &Staged) -> String {
     }
 }
 
-/// Returns a form whose columns are headed by their sides alone.
+/// Returns an empty comparison form with an unnamed column for each rule set.
 fn blank(sets: &[&Scenario]) -> ComparisonForm {
     ComparisonForm::of_columns(sets, &vec![String::new(); sets.len()])
 }
 
 impl FormMaker<'_> {
-    /// Returns the whole form of the baseline, and of the draft if that differs.
+    /// Builds the full comparison form, with a column for the baseline and, if it differs, one for
+    /// the draft.
     pub(crate) fn of_draft(self, task: &Staged) -> Result<ComparisonForm, Halt> {
         let sets = task.rule_sets();
         let mut form = blank(&sets);
@@ -84,10 +86,20 @@ impl FormMaker<'_> {
         Ok(simulated)
     }
 
-    /// Returns the block "Overall" for the baseline and all named proposals.
+    /// Builds a comparison form with only the summary section "Overall", for the baseline and all
+    /// named amendments.
     pub(crate) fn overall(self, task: &Staged) -> Result<ComparisonForm, Halt> {
         let mut form = self.of_named(task)?.form;
-        form.sections = vec![form.overall()];
+        let mut overall = form.overall();
+
+        // Other terms of exit show in no other line.
+        let exit = &task.pair.sides[0].scenario.organisation.exit;
+        if task.named.iter().any(|it| it.side.scenario.organisation.exit != *exit) {
+            let lines = form.sections.iter().flat_map(|section| &section.lines);
+            overall.lines.extend(lines.filter(|line| line.id == "withdraw_share").cloned());
+        }
+
+        form.sections = vec![overall];
         if self.depth == Depth::Trials {
             form.mark_as_interim();
         }

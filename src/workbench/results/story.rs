@@ -1,4 +1,4 @@
-//! One request under both rule sets.
+//! Picks example requests, and describes what happens to one request under both rule sets.
 
 use crate::rejection::Rejection;
 use crate::session::Pair;
@@ -20,21 +20,23 @@ use std::sync::atomic::AtomicBool;
 
 const MAX_EXAMPLES: usize = 20;
 
-/// A request of a run, as `folkmoot trace` names it.
+/// Identifies one simulated request by its replicate and its name in `folkmoot trace`.
 #[derive(Deserialize, Serialize)]
 pub(crate) struct Subject {
     replicate: u32,
     proposal: String,
-    /// Whether the full traces are wanted.
+    /// Whether the answer should include the request's day-by-day history under both rule sets.
     #[serde(default, skip_serializing)]
     with_traces: bool,
 }
 
-/// Lists requests that show the difference between the rule sets, with the story of the first.
+/// Picks up to `MAX_EXAMPLES` requests that show the difference between the rule sets, and returns
+/// them with a description of the first.
 ///
-/// Those that reach a changed stage come first. Among them, those with another outcome lead:
-/// dishonest ones before the rest, and the most frequent kind of change first. Then come those
-/// whose wait differs most, and those that pass most steps.
+/// Requests that are decided under both rule sets at nearly the same cost come first, and among
+/// them those that reach a changed stage. Next, a changed outcome leads: dishonest requests before
+/// the rest, and the most frequent kind of change first. The others are ranked by the difference in
+/// their wait, then by the steps that they pass.
 pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     let mut matched: Vec<(usize, [&Request; 2])> = Vec::new();
     for (replicate, (before, after)) in logs[0].runs.iter().zip(&logs[1].runs).enumerate() {
@@ -47,11 +49,13 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
                 .filter_map(|request| Some((replicate, [request, *by_name.get(&request.name)?]))),
         );
     }
+
     let kind = |both: &[&Request; 2]| {
         (both[0].diverted > Money(0), both.map(|it| it.fate.outcome.map(|outcome| outcome as u8)))
     };
     let mut frequencies = BTreeMap::new();
     matched.iter().for_each(|(_, both)| *frequencies.entry(kind(both)).or_insert(0) += 1);
+
     matched.sort_by_cached_key(|(_, both)| {
         let (is_dishonest, [before, after]) = kind(both);
         let [wait, other] =
@@ -71,6 +75,7 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
             change.map_or((wait.abs_diff(other), both[1].fate.passages.len()), |_| (0, 0)),
         ))
     });
+
     let subject = |(replicate, both): &(usize, [&Request; 2])| Subject {
         replicate: *replicate as u32,
         proposal: both[0].name.clone(),
@@ -78,7 +83,7 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     };
     let subjects: Vec<_> = matched.iter().take(MAX_EXAMPLES).map(subject).collect();
     let first = subjects.first().and_then(|first| {
-        tell(
+        describe(
             pair,
             first,
             logs.each_ref().map(|log| &log.runs[first.replicate as usize].requests[..]),
@@ -101,7 +106,7 @@ fn reaches_changed_stage(request: &Request, own: &Scenario, other: &Scenario) ->
         .any(|stage| !has(stage))
 }
 
-/// Tells a request day by day, with the names of the map; `None` if it was not submitted.
+/// Narrates a request's history day by day, with display names; `None` if it was not submitted.
 fn trace(scenario: &Scenario, Subject { replicate, proposal, .. }: &Subject) -> Option<String> {
     let mut named = scenario.clone();
     let rename = |name: &mut String| *name = scenario.called(name);
@@ -126,12 +131,12 @@ fn trace(scenario: &Scenario, Subject { replicate, proposal, .. }: &Subject) -> 
     narrator.chosen.and(Some(text))
 }
 
-/// Tells what happens to one request under both rule sets.
+/// Reruns a replicate, and describes what happens to one of its requests under both rule sets.
 pub(crate) fn story(pair: &Pair, subject: &Subject, stop: &AtomicBool) -> Result<Value, Rejection> {
     let runs = pair.scenarios().map(|scenario| {
         LoggedRun::record(scenario, subject.replicate.into(), stop).unwrap_or_default().requests
     });
-    let mut story = tell(pair, subject, runs.each_ref().map(Vec::as_slice))?;
+    let mut story = describe(pair, subject, runs.each_ref().map(Vec::as_slice))?;
     if subject.with_traces {
         let trace = |scenario| trace(scenario, subject).unwrap_or_else(|| NOT_SUBMITTED.to_owned());
         story["traces"] = json!(pair.scenarios().map(trace));
@@ -141,7 +146,7 @@ pub(crate) fn story(pair: &Pair, subject: &Subject, stop: &AtomicBool) -> Result
 
 const NOT_SUBMITTED: &str = "Not submitted under these rules.";
 
-fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, Rejection> {
+fn describe(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, Rejection> {
     let scenarios = pair.scenarios();
     let both = runs.map(|run| run.iter().find(|request| request.name == subject.proposal));
     let Some((scenario, request)) = (0..2).find_map(|side| Some((scenarios[side], both[side]?)))
@@ -154,6 +159,7 @@ fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, 
             subject.replicate, subject.proposal
         )));
     };
+
     let money = |amount| format::money(&scenario.currency, amount);
     let intent = match request.diverted {
         Money(0) if request.fate.harmful => {
@@ -162,11 +168,13 @@ fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, 
         Money(0) => ", for useful work".to_owned(),
         diverted => format!(", of which {} would be stolen", money(diverted)),
     };
+
     let earlier = runs.map(|run| {
         let decided =
             run.iter().filter(|other| other.decided.is_some_and(|day| day < request.submitted));
         decided.map(|other| (&other.name, other.fate.outcome, other.decided)).collect::<Vec<_>>()
     });
+
     let days = |side: usize| {
         both[side].map_or(0.0, |it| scenarios[side].clock.days(end(it).since(it.submitted)))
     };
@@ -176,6 +184,7 @@ fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, 
     } else {
         " Earlier decisions of this run already differed."
     };
+
     Ok(json!({
         "revision": pair.revision,
         "subject": subject,
@@ -186,7 +195,8 @@ fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, 
     }))
 }
 
-/// Returns the time of the decision, or of the last stage that ended.
+/// Returns the tick at which a request was decided. For an undecided request, returns the end of
+/// its last finished stage, or else its submission.
 fn end(request: &Request) -> Tick {
     request
         .decided
@@ -194,11 +204,12 @@ fn end(request: &Request) -> Tick {
         .unwrap_or(request.submitted)
 }
 
-/// Returns the way of a request under one rule set; times are shares of `span` days.
+/// Returns the timeline of a request under one rule set. Times are shares of `span` days.
 fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
     let Some(request) = request else {
         return json!({ "outcome": NOT_SUBMITTED, "detail": "", "steps": [], "objections": [] });
     };
+
     let days = |tick: Tick| scenario.clock.days(tick.since(request.submitted));
     let when = Some(days(end(request)))
         .filter(|days| *days > 0.0)
@@ -208,6 +219,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
         Some(outcome) => format!("{} {when}.", capital(words::outcome(outcome))),
         None => "Not decided by the end of the run.".to_owned(),
     };
+
     let passages = &request.fate.passages;
     let last = passages
         .last()
@@ -225,6 +237,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
     let noticed = request.discovered.map_or_else(String::new, |at| {
         format!(" The theft is noticed after {}.", format_wait(days(at)))
     });
+
     let steps = passages.iter().map(|passage| {
         let label = capital(&scenario.called(&request.stage(scenario, passage).name));
         let answer = match passage.ending {
@@ -239,6 +252,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
             "sentence": format!("Day {}. {label}: {answer}.", format::fixed(days(passage.at), 0)),
         })
     });
+
     let objections: Value =
         request.objections.iter().map(|at| (days(*at) / span).min(1.0)).collect();
     json!({ "outcome": outcome, "detail": reason + &grounds + &noticed, "steps": steps.collect::<Value>(), "objections": objections })

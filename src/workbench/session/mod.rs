@@ -1,4 +1,17 @@
 //! The open scenario: the texts of the baseline and the draft, their history, and the file on disk.
+//!
+//! The *baseline* (index 0) has the present rules, and the *draft* (index 1) the proposed rules.
+//! Each is a *side*. Their two TOML texts are the source of truth. Start with `Session::change`,
+//! which replaces the texts, records the step for Undo, raises the revision and parses them into a
+//! `Pair`. While the draft is invalid, the last valid pair stays. Both sides share a seed, a unit
+//! of value and prices, so that their runs are comparable.
+//!
+//! `staging` then applies the chosen events to both sides, giving the `Staged` rule sets that are
+//! run. Events are never written into the session's texts.
+//!
+//! `what_ifs` is the table of ready-made changes. Their edits are in `proposals` and `terms` for
+//! changes of the rules, and in `events` and `overcharging` for events. `levers` finds the rules
+//! with a single value that a meeting can negotiate.
 
 pub(crate) mod events;
 pub(crate) mod levers;
@@ -24,29 +37,34 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use what_ifs::Offer;
 
-/// Undo keeps at most this much text.
+/// The number of runs after which the findings are checked under other assumptions. The meeting
+/// view shows no more runs than this.
+pub const TRIALS_BEFORE_CHECK: usize = 200;
+
+/// The most bytes of scenario text that the undo history keeps. The latest step is always kept.
 const MAX_HISTORY_BYTES: usize = 16_000_000;
 
-/// A valid rule set.
+/// One valid rule set of a session, the baseline or the draft: its text and what is parsed from it.
 #[derive(Clone)]
 pub struct Side {
     pub text: String,
     pub scenario: Scenario,
     pub authored: Tree,
-    /// With every default.
+    /// The scenario as a tree, with every default filled in.
     pub resolved: Tree,
     pub warnings: Vec<Problem>,
     /// The edits by which `scenario` differs from the text, to have the baseline's unit of value
     /// and prices.
     pub shared_defaults: Vec<Edit>,
-    /// The what-ifs that suit it, once they have been asked for.
+    /// The what-ifs that apply to this rule set, computed on first use.
     pub(crate) offers: OnceLock<Vec<Offer>>,
-    /// Its worst plan of overcharging, once that has been asked for.
+    /// The most damaging plan of overcharging against this rule set, computed on first use.
     worst_plan: OnceLock<Option<overcharging::Plan>>,
-    /// The seed that the text gives; `scenario` may have another.
+    /// The seed that this side's text states. A baseline's `scenario` uses the draft's seed
+    /// instead.
     own_seed: u64,
     tables: Vec<PathBuf>,
-    /// Of `tables`, when they were read.
+    /// The stamps of the files in `tables` when they were read, to detect changes on disk.
     stamps: Stamps,
 }
 
@@ -80,25 +98,27 @@ pub struct Session {
     pub conflict: Option<String>,
     /// The texts of the baseline and the draft.
     pub texts: [String; 2],
-    /// Rises with every change of `texts`, also from one file to the next.
+    /// A counter that rises with every change of `texts`, and continues when another file is
+    /// opened.
     pub revision: u64,
     /// The rule sets of the last valid revision.
     pub pair: Option<Pair>,
-    /// Those rule sets with the chosen events.
+    /// The rule sets of `pair` with the chosen events applied.
     staged: Option<Staged>,
     pub events: Settings,
     pub named: Vec<NamedProposal>,
-    /// The id of the lever that the user has chosen.
+    /// The id of the rule whose values the user has chosen to compare in the lever table; `None`
+    /// for the default.
     pub(crate) lever: Option<String>,
-    /// Those from which the scenario was written.
+    /// The answers on the start page from which the scenario was written, if it was.
     pub answers: Option<Answers>,
-    /// Empty if the draft is valid.
+    /// The errors of the draft; empty if it is valid.
     pub errors: Vec<Problem>,
-    /// The key of the last edit; empty for the whole text. Further edits of it are undone together
-    /// with that one.
+    /// The key of the control that made the last edit; an empty string for the text editor. Further
+    /// edits with that key join the same undo step. With `None`, the next edit starts a new step.
     pub last_key: Option<String>,
     history: VecDeque<[String; 2]>,
-    /// Of the tables of `pair`, when the texts were last read.
+    /// The stamps of the table files that `pair` uses, from when the texts were last loaded.
     stamps: Stamps,
 }
 
@@ -156,18 +176,21 @@ impl Session {
         !self.history.is_empty()
     }
 
-    /// Returns the texts before the latest edits of a control, if no other has followed. An edit that
-    /// starts from them leaves no trace of the values in between, such as a limit that moved along.
+    /// Returns the texts from before the latest consecutive edits of the control `key`, or the
+    /// current texts if the last edit was of another control. An edit that starts from them leaves
+    /// no trace of the values in between, such as a limit that moved along.
     pub(crate) fn before_edits_of(&self, key: Option<&str>) -> &[String; 2] {
         let is_repeated = key.is_some() && key == self.last_key.as_deref();
         self.history.back().filter(|_| is_repeated).unwrap_or(&self.texts)
     }
 
-    /// Replaces the texts, as an edit of `key` if that is given.
+    /// Replaces the texts of the baseline and the draft, and reloads them. Consecutive changes with
+    /// the same `key` form one step of Undo.
     pub fn change(&mut self, texts: [String; 2], key: Option<String>) {
         if texts == self.texts {
             return;
         }
+
         // An edit that reverses the last one of a control restores the text, with any comments that
         // were removed, and without a default that was written out.
         let are_controls =
@@ -186,6 +209,7 @@ impl Session {
             .filter(is_reversed)
             .cloned()
             .unwrap_or(texts);
+
         let before = std::mem::replace(&mut self.texts, texts);
         if key.is_none() || key != self.last_key {
             self.history.push_back(before);
@@ -194,15 +218,18 @@ impl Session {
         if self.history.back() == Some(&self.texts) {
             (_, self.last_key) = (self.history.pop_back(), None);
         }
+
         while self.history.len() > 1
             && self.history.iter().flatten().map(String::len).sum::<usize>() > MAX_HISTORY_BYTES
         {
             self.history.pop_front();
         }
+
         self.load();
     }
 
-    /// Makes several changes that one undo takes back, or none if one fails.
+    /// Runs `work` so that all its changes form one undo step. If `work` fails, restores the texts
+    /// and the events.
     pub fn as_one_step(
         &mut self,
         work: impl FnOnce(&mut Session) -> Result<(), Rejection>,
@@ -228,7 +255,7 @@ impl Session {
         }
     }
 
-    /// Returns what the latest earlier draft that had a value at this path had there.
+    /// Returns the value at `path` in the most recent earlier draft that had one.
     pub fn earlier_value(&self, path: &str) -> Option<Tree> {
         self.history
             .iter()
@@ -236,7 +263,8 @@ impl Session {
             .find_map(|[_, draft]| Tree::parse("", draft).ok()?.at(path).cloned())
     }
 
-    /// Reads a text as if the file contained it, with its own seed or the given one.
+    /// Parses and validates a scenario text as if the session's file contained it, reusing a loaded
+    /// side if possible. `seed` overrides the text's own seed.
     pub fn load_side(&self, text: &str, seed: Option<u64>) -> Result<Arc<Side>, Problems> {
         let mut known = self
             .pair
@@ -250,6 +278,7 @@ impl Session {
         }) {
             return Ok(side.clone());
         }
+
         let tables = opened_folder::tables(&self.path, text)?;
         let stamps = opened_folder::stamps(&tables);
         let (mut scenario, warnings) = Scenario::load_text(&self.path, text, &[])?;
@@ -257,6 +286,7 @@ impl Session {
         if seed.is_some_and(|seed| seed != own_seed) {
             (scenario, _) = Scenario::load_text(&self.path, text, &with_seed(&[], seed))?;
         }
+
         let authored = Tree::parse("", text)?;
         let resolved = Tree::parse("", &scenario.resolved)?;
         Ok(Arc::new(Side {
@@ -274,7 +304,8 @@ impl Session {
         }))
     }
 
-    /// Reads the baseline and the draft.
+    /// Parses the baseline and the draft, giving both the draft's seed and the baseline's unit of
+    /// value and prices. An invalid baseline is replaced by the draft.
     fn load_sides(&self, texts: &[String; 2]) -> Result<[Arc<Side>; 2], Problems> {
         let draft = self.load_side(&texts[1], None)?;
         let baseline =
@@ -288,8 +319,9 @@ impl Session {
         Ok([baseline, Arc::new(Side { scenario, shared_defaults, ..Arc::unwrap_or_clone(draft) })])
     }
 
-    /// Reads both texts. If the baseline is invalid, as a file may be when it is opened, the first
-    /// valid draft takes its place.
+    /// Raises the revision and parses both texts into `pair`, or records the draft's `errors`. If
+    /// the baseline is invalid, as a file may be when it is opened, the first valid draft takes its
+    /// place.
     fn load(&mut self) {
         self.revision += 1;
         match self.load_sides(&self.texts) {
@@ -343,8 +375,9 @@ impl Session {
         (self.file, self.conflict) = (file, None);
     }
 
-    /// Writes the draft if `confirmed` is the `receipt` of a preview that still holds. Otherwise
-    /// returns a new preview.
+    /// Writes the draft to the file if `confirmed` is the `receipt` of an earlier preview, and
+    /// neither the file nor the draft has changed since. Otherwise writes nothing, and returns a
+    /// preview of the changes with a new receipt.
     pub fn save(&mut self, confirmed: Option<&str>) -> Result<Value, Rejection> {
         self.valid_pair()?;
         if !opened_folder::contains(&self.path) {

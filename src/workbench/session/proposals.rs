@@ -19,7 +19,7 @@ pub(super) fn step_path(scenario: &Scenario, (stage, _): Step) -> Option<String>
     Some(stage_path(&main_kind(scenario)?.name, &stage.name))
 }
 
-/// Returns the path of the most that a team decides alone, and that sum.
+/// Returns the path and the amount of the cost limit up to which a team decides alone.
 pub(crate) fn own_limit(scenario: &Scenario) -> Option<(String, f64)> {
     let kind = main_kind(scenario)?;
     let stage = kind.route.iter().find(|stage| stage.decider == Decider::OwnCell)?;
@@ -57,7 +57,8 @@ pub(super) fn team_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     Some([path].into_iter().chain(later).map(|path| (path, amount_as_toml(amount))).collect())
 }
 
-/// One more seat means something only where seats count, and are neither elected nor drawn.
+/// Returns the edits that add a community representative to the committee. Returns `None` unless
+/// votes count by seat and the seats are few and neither elected nor drawn.
 pub(super) fn community_seat(
     Side { scenario, resolved, .. }: &Side,
     _: &[String],
@@ -141,7 +142,8 @@ fn halve_interval(Side { scenario, resolved, .. }: &Side, body: &Body) -> Option
     (days >= 2.0).then(|| vec![(path, format!("{} days", (days / 2.0).round()))])
 }
 
-/// One of the committee's own members takes the role, so nobody's knowledge is added.
+/// Returns the edit that gives the committee a facilitator. One of its own members takes the role,
+/// so no knowledge is added.
 pub(super) fn facilitator(Side { scenario, .. }: &Side, _: &[String]) -> Option<Vec<Edit>> {
     let (stage, body) = committee(scenario)?;
     let group = quoted(&groups_of(scenario, body).next()?.name);
@@ -149,7 +151,8 @@ pub(super) fn facilitator(Side { scenario, .. }: &Side, _: &[String]) -> Option<
         .then(|| vec![(join("bodies", &body.name) + ".facilitator", group)])
 }
 
-/// Returns the last step that only larger requests reach, unless its limit is the teams'.
+/// Returns the last step of the main route that applies only above some cost. Skips a step whose
+/// lower limit is the previous step's upper limit, such as a team's.
 pub(super) fn upper_step(side: &Side) -> Option<Step<'_>> {
     let is_own = |step| adjoining_limit(&upper_path(&side.scenario, step)?, &side.authored);
     usual_steps(&side.scenario)
@@ -160,7 +163,8 @@ fn upper_path(scenario: &Scenario, step: Step) -> Option<String> {
     Some(step_path(scenario, step)? + ".when.cost_above")
 }
 
-/// Returns a choice among some multiples of the sum above which requests reach a step.
+/// Returns a menu of new values for the cost above which requests reach `step`: a quarter, half,
+/// twice and four times the present limit. Empty if there is no such limit.
 pub(super) fn limit_field_of(side: &Side, step: Option<Step>) -> Vec<Field> {
     let field = |now: f64| {
         let options =
@@ -179,7 +183,8 @@ pub(super) fn upper_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     Some(vec![(upper_path(&side.scenario, upper_step(side)?)?, amount)])
 }
 
-/// Returns the last deciding step that only larger requests reach, unless its limit is the teams'.
+/// Returns the last step of the main route that applies only above some cost. Skips advisory steps,
+/// and steps that begin at the limit up to which teams decide alone.
 pub(super) fn row_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     let of_teams = own_limit(scenario).map(|(_, sum)| sum);
     usual_steps(scenario).rfind(|(stage, _)| {
@@ -188,7 +193,8 @@ pub(super) fn row_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     })
 }
 
-/// Returns the paths of all limits of the main route at which a step begins or ends with this sum.
+/// Returns the paths of the `cost_above` and `cost_at_most` keys on the main route that equal
+/// `sum`, in major units.
 pub(super) fn limits_at(scenario: &Scenario, sum: f64) -> Vec<String> {
     let Some(kind) = main_kind(scenario) else { return Vec::new() };
 
@@ -205,7 +211,8 @@ pub(super) fn limits_at(scenario: &Scenario, sum: f64) -> Vec<String> {
     paths
 }
 
-/// Moves the boundary between two rows of who decides what. The first edit is that of [`row_step`].
+/// Returns the edits that move the cost boundary between two rows of the table of who decides what.
+/// The first edit sets the limit of [`row_step`].
 pub(super) fn row_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     let step = row_step(side)?;
     let amount = amount_as_toml(read_amount(values.first()?, "")?);
@@ -221,7 +228,8 @@ pub(crate) fn moves_other_steps(side: &Side) -> bool {
     row_limit(side, &any_sum) != upper_limit(side, &any_sum)
 }
 
-/// Returns the key of the quorum that binds a step.
+/// Returns the scenario path of a stage's quorum: that of the body's meetings if the stage is
+/// decided at a meeting, and otherwise the participation quorum of its vote.
 pub(super) fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
     let (stage, body) = step;
     if stage.at_meeting {
@@ -230,8 +238,11 @@ pub(super) fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
     Some(step_path(scenario, step)? + ".vote.quorum.participation")
 }
 
-/// Returns the last body that decides a step with a quorum, or else could have one, with the path of that and its
-/// share of the seats.
+/// Picks the body on the main route whose quorum the what-if changes. Returns the body, the
+/// quorum's path, and its value as a share of the seats (0 if unset).
+///
+/// Only bodies of more than two seats count. Meetings are preferred to ballots, then a quorum
+/// stated as a share, then any stated quorum, then the later step.
 pub(super) fn quorum_of(side: &Side) -> Option<(&Body, String, f64)> {
     let mut candidates = Vec::new();
     for step @ (stage, body) in usual_steps(&side.scenario).rev() {
@@ -273,7 +284,8 @@ pub(super) fn funders_only_object(side: &Side, _: &[String]) -> Option<Vec<Edit>
     replace_rule(side, step, &objection_rule(&side.scenario, step.1))
 }
 
-/// Among many, two objections would stop nearly everything.
+/// Returns whether the funders' body is small enough for an objection rule. Among many funders, two
+/// objections would stop nearly everything.
 pub(super) fn has_few_funders(Side { scenario, .. }: &Side) -> bool {
     funders_step(scenario).is_some_and(|(_, body)| body.seats(&scenario.groups) < MANY_MEMBERS)
 }
@@ -284,7 +296,7 @@ pub(super) fn funders_approve(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
     replace_rule(side, step, &vote_rule(step.1))
 }
 
-/// Returns the objections that stop a request, where only the number of members is known.
+/// Returns the default number of objections that stop a request in a body of `n_members`.
 pub(crate) fn usual_objections(n_members: u32) -> u32 {
     if n_members > 3 { 2 } else { 1 }
 }
@@ -300,7 +312,8 @@ pub(crate) fn vote_rule(body: &Body) -> String {
     format!("vote = {{ body = {}{period} }}", quoted(&body.name))
 }
 
-/// Gives a stage another mechanism, and drops the keys and the steps that only suit the old one.
+/// Returns the edits that replace a stage's mechanism with the TOML in `rule`. They drop the keys
+/// that suit only the old mechanism, and the stages that become unreachable.
 pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Edit>> {
     const KEPT_KEYS: [&str; 3] = ["when", "recuse", "on_pass"];
     let path = step_path(&side.scenario, step)?;

@@ -1,4 +1,4 @@
-//! The rule sets as they are run: with the chosen events on top of the texts.
+//! Applies the chosen events to a session's rule sets, giving the scenarios that are simulated.
 
 use super::what_ifs::{ASSUMED_ATTACK, ATTACK, OVERCHARGING};
 use super::{Pair, Session, Settings, Side, what_ifs};
@@ -10,19 +10,20 @@ use folkmoot_study::command_line::honest_edits;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A draft that is kept. Only what it changes counts, so it follows later corrections of facts.
+/// An amendment kept under a name. Only its difference from its baseline counts, so it follows
+/// later corrections of facts.
 #[derive(Clone, Deserialize, Serialize)]
 pub struct NamedProposal {
     pub name: String,
-    /// Its author's description; may be empty.
+    /// The author's description of the amendment; may be empty.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
-    /// The baseline and the draft at that time.
+    /// The texts of the baseline and the draft when the amendment was kept.
     pub texts: [String; 2],
 }
 
 impl NamedProposal {
-    /// Returns a baseline with the changes.
+    /// Returns the scenario text `baseline` with this amendment's changes applied.
     pub fn applied_to(&self, baseline: &str) -> Result<String, Problems> {
         let mut from = Tree::parse("", &self.texts[0])?;
         let to = Tree::parse("", &self.texts[1])?;
@@ -61,24 +62,25 @@ fn removed_steps(from: &Tree, to: &Tree, corrected: &Tree) -> Vec<String> {
     paths
 }
 
-/// All that is compared. An event is measured from the reference to the baseline, and a proposal
-/// from the baseline to the draft.
+/// The rule sets to run, with the chosen events applied. An event is measured from the reference to
+/// the baseline, and a proposal from the baseline to the draft.
 #[derive(Clone)]
 pub struct Staged {
     pub pair: Pair,
     /// The baseline without the events; `None` if there are none.
     pub reference: Option<Arc<Side>>,
-    /// Each event as what follows "If".
+    /// Each chosen event in words, as the clause after "If" in a headline.
     pub events: Vec<String>,
-    /// The baseline and the draft without the events, with the scope of the two; `None` without events.
+    /// The baseline and the draft without the events, with the scope of their comparison; `None` if
+    /// there are no events.
     pub(crate) calm: Option<[Arc<Side>; 2]>,
-    /// The named proposals that are still valid.
+    /// The named amendments that still give a valid scenario, with the events applied.
     pub(crate) named: Vec<StagedProposal>,
-    /// The id of the lever that the user has chosen.
+    /// The id of the rule whose values the lever table compares; `None` for the default.
     pub(crate) lever: Option<String>,
 }
 
-/// A named proposal with the events.
+/// A kept amendment, whose rule set has the chosen events applied.
 #[derive(Clone)]
 pub(crate) struct StagedProposal {
     pub name: String,
@@ -92,7 +94,7 @@ impl Staged {
         self.pair.scenarios()[..if self.pair.is_unchanged() { 1 } else { 2 }].to_vec()
     }
 
-    /// Returns the named proposal that is the draft.
+    /// Returns the named amendment whose rules equal the current draft's, if there is one.
     pub(crate) fn kept_draft(&self) -> Option<&StagedProposal> {
         self.named
             .iter()
@@ -105,7 +107,8 @@ impl Staged {
     }
 }
 
-/// Returns the baseline and the draft with the scope of their comparison.
+/// Returns copies of the baseline and the draft that share one report scope, so that both report on
+/// the same kinds of decision, cost bands and seats.
 fn with_scope(sides: &[Arc<Side>; 2]) -> [Arc<Side>; 2] {
     let mut sides = sides.each_ref().map(|side| Side::clone(side));
     AuthorityTable::set_scope(sides.iter_mut().map(|side| &mut side.scenario).collect());
@@ -113,12 +116,14 @@ fn with_scope(sides: &[Arc<Side>; 2]) -> [Arc<Side>; 2] {
 }
 
 impl Session {
-    /// Returns the rule sets with the events, unless the draft is invalid.
+    /// Returns the rule sets to simulate, with the chosen events applied. Fails if the draft is
+    /// invalid.
     pub fn staged(&self) -> Result<&Staged, Rejection> {
         self.valid_pair().map(|_| self.staged.as_ref().expect("every valid pair is staged"))
     }
 
-    /// Replaces the events, unless they do not fit the rules.
+    /// Replaces the chosen events. Fails, changing nothing, if they cannot be applied to both rule
+    /// sets.
     pub fn set_events(&mut self, events: Settings) -> Result<(), Rejection> {
         self.with_events(&self.texts, &events)?;
         self.events = events;
@@ -126,13 +131,13 @@ impl Session {
         Ok(())
     }
 
-    /// Replaces the events with those of these that fit the rules.
+    /// Replaces the chosen events, silently dropping any that do not fit the rules.
     pub(crate) fn set_fitting_events(&mut self, events: Settings) {
         self.events = events;
         self.load();
     }
 
-    /// Chooses the scenario's own attack as an event, or takes it back.
+    /// Turns on or off the event that includes the scenario's own adversary in the runs.
     pub(crate) fn show_assumed_attack(&mut self, is_shown: bool) {
         if self.events.contains_key(ASSUMED_ATTACK) != is_shown {
             self.events.remove(ASSUMED_ATTACK);
@@ -141,7 +146,8 @@ impl Session {
         }
     }
 
-    /// Chooses the lever whose table is shown; `None` leaves the choice to the draft.
+    /// Chooses the rule whose values the lever table compares. `None` picks the first lever that
+    /// the draft changes, or else the first of all.
     pub(crate) fn show_lever(&mut self, id: Option<String>) {
         if self.lever != id {
             self.lever = id;
@@ -154,15 +160,18 @@ impl Session {
         self.load();
     }
 
-    /// Returns the baseline and the draft of a named proposal, without events.
+    /// Returns the current baseline, and that baseline with a named amendment applied, both without
+    /// events. Returns `None` if the amendment no longer applies.
     pub fn named_sides(&self, proposal: &NamedProposal) -> Option<[Arc<Side>; 2]> {
         let draft = proposal.applied_to(&self.texts[0]).ok()?;
         self.load_sides(&[self.texts[0].clone(), draft]).ok()
     }
 
-    /// Drops the events that no longer fit, such as the notice of a funder who was removed.
+    /// Rebuilds `staged` by applying the chosen events to the rule sets. Drops the events that no
+    /// longer fit, such as the notice of a funder who was removed.
     pub(super) fn stage(&mut self) {
         let Some(pair) = self.pair.clone() else { return };
+
         let mut sides = self.with_events(&self.texts, &self.events);
         if sides.is_err() {
             for (id, values) in std::mem::take(&mut self.events) {
@@ -173,6 +182,7 @@ impl Session {
             }
             sides = self.with_events(&self.texts, &self.events);
         }
+
         let clause = |(id, values): (&String, &Vec<String>)| {
             Some(what_ifs::find(id)?.clause?(&pair.sides[0], values))
         };
@@ -185,9 +195,11 @@ impl Session {
                 side,
             })
         };
+
         let calm = (!self.events.is_empty()).then(|| {
             self.with_events(&self.texts, &Settings::new()).unwrap_or_else(|_| pair.sides.clone())
         });
+
         self.staged = Some(Staged {
             lever: self.lever.clone(),
             reference: calm.as_ref().map(|[baseline, _]| baseline.clone()),
@@ -198,7 +210,8 @@ impl Session {
         });
     }
 
-    /// `None` if the rules mean nothing without their attack.
+    /// Returns the baseline and the draft with their adversary removed; `None` if either is invalid
+    /// without it.
     fn without_attack(&self, sides: &[Arc<Side>; 2]) -> Option<[Arc<Side>; 2]> {
         let honest = |side: &Side| apply(&self.name(), &side.text, &honest_edits()).ok();
         let texts = [honest(&sides[0])?, honest(&sides[1])?];
@@ -214,6 +227,7 @@ impl Session {
             Some(pair) => pair.sides.clone(),
             None => self.load_sides(texts)?,
         };
+
         let is_attacked =
             [ASSUMED_ATTACK, ATTACK, OVERCHARGING].iter().any(|id| events.contains_key(*id));
         let has_attack = plain.iter().any(|side| side.resolved.at("adversary").is_some());
@@ -222,12 +236,14 @@ impl Session {
         if events.is_empty() {
             return Ok(plain);
         }
+
         let misfit = || Rejection::invalid("This event does not fit both rule sets.");
         let staged = |side: &Side| {
             let edits = events.iter().map(|(id, values)| (what_ifs::find(id)?.edits)(side, values));
             let edits = edits.collect::<Option<Vec<_>>>().ok_or_else(misfit)?.concat();
             Ok::<_, Rejection>(apply(&self.name(), &side.text, &edits)?)
         };
+
         let texts = [staged(&plain[0])?, staged(&plain[1])?];
         Some(self.load_sides(&texts)?).filter(|sides| sides[0].text == texts[0]).ok_or_else(misfit)
     }

@@ -15,58 +15,65 @@ use folkmoot_study::command_line::Edit;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// One what-if.
+/// A ready-made change of the rules, or an event, that the user can tick.
 pub struct WhatIf {
     pub id: &'static str,
-    /// Each `{}` stands for a field, and `BODY` for the name of `body`.
+    /// The template of the label. Each `{}` stands for a field, and `BODY` for the name of `body`.
     pub label: &'static str,
     pub body: fn(&Side) -> Option<&Body>,
     pub fields: fn(&Side) -> Vec<Field>,
-    /// Takes the value of each field; `None` if the what-if does not apply.
+    /// Computes the scenario edits from the value of each field; `None` if the what-if does not
+    /// apply.
     pub edits: fn(&Side, &[String]) -> Option<Vec<Edit>>,
-    /// One without any effect is not listed, but a line of settings may still choose it.
+    /// Tests whether the what-if can affect a rule set. If not, it is not listed, but a line of
+    /// settings may still choose it.
     pub has_effect: fn(&Side) -> bool,
-    /// What follows "If" in a headline; `None` for a proposal.
+    /// Describes an event as the clause after "If" in a headline; `None` for a change of the rules.
     pub clause: Option<fn(&Side, &[String]) -> String>,
 }
 
-/// A choice among some values.
+/// A menu for one parameter of a what-if.
 #[derive(Clone, Serialize)]
 pub struct Field {
     pub(super) label: &'static str,
-    /// Each value with its label.
+    /// The menu's options, each as a value and its label.
     pub options: Vec<[String; 2]>,
-    /// The value until another is chosen.
+    /// The value that the menu selects by default.
     pub usual: String,
 }
 
 /// The chosen what-ifs by id, each with the values of its fields.
 pub type Settings = BTreeMap<String, Vec<String>>;
 
-/// A what-if that gives a valid scenario.
+/// A what-if that can be offered for a baseline, because its default values give a valid scenario.
 #[derive(Clone)]
 pub struct Offer {
     pub what_if: &'static WhatIf,
     pub fields: Vec<Field>,
-    /// The baseline with it, but still with the `removed_steps`, so that routes compare by step.
+    /// The baseline with the what-if applied. It still has the `removed_steps`, so that routes can
+    /// be compared step by step.
     pub edited: Tree,
-    /// The paths of the steps that no request would reach any more.
+    /// The paths of the stages that the what-if removes, because no request would reach them any
+    /// more.
     pub(crate) removed_steps: Vec<String>,
 }
 
 pub const LIMIT: &str = "team_limit";
-/// The limit of a whole row of who decides what, and that of its last step alone.
+/// The id of the what-if that moves the cost limit of a whole row of who decides what.
 pub(crate) const ROW_LIMIT: &str = "row_limit";
+/// The id of the what-if that moves the cost limit of the last step alone.
 pub(crate) const UPPER_LIMIT: &str = "upper_limit";
 pub(crate) const FUNDERS_OBJECT: &str = "funders_only_object";
 pub const NOTICE: &str = "funder_leaves";
-/// The proposals on the notice and the refund, in the order in which they edit `[exit]`.
+/// The ids of the what-ifs on the notice and the refund, in the order in which they edit `[exit]`.
 pub(crate) const EXIT_TERMS: [&str; 2] = ["notice_period", "refund"];
 pub const OVERCHARGING: &str = "overcharging";
 
-/// The event whose argument is a plan from a stress test.
+/// The id of the event that adds an attack found by a stress test. Its one value is the `adversary`
+/// table as TOML.
 pub const ATTACK: &str = "attack";
-/// The scenario's own attack, which is left out unless this event is chosen.
+/// The id of the event that includes the scenario's own adversary, who is otherwise left out of the
+/// runs.
 pub const ASSUMED_ATTACK: &str = "assumed_attack";
 
 type Edits = fn(&Side, &[String]) -> Option<Vec<Edit>>;
@@ -199,7 +206,8 @@ pub static WHAT_IFS: [WhatIf; 25] = [
 ];
 
 impl WhatIf {
-    /// Returns edits that show, without a run, whether the what-if applies.
+    /// Returns edits with which to test whether this what-if gives a valid scenario; `None` if it
+    /// does not apply. For overcharging, uses the first plan, since finding the worst needs runs.
     pub(crate) fn sample_edits(&self, side: &Side, values: &[String]) -> Option<Vec<Edit>> {
         match self.id {
             OVERCHARGING => Some(overcharging::plans(&side.scenario).into_iter().next()?.edits),

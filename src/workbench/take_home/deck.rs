@@ -1,4 +1,5 @@
-//! The order of a presentation, which follows the hour of the guide for facilitators.
+//! Builds the slides of a presentation, in the order of the one-hour meeting in the guide for
+//! facilitators.
 
 use super::{Presenter, Setup};
 use crate::edit::Tree;
@@ -12,7 +13,7 @@ use crate::session::{NamedProposal, Session, Settings, Staged};
 use crate::start::{Answers, scenario_text};
 use std::sync::atomic::AtomicBool;
 
-/// The runs of the result on the start page.
+/// The number of runs behind the sample result on the start page.
 const N_SAMPLE_RUNS: usize = 25;
 
 /// The body of `POST /api/slide`.
@@ -51,7 +52,8 @@ impl Topic {
 }
 
 impl Presenter {
-    /// Returns the slide on today for the first answers of the form, with their lever table.
+    /// Returns the start page's sample: the slide "Today" for the form's default answers, with
+    /// their lever table.
     pub(crate) fn sample(threads: usize, stop: &AtomicBool) -> Result<Slide, Rejection> {
         let text = scenario_text(&Answers::first())?;
         let mut presenter = Presenter::new(&Setup::new([&text, &text], Vec::new()), threads)?;
@@ -60,7 +62,8 @@ impl Presenter {
         Ok(Slide { lever, ..slide })
     }
 
-    /// Returns the kept proposals, and the draft if it is none of them.
+    /// Returns the amendments to present: the named ones, plus the draft if it differs from them
+    /// and from the baseline.
     fn proposals(&self) -> Vec<NamedProposal> {
         let Setup { texts, named, .. } = &self.setup;
         let content = |text: &str| Tree::parse("", text).ok();
@@ -101,11 +104,13 @@ impl Presenter {
         Ok(topics)
     }
 
-    /// Returns a slide from so many runs. The last one stands for any beyond it.
+    /// Computes the slide at index `at` from `n` runs. An index beyond the deck gives the last
+    /// slide.
     pub fn slide(
         &mut self,
         at: usize,
-        (n, has_verdicts): (usize, bool),
+        n: usize,
+        has_verdicts: bool,
         stop: &AtomicBool,
     ) -> Result<Slide, Rejection> {
         let topics = self.outline()?;
@@ -114,7 +119,8 @@ impl Presenter {
         Ok(Slide { outline, ..slide })
     }
 
-    /// Returns a slide of the whole deck without waiting for its verdicts.
+    /// Computes the slide at index `at`, skipping the runs under other assumptions that its
+    /// verdicts need. Sets `awaits_verdicts` if the slide should have verdicts.
     fn quick_slide(&mut self, at: usize, stop: &AtomicBool) -> Result<Slide, Rejection> {
         let topics = self.outline()?;
         let at = at.min(topics.len() - 1);
@@ -134,10 +140,11 @@ impl Presenter {
         if request.is_quick {
             return self.quick_slide(request.at, stop);
         }
-        self.slide(request.at, (TRIALS_BEFORE_CHECK, true), stop)
+        self.slide(request.at, TRIALS_BEFORE_CHECK, true, stop)
     }
 
-    /// Stages the present rules beside a draft and some named proposals, under these events.
+    /// Loads `draft`, the `named` amendments and `events` into the session beside the present
+    /// rules, and returns the rule sets to simulate.
     fn stage(
         &mut self,
         draft: &str,
@@ -202,7 +209,8 @@ impl Presenter {
         })
     }
 
-    /// Returns the slide of one event, given the `calm` task of all rule sets without any.
+    /// Returns the slide of the event `id`. `calm` holds the same rule sets without any event, for
+    /// comparison.
     fn slide_of_event(
         &mut self,
         id: &str,
@@ -225,7 +233,8 @@ impl Presenter {
     }
 }
 
-/// Names the what-ifs of the draft, or else the rows that it changes.
+/// Describes the draft's changes for a slide: the labels of the chosen what-ifs if they explain all
+/// of them, or else the changed rows of who decides what, or else the changed keys.
 fn describe_proposal(session: &Session) -> Result<Vec<String>, Rejection> {
     let pair = session.valid_pair()?;
     let meeting = Meeting::of(session, pair);

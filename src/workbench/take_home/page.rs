@@ -24,18 +24,19 @@ use std::sync::atomic::AtomicBool;
 
 const MAX_STORED_STATES: usize = 64;
 
-/// The most that the data of a page may take when it is unpacked.
+/// The most bytes to which the data embedded in a saved page may decompress.
 const MAX_DATA_BYTES: u64 = 500_000_000;
 
-/// What all pages of one build share, as it stands in their elements. A page hands its own on.
+/// The styles, scripts and engine that all saved pages of one build embed. A page that saves
+/// another page passes on its own shell.
 #[derive(serde::Deserialize)]
 pub struct Shell {
     pub style: String,
-    /// The import map of the scripts.
+    /// The JSON import map that embeds each JavaScript module as a data URL.
     pub imports: String,
-    /// The WebAssembly module, packed; empty if the build has none.
+    /// The simulation engine's WebAssembly module, in Base64; empty if the build has none.
     pub engine: String,
-    /// The start page with its examples, packed; empty without the engine.
+    /// The start page's data and examples, as gzipped JSON in Base64; empty without the engine.
     pub library: String,
 }
 
@@ -51,7 +52,8 @@ impl Shell {
         )
     }
 
-    /// Takes the styles, each ES module with the name by which it is imported, and the module as it was built.
+    /// Builds the shell from the style sheet, the ES modules with their import names, and the built
+    /// WebAssembly module. `library` is called only if there is an engine.
     pub fn new(
         style: &str,
         modules: &[(&str, &str)],
@@ -61,11 +63,13 @@ impl Shell {
         let data_url =
             |kind: &str, bytes: &[u8]| format!("data:{kind};base64,{}", STANDARD.encode(bytes));
         let fonts = ["regular.ttf", "bold.ttf"].into_iter().zip(FONTS);
+
         // A module in a data URL cannot resolve `./`, so the import map gives each a bare name.
         let module = |(name, text): &(&str, &str)| {
             let text = text.replace("from './", "from 'folkmoot/");
             (format!("folkmoot/{name}"), data_url("text/javascript", text.as_bytes()))
         };
+
         Shell {
             style: fonts.fold(style.to_owned(), |style, (name, (_, font))| {
                 style.replace(name, &data_url("font/ttf", font))
@@ -81,12 +85,13 @@ impl Shell {
         }
     }
 
-    /// Returns the page that has no meeting yet.
+    /// Renders the HTML of the workbench's start page, with no meeting loaded.
     pub fn start_page(&self) -> String {
         self.page_without_results("Try your rules", &json!({}))
     }
 
-    /// Returns a page that holds a meeting, and leaves its results to whoever opens it.
+    /// Renders an HTML page that embeds a meeting without any results. They are computed when the
+    /// meeting is opened.
     pub(crate) fn meeting_page(&self, setup: &Setup) -> Result<String, Rejection> {
         let (title, data) = title_and_data(setup)?;
         Ok(self.page_without_results(&title, &data))
@@ -98,32 +103,34 @@ impl Shell {
     }
 }
 
-/// How much a page holds.
+/// How much a saved page includes: its number of runs, and whether it has verdicts and controls.
 #[derive(Clone, Copy)]
 pub struct Extent {
     pub n_runs: usize,
     pub has_verdicts: bool,
-    /// Otherwise it has no script and no controls.
+    /// Whether the page has scripts and controls.
     pub is_interactive: bool,
 }
 
-/// A page with a meeting.
+/// A saved meeting as a self-contained HTML page.
 pub struct Page {
-    /// What it shows first.
+    /// The results that the page shows when it is opened.
     pub summary: Summary,
     pub html: String,
 }
 
-/// What the results of a page are computed with.
+/// The runner, the stop flag and the progress callback for computing a saved page.
 pub struct Preparation<'p> {
     pub runner: Runner,
     pub stop: &'p AtomicBool,
-    /// Receives the share of the parts that are done, and the name of the next.
+    /// The progress callback. It receives the share of the work that is done, from 0 to 1, and a
+    /// label for the next part.
     pub report: &'p dyn Fn(f64, &str),
 }
 
 impl Page {
-    /// Computes the state at export and, for an interactive page without the engine, those that are stored with it.
+    /// Runs a meeting's simulations and renders its page. An interactive page without the engine
+    /// also stores the results of other what-ifs.
     pub fn new(
         setup: Setup,
         extent: Extent,
@@ -151,7 +158,7 @@ impl Page {
         let n_parts = (1 + topics.len() + usize::from(stores_more)) as f64;
 
         report(0.0, "The meeting view");
-        let first = presenter.state(None, (n, has_verdicts), stop)?;
+        let first = presenter.state(None, n, has_verdicts, stop)?;
         let mut first = presenter.with_lever(first, n, stop)?;
         if stores_more && let Some(table) = &mut first.lever {
             presenter.setup.lever = Some(table.id.to_owned());
@@ -165,7 +172,7 @@ impl Page {
                 (at + 1) as f64 / n_parts,
                 &format!("Slide {} of {}: {}", at + 1, topics.len(), topic.title()),
             );
-            slides.push(presenter.slide(at, (n, has_verdicts), stop)?);
+            slides.push(presenter.slide(at, n, has_verdicts, stop)?);
         }
 
         if stores_more {
@@ -176,7 +183,7 @@ impl Page {
                 report(done / n_parts, &format!("What-if {} of {}", at + 1, others.len()));
 
                 // Some what-ifs rule each other out.
-                match presenter.state(Some(settings), (n, false), stop) {
+                match presenter.state(Some(settings), n, false, stop) {
                     Err(error) if stop.load(std::sync::atomic::Ordering::Relaxed) => {
                         return Err(error);
                     }
@@ -187,7 +194,7 @@ impl Page {
                 }
             }
             for proposal in &setup.named {
-                let state = presenter.state_of_proposal(proposal, (n, has_verdicts), stop)?;
+                let state = presenter.state_of_proposal(proposal, n, has_verdicts, stop)?;
                 states.push(presenter.with_lever(state, n, stop)?);
             }
         }
@@ -207,7 +214,8 @@ impl Page {
     }
 }
 
-/// Returns the name of a meeting, and what every page stores of it.
+/// Returns a meeting's title, and the data that every page embeds: the packed setup and the metrics
+/// of the first run.
 fn title_and_data(setup: &Setup) -> Result<(String, Value), Rejection> {
     let session = setup.session("rules.toml", 0)?;
     let title = title_of(&session.valid_pair()?.sides[0].scenario).unwrap_or(UNTITLED).to_owned();
@@ -217,7 +225,8 @@ fn title_and_data(setup: &Setup) -> Result<(String, Value), Rejection> {
     ))
 }
 
-/// Returns the meeting in the text of the page `name`.
+/// Extracts the saved meeting from the HTML of a page. `name` is the file name for the error if the
+/// meeting is missing, damaged or too large.
 pub fn read_page(name: &str, html: &str) -> Result<Setup, Problems> {
     #[derive(serde::Deserialize)]
     struct Data {
@@ -252,7 +261,8 @@ pub fn read_page(name: &str, html: &str) -> Result<Setup, Problems> {
     data.setup.ok_or_else(none)
 }
 
-/// Returns the content of the rest of a script element, up to one byte beyond the limit.
+/// Decodes and decompresses the content of a script element, given the HTML from inside its opening
+/// tag. Reads at most one byte beyond `MAX_DATA_BYTES`.
 fn unpacked(element: &str) -> Option<Vec<u8>> {
     let (packed, _) = element.split_once('>')?.1.split_once("</script")?;
     let packed = STANDARD.decode(packed.split_whitespace().collect::<String>()).ok()?;
@@ -262,9 +272,9 @@ fn unpacked(element: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// Returns the settings to store besides the chosen ones: each row of the lever with each
-/// combination of the chosen what-ifs if those are few enough, each what-if switched alone, and each
-/// event for each group.
+/// Lists the other choices of what-ifs whose results a page without the engine stores, fewer than
+/// `MAX_STORED_STATES`. These are each value of the lever with each combination of the chosen
+/// what-ifs (if few enough), each what-if toggled alone, and each event for each group.
 fn other_settings(
     Meeting { what_ifs, settings, .. }: &Meeting,
     lever: Option<LeverRule>,
@@ -320,12 +330,12 @@ struct PageTemplate<'p> {
     state: Option<&'p State>,
     shell: &'p Shell,
     is_interactive: bool,
-    /// Packed.
+    /// The page's data as JSON, compressed and encoded in Base64.
     data: String,
 }
 
 impl PageTemplate<'_> {
-    /// The sections of the form above the pictures of the requests and the money, and below them.
+    /// The sections of the form that stand above the pictures of the requests and the money.
     const BEFORE_PICTURES: &'static [&'static str] =
         &["overall", "changes", "rules", "dispute", "throughput"];
     const AFTER_PICTURES: &'static [&'static str] = &["assumptions"];
@@ -338,7 +348,8 @@ impl PageTemplate<'_> {
         meeting.what_ifs.iter().any(|choice| choice.is_event && choice.is_chosen)
     }
 
-    /// Returns a text whose numbers do not break over lines.
+    /// Prepares a text for the page: keeps its numbers from breaking over lines, and makes hidden
+    /// characters visible.
     fn whole(&self, text: &str) -> String {
         with_unbroken_numbers(&visible_lines(text))
     }

@@ -11,17 +11,17 @@ use serde::Serialize;
 use serde_json::Value;
 use std::sync::atomic::AtomicBool;
 
-/// All that the meeting view shows with some settings.
+/// Everything that the meeting view shows for one choice of what-ifs.
 #[derive(Serialize)]
 pub struct State {
     pub meeting: Meeting,
     pub summary: Summary,
-    /// `None` if the rules have no lever, and outside a saved page.
+    /// The lever table; `None` if the rules have no lever, and outside a saved page.
     pub lever: Option<LeverTable>,
     pub requests: Option<RequestPicture>,
 }
 
-/// Tries the what-ifs of one meeting, and keeps the runs of earlier ones.
+/// Computes the states and slides of one meeting, and caches their runs.
 pub struct Presenter {
     pub(super) runner: Runner,
     pub(super) session: Session,
@@ -34,7 +34,7 @@ impl Presenter {
         Presenter::with_runner(setup, Runner::new(threads))
     }
 
-    /// Returns one that shares the runs of the meeting view.
+    /// Creates a presenter that shares the cached runs of `runner`.
     pub(crate) fn with_runner(setup: &Setup, runner: Runner) -> Result<Presenter, Rejection> {
         let session = setup.session("rules.toml", 0)?;
         let mut setup = setup.clone();
@@ -42,7 +42,8 @@ impl Presenter {
         Ok(Presenter { runner, session, setup })
     }
 
-    /// Returns to the meeting as it was opened, so that no result depends on those before it.
+    /// Restores the session to the meeting as it was opened, so that no result depends on what was
+    /// computed before.
     pub(super) fn reset(&mut self) {
         self.session.named.clone_from(&self.setup.named);
         self.session.lever.clone_from(&self.setup.lever);
@@ -50,32 +51,37 @@ impl Presenter {
         self.session.set_fitting_events(self.setup.events.clone());
     }
 
-    /// Returns the state with these settings or the meeting's own, from so many runs, with its verdicts or without.
+    /// Computes the meeting view from `n` runs, with the what-ifs in `settings`, or with the
+    /// meeting's own if that is `None`. With `checks`, also runs the rule sets under other
+    /// assumptions to give verdicts.
     pub fn state(
         &mut self,
         settings: Option<&Settings>,
-        extent: (usize, bool),
+        n: usize,
+        checks: bool,
         stop: &AtomicBool,
     ) -> Result<State, Rejection> {
         self.reset();
         if let Some(settings) = settings {
             choose_all(&mut self.session, settings)?;
         }
-        self.present_state(extent, stop)
+        self.present_state(n, checks, stop)
     }
 
-    /// Returns the state in which a kept proposal is the draft.
+    /// Makes a kept proposal the draft, and returns the page's state from `n` runs. With `checks`,
+    /// first checks the differences under other assumptions.
     pub(super) fn state_of_proposal(
         &mut self,
         proposal: &NamedProposal,
-        extent: (usize, bool),
+        n: usize,
+        checks: bool,
         stop: &AtomicBool,
     ) -> Result<State, Rejection> {
         self.reset();
         let baseline = self.setup.texts[0].clone();
         let draft = proposal.applied_to(&baseline)?;
         self.session.change([baseline, draft], None);
-        self.present_state(extent, stop)
+        self.present_state(n, checks, stop)
     }
 
     /// Adds the lever table to the state that was computed last.
@@ -88,7 +94,8 @@ impl Presenter {
         Ok(State { lever: self.runner.lever(self.session.staged()?, n_runs, stop)?, ..state })
     }
 
-    /// Adds to the lever table of the state that was computed last one for each other assumption.
+    /// Adds to `table` an alternative for each other value of its assumption. The table must belong
+    /// to the state that was computed last.
     pub(super) fn add_alternatives(
         &mut self,
         table: &mut LeverTable,
@@ -110,7 +117,8 @@ impl Presenter {
 
     fn present_state(
         &mut self,
-        (n, checks): (usize, bool),
+        n: usize,
+        checks: bool,
         stop: &AtomicBool,
     ) -> Result<State, Rejection> {
         let Presenter { runner, session, .. } = self;
@@ -127,7 +135,8 @@ impl Presenter {
     }
 }
 
-/// Returns the value of each metric in one run, by its id.
+/// Simulates one replicate of a scenario text, and returns a JSON object with each metric's value
+/// by id.
 pub fn metrics(text: &str, replicate: u64) -> Result<Value, Rejection> {
     let scenario = Scenario::parse("rules", text)?;
     let never = AtomicBool::new(false);

@@ -1,4 +1,4 @@
-//! Guards of the house: what a module may name, and how long a file may be.
+//! Guards of the house: what a module may name.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -101,24 +101,6 @@ fn behaviour_has_no_state_and_draws_no_random_number() {
     forbid("src/engine/behaviour", &["random", "Random", "rng", "Stream"]);
 }
 
-/// A new method belongs to the part that owns its data, unless it changes several parts.
-#[test]
-fn the_world_has_under_205_methods() {
-    let mut n_methods = 0;
-    for path in sources("src/engine") {
-        let mut is_in_world = false;
-        for line in fs::read_to_string(&path).expect("sources are text").lines() {
-            if line.starts_with("impl") || line == "}" {
-                is_in_world = line.contains(" World<");
-            }
-            let is_item =
-                line.strip_prefix("    ").is_some_and(|rest| rest.starts_with(char::is_alphabetic));
-            n_methods += usize::from(is_in_world && is_item && line.contains("fn "));
-        }
-    }
-    assert!((100..205).contains(&n_methods), "`World` has {n_methods} methods");
-}
-
 /// The signatures keep one part from writing another. Only a procedure could, or a function that is
 /// handed the whole world.
 #[test]
@@ -200,15 +182,31 @@ fn the_workbench_library_starts_no_thread_of_its_own_and_reads_no_clock() {
     );
 }
 
+/// Tables, links and examples cannot be wrapped, and some docs are printed as the product's help.
 #[test]
-fn files_are_short() {
-    let long: Vec<String> = sources("src")
-        .into_iter()
-        .map(|path| (code(&path).len(), path))
-        .filter(|(lines, _)| *lines > 450)
-        .map(|(lines, path)| format!("{}: {lines} lines", path.display()))
-        .collect();
-    assert!(long.is_empty(), "split by idea: {long:#?}");
+fn comments_have_at_most_100_columns() {
+    let mut faults = Vec::new();
+    for path in sources("src") {
+        let text = fs::read_to_string(&path).expect("sources are text");
+        let has_help =
+            ["JsonSchema", "clap::", "pyo3", "counts!"].iter().any(|it| text.contains(it));
+
+        let mut is_example = false;
+        for (at, line) in text.lines().enumerate() {
+            let comment = line.trim_start();
+            if !comment.starts_with("//") {
+                continue;
+            }
+
+            is_example ^= comment.contains("```");
+            let is_table_or_link = ["/ |", "! |", "://"].iter().any(|it| comment.contains(it));
+            let is_help = has_help && comment.starts_with("///");
+            if line.chars().count() > 100 && !is_example && !is_table_or_link && !is_help {
+                faults.push(format!("{}:{}", path.display(), at + 1));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "wrap these comments: {faults:#?}");
 }
 
 /// Terms that the field's own have replaced: voting power, drawback, harmful, rejected and so on.

@@ -3,8 +3,9 @@
 use crate::sort::{StableSort, sort_numbers};
 use crate::stats::{mean, quantile};
 
-/// Rows in a slice at least, and slices at most.
+/// The rows needed per slice, which limits the number of slices.
 const MIN_ROWS_PER_SLICE: usize = 10;
+/// The most slices into which an input is cut.
 const MAX_SLICES: usize = 10;
 
 /// Which slice of an input each row lies in, from 0; slices without rows are not counted.
@@ -25,7 +26,7 @@ pub(crate) fn slices(values: &[f64]) -> Vec<usize> {
     values.iter().map(|value| cuts.partition_point(|cut| cut <= value).saturating_sub(1)).collect()
 }
 
-/// The rows in order of their outcome, those with the same outcome together.
+/// Returns the row indices sorted by outcome, with ties grouped.
 pub(crate) fn steps(outcomes: &[f64]) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..outcomes.len()).collect();
     order.stable_sort_by(|a, b| outcomes[*a].total_cmp(&outcomes[*b]));
@@ -51,6 +52,7 @@ pub(crate) fn pawn(steps: &[Vec<usize>], slices: &[usize], weights: &[f64]) -> O
     let mut sizes = vec![0.0; n];
     slices.iter().zip(weights).for_each(|(slice, weight)| sizes[*slice] += weight);
     let whole: f64 = weights.iter().sum();
+
     let mut below = vec![0.0; n];
     let mut all = 0.0_f64;
     let mut largest = vec![0.0_f64; n];
@@ -73,6 +75,7 @@ pub(crate) fn pawn(steps: &[Vec<usize>], slices: &[usize], weights: &[f64]) -> O
         }
         look(&below, all);
     }
+
     mean(
         &(0..n)
             .filter(|&slice| sizes[slice] > 0.0)

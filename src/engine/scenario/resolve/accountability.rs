@@ -8,8 +8,8 @@ use crate::scenario::{
 };
 use folkmoot_base::units::{BodyId, SourceId};
 
-/// Returns the name of a stream of motions in a case. There are several of one aim if a change
-/// edits how they are decided.
+/// Returns the name of a stream of motions to suspend, reinstate or dismiss a member. If changes of
+/// the rules give one `aim` several procedures, the later streams are numbered from 2.
 fn stream_name(
     all: &[(CaseMotion, ProposedFile)],
     aim: CaseMotion,
@@ -22,18 +22,17 @@ fn stream_name(
 }
 
 impl Resolver<'_, '_> {
-    /// Appends the streams of the motions in a case, and of those to remove a member from a body.
+    /// Appends the streams of motions to suspend, reinstate, dismiss or remove a member, and to
+    /// confirm an appointment. Also sets each body's `removal`, `confirmation` and `complaints`.
     pub(super) fn add_motion_streams(&mut self, bodies: &mut [Body], sources: &mut Vec<Source>) {
         let file = self.file;
         let all = &self.shared.case_motions;
         for (aim, proposed) in all {
-            self.add_motion_stream(
-                aim.path(),
-                &stream_name(all, *aim, proposed),
-                proposed,
-                sources,
-            );
+            let name = stream_name(all, *aim, proposed);
+            let stream = self.add_motion_stream(aim.path(), &name, proposed, sources);
+            sources[stream.idx()].case_motion = Some(*aim);
         }
+
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
             let path = format!("bodies.{name}.removal");
             let stream = format!("{name}_removal");
@@ -41,6 +40,7 @@ impl Resolver<'_, '_> {
                 .removal
                 .as_ref()
                 .map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+
             let path = format!("bodies.{name}.elected.confirmed");
             let stream = format!("{name}_appointment");
             let confirmed = written.elected.as_ref().and_then(|elected| elected.confirmed.as_ref());
@@ -49,6 +49,7 @@ impl Resolver<'_, '_> {
                 .for_each(|motion| self.check_self_confirmation(&path, motion, body));
             body.confirmation =
                 confirmed.map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+
             body.complaints = written.complaints;
             if written.complaints.is_some() && written.removal.is_none() {
                 let hint = "say how a complaint is decided: `removal = { body = ..., kind = ... }`";
@@ -61,7 +62,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// A body that alone confirms its members cannot be filled once it is empty.
+    /// Reports an elected body that alone confirms its own members, and so cannot be filled once it
+    /// is empty: an error if it has one seat, a warning if all its members can go at once.
     fn check_self_confirmation(&mut self, path: &str, motion: &ProposedFile, body: &Body) {
         let (name, Some(elected)) = (&body.name, body.elected) else { return };
         let mut route = self
@@ -76,6 +78,7 @@ impl Resolver<'_, '_> {
         {
             return;
         }
+
         let path = format!("{path}.body");
         let hint = "let another body bring or decide the motion";
         if elected.seats == 1 {
@@ -96,7 +99,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Appends a stream that yields nothing by itself.
+    /// Appends a stream of motions, which has no arrivals of its own, and returns its id.
     pub(super) fn add_motion_stream(
         &mut self,
         path: &str,
@@ -109,6 +112,7 @@ impl Resolver<'_, '_> {
                 format!("these motions are called `{name}`, and so is a stream or a cell");
             self.error_hint(path, message, format!("rename the stream or cell `{name}`"));
         }
+
         let nothing = DistributionSpec(Distribution::Fixed(0.0));
         let stream = ProposalsFile {
             body: proposed.body.clone(),
@@ -128,6 +132,7 @@ impl Resolver<'_, '_> {
             done_by: None,
             aligns_cells: None,
         };
+
         sources.push(Source { is_motion: true, ..self.resolve_stream(path, name, &stream) });
         SourceId::at(sources.len() - 1)
     }
@@ -146,6 +151,7 @@ impl Resolver<'_, '_> {
             complaints,
             ref suspension,
         } = *sanctions;
+
         if complaints.is_some() && suspend.is_none() && dismiss.is_none() {
             let message = "expected `dismiss` or `suspend` beside `complaints`, found neither";
             self.error_hint(
@@ -177,6 +183,7 @@ impl Resolver<'_, '_> {
                 "write `at_most = \"2 per month\"`, or `\"1 per 90 days\"`",
             );
         }
+
         let stream = |aim: CaseMotion, proposed: &ProposedFile| {
             let name = stream_name(&self.shared.case_motions, aim, proposed);
             SourceId::at(
@@ -203,6 +210,7 @@ impl Resolver<'_, '_> {
                 .as_ref()
                 .map(|proposed| stream(CaseMotion::Reinstatement, proposed)),
         };
+
         Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover, complaints, suspension }
     }
 

@@ -1,5 +1,5 @@
-//! Resolves what depends on both a body's meetings and the stages that they decide: proxies, quorums
-//! by weight, and stages that one meeting takes up in a row.
+//! Resolves what depends on both a body's meetings and the stages that they decide: proxies,
+//! quorums by weight, and stages that one meeting takes up in a row.
 
 use super::Resolver;
 use super::weight::may_have_weight;
@@ -20,7 +20,7 @@ impl<'a> Resolver<'a, '_> {
     ) {
         for (at, body) in bodies.iter_mut().enumerate() {
             let Some((path, written)) = self.written_meetings(at) else { continue };
-            let business = business_of((BodyId::at(at), body), kinds);
+            let business = business_of(BodyId::at(at), body, kinds);
             let members: Vec<_> =
                 body.groups_in_any_version.iter().filter_map(|id| groups.get(id.idx())).collect();
             let Some(meets) = &mut body.meets else { continue };
@@ -45,7 +45,8 @@ impl<'a> Resolver<'a, '_> {
         }
     }
 
-    /// Returns the path and the text of the meetings of the body at this place.
+    /// Returns the key path and the parsed `meets` table of the body or cell with the body index
+    /// `at`; `None` if it does not meet.
     fn written_meetings(&self, at: usize) -> Option<(String, &'a MeetsFile)> {
         let bodies = self.file.bodies.0.iter().map(|(name, body)| ("bodies", name, &body.meets));
         let cells = self.file.cells.0.iter().map(|(name, cell)| ("cells", name, &cell.meets));
@@ -101,8 +102,8 @@ impl<'a> Resolver<'a, '_> {
         }
     }
 
-    /// Checks `same_meeting`, and warns where a stage without it waits a whole period for the members
-    /// who have just decided the stage before.
+    /// Checks `same_meeting`, and warns where a stage without it waits a whole period for the
+    /// members who have just decided the stage before.
     pub(super) fn check_same_meetings(
         &mut self,
         path: &str,
@@ -163,7 +164,7 @@ impl<'a> Resolver<'a, '_> {
 }
 
 /// Returns the stages that a body decides at its meetings.
-fn business_of<'k>((id, body): (BodyId, &Body), kinds: &'k [Kind]) -> Vec<(KindId, &'k Stage)> {
+fn business_of<'k>(id: BodyId, body: &Body, kinds: &'k [Kind]) -> Vec<(KindId, &'k Stage)> {
     let decides = |stage: &Stage| match stage.decider {
         Decider::Body(decider) => decider == id,
         Decider::OwnCell => body.kind == BodyKind::Cell,
@@ -197,7 +198,8 @@ fn proxies(
     })
 }
 
-/// Returns the stages at a meeting from which a proposal can go straight to another stage.
+/// Returns the stages that are decided at a meeting, and from which a proposal can go straight to
+/// the stage `later`.
 fn meeting_stages_before(route: &Route, later: StageId) -> Vec<&Stage> {
     let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]);
     let costs: Vec<Money> = bounds.flatten().chain([Money(u64::MAX)]).collect();
@@ -219,7 +221,8 @@ fn meeting_stages_before(route: &Route, later: StageId) -> Vec<&Stage> {
         .collect()
 }
 
-/// Returns whether two votes are held by one body, or by two that meet on the same dates.
+/// Returns whether both stages are votes, held by one body or by two that meet on the same calendar
+/// dates.
 fn meet_together(bodies: &[Body], one: &Stage, other: &Stage) -> bool {
     let dates = |stage: &Stage| {
         let Decider::Body(body) = stage.decider else { return None };

@@ -8,7 +8,8 @@ use folkmoot_base::math;
 use folkmoot_base::rules::weight::Measure;
 
 impl Resolver<'_, '_> {
-    /// Returns the membership of a group or cell.
+    /// Returns how members join and leave the group or cell with this name, with enough spare party
+    /// ids for its newcomers and the insiders' false names.
     pub(super) fn membership(&self, name: &str) -> Membership {
         let (count, written) = self.written_membership(name);
         let arrivals = self.max_arrivals(name, count, written, true);
@@ -16,7 +17,8 @@ impl Resolver<'_, '_> {
         Membership { spare_rows: (newcomers + self.max_false_names(name)) as u32, ..written }
     }
 
-    /// Returns the most names that the insiders in a group can add to it.
+    /// Returns the most false names that the adversary's insiders can add to the group called
+    /// `name`.
     fn max_false_names(&self, name: &str) -> f64 {
         let Some(AdversaryFile { insiders, plan, .. }) = &self.file.adversary else { return 0.0 };
         let people = self.file.people.0.iter().find(|(group, _)| group == name);
@@ -51,6 +53,7 @@ impl Resolver<'_, '_> {
             replaced_after
                 .into_iter()
                 .for_each(|wait| _ = self.durations.ticks(&format!("{path}.replaced_after"), wait));
+
             let brings = |effect: &Effect<String, String, _, String>| match effect {
                 Effect::Joins(Movement { group, .. }) | Effect::Splits { into: group, .. } => {
                     group == name
@@ -71,6 +74,7 @@ impl Resolver<'_, '_> {
                     hint,
                 );
             }
+
             let splits = self
                 .effects()
                 .any(|(_, effect)| matches!(effect, Effect::Splits { cell, .. } if cell == name));
@@ -105,6 +109,7 @@ impl Resolver<'_, '_> {
             replaced_after,
             spare_rows: 0,
         };
+
         let group = self.file.people.0.iter().find(|(group, _)| group == name).map(|(_, group)| {
             (
                 group.count.unwrap_or(0),
@@ -120,6 +125,7 @@ impl Resolver<'_, '_> {
                 )
             })
         };
+
         group.or_else(cell).unwrap_or_default()
     }
 
@@ -140,8 +146,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Returns how many members a group has over a whole run, in all but about one run of a
-    /// million.
+    /// Returns an upper bound on the number of people who are ever in a group during a run,
+    /// founders included. It holds in all but about one run of a million.
     ///
     /// * `follows_splits`: whether those count who come from a cell that splits.
     fn max_arrivals(
@@ -153,6 +159,7 @@ impl Resolver<'_, '_> {
     ) -> f64 {
         let days = self.file.horizon.in_days();
         let tick = self.file.tick.in_days();
+
         let times = |change: &ChangeFile| {
             let cycle = change
                 .again_after
@@ -170,6 +177,7 @@ impl Resolver<'_, '_> {
             }
             _ => 0.0,
         });
+
         let plan = self.file.adversary.iter().flat_map(|adversary| &adversary.plan);
         let planted = plan.map(|step| {
             if let Move::Join(join) = step
@@ -183,12 +191,14 @@ impl Resolver<'_, '_> {
         let certain = if membership.later { 0.0 } else { f64::from(count) }
             + brought.sum::<f64>()
             + planted.sum::<f64>();
+
         let applications = self.shared.applications.iter().filter(|(group, _)| group == name);
         let applicants = applications.map(|(_, per_day)| per_day * days).reduce(f64::max);
         if membership.joins.is_none() && membership.replaced_after.is_none() && applicants.is_none()
         {
             return certain;
         }
+
         let expected = |rate: Option<Rate>| rate.map_or(0.0, |rate| rate.per_day() * days);
         // Besides turnover, every member may leave or be dismissed once.
         let replaced =

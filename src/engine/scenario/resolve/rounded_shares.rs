@@ -9,7 +9,8 @@ use folkmoot_base::rules::{Defect, Enough, Mechanism, Weighting};
 use folkmoot_base::units::Ratio;
 
 impl Resolver<'_, '_> {
-    /// Shares of those who are present at meetings, and of those who elect.
+    /// Warns of rounded shares in the bodies' meeting quorums, calls for a special meeting and
+    /// recalls.
     pub(super) fn check_body_rounding(&mut self, seats: &Participants) {
         for (idx, body) in seats.bodies.iter().enumerate() {
             let table = if idx < self.file.bodies.0.len() { "bodies" } else { "cells" };
@@ -24,7 +25,7 @@ impl Resolver<'_, '_> {
             {
                 let Some(share) = share else { continue };
                 let path = format!("{table}.{}.meets.{key}", body.name);
-                self.check_rounded_share(&path, (share, Enough::AtLeast), body.seats(seats.groups));
+                self.check_rounded_share(&path, share, Enough::AtLeast, body.seats(seats.groups));
             }
             let elected = body
                 .elected
@@ -34,14 +35,15 @@ impl Resolver<'_, '_> {
                 let path = format!("bodies.{}.elected.recall.share", body.name);
                 self.check_rounded_share(
                     &path,
-                    (recall.share, Enough::AtLeast),
+                    recall.share,
+                    Enough::AtLeast,
                     by.seats(seats.groups),
                 );
             }
         }
     }
 
-    /// Shares of a stage in which every seat weighs the same.
+    /// Warns of rounded shares in the rule of a stage in which every seat weighs the same.
     pub(super) fn check_stage_rounding(
         &mut self,
         path: &str,
@@ -56,32 +58,37 @@ impl Resolver<'_, '_> {
         else {
             return;
         };
+
         for (key, share, reach) in mechanism.shares() {
             self.check_rounded_share(
                 &format!("{path}.{}.{key}", mechanism.key()),
-                (share, reach),
+                share,
+                reach,
                 n_seats,
             );
         }
+
         let groups: Vec<&Group> =
             seats.deciding(decider).flat_map(|body| seats.groups_of(body)).collect();
         for (key, share) in mechanism.shares_of_groups() {
             for group in groups.iter().filter(|_| decider != Decider::OwnCell) {
                 self.check_rounded_share(
                     &format!("{path}.{}.{key}", mechanism.key()),
-                    (share, Enough::AtLeast),
+                    share,
+                    Enough::AtLeast,
                     group.count,
                 );
             }
         }
     }
 
-    /// Warns of a share that asks for other seats than the simple fraction that it was rounded
-    /// from.
+    /// Warns if a rounded share, such as 66.7 %, requires a different number of `seats` than the
+    /// simple fraction that it stands for.
     pub(super) fn check_rounded_share(
         &mut self,
         path: &str,
-        (share, reach): (Ratio, Enough),
+        share: Ratio,
+        reach: Enough,
         seats: u32,
     ) {
         if self.is_fully_parsed {

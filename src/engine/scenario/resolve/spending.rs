@@ -8,11 +8,13 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_base::written::Length;
 
-/// In major units. A run adds up its regular payments, and `Money` holds less than twice as much.
+/// The largest total of a regular payment in a run, in major units. `Money` holds less than twice
+/// as much.
 const MAX_SUM_OF_PAYMENTS: f64 = 1e17;
 
 impl Resolver<'_, '_> {
-    /// Resolves the limit of a kind of decision or a cell.
+    /// Resolves the spending limit of a kind of decision or a cell. Reports an error for `beyond`,
+    /// which only the limit of a body may have.
     pub(super) fn resolve_limit(
         &mut self,
         path: &str,
@@ -45,6 +47,7 @@ impl Resolver<'_, '_> {
             beyond: _,
             period_unit: _,
         } = limit?;
+
         for (key, money) in [("request", request), ("amount", amount), ("per_member", per_member)] {
             money.into_iter().for_each(|money| {
                 self.check_amount(&format!("{path}.{key}"), money, "omit the key for no limit")
@@ -55,6 +58,7 @@ impl Resolver<'_, '_> {
                 .into_iter()
                 .for_each(|length| _ = self.positive_ticks(&format!("{path}.{key}"), length));
         }
+
         let periods = [every.and(Some("every")), per.and(Some("per")), within.and(Some("within"))];
         match (
             amount.and(Some("amount")).or(per_member.and(Some("per_member"))),
@@ -93,6 +97,7 @@ impl Resolver<'_, '_> {
             }
             (Some(_), [_]) | (None, []) => {}
         }
+
         if year_starts.is_some() && per.is_none() {
             let hint = "write `per = \"year\"` for the period, or remove `year_starts`";
             self.error_hint(
@@ -121,7 +126,8 @@ impl Resolver<'_, '_> {
         wallet
     }
 
-    /// Returns the body whose wallet a stream refills.
+    /// Returns the body whose wallet a stream refills; `None` if it refills none. Reports an error
+    /// if that body has no wallet, or if the stream also spends its money at once.
     pub(super) fn resolve_refill(&mut self, path: &str, stream: &ProposalsFile) -> Option<BodyId> {
         let name = stream.refills.as_ref()?;
         let path = format!("{path}.refills");
@@ -146,7 +152,8 @@ impl Resolver<'_, '_> {
         Some(self.body_id(&path, name))
     }
 
-    /// Returns the body whose wallet a group pays into.
+    /// Returns the body whose wallet a group pays into; `None` if it pays into the common pool.
+    /// Reports an error beside an `earmark`, and warns if the group pledges nothing.
     pub(super) fn resolve_pays_into(
         &mut self,
         path: &str,
@@ -168,8 +175,9 @@ impl Resolver<'_, '_> {
         Some(body)
     }
 
-    /// Returns the body that a key names for its wallet. A cell cannot be named, because its wallet
-    /// goes back to the pool when it closes.
+    /// Looks up the body called `name` as the holder of a wallet, and reports an error if it has no
+    /// wallet. Naming a cell is an error too, because a cell's wallet goes back to the pool when
+    /// the cell closes.
     pub(super) fn resolve_account(&mut self, path: &str, name: Option<&String>) -> Option<BodyId> {
         let name = name?;
         if self.names.cells.contains(name) {
@@ -221,7 +229,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Wallets and a reserve are parts of the common pool, so there must be one.
+    /// Reports wallets, a reserve or fixed costs in a scenario that has no money in its common
+    /// pool.
     pub(super) fn check_pool_exists(&mut self, groups: &[Group], bodies: &[Body]) {
         let policy = self.file.treasury.unwrap_or_default();
         let is_pledged =

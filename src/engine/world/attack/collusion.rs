@@ -10,22 +10,31 @@ use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, share_of};
 
+/// The members whom the adversary approaches, to recruit or to bribe them.
+#[derive(Clone, Copy)]
+pub(crate) struct Recruitment {
+    pub body: BodyId,
+    pub seats: u32,
+    pub pick: Pick,
+}
+
 /// An offer of money for supporting a request.
 #[derive(Clone, Copy)]
 pub(in crate::world) struct Bribe {
     pub proposal: ProposalId,
     pub amount: Money,
-    /// Whether it is paid only if the request is.
+    /// Whether the bribe is paid only if the dishonest proposal is accepted and paid.
     pub on_success: bool,
 }
 
-/// Who works for the adversary besides those with whom it began.
+/// The members whom the adversary has recruited or bribed during the run.
 #[derive(Default)]
 pub(super) struct Colluders {
     recruits: Vec<PartyId>,
-    /// Bribes for open requests, in order, each with what comes back if the request is not paid.
+    /// The bribes taken for open proposals, sorted by proposal and member, each with the amount
+    /// that the adversary gets back if the proposal is not paid.
     bribes: Vec<((ProposalId, PartyId), Money)>,
-    /// Scratch: who is approached, behind its rank and its lot.
+    /// A buffer for the shortlist: each candidate's rank, lot and id.
     ranked_candidates: Vec<(u64, u64, PartyId)>,
 }
 
@@ -38,7 +47,7 @@ impl Colluders {
 }
 
 impl Attack {
-    /// Whether a party has taken money for supporting an open request.
+    /// Returns whether a party has taken money for supporting an open request.
     pub(crate) fn is_bribed(&self, party: PartyId, proposal: ProposalId) -> bool {
         self.collusion.find_bribe(proposal, party).is_ok()
     }
@@ -61,7 +70,7 @@ impl Attack {
         }
     }
 
-    /// Makes an insider of a party, if the budget covers it.
+    /// Makes a party an insider if the budget covers it, and returns the price paid.
     pub(crate) fn hire_insider(
         &mut self,
         run: &Run,
@@ -74,7 +83,7 @@ impl Attack {
         is_hired.then_some(price)
     }
 
-    /// An insider moves to another row with its record.
+    /// Moves an insider's records to the new party id that it gets on changing cells.
     pub(crate) fn transfer_insider(&mut self, from: PartyId, to: PartyId) {
         let Attack { collusion, officers, .. } = self;
         collusion
@@ -87,14 +96,15 @@ impl Attack {
         self.unanswered_thefts.iter_mut().for_each(|theft| theft.transfer(from, to));
     }
 
-    /// Makes insiders of so many members of a body, as far as the budget goes.
+    /// Hires up to `to.seats` members of `to.body` as insiders, as far as the adversary's budget
+    /// goes.
     pub(crate) fn hire_recruits(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
         members: &mut Members,
         bodies: &Bodies,
-        to: (BodyId, u32, Pick),
+        to: Recruitment,
     ) {
         for rank in 0..self.shortlist_members(run, members, bodies, to) {
             let party = self.shortlisted(rank);
@@ -105,8 +115,8 @@ impl Attack {
         }
     }
 
-    /// Returns whether a party takes a bribe; `None` if it has taken one already, or the budget
-    /// does not cover another.
+    /// Offers a member a bribe, books it if it is taken, and returns whether it was. Returns `None`
+    /// if the member is already bribed for this proposal, or the budget does not cover the amount.
     pub(crate) fn offer_bribe(
         &mut self,
         run: &Run,
@@ -120,6 +130,7 @@ impl Attack {
             .find_bribe(proposal, party)
             .err()
             .filter(|_| amount <= self.remaining_attack_budget(run))?;
+
         let experience = self.past_outcomes;
         // Laplace's rule of succession.
         let hope = f64::from(experience.n_paid + 1)
@@ -133,6 +144,7 @@ impl Attack {
                 decisions.proposals.diverted()[proposal.idx()],
             )
             && self.try_pay_cost(run, amount);
+
         if is_taken {
             self.collusion
                 .bribes
@@ -141,15 +153,17 @@ impl Attack {
         Some(is_taken)
     }
 
-    /// A request is decided: what was promised for its success is kept if there was none.
+    /// Removes the bribes for a decided request. If it was not paid, the adversary keeps the bribes
+    /// that depended on success.
     pub(super) fn settle_bribes(&mut self, proposal: ProposalId, is_paid: bool) {
         let own = self.collusion.bribes.extract_if(.., |((of, _), _)| *of == proposal);
         let promised = own.fold(0_u64, |sum, (_, promise)| sum.saturating_add(promise.0));
         self.refund_attack_cost(Money(if is_paid { 0 } else { promised }));
     }
 
-    /// Returns the first recruit who confesses over a request. It is a recruit no more, and all
-    /// hidden thefts show today.
+    /// Draws whether a recruited insider confesses over a dishonest proposal, and returns the first
+    /// who does. That member leaves the list of recruits, and all hidden thefts are discovered
+    /// today. Nobody confesses if the insiders are declared loyal.
     pub(crate) fn draw_confessor(
         &mut self,
         run: &Run,
@@ -169,8 +183,8 @@ impl Attack {
         Some(self.collusion.recruits.remove(at))
     }
 
-    /// The least for which a party supports a theft, major units: its own price, lognormal and the
-    /// same all through a run, and its part of the loss.
+    /// Returns the smallest bribe for which a party supports a theft, in major units: its own
+    /// price, which is lognormal and fixed for a run, plus its share of the loss.
     fn reservation_price(
         &self,
         run: &Run,
@@ -185,12 +199,14 @@ impl Attack {
         let bribe = prices.bribe.of(base).major();
         let fee = self.insider_fee(run, members, party);
         let usual_fee = prices.insider.of(base);
+
         // That some members are insiders for nothing says nothing of what the others ask.
         let middle = if fee.min(usual_fee) == Money(0) {
             bribe
         } else {
             bribe * fee.major() / usual_fee.major()
         };
+
         let scruples = math::exp(math::normal_quantile(members.uniform_draw(
             run,
             party,
@@ -203,13 +219,14 @@ impl Attack {
             + diverted.major() * given.max(self.token_supply_share(members.table.tokens()[p]))
     }
 
-    /// Shortlists so many members of a body who are no insiders.
+    /// Shortlists up to `seats` active members of a body who are not yet insiders, and returns
+    /// their number. `shortlisted` reads the list.
     pub(crate) fn shortlist_members(
         &mut self,
         run: &Run,
         members: &Members,
         bodies: &Bodies,
-        (body, seats, pick): (BodyId, u32, Pick),
+        Recruitment { body, seats, pick }: Recruitment,
     ) -> usize {
         let is_free = |party: &PartyId| {
             members.table.active()[party.idx()] && !members.table.bought()[party.idx()]
@@ -217,8 +234,8 @@ impl Attack {
         self.shortlist(run, members, bodies.seats.members(body).filter(is_free), Some(pick), seats)
     }
 
-    /// Puts the best `most` of some parties on the shortlist, and returns how many they are. Equals
-    /// are ordered by lot.
+    /// Replaces the shortlist for hiring or bribing with the first `most` of `parties` in the order
+    /// of `pick`, and returns its length. Ties are broken by lot.
     pub(super) fn shortlist(
         &mut self,
         run: &Run,
@@ -235,12 +252,14 @@ impl Attack {
             Some(Pick::Richest) => u64::MAX - self.financial_stake(run, members, party).0,
             Some(Pick::First) => party.0.into(),
         };
+
         ranked.extend(parties.map(|party| (rank(party), lot(party).0, party)));
         if ranked.len() > most as usize {
             ranked.select_nth_unstable(most as usize);
             ranked.truncate(most as usize);
         }
         ranked.sort_unstable();
+
         self.collusion.ranked_candidates = ranked;
         self.collusion.ranked_candidates.len()
     }

@@ -8,10 +8,10 @@ use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, KindId, Money, PartyId, ProposalId, Tick, share_of};
 
-/// Days after which a theft shows at the latest that somebody has told of.
+/// The most days until a theft is discovered, once somebody has reported it.
 const MAX_DAYS_AFTER_TIP_OFF: f64 = 3.0;
 
-/// Days within which the other thefts of a known thief are found, if they are; assumed.
+/// The most days that a look into an exposed thief's other payments takes to find a theft; assumed.
 const MAX_DAYS_TO_OPEN_BOOKS: f64 = 30.0;
 
 /// Diverted money that nobody has noticed yet.
@@ -22,7 +22,7 @@ pub(super) struct UndiscoveredTheft {
 }
 
 impl Attack {
-    /// A proposal is carried out. If it is a theft, that will show after a while. Returns whether
+    /// Draws the day on which an executed proposal is discovered, if it is a theft. Returns whether
     /// it is one.
     pub(crate) fn hide_theft(
         &mut self,
@@ -47,7 +47,8 @@ impl Attack {
         true
     }
 
-    /// Examines the thefts that no audit has seen.
+    /// Audits each hidden theft that no audit has seen. It is discovered today with the probability
+    /// `thoroughness` times the diverted share of its cost.
     pub(crate) fn audit_hidden_thefts(
         &mut self,
         run: &Run,
@@ -58,22 +59,23 @@ impl Attack {
             let theft = &mut self.hidden_thefts[at];
             if !std::mem::replace(&mut theft.is_audited, true) {
                 let proposal = theft.proposal;
-                self.examine_payment(run, decisions, proposal, thoroughness, (Purpose::Audit, 0));
+                self.examine_payment(run, decisions, proposal, thoroughness, Purpose::Audit, 0);
             }
         }
     }
 
-    /// A theft in this proposal is discovered today with the probability `thoroughness` times its
-    /// diverted share.
+    /// Examines a payment, and discovers a theft in it today with the probability `thoroughness`
+    /// times the diverted share.
     ///
-    /// * `address`: the purpose and position of the random number.
+    /// `purpose` and `draw` address the random number.
     pub(crate) fn examine_payment(
         &mut self,
         run: &Run,
         decisions: &Decisions,
         proposal: ProposalId,
         thoroughness: f64,
-        address: (Purpose, u32),
+        purpose: Purpose,
+        draw: u32,
     ) {
         let Some(theft) = self.hidden_thefts.iter_mut().find(|theft| theft.proposal == proposal)
         else {
@@ -83,14 +85,15 @@ impl Attack {
         let at = proposal.idx();
         let diverted_share =
             share_of(proposals.diverted()[at].major(), proposals.cost()[at].major()).unwrap_or(0.0);
-        if run.rng.uniform(address.0, proposals.lineage()[at].0, Key::NONE, address.1.into())
+        if run.rng.uniform(purpose, proposals.lineage()[at].0, Key::NONE, draw.into())
             < thoroughness * diverted_share
         {
             theft.discovered_at = run.now;
         }
     }
 
-    /// Returns the next theft that shows today. Its proposer is exposed, and has its books opened.
+    /// Removes and returns the next hidden theft that is discovered today. Exposes its proposer,
+    /// whose other payments are then examined.
     pub(crate) fn take_discovered_theft(
         &mut self,
         run: &Run,
@@ -105,8 +108,8 @@ impl Attack {
         Some(found)
     }
 
-    /// Examines the hidden thefts of a known thief. A theft has one random number for this, so a
-    /// second look finds nothing new.
+    /// Examines the hidden thefts of an exposed thief, which may bring their discovery forward. A
+    /// theft has one random number for this, so a second look finds nothing new.
     fn open_books(&mut self, run: &Run, decisions: &Decisions, thief: PartyId) {
         let chance = chance_to_find_in_books(run.in_force.organisation.vigilance.reaction.0);
         for theft in &mut self.hidden_thefts {
@@ -124,7 +127,8 @@ impl Attack {
         }
     }
 
-    /// Whether a party may ask no more, since a theft of its own has come out.
+    /// Returns whether a party may no longer propose a kind of decision, because it is an exposed
+    /// thief.
     pub(crate) fn is_barred(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
         run.in_force.kinds[kind.idx()].admission.bars_thieves && self.is_exposed(party)
     }
@@ -145,7 +149,8 @@ impl Attack {
         self.distrust_of(run, members, party) < 1.0
     }
 
-    /// Returns the facilitator and the liaison of a body. Nobody holds a role who is not believed.
+    /// Returns the facilitator and the liaison of a body, in that order; `None` for an unfilled
+    /// role. A fully distrusted member holds no role.
     pub(crate) fn role_holders(
         &self,
         run: &Run,

@@ -1,4 +1,4 @@
-//! Insiders who are named by their office.
+//! Hires as insiders whoever holds the seats of a body that the adversary targets.
 
 use crate::event::Event;
 use crate::reuse::reusable;
@@ -6,19 +6,20 @@ use crate::scenario::{Adversary, InsiderOffice};
 use crate::world::{Attack, Bodies, Members, Run};
 use folkmoot_base::units::{BodyId, PartyId};
 
-/// The holders of the adversary's office who work for it.
+/// The insiders who were hired because they hold a seat in the body that the adversary targets.
 #[derive(Default)]
 pub(super) struct Officers {
     pub hired: Vec<PartyId>,
-    /// The version of the seats at which they were last reviewed.
+    /// The version of the seats at which the officers were last reviewed.
     reviewed_at: Option<u64>,
 }
 
 reusable!(Officers: hired);
 
 impl Attack {
-    /// Hires holders of the adversary's office; `false`, and nothing done, if no seat has changed
-    /// since the last time.
+    /// Hires seat holders of the body that the adversary targets, up to its number of insiders and
+    /// within its budget. Returns `false`, and does nothing, if it targets no body or no seat has
+    /// changed since the last call.
     pub(crate) fn hire_officers(
         &mut self,
         run: &Run,
@@ -32,6 +33,7 @@ impl Attack {
         {
             return false;
         }
+
         let stays =
             |party: &&PartyId| !successors || bodies.holds_office(run, members, **party, body);
         let n_wanted = adversary
@@ -41,6 +43,7 @@ impl Attack {
         let is_free = |party: &PartyId| {
             !members.table.bought()[party.idx()] && bodies.holds_office(run, members, *party, body)
         };
+
         for rank in 0..self.shortlist(
             run,
             members,

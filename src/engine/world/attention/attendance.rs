@@ -8,7 +8,8 @@ use crate::world::{Attack, Attention, Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
-/// Meetings that do not follow a period are numbered by their tick, from here.
+/// The offset that is added to the tick to number a non-periodic meeting in the key of its random
+/// numbers.
 const FIRST_DATED_MEETING: u64 = 1 << 32;
 
 impl Attention {
@@ -44,7 +45,9 @@ impl Attention {
     pub(crate) fn is_paid_to_attend(
         &self,
         run: &Run,
-        (members, decisions, attack): (&Members, &Decisions, &Attack),
+        members: &Members,
+        decisions: &Decisions,
+        attack: &Attack,
         party: PartyId,
         body: BodyId,
     ) -> bool {
@@ -53,12 +56,17 @@ impl Attention {
             && business.any(|slot| attack.is_paid_for(members, decisions, party, slot))
     }
 
-    /// Finds who comes to a meeting.
+    /// Draws who attends a meeting of a body, into the roster.
     ///
-    /// * `is_for_election`: insiders miss none.
+    /// * `is_for_election`: whether the meeting holds an election, which no insider misses.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn gather_attendees(
         &mut self,
-        (run, members, bodies, decisions, attack): (&Run, &Members, &Bodies, &Decisions, &Attack),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        decisions: &Decisions,
+        attack: &Attack,
         id: BodyId,
         meets: &Meetings,
         subject: Key,
@@ -66,6 +74,7 @@ impl Attention {
     ) {
         let mut roster = self.agendas.roster.emptied();
         let roles = attack.role_holders(run, members, id);
+
         for seat_run in bodies.seats.runs(id) {
             let attendance = run.in_force.groups[seat_run.group]
                 .attendance(&run.in_force.bodies[id.idx()], meets)
@@ -76,11 +85,12 @@ impl Attention {
                 run.in_force.groups[seat_run.group].key,
                 0,
             );
+
             for k in 0..seat_run.len {
                 let party = PartyId(seat_run.first.0 + k);
                 let is_paid = || {
                     is_for_election && members.table.bought()[party.idx()]
-                        || self.is_paid_to_attend(run, (members, decisions, attack), party, id)
+                        || self.is_paid_to_attend(run, members, decisions, attack, party, id)
                 };
                 let would_come = stream.uniform() < attendance || roles.contains(&Some(party));
                 let comes = would_come && !attack.is_boycotting(members, party) || is_paid();
@@ -92,14 +102,18 @@ impl Attention {
                 }
             }
         }
+
         self.agendas.roster = roster;
     }
 
-    /// Members who were not at the meeting that let a proposal pass read the minutes, at the
-    /// expense of the days that follow.
+    /// Lets the members who missed the meeting that passed a proposal read it in the minutes. The
+    /// attention is taken from the days that follow.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn read_minutes(
         &mut self,
-        (run, members, bodies): (&Run, &Members, &Bodies),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
         slot: Slot,
@@ -122,8 +136,8 @@ impl Attention {
     }
 }
 
-/// Members who are known to miss today's regular meeting of a body; `None` if it has none that
-/// takes up a proposal of today.
+/// Returns the members who are known to miss today's regular meeting of a body; `None` if no such
+/// meeting can take up a proposal that is submitted today.
 pub(in crate::world) fn known_absentees(
     run: &Run,
     members: &Members,
@@ -136,6 +150,7 @@ pub(in crate::world) fn known_absentees(
         .as_ref()
         .filter(|meets| meets.convening.notice == Ticks(0))?;
     let subject = regular_meeting(run, body)?;
+
     let is_excused = move |party: &PartyId| {
         let attendance = run.in_force.groups[members.table.group()[party.idx()].idx()]
             .attendance(&run.in_force.bodies[body.idx()], meets);
@@ -143,6 +158,7 @@ pub(in crate::world) fn known_absentees(
         members.uniform_draw(run, *party, Purpose::Attendance, subject) > 1.0 - known
             && !attack.role_holders(run, members, body).contains(&Some(*party))
     };
+
     Some(
         bodies
             .seats
@@ -151,7 +167,8 @@ pub(in crate::world) fn known_absentees(
     )
 }
 
-/// Returns the address of the random numbers of today's regular meeting; `None` if a body has none.
+/// Returns the key of the random numbers of a body's regular meeting today; `None` if the body has
+/// no regular meeting today.
 pub(in crate::world) fn regular_meeting(run: &Run, id: BodyId) -> Option<Key> {
     let body = &run.in_force.bodies[id.idx()];
     let Meetings { every, convening, .. } = body.meets.as_ref()?;

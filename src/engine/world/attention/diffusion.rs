@@ -9,17 +9,19 @@ use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{BodyId, share_of};
 
 impl Attention {
-    /// Settles who of those with a say in the open stage only skim the proposal.
+    /// Draws which of the members seated in the open stage only skim the proposal.
     pub(crate) fn share_responsibility(
         run: &Run,
         bodies: &Bodies,
         decisions: &mut Decisions,
-        (body, slot): (BodyId, Slot),
+        body: BodyId,
+        slot: Slot,
     ) {
         let diffusion = run.in_force.organisation.vigilance.diffusion.0;
         if diffusion <= 0.0 {
             return;
         }
+
         let is_weighted = decisions.stage(slot).mechanism.counts_weight();
         let ProposalState {
             readers: Readers { marks, is_skimming, .. },
@@ -31,6 +33,7 @@ impl Attention {
         let mut chances = ChancesToExamine::new(diffusion);
         let all = stage_state.electorate;
         let total = if is_weighted { all.weight.0 as f64 } else { f64::from(all.seats) };
+
         for seat_run in bodies.seats.runs(body) {
             let group = run.in_force.groups[seat_run.group].key;
             let mut stream = run.rng.stream(Purpose::Examining, lineage, group, 0);
@@ -46,21 +49,23 @@ impl Attention {
     }
 }
 
-/// The probabilities `s^diffusion` that members with the shares `s` of the votes examine a proposal.
+/// The probabilities `s^diffusion` that members with the vote shares `s` examine a proposal.
 ///
 /// A power is slow, and a large body would need one for each seat. But a share lies between two
 /// powers of 2, and its probability between theirs, which settles nearly every draw.
 struct ChancesToExamine {
     diffusion: f64,
-    /// At `k`, the probability for the share `2^(1 - k)`; 0 until it is needed.
+    /// At index `k`, the probability of examining for the vote share `2^(1 - k)`; 0 until it is
+    /// needed.
     edges: [f64; N_EDGES],
-    /// The last share for which the power was worked out, with that power.
+    /// The last vote share whose probability was computed exactly, and that probability.
     last: (f64, f64),
 }
 
 const N_EDGES: usize = 65;
 
-/// A relative margin that is far above the error of a power.
+/// The relative safety margin around the cached probabilities, far above the rounding error of
+/// `pow`.
 const EDGE_MARGIN: f64 = 1e-9;
 
 impl ChancesToExamine {
@@ -68,7 +73,8 @@ impl ChancesToExamine {
         ChancesToExamine { diffusion, edges: [0.0; N_EDGES], last: (1.0, 1.0) }
     }
 
-    /// Returns `luck >= share^diffusion`, for a share from 0 to 1.
+    /// Returns whether a member with this vote share, 0 to 1, only skims a proposal: `luck >=
+    /// share^diffusion` for the uniform random number `luck`.
     #[inline]
     fn skims(&mut self, share: f64, luck: f64) -> bool {
         if share.to_bits() != self.last.0.to_bits() {
@@ -107,6 +113,7 @@ mod tests {
         let edges = (0..70).map(|k| math::pow(2.0, -f64::from(k)));
         let shares: Vec<_> =
             edges.flat_map(|edge| [edge, edge.next_down(), 0.7 * edge]).chain([0.0]).collect();
+
         for diffusion in [0.05, 0.25, 0.5, 1.0] {
             for share in &shares {
                 let chance = math::pow(*share, diffusion);

@@ -23,24 +23,30 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 impl Attention {
-    /// Notes who of a group will take part in the stage that opens, and when. Whoever has read the
-    /// proposal does not wait.
+    /// Draws which members of a group with a stated turnout take part in the stage that opens, and
+    /// on which day. Participants who have already read the proposal act today.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(super) fn schedule_turnout(
         &mut self,
-        (run, members, attack): (&Run, &Members, &Attack),
+        run: &Run,
+        members: &Members,
+        attack: &Attack,
         decisions: &mut Decisions,
         slot: Slot,
-        (group, range): (usize, Range<usize>),
+        group: usize,
+        range: Range<usize>,
         turnout: Ratio,
     ) {
         let window = f64::from(decisions.stage_state(slot).closes.since(run.now).0);
         let (mut stream, turnout) = turnout_draws(run, decisions, slot, group, turnout);
         stream.seek((range.start - run.in_force.groups[group].first.idx()) as u64);
+
         let mut numbers =
             std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers);
         // More than this come about once in a billion times.
         let most = turnout * range.len() as f64 + 6.0 * math::sqrt(range.len() as f64);
         decisions.states[slot.idx()].stage_state.expected.reserve(range.len().min(most as usize));
+
         for batch in reader_batches(range) {
             stream.fill(&mut numbers[..batch.len()]);
             for (party, luck) in batch.map(PartyId::at).zip(&numbers) {
@@ -56,11 +62,13 @@ impl Attention {
                 }
             }
         }
+
         self.reading_queue.independent_schedule.bench.numbers = numbers;
         decisions.states[slot.idx()].stage_state.expected.sort_unstable();
     }
 
-    /// Those whose day it is read the proposal, and may act.
+    /// Lets the members with a stated turnout whose day has come read their proposals, so that they
+    /// act.
     pub(crate) fn process_due_turnout(
         &mut self,
         run: &Run,
@@ -73,6 +81,7 @@ impl Attention {
         let finished_reads = &mut self.finished_reads;
         let parties = &members.table;
         let minds = JudgementContext { scenario, random, parties, proposals };
+
         for slot in open_proposals.open() {
             let state = &mut states[slot.idx()];
             while let Some(Reverse((_, party))) =
@@ -89,8 +98,9 @@ impl Attention {
     }
 }
 
-/// Returns the random numbers of a group's members for the open stage, and their turnout at the
-/// proposal's interest.
+/// Returns the stream of random numbers that decide which of a group's members take part in the
+/// open stage, and the probability of taking part: `turnout` adjusted for the interest in the
+/// proposal.
 pub(super) fn turnout_draws(
     run: &Run,
     decisions: &Decisions,
@@ -112,8 +122,8 @@ pub(super) fn turnout_draws(
     (run.rng.stream(Purpose::Turnout, subject, run.in_force.groups[group].key, 0), turnout)
 }
 
-/// Whether somebody who knows a proposal takes part in any case: it is its own, it is paid to, or
-/// to know it is to take part.
+/// Returns whether a member who has read a proposal takes part whatever the turnout: it is the
+/// proposer, it is paid to, or the stage only asks for objections.
 fn takes_part_anyway(
     run: &Run,
     members: &Members,

@@ -6,7 +6,7 @@ use folkmoot_base::units::{GroupId, PartyId, Tick};
 use std::ops::Range;
 
 impl Attention {
-    /// The clock has run out: nobody reads for this stage any more. The closing moment does not
+    /// Stops all reading for a stage whose clock has run out. The tick on which it closes does not
     /// count.
     pub(crate) fn close_expired_stage(
         &mut self,
@@ -20,13 +20,13 @@ impl Attention {
         {
             return;
         }
-        // A window of no length closes on the morning it opened: whoever was asked then is not
-        // asked twice by the next stage.
+        // A window of no length closes at the start of the tick on which it opened: whoever was
+        // asked then is not asked twice by the next stage.
         self.finished_reads.retain(|(_, asked)| *asked != slot);
         self.stop_proposal_reading(bodies, decisions, slot, run.now);
     }
 
-    /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
+    /// Removes a proposal from all reading queues and agendas. The readers' progress is kept.
     pub(crate) fn stop_proposal_reading(
         &mut self,
         bodies: &Bodies,
@@ -43,12 +43,16 @@ impl Attention {
         }
     }
 
-    /// Lays a proposal before those members of a group who may act, unless they hear of it at a
+    /// Asks a range of a group's members to read a proposal: by the group's stated turnout if the
+    /// stage has a deadline, and otherwise by their attention, unless the stage is decided at a
     /// meeting.
     #[inline(always)]
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn ask(
         &mut self,
-        (run, members, attack): (&Run, &Members, &Attack),
+        run: &Run,
+        members: &Members,
+        attack: &Attack,
         decisions: &mut Decisions,
         slot: Slot,
         group: usize,
@@ -56,19 +60,19 @@ impl Attention {
     ) {
         let stage = decisions.stage(slot);
         if let Some(turnout) = run.in_force.groups[group].turnout.filter(|_| has_deadline(stage)) {
-            self.schedule_turnout((run, members, attack), decisions, slot, (group, range), turnout);
+            self.schedule_turnout(run, members, attack, decisions, slot, group, range, turnout);
         } else if !stage.at_meeting {
-            self.assign_to_readers((run, members), decisions, slot, group, range);
+            self.assign_to_readers(run, members, decisions, slot, group, range);
         }
     }
 
-    /// Gives one more member a say in a stage that is open. The electorate must be counted anew
-    /// afterwards.
+    /// Seats one more member in an open stage. The electorate must be counted anew afterwards.
     pub(crate) fn invite_late(
         &mut self,
         run: &Run,
         decisions: &mut Decisions,
-        (members, attack): (&Members, &Attack),
+        members: &Members,
+        attack: &Attack,
         slot: Slot,
         party: PartyId,
     ) {
@@ -76,14 +80,15 @@ impl Attention {
         let group = members.table.group()[party.idx()].idx();
         self.clear_away(decisions, party, slot);
         decisions.states[slot.idx()].seat(party);
-        self.ask((run, members, attack), decisions, slot, group, p..p + 1);
+        self.ask(run, members, attack, decisions, slot, group, p..p + 1);
         if run.in_force.groups[group].alone {
             self.start_reading_today(run, decisions, slot, party);
         }
     }
 
-    /// Only time decides. Those who may protest go on reading, or else those who decided before, if
-    /// people react to what they learn.
+    /// Lets members go on reading a proposal during a timelock or other waiting stage, unless both
+    /// `reaction` and `candour` are 0. The readers are the members who may protest, or else those
+    /// who decided before.
     pub(crate) fn invite_observers(
         &mut self,
         run: &Run,
@@ -99,6 +104,7 @@ impl Attention {
         else {
             return;
         };
+
         for idx in 0..bodies.seats.runs(body).len() {
             let seat_run = &bodies.seats.runs(body)[idx];
             let group = seat_run.group;
@@ -106,11 +112,12 @@ impl Attention {
             if !run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group)) {
                 continue;
             }
+
             let rows = decisions.states[slot.idx()].readers.marks[range.clone()]
                 .iter_mut()
                 .zip(&members.table.active()[range.clone()]);
             rows.for_each(|(marks, active)| marks.seat(*active));
-            self.assign_to_readers((run, members), decisions, slot, group, range);
+            self.assign_to_readers(run, members, decisions, slot, group, range);
         }
     }
 }

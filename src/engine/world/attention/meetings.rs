@@ -31,25 +31,26 @@ pub(in crate::world) struct Agendas {
 enum AuditOrder {
     #[default]
     NotDue,
-    /// It waits for a regular meeting.
+    /// The audit waits for a regular meeting.
     Due,
-    /// It is business before this body, until a meeting has its quorum.
+    /// The audit is on this body's agenda, until a meeting has its quorum.
     Before(BodyId),
-    /// It is held next morning.
+    /// The audit is held at the start of the next tick.
     Ordered,
 }
 
 /// What waits for one body, and the meetings that are due besides its regular ones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Agenda {
-    /// The oldest first.
+    /// The proposals that wait for a meeting, the oldest first.
     pub items: Vec<Slot>,
     /// How many of the first items have been considered for a special meeting since the last
     /// meeting.
     pub n_canvassed: usize,
     pub special: Option<Sitting>,
     pub reconvened: Option<Sitting>,
-    /// The day and the powers of the last meeting, where a stage may follow at the same one.
+    /// The day of the body's last meeting, and what that meeting could decide. Kept only if a stage
+    /// may follow another at the same meeting.
     last_meeting: Option<(Tick, MeetingPowers)>,
     last_attendees: Vec<PartyId>,
 }
@@ -58,38 +59,41 @@ pub(super) struct Agenda {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Sitting {
     pub on: Tick,
-    /// It takes up the items that came before the body on this tick or earlier.
+    /// The meeting takes up the items that came before the body on this tick or earlier.
     pub notified_by: Tick,
 }
 
-/// A meeting that falls on this day.
+/// A meeting of one body that is held today.
 #[derive(Clone, Copy)]
 pub(in crate::world) struct Meeting {
-    /// The address of its random numbers.
+    /// The key that addresses the meeting's random numbers.
     pub subject: Key,
     pub is_regular: bool,
     /// Whether it is a regular or special meeting, and not only a reconvened one.
     is_first_attempt: bool,
-    /// The tick by which the items of a first attempt must have come; `None` if none can have had
-    /// notice.
+    /// The last tick on which an item may have reached the body to have due notice for this regular
+    /// or special meeting; `None` if no item can have.
     notified_by: Option<Tick>,
-    /// The same for reconvened business.
+    /// The last tick on which an item may have reached the body to count as reconvened business;
+    /// `None` if no business is reconvened.
     reconvened: Option<Tick>,
 }
 
-/// What a meeting may do, with those who have come.
+/// Which business a meeting may decide, given its attendance, quorum and notice.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct MeetingPowers {
     /// Whether somebody has come, and the quorum for some of its business is met.
     pub is_held: bool,
-    /// How many items it can still take up.
+    /// How many items the meeting can still take up.
     pub slots: u32,
     presence: Presence,
-    /// Whether a first attempt has its quorum.
+    /// Whether this is a regular or special meeting, not only a reconvened one, and has its quorum.
     is_quorate: bool,
-    /// The tick by which the business must have come for which it has a quorum.
+    /// The last tick on which an item may have reached the body to be taken up under the quorum
+    /// that was met; `None` if no item qualifies.
     notified_by: Option<Tick>,
-    /// The same, whatever the quorum.
+    /// The last tick on which an item may have reached the body to have due notice, whatever the
+    /// quorum; `None` if no item can have.
     has_notice: Option<Tick>,
     waives_notice: bool,
 }
@@ -98,7 +102,8 @@ pub(in crate::world) struct MeetingPowers {
 #[derive(PartialEq, Eq)]
 enum Admission {
     QuorumMissed,
-    /// Unless notice is waived, an item must have come by this tick; `None` if none can have.
+    /// The quorum is met. Unless notice is waived, an item must have reached the body by this tick;
+    /// `None` if no item can have had notice.
     IfNotifiedBy(Option<Tick>),
 }
 
@@ -115,7 +120,7 @@ impl MeetingPowers {
 }
 
 impl Agendas {
-    /// Empty agendas for this many bodies.
+    /// Resets to an empty agenda for each of `n_bodies` bodies.
     pub(crate) fn restart(&mut self, n_bodies: usize) {
         self.bodies.resize_with(n_bodies, Agenda::default);
         for agenda in &mut self.bodies {
@@ -131,12 +136,12 @@ impl Agendas {
         self.reschedule();
     }
 
-    /// The dates of meetings may have changed.
+    /// Forgets the cached date of the next meeting, because the dates may have changed.
     pub(crate) fn reschedule(&mut self) {
         self.earliest_meeting = Tick(0);
     }
 
-    /// Who is at the meeting under way.
+    /// Returns the members who attend the meeting under way.
     pub(crate) fn present(&self) -> &[PartyId] {
         &self.roster
     }
@@ -147,12 +152,12 @@ impl Agendas {
         self.bodies[body.idx()].last_meeting.is_some_and(|(day, _)| day == today)
     }
 
-    /// A proposal waits for a meeting of this body.
+    /// Adds a proposal to the end of a body's agenda.
     pub(crate) fn put_on_agenda(&mut self, body: BodyId, slot: Slot) {
         self.bodies[body.idx()].items.push(slot);
     }
 
-    /// It waits no longer, if it did.
+    /// Removes a proposal from a body's agenda, if it is there.
     pub(crate) fn take_off_agenda(&mut self, body: BodyId, slot: Slot) {
         let agenda = &mut self.bodies[body.idx()];
         if let Some(at) = agenda.items.iter().position(|waiting| *waiting == slot) {
@@ -191,6 +196,7 @@ impl Attention {
         if called.iter().any(Option::is_some) {
             *n_canvassed = 0;
         }
+
         let meets = run.in_force.bodies[id.idx()].meets.as_ref()?;
         // A meeting that was called for business which has gone since is cancelled.
         let [special, reconvened] = called.map(|sitting| {
@@ -201,12 +207,14 @@ impl Attention {
         {
             return None;
         }
+
         if regular.is_some()
             && meets.convening.orders_audit
             && matches!(self.agendas.audit, AuditOrder::Due | AuditOrder::Before(_))
         {
             self.agendas.audit = AuditOrder::Before(id);
         }
+
         let notified_by = regular
             .and_then(|_| now.0.checked_sub(meets.convening.notice.0))
             .map(Tick)
@@ -242,8 +250,8 @@ impl Attention {
             called.map(|sitting| sitting.on).chain(regular).min().unwrap_or(Tick::NEVER);
     }
 
-    /// Returns whether an audit is held this morning: when it falls due, or else after the meeting
-    /// that must order it.
+    /// Returns whether an audit is held at the start of this tick: when it falls due, or else after
+    /// the meeting that must order it.
     pub(crate) fn take_audit_order(&mut self, run: &Run, falls_due: bool) -> bool {
         let order = std::mem::take(&mut self.agendas.audit);
         if !falls_due && order == AuditOrder::NotDue {
@@ -262,7 +270,8 @@ impl Attention {
         is_held
     }
 
-    /// Returns what the meeting under way may do. Reconvened business keeps its own quorum.
+    /// Tests a meeting's attendance against its quorum, emits `Met`, and returns which business the
+    /// meeting may decide. Reconvened business has its own quorum.
     pub(crate) fn check_quorum(
         &self,
         events: &mut Vec<Event>,
@@ -299,7 +308,8 @@ impl Attention {
     /// missed its quorum.
     pub(crate) fn close_meeting(
         &mut self,
-        (run, decisions): (&Run, &Decisions),
+        run: &Run,
+        decisions: &Decisions,
         events: &mut Vec<Event>,
         id: BodyId,
         meeting: Meeting,
@@ -327,7 +337,7 @@ impl Attention {
             && !powers.is_quorate
             && let Some(reconvene) = reconvene
         {
-            self.adjourn((run, decisions), events, id, meeting.notified_by, reconvene.after);
+            self.adjourn(run, decisions, events, id, meeting.notified_by, reconvene.after);
         }
     }
 
@@ -335,7 +345,8 @@ impl Attention {
     /// date is set already.
     fn adjourn(
         &mut self,
-        (run, decisions): (&Run, &Decisions),
+        run: &Run,
+        decisions: &Decisions,
         events: &mut Vec<Event>,
         body: BodyId,
         notified_by: Option<Tick>,
@@ -351,8 +362,8 @@ impl Attention {
         }
     }
 
-    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick
-    /// and has not been taken up.
+    /// Returns whether a body has business for a meeting: an objection, an audit, or a proposal
+    /// that reached the body by `notified_by` and has not been taken up.
     pub(crate) fn has_business(
         &self,
         decisions: &Decisions,
@@ -362,6 +373,8 @@ impl Attention {
         self.has_business_by(decisions, body, Some(notified_by))
     }
 
+    /// Returns whether an objection, an audit or an untabled item with notice waits for a body.
+    ///
     /// * `notified_by`: `None` if no item can have had notice.
     fn has_business_by(
         &self,
@@ -387,8 +400,9 @@ impl Attention {
         self.has_business_by(decisions, body, notified_by)
     }
 
-    /// Deals with the oldest items that somebody present may act on; the others wait and take no
-    /// slot.
+    /// Takes up the proposals on a body's agenda, oldest first, up to the meeting's limit on items.
+    /// A proposal that lacks its quorum, its notice or an attendee who may act waits, and does not
+    /// count towards the limit.
     pub(crate) fn handle_agenda(
         &mut self,
         floor: Floor,
@@ -410,12 +424,12 @@ impl Attention {
             }
             let waiver =
                 is_late.then(|| Event::NoticeWaived(body, decisions.states[slot.idx()].proposal));
-            left -= u32::from(self.take_up(floor, events, decisions, (body, slot), waiver));
+            left -= u32::from(self.take_up(floor, events, decisions, body, slot, waiver));
         }
     }
 
-    /// Puts a stage that has just opened before those who attended today's meeting of its body. It
-    /// needs no notice and no slot, but its quorum.
+    /// Puts a stage that has just opened before the members who attended today's meeting of its
+    /// body. Notice and the limit on items do not apply, but the stage's quorum does.
     pub(crate) fn continue_meeting(
         &mut self,
         floor: Floor,
@@ -429,7 +443,7 @@ impl Attention {
         roster.clone_from(&bodies[body.idx()].last_attendees);
 
         if powers.admits(decisions.stage(slot)) != Admission::QuorumMissed {
-            self.take_up(floor, events, decisions, (body, slot), None);
+            self.take_up(floor, events, decisions, body, slot, None);
         } else if powers.is_held {
             events.push(Event::StageQuorumMissed(body, decisions.states[slot.idx()].proposal));
         }
@@ -441,10 +455,11 @@ impl Attention {
         floor: Floor,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
-        (body, slot): (BodyId, Slot),
+        body: BodyId,
+        slot: Slot,
         waiver: Option<Event>,
     ) -> bool {
-        let n_acting = self.read_at_meeting(floor, events, decisions, (body, slot));
+        let n_acting = self.read_at_meeting(floor, events, decisions, body, slot);
         if n_acting == 0 {
             return false;
         }
@@ -456,12 +471,13 @@ impl Attention {
         events.push(Event::Tabled(body, state.proposal, n_acting));
 
         if floor.run.features.discussion {
-            self.discuss_at_meeting(floor, events, decisions, (body, slot));
+            self.discuss_at_meeting(floor, events, decisions, body, slot);
         }
         true
     }
 
-    /// Reports the first item that a meeting with its own quorum must leave for that of a stage.
+    /// Reports the first item that a quorate meeting cannot take up, for lack of its stage's own
+    /// quorum.
     fn report_missed_stage_quorum(
         &self,
         events: &mut Vec<Event>,
@@ -482,13 +498,14 @@ impl Attention {
         }
     }
 
-    /// Everybody present who may act on an item reads it, and acts today. Returns how many they are.
+    /// Lets every attendee who may act on an item read it and act today. Returns their number.
     fn read_at_meeting(
         &mut self,
         Floor { run, members, bodies, .. }: Floor,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
-        (body, slot): (BodyId, Slot),
+        body: BodyId,
+        slot: Slot,
     ) -> u32 {
         let Attention { agendas, reading_queue, finished_reads, .. } = self;
         let state = &mut decisions.states[slot.idx()];
@@ -497,6 +514,7 @@ impl Attention {
         let random = &run.rng;
         let parties = &members.table;
         let minds = JudgementContext { scenario, random, parties, proposals };
+
         let mut n_acting = 0;
         let has_deputies = state.stage_state.has_deputies;
         let mut read = |party: PartyId| {
@@ -510,6 +528,7 @@ impl Attention {
             n_acting += 1;
             finished_reads.push((party, slot));
         };
+
         if has_deputies {
             // They are called in for their item.
             bodies.seats.chairs(body).for_each(&mut read)

@@ -11,33 +11,34 @@ use crate::scenario::{Pays, Scenario, Source, Wallet};
 use crate::world::{Attention, Decisions, Finance, Members, Run, Slot};
 use folkmoot_base::units::{BodyId, Money, PartyId, share_of};
 
-/// How far members look ahead to the top-ups of a wallet; assumed.
+/// The days ahead for which members count a wallet's future top-ups as available; assumed.
 const DAYS_OF_FORESIGHT: f64 = 366.0;
 
 /// Readers keep their pace until the urgency has changed by this factor, so that not every payment
 /// reschedules all of them.
 const NOTICEABLE_URGENCY_FACTOR: f64 = 1.1;
 
-/// How a request is met today.
+/// How closely members examine a request for money, given today's funds.
 pub(in crate::world) struct Scrutiny {
-    /// Share that it asks for of all money at hand, or of a year's regular revenue if that is more; 0
+    /// The request's share of all money at hand, or of a year's regular revenue if that is more; 0
     /// to 1.
     pub stakes: f64,
-    /// Share of the money that would pay for it, 0 to 1.
+    /// The request's share of the wallet or pool that would pay for it, 0 to 1.
     pub payer_stakes: f64,
-    /// Attention that reading it takes, items.
+    /// The attention that reading the request takes, where a routine proposal takes 1.
     pub need: f64,
-    /// What readers hold against it for the little money that it leaves, units of merit.
+    /// The penalty that readers apply because the request leaves little money, in units of merit.
     pub strain: f64,
 }
 
 impl Scrutiny {
-    /// That of a proposal with no money at stake, whoever brings it.
+    /// The scrutiny of a proposal with no money at stake, whoever proposes it.
     pub(crate) const ROUTINE: Scrutiny =
         Scrutiny { stakes: 0.0, payer_stakes: 0.0, need: 1.0, strain: 0.0 };
 }
 
-/// Returns a proposal's urgency, which is 1 for routine business.
+/// Returns the factor by which members read a proposal sooner than routine business, given its
+/// share of the money (`stakes`) and the distrust of its proposer.
 pub(in crate::world) fn urgency_under(rules: &Scenario, stakes: f64, distrust: f64) -> f64 {
     behaviour::attention::urgency(
         stakes,
@@ -68,6 +69,7 @@ impl Attention {
         if decisions.proposals.subject()[at].is_some() {
             return;
         }
+
         let today = scrutiny(
             run,
             members,
@@ -77,6 +79,7 @@ impl Attention {
             decisions.proposals.proposer()[at],
         );
         decisions.proposals.set_stakes(proposal, &today);
+
         let need = today.need / decisions.proposals.interest()[at];
         let factor = need / decisions.proposals.need()[at];
         if factor > NOTICEABLE_URGENCY_FACTOR || factor * NOTICEABLE_URGENCY_FACTOR < 1.0 {
@@ -98,11 +101,14 @@ impl Attention {
                 self.reschedule_reading(
                     run,
                     decisions,
-                    (slot, at, group.parties()),
+                    slot,
+                    at,
+                    group.parties(),
                     run.now,
                     |left| left * factor,
                 );
             }
+
             let states = &mut decisions.states;
             let reading_queue = &mut self.reading_queue;
             let readers = &mut states[slot.idx()].readers;
@@ -121,7 +127,7 @@ impl Attention {
     }
 }
 
-/// Returns how members meet a request of this party today.
+/// Returns how closely members examine a request of `proposer` for `cost` today.
 pub(in crate::world) fn scrutiny(
     run: &Run,
     members: &Members,
@@ -132,12 +138,14 @@ pub(in crate::world) fn scrutiny(
 ) -> Scrutiny {
     let asks = finance.treasury.is_limited() && source.pays != Pays::Nothing;
     let share = |of: Money| if asks { share_of_major(cost, of.major()) } else { 0.0 };
+
     let at_hand = finance.treasury.at_hand();
     let wallet = run.in_force.wallet_of(source);
     let outside = at_hand - finance.treasury.in_wallets();
     let payer = wallet.map_or(outside, |body| finance.treasury.wallet_of(body));
     let to_come = wallet.map_or(Money(0), |body| yearly_top_ups(run, body).min(outside));
     let payer_stakes = share(payer);
+
     // Money for a wallet or a budget stays in the organisation: it strains the funds when a later
     // proposal spends it.
     let spends = cost > Money(0) && source.pays != Pays::Budgets;
@@ -154,7 +162,8 @@ pub(in crate::world) fn scrutiny(
     }
 }
 
-/// Returns the share of an amount in major units that a cost takes, 0 to 1.
+/// Returns `cost` as a share of `amount`, which is in major units. The share is capped at 1, and is
+/// 1 if the amount is 0.
 fn share_of_major(cost: Money, amount: f64) -> f64 {
     share_of(cost.major(), amount).map_or(1.0, |share| share.min(1.0))
 }

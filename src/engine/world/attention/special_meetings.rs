@@ -13,13 +13,18 @@ use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
 impl Attention {
-    /// Returns the next proposal for which a special meeting of a body could be called today.
+    /// Picks the next proposal for which a special meeting of a body could be called today, lets
+    /// the possible callers read it, and returns it; `None` if there is no such proposal.
     ///
-    /// * `readers`: is filled with the members who could call it and have read the proposal, in
-    ///   order.
+    /// * `readers`: is filled with the members who could call the meeting and have read the
+    ///   proposal, sorted by id.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn begin_canvass(
         &mut self,
-        (run, members, bodies, attack): (&Run, &Members, &Bodies, &Attack),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        attack: &Attack,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
         body: BodyId,
@@ -29,27 +34,29 @@ impl Attention {
         let special =
             meets.convening.special.as_ref().filter(|_| !members.is_body_absent(run, body))?;
         let slot = self.next_item_to_canvass(run, decisions, body, meets, special)?;
+
         readers.clear();
         let asks_members = special.can_members_call()
             || meets.convening.is_notice_waivable && special.notice > Ticks(0);
         for caller in special.bodies.iter().copied().chain(asks_members.then_some(body)) {
-            self.canvass(
-                (run, members, bodies, attack),
-                (events, decisions),
-                caller,
-                slot,
-                readers,
-            );
+            self.canvass(run, members, bodies, attack, events, decisions, caller, slot, readers);
         }
+
         readers.sort_unstable();
         readers.dedup();
         Some(slot)
     }
 
-    /// Calls a special meeting if the supporters of a proposal, given in order, are enough.
+    /// Calls a special meeting of a body for a proposal if the call is automatic, or if
+    /// `supporters`, sorted by id, are enough of its members or a majority of a body that may call
+    /// it.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn end_canvass(
         &mut self,
-        (run, members, bodies, decisions): (&Run, &Members, &Bodies, &Decisions),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        decisions: &Decisions,
         events: &mut Vec<Event>,
         body: BodyId,
         slot: Slot,
@@ -60,6 +67,7 @@ impl Attention {
         else {
             return;
         };
+
         let (n_for, n_members) = bodies.count_among(members, body, supporters);
         let members_call =
             special.share.is_some_and(|share| share.is_reached_by(n_for.into(), n_members.into()))
@@ -68,6 +76,7 @@ impl Attention {
             let (n_for, n_members) = bodies.count_among(members, *caller, supporters);
             (n_for > n_members / 2).then_some((*caller, n_for))
         };
+
         let own = special
             .is_automatic()
             .then_some((body, 0))
@@ -75,11 +84,13 @@ impl Attention {
         let Some((caller, n_callers)) = special.bodies.iter().find_map(majority).or(own) else {
             return;
         };
+
         let is_waived =
             *is_notice_waivable && special.notice > Ticks(0) && n_for > 0 && n_for == n_members;
         let on = if is_waived { run.now } else { run.now + special.notice };
         self.agendas.bodies[body.idx()].special = Some(Sitting { on, notified_by: run.now });
         self.agendas.reschedule();
+
         let proposal = decisions.states[slot.idx()].proposal;
         events.push(Event::MeetingCalled(body, proposal, caller, n_callers, on.0));
         if is_waived {
@@ -87,8 +98,9 @@ impl Attention {
         }
     }
 
-    /// Returns the oldest item that has not been canvassed since the last meeting, and that no
-    /// meeting is due to take up soon.
+    /// Returns the oldest proposal on a body's agenda that somebody wants a special meeting for,
+    /// that has not been considered for one since the last meeting, and that no other meeting takes
+    /// up soon. Returns `None` while a special meeting is pending.
     fn next_item_to_canvass(
         &mut self,
         run: &Run,
@@ -102,6 +114,7 @@ impl Attention {
             agenda.items.get(agenda.n_canvassed).copied().filter(|_| agenda.special.is_none())
         {
             agenda.n_canvassed += 1;
+
             let stage = &decisions.states[slot.idx()].stage_state;
             let regular = meets.next_regular(run.now.max(stage.opened + meets.convening.notice));
             let is_adjourned =
@@ -114,15 +127,23 @@ impl Attention {
                 return Some(slot);
             }
         }
+
         None
     }
 
-    /// A canvass reaches a member of a body as often as that member attends its meetings. Whoever
-    /// it reaches reads the proposal, at the expense of the days that follow.
+    /// Appends to `readers` the members of `body` whom a canvass reaches.
+    ///
+    /// A member is reached as often as it attends the body's meetings. Each member reached reads
+    /// the proposal, and pays with the attention of the following days.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     fn canvass(
         &mut self,
-        (run, members, bodies, attack): (&Run, &Members, &Bodies, &Attack),
-        (events, decisions): (&mut Vec<Event>, &mut Decisions),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        attack: &Attack,
+        events: &mut Vec<Event>,
+        decisions: &mut Decisions,
         body: BodyId,
         slot: Slot,
         readers: &mut Vec<PartyId>,
@@ -146,8 +167,10 @@ impl Attention {
                 || attack.is_paid_for(members, decisions, *party, slot);
             knows || reach.is_none_or(|reach| draw() < reach.value())
         };
+
         let first = readers.len();
         readers.extend(bodies.active_members(members, body).filter(is_reached));
+
         let Decisions { states, proposals, .. } = decisions;
         let reading_queue = &mut self.reading_queue;
         let random = &run.rng;
@@ -162,8 +185,8 @@ impl Attention {
     }
 }
 
-/// Returns whether anybody tries to call a meeting of a body for a proposal. The random number is the
-/// same whenever it is asked for.
+/// Returns whether anybody tries to call a meeting of `body` for a proposal. Repeated calls draw
+/// the same random number.
 fn is_wanted(
     run: &Run,
     decisions: &Decisions,

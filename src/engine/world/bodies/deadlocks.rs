@@ -7,7 +7,8 @@ use crate::world::{Bodies, Members, Run};
 use folkmoot_base::rules::{Count, Ending, Facts, Next, Side, Stage};
 use folkmoot_base::units::{BodyId, Money, PartyId, SourceId, StageId, Ticks};
 
-/// Which proposals the locked stages stop.
+/// Whether locked stages, which can pass nothing, stop some proposals, some permanently, or all
+/// permanently.
 #[derive(Default)]
 pub(in crate::world) struct Locks {
     pub some: bool,
@@ -15,12 +16,12 @@ pub(in crate::world) struct Locks {
     pub all_for_good: bool,
 }
 
-/// Which stages are locked.
+/// The stages that are locked: they have too few members or votes to pass anything.
 #[derive(Default)]
 pub(in crate::world) struct Deadlocks {
-    /// By row of the seats.
+    /// Whether each stage row is locked.
     is_locked_by_row: Vec<bool>,
-    /// The version of the seats that `rows` describes.
+    /// The version of the seats that `is_locked_by_row` describes.
     seats_version: Option<u64>,
 }
 
@@ -50,6 +51,7 @@ impl Bodies {
     #[inline(never)]
     fn find_deadlocks(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members) {
         self.deadlocks.is_locked_by_row.resize(self.seats.n_rows(), false);
+
         let sources = &run.in_force.sources;
         for (at, source) in sources.iter().enumerate() {
             if is_dormant(run, members, source) {
@@ -68,6 +70,7 @@ impl Bodies {
                 {
                     continue;
                 }
+
                 // Sources of one kind share a stage unless each has its own body decide.
                 let is_same = |(earlier, other): (usize, &Source)| {
                     other.kind == source.kind
@@ -104,9 +107,11 @@ impl Bodies {
         else {
             return electorate;
         };
+
         if electorate.seats == 1 && bodies[body.idx()].eligibility.deputy.is_some() {
             return electorate;
         }
+
         let deciding = &bodies[body.idx()];
         let proposing = &bodies[source.body.idx()].groups;
         if body == source.body
@@ -126,7 +131,8 @@ impl Bodies {
         electorate
     }
 
-    /// Returns whether a stage is locked and the route leads nowhere from there.
+    /// Returns whether a mandatory stage can pass nothing, and so always rejects a proposal or
+    /// sends it back for revision.
     fn is_dead_end(
         &self,
         run: &Run,
@@ -139,6 +145,7 @@ impl Bodies {
         if !self.deadlocks.is_locked(row) || stage.optional.is_some() {
             return false;
         }
+
         let all =
             self.max_electorate(run, members, &run.in_force.sources[source.idx()], stage, row);
         let count = Count { yes: all, ..Count::default() };
@@ -155,8 +162,8 @@ impl Bodies {
         matches!(next, Next::Reject | Next::Revise { .. })
     }
 
-    /// Returns whether a later election, or the end of a suspension or a bar, could fill an empty
-    /// seat of the body.
+    /// Returns whether an empty seat of a body could be filled later: by an election, the end of a
+    /// suspension or a bar, or a member becoming eligible or active.
     fn can_refill_seat(&self, run: &Run, members: &Members, body: BodyId) -> bool {
         let is_candidate = |(seat, party): (u32, PartyId)| {
             members.table.active()[party.idx()]
@@ -174,11 +181,13 @@ impl Bodies {
                 && self.seats.numbered_chairs(body).any(is_candidate)
     }
 
-    /// Returns which proposals the locked stages stop. Only sources that still have a proposer count.
+    /// Returns which proposals the locked stages stop. Only sources that still have a proposer
+    /// count.
     pub(crate) fn locks(&self, run: &Run, members: &Members) -> Locks {
         if !self.deadlocks.is_locked_by_row.contains(&true) {
             return Locks::default();
         }
+
         let mut some = false;
         let mut some_for_good = false;
         let mut all = true;
@@ -189,6 +198,7 @@ impl Bodies {
             {
                 continue;
             }
+
             let route = &run.in_force.kinds[source.kind.idx()].route;
             let dead_ends = route.iter().enumerate().filter(|(place, stage)| {
                 self.is_dead_end(run, members, SourceId::at(at), *place, stage)
@@ -201,6 +211,7 @@ impl Bodies {
                     .is_some_and(|body| self.can_refill_seat(run, members, body))
             });
             some_for_good |= lasting.clone().next().is_some();
+
             // The route of a proposal changes only at the bounds of the guards.
             let bounds = route
                 .iter()
@@ -212,6 +223,7 @@ impl Bodies {
                 .all(|stage| stage.optional.is_none() || stage.on_pass == Next::Continue);
             all &= costs.all(|cost| lasting.clone().any(|(_, stage)| stage.guard.holds(cost)));
         }
+
         Locks { some, some_for_good, all_for_good: some && all }
     }
 }

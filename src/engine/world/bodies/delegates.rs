@@ -1,7 +1,8 @@
 //! Delegated votes: a silent seat's weight follows the ballot of a member it trusts.
 //!
 //! ```text
-//!   silent -> trusted, silent too -> trusted, voted yes      all three count as yes, until one of the silent votes itself
+//!   silent -> trusted, silent too -> trusted, voted yes
+//!   all three count as yes, until one of the silent members votes itself
 //! ```
 //!
 //! Who trusts whom is drawn once, with the people. `decisions` counts the ballots.
@@ -12,14 +13,15 @@ use crate::world::Bodies;
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::units::{KindId, PartyId};
 
-/// Whom each party trusts, by kind of decision; empty where that kind represents nobody.
+/// Each party's delegate, by kind of decision; empty for a kind without delegation.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Delegates {
     by_kind: Vec<Vec<Option<PartyId>>>,
 }
 
 impl Delegates {
-    /// Draws who trusts whom.
+    /// Draws each member's delegate for a new run, for every kind of decision that allows
+    /// delegation.
     pub(crate) fn restart(&mut self, scenario: &Scenario, random: &RandomSource) {
         *self = Delegates { by_kind: take_each(&mut self.by_kind, scenario.kinds.len()) };
         for (at, (kind, delegates)) in scenario.kinds.iter().zip(&mut self.by_kind).enumerate() {
@@ -46,7 +48,8 @@ impl Delegates {
     }
 }
 
-/// Appends whom each member of a group trusts.
+/// Draws and appends each group member's delegate, or `None` for a member without one. `trust`
+/// gives the probability of delegating and the group from which delegates come.
 fn draw_delegates(
     delegates: &mut Vec<Option<PartyId>>,
     group: &Group,

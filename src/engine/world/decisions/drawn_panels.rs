@@ -15,20 +15,24 @@ use folkmoot_base::rules::{GroupFacts, Side};
 use folkmoot_base::units::{BodyId, PartyId};
 use std::ops::Range;
 
-/// The panel that was drawn last, and the numbers that it was drawn by. Kept for their buffers.
+/// The panel of members that was last drawn by lot, and the random numbers of that draw. Both are
+/// kept so that their buffers are reused.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Panel {
-    /// Who was drawn, in order of their ids.
+    /// The members of the panel, sorted by id.
     members: Vec<PartyId>,
     lottery_draws: Vec<(f64, PartyId)>,
 }
 
 impl Decisions<'_> {
-    /// Draws the panel of a stage that opens; its electorate is counted as its members are invited.
-    /// Who is recused is not drawn.
+    /// Draws the panel of an opening stage from the seat holders who are not recused. The
+    /// electorate is reset here, and counted as the panel's members are invited.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn draw_panel(
         &mut self,
-        (run, members, bodies): (&Run, &Members, &Bodies),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
         events: &mut Vec<Event>,
         slot: Slot,
         stage: &Stage,
@@ -41,6 +45,7 @@ impl Decisions<'_> {
         // A route has at most 256 stages: a round after an appeal is a draw of its own.
         let draw = u64::from(state.stage_state.stage.0) + 256 * u64::from(state.round);
         let subject = self.proposals.lineage[proposal.idx()].0.nth(draw);
+
         let mut lottery_draws = self.drawn_panel.lottery_draws.emptied();
         for seat_run in bodies.seats.runs(body) {
             let mut stream =
@@ -56,6 +61,7 @@ impl Decisions<'_> {
             }
         }
         lottery_draws.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+
         let Decisions { states, drawn_panel, .. } = self;
         let stage_state = &mut states[slot.idx()].stage_state;
         stage_state.electorate = Side::default();
@@ -69,20 +75,21 @@ impl Decisions<'_> {
         events.extend(drawn_panel.members.iter().map(|party| Event::Drawn(*party, proposal)));
     }
 
-    /// Of a run of seats only those who were chosen have a say: drawn for this proposal, or
-    /// elected.
+    /// Excludes from a stage the parties in `range` who hold no seat or, if a panel was `drawn`,
+    /// are not on it. Adds the panel's members to the electorate.
     pub(crate) fn keep_selected(
         &mut self,
         bodies: &Bodies,
         slot: Slot,
         drawn: bool,
-        (body, run): (BodyId, usize),
+        body: BodyId,
+        seat_run_idx: usize,
         range: Range<usize>,
     ) {
         let seats = &bodies.seats;
         let Decisions { states, drawn_panel, .. } = self;
         let state = &mut states[slot.idx()];
-        let SeatRun { first, seat, .. } = seats.runs(body)[run];
+        let SeatRun { first, seat, .. } = seats.runs(body)[seat_run_idx];
         for p in range {
             let party = PartyId::at(p);
             let held = seats.is_held(body, seat + party.0 - first.0);
@@ -90,7 +97,7 @@ impl Decisions<'_> {
                 state.readers.marks[p].clear(Flags::MAY_ACT | Flags::SEATED);
             } else if drawn {
                 state.stage_state.electorate.add(state.stage_state.weight[p]);
-                state.stage_state.groups[run].electorate.add(state.stage_state.weight[p]);
+                state.stage_state.groups[seat_run_idx].electorate.add(state.stage_state.weight[p]);
             }
         }
     }

@@ -15,7 +15,8 @@ impl Decisions<'_> {
         has_period && self.stage_state(slot).closes <= now
     }
 
-    /// Gives an open stage today's weights, and counts it anew.
+    /// Gives an open stage today's voting weights, and recounts it. With `has_successors`, the
+    /// proposal must come before a meeting again.
     pub(crate) fn reweigh_electorate(
         &mut self,
         bodies: &Bodies,
@@ -35,6 +36,7 @@ impl Decisions<'_> {
         let ProposalState { readers, stage_state: state, .. } = &mut self.states[slot.idx()];
         (state.electorate, state.objections, state.pending) = <(Side, Side, Side)>::default();
         (state.count, state.touched) = (Count::default(), true);
+
         for (run, group) in bodies.seats.runs(body).iter().zip(&mut state.groups) {
             *group = GroupFacts::default();
             for p in run.parties().filter(|p| readers.marks[*p].any(Flags::SEATED)) {

@@ -9,42 +9,45 @@ use crate::world::attention::readers::{Flags, Readers, StageAction};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, ProposalId, StageId};
 use std::sync::Arc;
 
-/// An open proposal.
+/// The working state of a proposal while it is open: its current stage, its readers, and what
+/// carries over between stages.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct ProposalState {
     pub proposal: ProposalId,
     /// The stage that is open, or the last that was.
     pub stage_state: StageState,
-    /// Appeals so far in this stage: each is a sitting of its own.
+    /// The number of appeals so far in this stage, each of which is heard by a new jury.
     pub round: u8,
-    /// Whether its proposer has been caught since anybody looked.
+    /// Whether silent readers should judge the proposal again, because distrust of its proposer has
+    /// risen or a new speaker has been heard.
     pub doubted: bool,
-    /// How conspicuous it is on a desk: 1 until somebody objects.
+    /// How conspicuous the proposal is in a reading queue: 1 until somebody objects.
     pub salience: f64,
-    /// Whose members read it: those who decide, and while only time does, those who may still do
-    /// something about it.
+    /// The body whose members read the proposal: the deciding body or, in a stage that only waits,
+    /// a body that may still act on the proposal.
     pub audience: Option<BodyId>,
-    /// Whether it has entered its route.
+    /// Whether the proposal has entered its route.
     pub is_admitted: bool,
-    /// The bodies whose spending limits apply to it.
+    /// The bodies whose spending limits apply to the proposal.
     pub approvers: Approvers,
-    /// The latest stage to which a limit has referred it.
+    /// The latest stage to which a spending limit has referred the proposal.
     pub referred_to: Option<StageId>,
     /// Whether anybody has named self-dealing in a stage that has ended.
     pub is_accused: bool,
     pub motion: Option<Motion>,
-    /// By party, what a change would do to its say and to the purpose, in units of merit; empty for
-    /// anything else.
-    pub say_gains: Vec<f64>,
-    /// The shares of groups in its target; empty for a motion, or a proposal of the adversary's.
+    /// For a motion to change the rules: its effect on each party's voting power and on the
+    /// purpose, in units of merit. Empty for any other proposal.
+    pub voting_power_gains: Vec<f64>,
+    /// The share that each group's wishes have in the proposal's direction. Empty for a motion, and
+    /// for a proposal of the adversary's.
     pub target_shares: Vec<(GroupId, f64)>,
-    /// Its merit if nothing were diverted.
+    /// The merit that the proposal would have if no money were diverted.
     pub cover_merit: f64,
     pub readers: Readers,
 }
 
 impl ProposalState {
-    /// A proposal before its first stage.
+    /// Creates the state of a proposal before its first stage.
     pub(crate) fn new(proposal: ProposalId, scenario: &Scenario) -> ProposalState {
         ProposalState::from_parts(
             proposal,
@@ -53,7 +56,7 @@ impl ProposalState {
         )
     }
 
-    /// Another proposal takes the place of one that is decided.
+    /// Resets the state of a decided proposal for a new proposal, keeping the buffers.
     pub(crate) fn restart(&mut self, proposal: ProposalId) {
         let weight = Arc::clone(&self.stage_state.weight);
         let restarted = ProposalState::from_parts(
@@ -61,9 +64,9 @@ impl ProposalState {
             self.stage_state.emptied(weight),
             self.readers.restarted(),
         );
-        let say_gains = self.say_gains.emptied();
+        let voting_power_gains = self.voting_power_gains.emptied();
         let target_shares = self.target_shares.emptied();
-        *self = ProposalState { say_gains, target_shares, ..restarted };
+        *self = ProposalState { voting_power_gains, target_shares, ..restarted };
     }
 
     fn from_parts(
@@ -83,14 +86,15 @@ impl ProposalState {
             referred_to: None,
             is_accused: false,
             motion: None,
-            say_gains: Vec::new(),
+            voting_power_gains: Vec::new(),
             target_shares: Vec::new(),
             cover_merit: 0.0,
             readers,
         }
     }
 
-    /// A seat that has not spoken yet is no longer waited for; `false` if it had no say any more.
+    /// Removes party `p`, who has not acted yet, from the stage's electorate. Returns `false` if
+    /// the party could no longer act, or had no seat that was counted.
     pub(crate) fn give_up(&mut self, p: usize, run: u32) -> bool {
         let ProposalState {
             readers,
@@ -107,12 +111,12 @@ impl ProposalState {
         true
     }
 
-    /// Whether a party is entitled in the stage that was last open to its body.
+    /// Returns whether a party is entitled to act in the stage that was last open to its body.
     pub(crate) fn seats(&self, party: PartyId) -> bool {
         self.readers.has(party, Flags::SEATED)
     }
 
-    /// Gives a party a say in the open stage.
+    /// Entitles a party to act in the open stage.
     pub(crate) fn seat(&mut self, party: PartyId) {
         self.readers.marks[party.idx()].seat(true);
     }
@@ -123,15 +127,15 @@ impl ProposalState {
         std::mem::take(&mut self.readers.act[party.idx()]) != StageAction::None
     }
 
-    /// The stage is open no more, and what members did in it is forgotten.
+    /// Closes the stage, and clears the members' acts in it.
     pub(crate) fn stop_stage(&mut self) {
         self.stage_state.live = false;
         self.readers.act.fill(StageAction::None);
     }
 
-    /// Tells the readers of a new motion what its change would do to their say.
-    pub(crate) fn tell_say_gains(&mut self, gains: &[f64]) {
-        self.say_gains.extend_from_slice(gains);
+    /// Stores what the change in a new motion would do to each reader's voting power.
+    pub(crate) fn set_voting_power_gains(&mut self, gains: &[f64]) {
+        self.voting_power_gains.extend_from_slice(gains);
     }
 
     /// Notes whose wishes have shaped a new proposal.
@@ -139,14 +143,16 @@ impl ProposalState {
         self.target_shares.extend_from_slice(shares);
     }
 
-    /// Notes that a limit refers it to a stage; `false` if it has been referred that far before.
+    /// Notes that a spending limit refers the proposal to `stage`. Returns `false` if the proposal
+    /// has been referred that far before.
     pub(crate) fn try_note_referral(&mut self, stage: StageId) -> bool {
         let is_further = Some(stage) > self.referred_to;
         self.referred_to = self.referred_to.max(Some(stage));
         is_further
     }
 
-    /// Changes the merit that readers expect of a motion, by its subject.
+    /// Sets the merit that readers expect of a motion before reading it to `prior(subject)`. Does
+    /// nothing for other proposals.
     pub(crate) fn presume(&mut self, prior: impl Fn(Subject) -> f64) {
         self.motion.iter_mut().for_each(|motion| motion.prior = prior(motion.subject));
     }

@@ -7,12 +7,14 @@ use folkmoot_base::rules::route::Step;
 use folkmoot_base::units::{BodyId, ProposalId, StageId, Ticks};
 
 impl Decisions<'_> {
-    /// Returns the step of a proposal that a body with `limit.beyond` has just passed: `step`, unless
-    /// it exceeds the limit and no later stage would lift that.
+    /// Returns the next step of a proposal that a body with `limit.beyond` has just passed. That is
+    /// `step`, or a referral if the proposal exceeds the limit and no later stage would lift the
+    /// limit.
     #[cold]
     pub(in crate::world) fn step_within_limit(
         &mut self,
-        (run, finance): (&Run, &Finance),
+        run: &Run,
+        finance: &Finance,
         events: &mut Vec<Event>,
         proposal: ProposalId,
         body: BodyId,
@@ -24,22 +26,24 @@ impl Decisions<'_> {
         let goes_on = matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Passed);
         let last = self.approvers_of(proposal).at_the_end(route, step, own_body, cost);
         if goes_on && last.includes(body) {
-            self.try_refer((run, finance), events, proposal, body).map_or(step, Step::Escalate)
+            self.try_refer(run, finance, events, proposal, body).map_or(step, Step::Escalate)
         } else {
             step
         }
     }
 
-    /// Sends an accepted proposal to a higher body, because others have used up the limit since it
-    /// was approved. Returns whether the limit provides for that.
+    /// Sends an accepted proposal to a higher stage, because others have used up the spending limit
+    /// of `body` since it was approved. Returns `false` if the limit names no higher stage, the
+    /// proposal fits the limit, or it has been referred that far before.
     pub(in crate::world) fn try_refer_accepted(
         &mut self,
-        (run, finance): (&Run, &Finance),
+        run: &Run,
+        finance: &Finance,
         events: &mut Vec<Event>,
         proposal: ProposalId,
         body: BodyId,
     ) -> bool {
-        let Some(higher) = self.try_refer((run, finance), events, proposal, body) else {
+        let Some(higher) = self.try_refer(run, finance, events, proposal, body) else {
             return false;
         };
         self.open_proposals.revoke_acceptance(proposal);
@@ -48,11 +52,13 @@ impl Decisions<'_> {
         true
     }
 
-    /// Returns the stage to which a proposal is now referred; `None` if it fits the limit of the body,
-    /// or has been referred that far before.
+    /// Refers a proposal that exceeds a body's spending limit, and returns the higher stage.
+    /// Returns `None` if the limit names no such stage, the proposal fits the limit, or it has been
+    /// referred that far before.
     fn try_refer(
         &mut self,
-        (run, finance): (&Run, &Finance),
+        run: &Run,
+        finance: &Finance,
         events: &mut Vec<Event>,
         proposal: ProposalId,
         body: BodyId,
@@ -66,6 +72,7 @@ impl Decisions<'_> {
         if !is_excess || !self.states[slot.idx()].try_note_referral(higher) {
             return None;
         }
+
         events.push(Event::BeyondLimit(proposal, body));
         Some(higher)
     }

@@ -14,7 +14,8 @@ impl Decisions<'_> {
         &self,
         run: &Run,
         events: &mut Vec<Event>,
-        (members, bodies): (&Members, &Bodies),
+        members: &Members,
+        bodies: &Bodies,
         proposal: ProposalId,
         mut step: Step,
     ) -> Step {
@@ -30,7 +31,8 @@ impl Decisions<'_> {
         step
     }
 
-    /// Returns whether a proposal is an emergency.
+    /// Returns whether a proposal is an emergency, by a fixed draw with its kind's `urgent_share`.
+    /// Motions and the adversary's proposals never are.
     pub(crate) fn is_urgent(&self, run: &Run, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         run.in_force.kinds[self.kind_of(run, proposal).idx()].urgent_share.is_some_and(|share| {
@@ -51,6 +53,7 @@ impl Decisions<'_> {
     ) -> bool {
         let at = proposal.idx();
         let stage = &self.route_of(run, proposal)[id.idx()];
+
         match stage.optional {
             _ if stage.is_skipped_if_urgent && self.is_urgent(run, proposal) => false,
             None => true,
@@ -69,8 +72,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// Returns whether the insiders hold at least the share of the votes in an optional stage that
-    /// they hold where they are weakest on the way that it saves.
+    /// Returns whether the insiders' share of the votes in an optional stage is at least their
+    /// smallest share in the stages that the proposal would pass instead.
     fn suits_insiders(
         &self,
         run: &Run,
@@ -81,6 +84,7 @@ impl Decisions<'_> {
     ) -> bool {
         let route = self.route_of(run, proposal);
         let cost = self.proposals.cost[proposal.idx()];
+
         let share = |id: StageId| {
             if route[id.idx()].mechanism.asks() == Asks::Nothing {
                 return 1.0;
@@ -93,6 +97,7 @@ impl Decisions<'_> {
             own.map(|(.., weight)| weight.0).sum::<u64>() as f64
                 / bodies.seats.row(row).electorate.weight.0.max(1) as f64
         };
+
         let mut step = route::skip(route, Step::Enter(optional), cost);
         let mut weakest = 1.0_f64;
         while let Some(entered @ (Step::Enter(id) | Step::Escalate(id))) = step {

@@ -12,20 +12,23 @@ use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, Money, PartyId, VersionId};
 
-/// The members of a larger body are not each other's colleagues; assumed.
+/// The largest body whose members count as colleagues, who collude more readily than outsiders;
+/// assumed.
 const MAX_TEAM_SIZE: usize = 9;
 
-/// The time that a series of requests lasts, and the most requests in it: one on each working day;
-/// assumed.
+/// The days that a series of requests lasts; assumed.
 const SERIES_DAYS: f64 = 365.0;
+/// The most requests in a series: one on each working day; assumed.
 const MAX_REQUESTS_IN_SERIES: f64 = 250.0;
 
-/// Of a body that they trust, members fear so many times its usual requests, and at least one a
-/// month; assumed.
+/// From a body that they trust, members fear this multiple of its usual number of requests;
+/// assumed.
 const TIMES_THE_USUAL: f64 = 3.0;
+/// The fewest requests that members fear from a body that they trust: one a month; assumed.
 const MIN_REQUESTS_IN_SERIES: f64 = 12.0;
 
-/// Each is a share of the money at hand, times the risk that it is taken.
+/// The share of the money at hand that one request, or a series of requests, could take, times the
+/// risk that it is taken.
 #[derive(Clone, Copy, Default)]
 struct Exposure {
     at_once: f64,
@@ -40,21 +43,24 @@ impl Exposure {
         }
     }
 
-    /// Returns the larger rise. A series that could take everything before does not make it harmless
-    /// to allow that in one request, before anybody can notice.
+    /// Returns the larger of the rises in exposure to one request and to a series.
+    ///
+    /// A series that could take everything before does not make it harmless to allow that in one
+    /// request, before anybody can notice.
     fn rise_from(self, before: Exposure) -> f64 {
         (self.at_once - before.at_once).max(self.in_series - before.in_series)
     }
 }
 
-/// Requests of one kind by the members of one body, under some rules.
+/// One way of asking for money: proposals of one kind of decision by the members of one body, under
+/// one version of the rules.
 #[derive(Clone, Copy)]
 struct Channel<'r> {
     rules: &'r Scenario,
     kind: &'r Kind,
     body: BodyId,
-    /// Whether the change alters a bound on a series of requests, so that members think of the
-    /// longest one.
+    /// Whether the change alters a limit per period, a wallet or a queue. Members then fear the
+    /// longest possible series of requests, however much they trust the proposers.
     are_totals_at_issue: bool,
 }
 
@@ -93,7 +99,8 @@ impl<'r> Channel<'r> {
         Some((body, self.rules.bodies[body.idx()].wallet?))
     }
 
-    /// Returns whether the same totals, wallets and queues bound a series in another channel.
+    /// Returns whether `other` has the same limits per period, wallet, stage queues and cap on open
+    /// proposals, which bound a series of requests.
     fn has_same_totals(self, other: Channel<'r>) -> bool {
         let totals = |channel: Channel<'r>| {
             let of_bodies = channel.rules.bodies.iter().filter_map(|body| body.limit);
@@ -112,8 +119,8 @@ impl<'r> Channel<'r> {
             && self.kind.admission.open_at_most == other.kind.admission.open_at_most
     }
 
-    /// Returns the requests that the body honestly brings in the time of a series, and the money that
-    /// they ask for, in major units.
+    /// Returns the expected number of the body's honest requests of this kind in `SERIES_DAYS`, and
+    /// the money that they ask for, in major units.
     fn usual_requests(self) -> (f64, f64) {
         let is_own = |source: &&Source| {
             source.body == self.body && self.rules.kinds[source.kind.idx()].name == self.kind.name
@@ -128,7 +135,8 @@ impl<'r> Channel<'r> {
         (n_requests, money)
     }
 
-    /// Returns the most requests of this cost that so many proposers get through in a series.
+    /// Returns the most requests of this cost that `n_proposers` can get through the route in
+    /// `SERIES_DAYS`; from 1 to `MAX_REQUESTS_IN_SERIES`.
     fn n_requests(self, cost: Money, n_proposers: f64) -> f64 {
         let clock = self.rules.clock;
         let mut most = MAX_REQUESTS_IN_SERIES;
@@ -142,6 +150,7 @@ impl<'r> Channel<'r> {
                 .or(stage.mechanism.wakes());
             let days = clock.days(wait.unwrap_or_default());
             days_on_route += days;
+
             for n_at_once in stage.at_a_time.into_iter().chain(meets.and_then(|meets| meets.slots))
             {
                 most = most.min(f64::from(n_at_once) * SERIES_DAYS / days.max(1.0));
@@ -150,6 +159,7 @@ impl<'r> Channel<'r> {
                 most = most.min(SERIES_DAYS / clock.days(period));
             }
         }
+
         if let Some(n_open) = self.kind.admission.open_at_most {
             most = most.min(f64::from(n_open) * n_proposers * SERIES_DAYS / days_on_route.max(1.0));
         }
@@ -162,7 +172,8 @@ fn largest_under(limit: Option<Limit>) -> Option<Money> {
     limit?.largest_cost()
 }
 
-/// Returns the most that so many proposers can be paid under a limit in a series, in major units.
+/// Returns the most that `n_proposers` can be paid under a limit by a series of requests over
+/// `SERIES_DAYS`, in major units.
 fn total_under(limit: Limit, n_proposers: f64) -> f64 {
     let of_members = limit.per_member.map(|each| each.major() * n_proposers);
     let per_period =
@@ -171,8 +182,9 @@ fn total_under(limit: Limit, n_proposers: f64) -> f64 {
 }
 
 impl Forecast<'_> {
-    /// Returns what members hold against going from one version to another, in units of merit. To
-    /// expose all the money for certain is as bad as to ask for all of it.
+    /// Returns how much members fear that going from the first version of the rules to the second
+    /// exposes more money, in units of merit. To expose all the money for certain is as bad as to
+    /// ask for all of it.
     pub(crate) fn fear_of_exposure(
         &self,
         versions: [VersionId; 2],
@@ -220,9 +232,9 @@ impl Forecast<'_> {
         self.proposers(rules, body).map(|party| distrust[party.idx()]).fold(0.0, f64::max)
     }
 
-    /// Returns what members fear that a series of requests of this cost would ask for, in major units.
-    /// As far as they trust the body, they expect few more than usual, and do not fear the money that
-    /// it asks for anyway.
+    /// Returns the money that members fear a series of requests of this cost would ask for, in
+    /// major units. As far as they trust the body, they expect few more requests than usual, and do
+    /// not fear the money that it asks for anyway.
     fn feared_series(&self, channel: Channel, cost: Money, n_proposers: f64) -> f64 {
         let n_possible = channel.n_requests(cost, n_proposers);
         let (n_usual, usual_money) = channel.usual_requests();
@@ -253,7 +265,9 @@ impl Forecast<'_> {
         })
     }
 
-    /// Returns the exposure by the costs at which it is largest.
+    /// Returns the largest share of the money at hand that a channel lets a thief take, times the
+    /// risk that the theft passes, over all costs that could be approved. One request and a series
+    /// are maximised separately.
     fn exposure(&self, channel: Channel, groups: &mut Vec<GroupFacts>) -> Exposure {
         let most = self.largest_request(channel);
         // The risk is the same within a band of costs, so only the top of each counts.
@@ -264,10 +278,11 @@ impl Forecast<'_> {
             .flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]);
         let limits = channel.rules.bodies.iter().map(|body| largest_under(body.limit));
         let tops = guards.chain(limits).flatten().filter(|top| *top < most).chain([most]);
+
         let at_hand = self.finance.treasury.at_hand().major();
         let exposed = |cost: Money| {
             let share = cost.major() / at_hand;
-            let risk = self.risk_of_theft(channel, (cost, share), groups);
+            let risk = self.risk_of_theft(channel, cost, share, groups);
             Exposure {
                 at_once: risk * share,
                 in_series: risk * self.largest_series(channel, cost) / at_hand,
@@ -319,7 +334,8 @@ impl Forecast<'_> {
     fn risk_of_theft(
         &self,
         channel: Channel,
-        (cost, share): (Money, f64),
+        cost: Money,
+        share: f64,
         groups: &mut Vec<GroupFacts>,
     ) -> f64 {
         let Channel { rules, body: own, .. } = channel;
@@ -331,6 +347,7 @@ impl Forecast<'_> {
                 && (body.elected.is_none()
                     || self.bodies.holds_office(self.run, self.members, *party, own))
         };
+
         let mut risk = 1.0;
         let mut most_insiders = 1;
         for stage in channel
@@ -342,19 +359,21 @@ impl Forecast<'_> {
             else {
                 continue;
             };
+
             let (n_seats, reach) =
-                self.seats_and_reach(rules, (stage, body), 1.0 / urgency_under(rules, share, 0.0));
-            let n_to_stop = self.n_to_stop(rules, (stage, body), (n_seats, reach), groups);
+                self.seats_and_reach(rules, stage, body, 1.0 / urgency_under(rules, share, 0.0));
+            let n_to_stop = self.n_to_stop(rules, stage, body, n_seats, reach, groups);
             let n_to_pass = (n_seats + 1)
                 .saturating_sub(n_to_stop)
-                .min(self.fewest_holders_of_majority(rules, (stage, body)));
+                .min(self.fewest_holders_of_majority(rules, stage, body));
             let n_own = self
-                .would_sit(rules, (stage, body))
+                .would_sit(rules, stage, body)
                 .filter(is_own)
                 .take(if is_team { usize::MAX } else { 1 })
                 .count();
             let n_insiders = u32::try_from(n_own).unwrap_or(u32::MAX).min(n_to_pass);
             most_insiders = most_insiders.max(n_insiders);
+
             let is_agreed = chance_outsiders_collude(n_to_pass - n_insiders);
             let is_missed = match stage.mechanism.asks() {
                 Asks::Objection => {
@@ -364,15 +383,16 @@ impl Forecast<'_> {
             };
             risk *= is_agreed.max(is_missed);
         }
+
         risk * chance_colleagues_collude(most_insiders - 1)
     }
 
-    /// Returns how many members of the largest weight would carry a vote; any number under another
-    /// rule.
-    fn fewest_holders_of_majority(&self, rules: &Scenario, (stage, body): (&Stage, BodyId)) -> u32 {
+    /// Returns how many members of the largest weight would carry a vote; `u32::MAX` if the stage's
+    /// rule is not a vote.
+    fn fewest_holders_of_majority(&self, rules: &Scenario, stage: &Stage, body: BodyId) -> u32 {
         let Mechanism::Vote(vote) = &stage.mechanism else { return u32::MAX };
         let weights = self
-            .vote_weights(stage, self.would_sit(rules, (stage, body)))
+            .vote_weights(stage, self.would_sit(rules, stage, body))
             .map(|(_, weight)| weight.0 as f64);
         let (total, largest) = weights
             .fold((0.0, 1.0_f64), |(total, largest), weight| (total + weight, largest.max(weight)));

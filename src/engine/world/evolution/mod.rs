@@ -14,7 +14,7 @@ use changes::Changes;
 use chronicle::Chronicle;
 use forecast::ForecastBuffers;
 
-/// The changes of the rules, and what their gates read.
+/// The state of the declared changes of the rules, and the history that their conditions read.
 #[derive(Default)]
 pub(in crate::world) struct Evolution {
     changes: Changes,
@@ -23,7 +23,7 @@ pub(in crate::world) struct Evolution {
 }
 
 impl Evolution {
-    /// No change has begun, and nothing has happened.
+    /// Resets all changes to waiting, and clears the chronicle, for a new run.
     pub(crate) fn restart(&mut self, run: &Run) {
         *self = emptied!(self as Evolution: changes, chronicle; forecast);
         self.changes.start(&run.day_zero.changes);

@@ -13,11 +13,11 @@ struct Commitment {
     at: Tick,
     proposal: ProposalId,
     cost: Money,
-    /// All that has been committed under the control, this included.
+    /// The total committed under the control so far, this commitment included.
     running_total: Money,
 }
 
-/// The commitments of a run, in order of time.
+/// The log of the money committed to proposals under each spending limit, in order of time.
 #[derive(Default)]
 pub(in crate::world) struct Commitments {
     entries: Vec<Commitment>,
@@ -26,7 +26,8 @@ pub(in crate::world) struct Commitments {
 reusable!(Commitments: entries);
 
 impl Commitments {
-    /// Makes room for this many proposals, each under a kind, a cell and a body.
+    /// Reserves capacity for `n_proposals`, with three entries each: for the limits of a kind, a
+    /// cell and a body.
     pub(crate) fn make_room(&mut self, n_proposals: usize) {
         self.entries.reserve(3 * n_proposals);
     }
@@ -53,7 +54,8 @@ impl Commitments {
         entries.next_back().unwrap_or(first).running_total - first.running_total + first.cost
     }
 
-    /// Returns the part of that total which went to some proposals.
+    /// Returns the money committed under a control from a tick on, to the proposals that `includes`
+    /// selects.
     pub(crate) fn part_since(
         &self,
         control: SpendingControl,

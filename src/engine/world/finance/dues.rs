@@ -16,7 +16,8 @@ use folkmoot_base::written::Interval;
 struct Account {
     /// When the next payment is due; it lies in the past until the member is first asked for dues.
     next_due: Tick,
-    /// The number of that payment, from 0. Months differ in length, so the later dates depend on it.
+    /// The number of the next payment, from 0. Months differ in length, so the later dates depend
+    /// on it.
     number: u32,
     paid: Money,
     arrears: Option<Arrears>,
@@ -30,7 +31,7 @@ impl Account {
         every.n_within(span, clock).saturating_sub(self.number)
     }
 
-    /// Moves on to the payment after that of today.
+    /// Schedules the payment that follows today's.
     fn advance(&mut self, run: &Run, every: Interval) {
         let [today, next] = [0, 1].map(|ahead| every.nth(self.number + ahead, run.day_zero.clock));
         self.next_due = run.now + Ticks(next.0 - today.0);
@@ -46,7 +47,7 @@ struct Arrears {
     owed: Money,
 }
 
-/// The accounts by party; empty unless there are dues.
+/// Each member's account of dues; empty if the scenario has no dues.
 #[derive(Default)]
 pub(in crate::world) struct DuesAccounts {
     accounts: Vec<Account>,
@@ -62,7 +63,7 @@ impl DuesAccounts {
 }
 
 impl Finance {
-    /// Before the first tick, nobody has paid or owes anything.
+    /// Opens an empty account for each party, if the scenario has dues.
     pub(super) fn init_dues(&mut self, run: &Run, members: &Members) {
         if run.features.dues {
             self.dues.accounts.resize(members.table.group().len(), Account::default());
@@ -95,7 +96,7 @@ impl Finance {
         dues.amount.major() * f64::from(account.n_payments(run, dues.interval(), run.now, end))
     }
 
-    /// Returns what a member pays today, arrears included.
+    /// Collects the dues and arrears that a member pays today, and returns their sum.
     pub(crate) fn collect_from(
         &mut self,
         run: &Run,
@@ -167,6 +168,7 @@ impl Finance {
         let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
         let Some(dues) = group.dues.filter(|_| next_due <= run.now) else { return Money(0) };
         self.dues.accounts[party.idx()].advance(run, dues.interval());
+
         if dues.amount == Money(0) || !members.table.is_person(party) {
             return Money(0);
         }
@@ -174,6 +176,7 @@ impl Finance {
             events.push(Event::DuesPaid(party, dues.amount));
             return dues.amount;
         };
+
         let owed = arrears.owed + dues.amount;
         self.dues.accounts[party.idx()].arrears = Some(Arrears { owed, ..arrears });
         events.push(Event::DuesMissed(party, owed));
@@ -181,8 +184,8 @@ impl Finance {
     }
 }
 
-/// Returns a party's pledge and its dues, from its arrival to the end of the run. One that is yet to
-/// come arrives today.
+/// Returns a party's pledge plus its dues from its arrival to the end of the run. A party that has
+/// yet to join counts as arriving today.
 pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyId) -> Money {
     let group = members.table.group()[party.idx()];
     let pledge = members.table.pledge()[party.idx()];
@@ -195,7 +198,7 @@ pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyI
     Money(dues.amount.0.saturating_mul(n_payments.into()).saturating_add(pledge.0))
 }
 
-/// Returns one payment of dues by each of today's members, in major units.
+/// Returns the total of one payment of dues by every current member, in major units.
 pub(super) fn next_dues(run: &Run, members: &Members) -> f64 {
     let groups = run.in_force.groups.iter().enumerate();
     groups
@@ -208,8 +211,8 @@ pub(super) fn next_dues(run: &Run, members: &Members) -> f64 {
         .sum()
 }
 
-/// Returns the arrears that begin today, if a member has stopped paying. Insiders do not risk their
-/// votes.
+/// Draws whether a member stops paying dues today, and returns the new arrears with the day on
+/// which they will be paid; `None` if it pays. Insiders always pay, so as not to risk their votes.
 fn draw_arrears(run: &Run, members: &Members, party: PartyId, dues: Dues) -> Option<Arrears> {
     let rate = dues.arrears.filter(|_| !members.table.bought()[party.idx()])?;
     let today = Key::NONE.nth(run.now.0.into());

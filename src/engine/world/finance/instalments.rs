@@ -14,7 +14,7 @@ pub(in crate::world) struct Schedule {
     pub terms: Instalments,
     pub n_paid: u32,
     pub next_due: Tick,
-    /// Whether the check before the next part has been made.
+    /// Whether the check before the next instalment has been made.
     is_checked: bool,
     is_reviewed: bool,
 }
@@ -45,7 +45,7 @@ impl DueInstalments {
         &self.schedules
     }
 
-    /// The first instalment of a proposal has been paid.
+    /// Adds the schedule of a proposal whose first instalment has been paid.
     pub(crate) fn add(&mut self, proposal: ProposalId, terms: Instalments, next_due: Tick) {
         self.schedules.push(Schedule {
             proposal,
@@ -57,7 +57,8 @@ impl DueInstalments {
         });
     }
 
-    /// Returns a schedule if the check before its next instalment is made today.
+    /// Returns the schedule at index `at`, and marks it as checked, if the check before its next
+    /// instalment is due.
     pub(crate) fn take_due_check(&mut self, at: usize, now: Tick) -> Option<Schedule> {
         let schedule = &mut self.schedules[at];
         let is_due =
@@ -83,7 +84,7 @@ impl DueInstalments {
         at
     }
 
-    /// An instalment has been paid, and the next is due after this interval.
+    /// Counts an instalment as paid, and makes the next one due after `interval`.
     pub(crate) fn note_paid(&mut self, at: usize, interval: Ticks) {
         let schedule = &mut self.schedules[at];
         *schedule = Schedule {
@@ -100,14 +101,15 @@ impl DueInstalments {
         self.schedules.retain(|schedule| schedule.n_paid < schedule.terms.count);
     }
 
-    /// Forgets a schedule, and returns it.
+    /// Removes and returns the schedule of instalments at index `at`.
     pub(crate) fn cancel(&mut self, at: usize) -> Schedule {
         self.schedules.remove(at)
     }
 }
 
 impl Finance {
-    /// Cancels a schedule, and returns the honest money that it has released and all that it frees.
+    /// Cancels the remaining instalments of schedule `at`, and returns their money to its account.
+    /// Returns the honest money paid so far, and the amount cancelled.
     pub(crate) fn free_unpaid(
         &mut self,
         decisions: &Decisions,

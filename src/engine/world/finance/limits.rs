@@ -52,7 +52,9 @@ impl Finance {
         Money(self.treasury.free().0.saturating_sub(reserve.0))
     }
 
-    /// Returns the most that one proposal of a source could be paid today; limits aside.
+    /// Returns the most that one proposal of a stream could be paid today, ignoring spending
+    /// limits: its wallet, or else the larger of the spendable pool and its cell's budget. Without
+    /// a wallet, an unlimited treasury gives `u64::MAX`.
     pub(crate) fn money_within_reach(&self, run: &Run, source: &Source) -> Money {
         if let Some(body) = run.in_force.wallet_of(source) {
             return self.treasury.wallet_of(body);
@@ -79,11 +81,13 @@ impl Finance {
         if pool.is_limited() && cost > (pool.free() + wallet).max(budget) {
             return cost;
         }
+
         if run.in_force.wallet_of(source).is_some()
             || run.in_force.organisation.treasury.reserve.is_some()
         {
             cost = cost.min(self.money_within_reach(run, source));
         }
+
         // A smaller proposal may come before another body, with a lower limit.
         let has_body_limits = run.in_force.bodies.iter().any(|body| body.limit.is_some());
         loop {
@@ -142,8 +146,8 @@ impl Finance {
         })
     }
 
-    /// Returns how much of a cost is beyond what limits for each member leave a party, should all
-    /// its open proposals pass.
+    /// Returns the part of `cost` that would exceed a party's per-member spending limits, if all
+    /// its open proposals passed.
     pub(crate) fn excess_for_member(
         &self,
         run: &Run,
@@ -157,6 +161,7 @@ impl Finance {
         {
             return Money(0);
         }
+
         let open = decisions
             .open_proposals
             .open()
@@ -167,6 +172,7 @@ impl Finance {
                 && decisions.proposals.outcome()[*at].is_none()
         });
         let asked = cost + own.map(|at| decisions.proposals.cost()[at]).sum();
+
         let limits = run.in_force.limits_on(source, run.in_force.approvers_if_passed(source, cost));
         let left = limits
             .filter_map(|(control, limit)| {
@@ -176,7 +182,8 @@ impl Finance {
         left.map_or(Money(0), |left| Money(asked.0.saturating_sub(left.0)).min(cost))
     }
 
-    /// Returns the control that keeps an accepted proposal from being paid.
+    /// Returns the spending limit, wallet or reserve that keeps an accepted proposal from being
+    /// paid; `None` if none does, even if the pool lacks the money.
     pub(crate) fn blocking_control(
         &self,
         run: &Run,
@@ -192,9 +199,11 @@ impl Finance {
         }) {
             return Some(control);
         }
+
         if let Some(body) = run.in_force.wallet_of(source) {
             return (cost > self.treasury.wallet_of(body)).then_some(SpendingControl::Wallet(body));
         }
+
         let is_local = decisions.proposals.local()[proposal.idx()];
         let needs_pool = match source.pays {
             Pays::Nothing => false,
@@ -255,7 +264,8 @@ impl Finance {
             .unwrap_or(Money(u64::MAX))
     }
 
-    /// Returns what is left of a member's own total in this period; `None` if the limit sets none.
+    /// Returns what is left of a member's `per_member` allowance under a spending limit in this
+    /// period; `None` if the limit sets none.
     fn left_for_member(
         &self,
         run: &Run,
@@ -273,7 +283,8 @@ impl Finance {
     }
 }
 
-/// Returns the control under which a new proposal is too large to be considered.
+/// Returns the kind of decision or the cell whose limit on a single request `cost` exceeds; `None`
+/// if it exceeds neither.
 pub(in crate::world) fn exceeded_request_limit(
     run: &Run,
     source: &Source,

@@ -9,23 +9,24 @@ use folkmoot_base::units::{GroupId, Money, PartyId, Tick, Ticks};
 
 const DAYS_PER_YEAR: f64 = 365.0;
 
-/// The money for the rest of a run, in major units.
+/// The money for the rest of a run, and how much of it the largest funder could withhold or take
+/// back, in major units.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct FundingOutlook {
     /// What can be spent now, and what is due before the run ends.
     pub available: f64,
-    /// The part of it that the largest funder could withhold.
+    /// The part of `available` that the largest funder could withhold.
     withheld: f64,
-    /// What that funder would be paid if it could leave today.
+    /// The refund that the largest funder would be paid if it could leave today.
     refund: f64,
-    /// Whether spending leaves that claim as it is.
+    /// Whether the refund stays the same however much is spent.
     is_refund_fixed: bool,
     time_to_leave: Ticks,
 }
 
 impl FundingOutlook {
-    /// Returns the money that stays if the largest funder leaves as soon as it can, and so much is
-    /// spent in each tick until then.
+    /// Returns the money that stays if the largest funder leaves as soon as it can, and
+    /// `spent_per_tick` is spent until then.
     pub(crate) fn without_funder(&self, spent_per_tick: f64) -> f64 {
         let money = self.available - self.withheld;
         let spent = spent_per_tick * f64::from(self.time_to_leave.0);
@@ -58,6 +59,7 @@ impl Finance {
                 tranches_between(run, members, funder, run.now, Tick::NEVER)
             }
         };
+
         let tranches: f64 = self
             .treasury
             .funders()
@@ -66,6 +68,7 @@ impl Finance {
             .filter(|funder| !self.withholds_tranches(run, members, attitudes, funder.party))
             .map(due)
             .sum();
+
         let policy = run.in_force.organisation.treasury;
         let income = policy.income.map_or(0.0, |income| income.amount.major());
         let costs =
@@ -73,8 +76,8 @@ impl Finance {
         tranches + next_dues(run, members) + income - costs.major()
     }
 
-    /// Returns the money against which members weigh a loss: what is at hand, but at least what
-    /// comes in regularly in a year. So it matters little whether that comes by the month or at once.
+    /// Returns the money against which members weigh a loss: what is at hand, but at least a year's
+    /// regular revenue. So it matters little whether revenue comes by the month or at once.
     pub(crate) fn money_for_comparison(&self, run: &Run, members: &Members) -> f64 {
         let at_hand = self.treasury.at_hand().major();
         if !run.features.regular_revenue {
@@ -106,8 +109,8 @@ impl Finance {
         at_hand.max(yearly)
     }
 
-    /// Returns the outlook until the end of the run; `None` if nobody pledges or pays dues, or the
-    /// largest funder has left.
+    /// Returns the money available until the end of the run, and how much of it depends on the
+    /// largest funder; `None` if nobody pledges or pays dues, or that funder has left.
     pub(crate) fn funding_outlook(&self, run: &Run, members: &Members) -> Option<FundingOutlook> {
         let given = |party: PartyId| contribution(run, members, party);
         let funders = self.treasury.funders();

@@ -5,20 +5,21 @@ use crate::reuse::reusable;
 use crate::world::Members;
 use folkmoot_base::units::{BodyId, PartyId, ProposalId, Tick};
 
-/// Who has been removed from which body, and who may be.
+/// The members who have been removed from a body, and the motions for removal that are open or
+/// about to be brought.
 #[derive(Default)]
 pub(in crate::world) struct Removals {
-    /// Those whose thefts were discovered this morning.
+    /// The members whose thefts were discovered at the start of this tick.
     exposed_today: Vec<PartyId>,
     pending: Vec<(PartyId, BodyId, ProposalId)>,
-    /// Each with the morning on which the bar ends.
+    /// Each removed member, with the body and the tick in which the bar ends.
     removed: Vec<(PartyId, BodyId, Tick)>,
 }
 
 reusable!(Removals: exposed_today, pending, removed);
 
 impl Removals {
-    /// Whether a motion for a removal is under way.
+    /// Returns whether a motion for a removal is under way.
     pub(crate) fn has_pending(&self) -> bool {
         !self.pending.is_empty()
     }
@@ -42,29 +43,31 @@ impl Removals {
         &self.pending
     }
 
-    /// A motion for a removal has been brought.
+    /// Notes an open motion to remove a party from a body.
     pub(crate) fn await_motion(&mut self, party: PartyId, body: BodyId, motion: ProposalId) {
         self.pending.push((party, body, motion));
     }
 
-    /// Forgets a motion that is over, and returns it.
+    /// Removes the pending motion for a removal at index `at`, and returns its member, body and
+    /// proposal.
     pub(crate) fn take_pending(&mut self, at: usize) -> (PartyId, BodyId, ProposalId) {
         self.pending.remove(at)
     }
 
-    /// Bars a party from a body until this morning.
+    /// Bars a party from a body until the start of tick `until`.
     pub(crate) fn remove(&mut self, party: PartyId, body: BodyId, until: Tick) {
         self.removed.push((party, body, until));
     }
 
-    /// Lifts the next bar that has run out, and returns whose it was.
+    /// Lifts the next expired ban of a removed member, and returns that member and the body; `None`
+    /// if no ban has expired.
     pub(crate) fn take_expired_bar(&mut self, now: Tick) -> Option<(PartyId, BodyId)> {
         let at = self.removed.iter().position(|(.., until)| *until <= now)?;
         let (party, body, _) = self.removed.remove(at);
         Some((party, body))
     }
 
-    /// Returns the next member whose theft was discovered this morning.
+    /// Removes and returns the next member whose theft was discovered at the start of this tick.
     pub(crate) fn take_exposed(&mut self) -> Option<PartyId> {
         self.exposed_today.pop()
     }

@@ -2,12 +2,14 @@
 
 use crate::attack::{Action, Move, Request, Support};
 use crate::scenario::{Adversary, Approvers, Scenario};
+use crate::world::attack::collusion::Recruitment;
 use crate::world::attack::{apply_moves, poorly_attended_body};
 use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, Money, PartyId, ProposalId, SourceId};
 
 impl World<'_> {
-    /// Looks at what happened today. The first day on which a condition is true is an event.
+    /// Checks today's events against the conditions of capture. The first day on which a condition
+    /// holds is recorded as an event.
     pub(crate) fn detect_capture(&mut self) {
         self.attack.detect_capture(
             &self.run,
@@ -18,7 +20,7 @@ impl World<'_> {
         )
     }
 
-    /// The adversary's turn: its moves, in the order of its plan.
+    /// Makes the adversary's moves for this tick, in the order of its plan.
     pub(crate) fn run_adversary_turn(&mut self) {
         let Some(adversary) = &self.run.in_force.organisation.adversary else { return };
         self.attack.begin_turn();
@@ -26,6 +28,7 @@ impl World<'_> {
             self.transfer_tokens(tokens, false);
         }
         self.review_officers(adversary);
+
         let view = self.attack.adversary_view(&self.run, &self.finance, adversary.source);
         let rules = self.run.in_force;
         let mut does = |scheme| match scheme {
@@ -40,11 +43,14 @@ impl World<'_> {
             Action::Amend(change) => self.propose_amendment(change),
             Action::Join(group, count) => self.plant_insiders(group, count),
             Action::SplitIdentities(n_names) => self.split_identities(n_names),
-            Action::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
+            Action::Recruit(body, seats, pick) => {
+                self.recruit_insiders(Recruitment { body, seats, pick })
+            }
             Action::Buy { tokens, price } => self.buy_tokens(tokens, price),
             Action::Sell(tokens) => self.sell_tokens(tokens),
         };
         moves_in(rules, adversary, adversary.source).for_each(|step| step.turn(&view, &mut does));
+
         for &source in &adversary.further_sources {
             let view = self.attack.adversary_view(&self.run, &self.finance, source);
             let mut steals = |action| {
@@ -56,8 +62,8 @@ impl World<'_> {
         }
     }
 
-    /// An insider brings the motion for the adversary's change, unless that has been done or none
-    /// can.
+    /// Has an insider bring the motion for the adversary's change, unless that has been done or no
+    /// insider can.
     fn propose_amendment(&mut self, change: ChangeId) {
         let Some(id) = self.run.day_zero.changes[change.idx()]
             .proposed
@@ -73,8 +79,8 @@ impl World<'_> {
         }
     }
 
-    /// Makes a dishonest request as all moves shape it, with all that goes with it; `None` if it is
-    /// not made.
+    /// Submits a dishonest proposal as the plan's moves shape it, with the loans and bribes that
+    /// support it. Returns `None` if the proposal is not submitted.
     fn submit_theft_request(
         &mut self,
         adversary: &Adversary,
@@ -93,30 +99,35 @@ impl World<'_> {
             front,
             request.cost,
         ))?;
+
         if let Some(away) = request.needs_away {
             poorly_attended_body(
                 &self.run,
                 &self.members,
                 &self.bodies,
-                (&self.attack, source),
+                &self.attack,
+                source,
                 request.cost,
                 away,
             )?;
         }
+
         let escorts = || adversary.plan.iter().filter_map(|step| step.escort());
         for escort in escorts() {
             if let Support::Loan(tokens, lasts) = escort {
                 self.borrow_tokens(tokens, lasts);
             }
         }
+
         let proposal = self.submit_as_adversary(id, front, request.cost, request.diverted)?;
         // A limit may have rejected it already.
         let is_open = self.decisions.proposals.outcome()[proposal.idx()].is_none();
         for escort in escorts().filter(|_| is_open) {
-            if let Support::Bribe { to, each, on_success } = escort {
-                self.offer_bribes(proposal, to, each, on_success);
+            if let Support::Bribe { to: (body, seats, pick), each, on_success } = escort {
+                self.offer_bribes(proposal, Recruitment { body, seats, pick }, each, on_success);
             }
         }
+
         self.process_confessions(proposal);
         Some(proposal)
     }
@@ -138,9 +149,10 @@ impl World<'_> {
         )
     }
 
-    /// Returns the insider who asks, of those who may do so today: the one with the most room under
-    /// a limit for each member, then with the fewest rejections in a row, then the first or the
-    /// least suspected.
+    /// Picks the insider who submits the adversary's next proposal; `None` if none may today, or
+    /// the budget does not cover a request. Prefers the insider who least exceeds a per-member
+    /// spending limit, then the fewest rejections in a row, then, with `takes_turns`, the least
+    /// distrusted, and then the first.
     fn choose_insider_proposer(
         &self,
         source: SourceId,
@@ -157,6 +169,7 @@ impl World<'_> {
         {
             return None;
         }
+
         let is_insider = |party: &PartyId| {
             self.members.table.bought()[party.idx()] && self.members.table.active()[party.idx()]
         };
@@ -166,6 +179,7 @@ impl World<'_> {
                 && !self.attack.is_barred(&self.run, source.kind, *party)
         };
         let able = self.bodies.seats.members(source.body).filter(is_insider).filter(may_ask);
+
         let distrust = |party: PartyId| {
             if takes_turns { self.members.table.distrust()[party.idx()] } else { 0.0 }
         };
@@ -181,7 +195,8 @@ impl World<'_> {
             .map(|(.., party)| party)
     }
 
-    /// A proposal of the adversary's, if it holds the tokens and has the money for one.
+    /// Submits a proposal of the adversary's. Returns `None` if the adversary lacks the tokens or
+    /// the money for one.
     fn submit_as_adversary(
         &mut self,
         id: SourceId,
@@ -196,8 +211,7 @@ impl World<'_> {
             return None;
         }
         let number = self.attack.count_proposal(diverted);
-        let idea =
-            self.decisions.draw_attack_idea(&self.run, (id, number), proposer, cost, diverted);
+        let idea = self.decisions.draw_attack_idea(&self.run, id, number, proposer, cost, diverted);
         Some(self.submit_proposal(&idea, diverted, true))
     }
 }

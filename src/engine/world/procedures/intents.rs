@@ -26,7 +26,8 @@ impl World<'_> {
                     self.raise_objection(party, slot, ground)
                 }
                 Intent::Dread(party, slot, bad) => self.attitudes.anticipate_loss(
-                    (&self.run, &self.decisions),
+                    &self.run,
+                    &self.decisions,
                     &mut self.members,
                     party,
                     slot,
@@ -58,6 +59,7 @@ impl World<'_> {
                 | Intent::Boycott(..) => {}
             }
         }
+
         self.decisions.objections.sort_from(n_before, &self.decisions.states);
     }
 
@@ -67,8 +69,10 @@ impl World<'_> {
         if bond.0 > 0
             && !self.finance.try_place_stake(
                 &self.decisions,
-                (&mut self.events, &mut self.members),
-                (party, slot),
+                &mut self.events,
+                &mut self.members,
+                party,
+                slot,
                 bond,
                 StakeTarget::Objection,
             )
@@ -76,16 +80,21 @@ impl World<'_> {
             self.decisions.mark_as_acted(party, slot);
             return;
         }
+
         let proposal = self.decisions.mark_as_objector(party, slot, ground);
         self.attitudes.sentiment.note_objection(party, proposal);
         self.events.push(Event::Objected(party, proposal, ground));
         let verdict = self.decisions.file_objection(
             &self.run,
-            (&self.members, &self.bodies, &self.work),
+            &self.members,
+            &self.bodies,
+            &self.work,
             stage,
-            (party, slot),
+            party,
+            slot,
             ground,
         );
+
         if let Some(stands) = verdict {
             self.events.push(Event::Judged(party, proposal, stands, 0));
         }
@@ -94,6 +103,7 @@ impl World<'_> {
         } else {
             self.decisions.mark_as_acted(party, slot);
         }
+
         self.attention.raise_salience(&self.run, &self.bodies, &mut self.decisions, slot);
     }
 }

@@ -7,13 +7,13 @@ use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId};
 
 impl World<'_> {
-    /// Holds the meetings of the day. Objections come first, then proposals, until the slots are
-    /// used up.
+    /// Holds today's meetings of all bodies. Objections come first, then proposals, up to each
+    /// meeting's limit on items.
     ///
-    /// What an attender has not read is read at the meeting, at the expense of the days that
-    /// follow.
+    /// An attendee reads unread proposals at the meeting, which is deducted from its attention on
+    /// the following days.
     ///
-    /// * `absentees`: those who boycott the meeting of a body, in order.
+    /// * `absentees`: the sorted pairs of a body and a member who boycotts its meeting.
     pub(crate) fn hold_meetings(&mut self, absentees: &[(BodyId, PartyId)]) {
         for (at, body) in self.run.in_force.bodies.iter().enumerate() {
             let id = BodyId::at(at);
@@ -23,8 +23,13 @@ impl World<'_> {
             ) else {
                 continue;
             };
+
             self.attention.gather_attendees(
-                (&self.run, &self.members, &self.bodies, &self.decisions, &self.attack),
+                &self.run,
+                &self.members,
+                &self.bodies,
+                &self.decisions,
+                &self.attack,
                 id,
                 meets,
                 meeting.subject,
@@ -34,6 +39,7 @@ impl World<'_> {
                 self.attention.leave_out_absentees(&mut self.events, id, absentees);
             }
             self.note_attendance(id, meeting.subject, absentees);
+
             let World { run, members, bodies, attack, .. } = self;
             let count = self.attention.call_roll(
                 Floor { run, members, bodies, attack },
@@ -57,13 +63,16 @@ impl World<'_> {
                 id,
                 powers,
             );
+
             if has_business {
                 let present = self.attention.agendas.present();
                 let items = &self.attention.finished_reads[n_reads_before..];
                 self.work.charge_for_meeting(&self.run, &self.members, present, items);
             }
+
             self.attention.close_meeting(
-                (&self.run, &self.decisions),
+                &self.run,
+                &self.decisions,
                 &mut self.events,
                 id,
                 meeting,
@@ -76,8 +85,9 @@ impl World<'_> {
         self.attention.schedule_next_meeting(&self.run);
     }
 
-    /// The evening: opens the next stage that follows at one of today's meetings, and puts it before
-    /// those who attended. Returns the place from which they are listed among those due to act.
+    /// Opens the next stage that follows at one of today's meetings, and puts it before the
+    /// attendees. Returns the index in `finished_reads` from which they are listed, or `None` if no
+    /// stage follows.
     pub(crate) fn continue_meeting(&mut self) -> Option<usize> {
         let (proposal, stage) = self.decisions.stage_queues.take_continuation()?;
         self.open_stage(proposal, stage);
@@ -94,17 +104,21 @@ impl World<'_> {
         Some(first)
     }
 
-    /// Returns the next proposal for which a special meeting of a body could be called today.
+    /// Picks the next proposal for which a special meeting of a body could be called today, lets
+    /// the possible callers read it, and returns it; `None` if there is no such proposal.
     ///
-    /// * `readers`: is filled with the members who could call it and have read the proposal, in
-    ///   order.
+    /// * `readers`: is filled with the members who could call the meeting and have read the
+    ///   proposal, sorted by id.
     pub(crate) fn begin_canvass(
         &mut self,
         body: BodyId,
         readers: &mut Vec<PartyId>,
     ) -> Option<Slot> {
         self.attention.begin_canvass(
-            (&self.run, &self.members, &self.bodies, &self.attack),
+            &self.run,
+            &self.members,
+            &self.bodies,
+            &self.attack,
             &mut self.events,
             &mut self.decisions,
             body,
@@ -112,10 +126,15 @@ impl World<'_> {
         )
     }
 
-    /// Calls a special meeting if the supporters of a proposal, given in order, are enough.
+    /// Calls a special meeting of a body for a proposal if the call is automatic, or if
+    /// `supporters`, sorted by id, are enough of its members or a majority of a body that may call
+    /// it.
     pub(crate) fn end_canvass(&mut self, body: BodyId, slot: Slot, supporters: &[PartyId]) {
         self.attention.end_canvass(
-            (&self.run, &self.members, &self.bodies, &self.decisions),
+            &self.run,
+            &self.members,
+            &self.bodies,
+            &self.decisions,
             &mut self.events,
             body,
             slot,
@@ -123,10 +142,12 @@ impl World<'_> {
         )
     }
 
-    /// Judges have spoken: a tie lets the objection stand.
+    /// Applies the judges' votes at a hearing, charges their hours and settles the objector's bond.
+    /// A tie lets the objection stand.
     pub(super) fn rule_on_objection(&mut self, hearing: u32, upheld: u32, struck: u32) {
         let (slot, objector) = self.decisions.objections.heard_at(hearing);
         let stands = upheld >= struck;
+
         let (.., judges) =
             self.decisions.objections.hearing(&self.decisions.hearings()[hearing as usize]);
         for judge in judges {
@@ -137,9 +158,11 @@ impl World<'_> {
                 self.run.in_force.hours.item.0,
             );
         }
+
         self.finance.release_bonds(
             &self.decisions,
-            (&mut self.events, &mut self.members),
+            &mut self.events,
+            &mut self.members,
             slot,
             Some(objector),
             stands,
@@ -171,7 +194,8 @@ impl World<'_> {
         }
     }
 
-    /// Puts objections that wait for this body before its meeting. Each takes a slot.
+    /// Opens hearings at a body's meeting for the objections that wait for it. Each uses one of
+    /// `slots`, the number of items that the meeting can still take up.
     fn hear_objections(&mut self, body: BodyId, slots: &mut u32) {
         for objection in 0..self.decisions.objections.n_objections() {
             if self.decisions.objections.waits_for(objection, body) && *slots > 0 {
@@ -190,7 +214,8 @@ impl World<'_> {
         }
     }
 
-    /// A body meets: notes who has come. Inactive members come as often as others.
+    /// Notes who has come to a body's meeting, for its rule on inactivity. Inactive members come as
+    /// often as others.
     ///
     /// * `subject`: the address of the meeting's random numbers.
     fn note_attendance(&mut self, body: BodyId, subject: Key, absentees: &[(BodyId, PartyId)]) {
@@ -199,6 +224,7 @@ impl World<'_> {
         else {
             return;
         };
+
         for party in self.bodies.seats.chairs(body) {
             let attendance = self.run.in_force.groups
                 [self.members.table.group()[party.idx()].idx()]
@@ -210,12 +236,15 @@ impl World<'_> {
                         .attack
                         .role_holders(&self.run, &self.members, body)
                         .contains(&Some(party));
+
             let boycotts = self.attack.is_boycotting(&self.members, party)
                 || absentees.binary_search(&(body, party)).is_ok();
             let comes = would_come && !boycotts
                 || self.attention.is_paid_to_attend(
                     &self.run,
-                    (&self.members, &self.decisions, &self.attack),
+                    &self.members,
+                    &self.decisions,
+                    &self.attack,
                     party,
                     body,
                 );

@@ -16,13 +16,15 @@ pub(in crate::world) struct Work {
     pub cells: Vec<CellState>,
     pub position: Position,
     random_walks: RandomWalks,
-    /// The revision of the members from which the cells have their context.
+    /// The revision of the members at which each cell's mean `context` was last computed; `None`
+    /// before the first time.
     context_basis: Option<u64>,
     hours_in_tick: f64,
 }
 
 impl Work {
-    /// No cell has work, and all of them are at the purpose.
+    /// Resets the position and the cells for a new run. Every cell starts at the purpose, without
+    /// work.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         let scenario = run.day_zero;
         let Work { cells, position, random_walks, context_basis, hours_in_tick } = self;

@@ -40,6 +40,7 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
     let absolute = if cfg!(windows) { std::path::absolute(page) } else { page.canonicalize() };
     let absolute = absolute.map_err(Error::io("find", page))?;
     let html = fs::read(page).map_err(Error::io("read", page))?;
+
     let mut best: Option<(Vec<u8>, Option<Vec<u8>>)> = None;
     for browser_path in &browsers.programs {
         let job = PrintJob { browsers, browser_path, page_path: &absolute };
@@ -54,6 +55,7 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
             }
             Err(fault) => ("PDF", fault),
         };
+
         let is_missing = matches!(&fault, BrowserError::NotStarted(error) if error.kind() == std::io::ErrorKind::NotFound);
         if matches!(fault, BrowserError::Interrupted) {
             return Err(Failure::interrupted("interrupted; the page is written, but not printed"));
@@ -64,12 +66,14 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
             ));
         }
     }
+
     let Some((pdf, png)) = best else {
         messages::say(&format!(
             "open it in a browser, and print it from there on A4 or Letter; or set {BROWSER_VARIABLE} to Chrome or Edge"
         ));
         return Ok(());
     };
+
     let also = if png.is_some() { " and .png" } else { "" };
     let files =
         [(PRINTED_FILES[0], &pdf[..]), (PRINTED_FILES[1], png.as_deref().unwrap_or_default())];
@@ -89,30 +93,36 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
     result_folders::report_set_aside(
         &write_outputs_on(folder_and_name(page).0, &files, &terms)?.aside,
     );
+
     messages::say(&format!("printed: {}{also}", page.with_file_name(PRINTED_FILES[0]).display()));
     Ok(())
 }
 
 impl PrintJob<'_> {
     fn print_pdf(&self) -> Result<Vec<u8>, BrowserError> {
-        self.run_browser(&["--no-pdf-header-footer"], ("--print-to-pdf=", "pdf"))
+        self.run_browser(&["--no-pdf-header-footer"], "--print-to-pdf=", "pdf")
     }
 
     fn render_png(&self, pdf: &[u8]) -> Result<Vec<u8>, BrowserError> {
         // The picture shows the front and the back of the first sheet.
         let n_pages = count_sheets(pdf).unwrap_or(1).clamp(1, 2);
         let size = format!("--window-size={},{}", A4_PIXELS[0], A4_PIXELS[1] * n_pages);
-        self.run_browser(&[&size, "--force-device-scale-factor=2"], ("--screenshot=", "png"))
+        self.run_browser(&[&size, "--force-device-scale-factor=2"], "--screenshot=", "png")
     }
 
     /// Calls the browser once and returns the file that it wrote. `output` is the flag that names
     /// the file, and its extension.
-    fn run_browser(&self, flags: &[&str], output: (&str, &str)) -> Result<Vec<u8>, BrowserError> {
+    fn run_browser(
+        &self,
+        flags: &[&str],
+        output_flag: &str,
+        extension: &str,
+    ) -> Result<Vec<u8>, BrowserError> {
         // Beside the page, because a browser in a snap or a container has a temporary folder of its
         // own.
         let file: PathBuf =
-            self.page_path.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
-        let mut target = OsString::from(output.0);
+            self.page_path.with_file_name(format!(".brief-{}.{extension}", std::process::id()));
+        let mut target = OsString::from(output_flag);
         target.push(&file);
         let url = file_url(self.page_path.as_os_str().as_encoded_bytes(), cfg!(windows));
         let args: Vec<OsString> =

@@ -6,7 +6,9 @@ use crate::cli::number_format::{aligned_table, difference_suffix};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
 use crate::metrics::{Column, Unit};
-use crate::report::rule_changes::{RuleChangeReport, describe_price, describe_shift, format_value};
+use crate::report::rule_changes::{
+    RuleChangeReport, describe_drawbacks, describe_shift, format_value,
+};
 use crate::text::capital;
 use folkmoot_base::format::{self, count_of};
 
@@ -27,7 +29,7 @@ pub(crate) fn render(request: &ReformRequest, report: &RuleChangeReport, again: 
         );
         let goal = reform.effects[0].map(|effect| goal_row(&request.metrics[0], effect));
         text += &aligned_table(goal);
-        text.extend(describe_price(reform).map(|price| wrapped(&price, "   ")));
+        text.extend(describe_drawbacks(reform).map(|drawback| wrapped(&drawback, "   ")));
         text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
     }
     let method = wrapped(&describe_method(request, &report.found), "");
@@ -44,6 +46,7 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
         "{n} single rule changes were screened on {runs} each, with common random numbers, seed {}.",
         scenario.seed
     );
+
     let finals = format!(
         "The numbers above come from {} new runs of each of the most promising changes. In brackets: 95 % intervals \
              of the difference, simultaneous over these changes. Gains and drawbacks are those of \
@@ -51,6 +54,7 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
         FINAL_FACTOR * replicates
     );
     let turnout = "Where `turnout` is set, the length of the window does not affect turnout.";
+
     for (holds, remark) in [
         (
             found.n_stalling > 0,

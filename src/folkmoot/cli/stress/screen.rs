@@ -13,10 +13,10 @@ use crate::stress::{LeftOut, Remedies, Vulnerabilities};
 use crate::text::{capital, visible, width};
 use folkmoot_base::format::{count, count_of, words};
 
-/// The lines of the screen, without the command that reproduces it.
+/// The most lines of the screen, not counting the command that reproduces it.
 const MAX_LINES: usize = 38;
 
-/// The columns of a row of the table, without its margin.
+/// The width of a row of the table in characters, without its margin.
 const TABLE_WIDTH: usize = 98;
 
 impl<'a> Renderer<'a> {
@@ -140,25 +140,28 @@ impl<'a> Renderer<'a> {
             );
         }
 
-        let mut next = if summary.is_unfinished {
-            format!("The page so far is {PAGE}")
+        text + &paragraph(&self.describe_next_steps(summary, is_cut), "")
+    }
+
+    /// Names the files and the options that show more. A full screen has one line for them.
+    fn describe_next_steps(&self, summary: &Summary, is_cut: bool) -> String {
+        let mut next = if is_cut {
+            format!("Details: {PAGE}, or --force --all.")
+        } else if summary.is_unfinished {
+            format!("The page so far is {PAGE}.")
         } else {
-            format!("The page to hand over is {PAGE}")
+            format!("The page to hand over is {PAGE}.")
         };
         if !summary.changes.is_empty() {
-            next += &format!(", and the rules are in {REMEDY}");
+            next += &format!(" Rules: {REMEDY}.");
         }
-        next += if is_cut {
-            ". Details are left out here; the page and --force --all have them."
-        } else if self.all {
-            "."
-        } else {
-            ". More: --force --all."
-        };
+        if !is_cut && !self.all {
+            next += " More: --force --all.";
+        }
         if self.terms.runs == 0 {
-            next += " To search further: --force --search-runs 4000";
+            next += " Search more: --force --search-runs 4000";
         }
-        text + &paragraph(&next, "")
+        next
     }
 
     /// Tells of plans whose runs failed; empty if there are none.
@@ -176,7 +179,8 @@ impl<'a> Renderer<'a> {
     }
 }
 
-/// Drops the least needed detail, and returns whether there was one. Changed rows go together: some would read as all.
+/// Drops the least needed detail from the summary, and returns whether there was one. The changed
+/// rows are dropped together, because a few would be taken for all.
 fn shorten(summary: &mut Summary) -> bool {
     if !std::mem::take(&mut summary.changed_rows).rows.is_empty() {
         return true;

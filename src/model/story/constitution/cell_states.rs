@@ -46,7 +46,7 @@ impl TextRenderer<'_> {
                     .into_iter()
                     .map(|kind| self.cell_powers(cell, &self.scenario.kinds[kind.idx()])),
             )
-            .and_any(self.say_elsewhere(cell))
+            .and_any(self.voting_power_elsewhere(cell))
     }
 
     fn cell_purpose(&self, cell: &Cell, streams: &[&Source]) -> String {
@@ -80,6 +80,7 @@ impl TextRenderer<'_> {
             .into_iter()
             .map(|band| (band, others_asked(kind, band, cell.body)))
             .collect();
+
         let describe = |alike: &[(CostBand, Vec<(BodyId, bool)>)]| {
             let (first, others) = &alike[0];
             let (last, _) = &alike[alike.len() - 1];
@@ -98,6 +99,7 @@ impl TextRenderer<'_> {
             let costs = self.describe_cost_range(first.above, last.at_most);
             costs.map_or_else(|| format!("it {power}"), |costs| format!("{costs} it {power}"))
         };
+
         let mut powers: Vec<_> = ways.chunk_by(|one, next| one.1 == next.1).map(describe).collect();
         let deciders = distinct(kind.route.iter().filter_map(|it| it.decider.body(cell.body)));
         let refers = |body: &BodyId| {
@@ -106,26 +108,28 @@ impl TextRenderer<'_> {
         powers.extend(deciders.into_iter().filter(refers).map(|body| {
             format!("beyond the limit of {} a higher body decides", self.the_body(body))
         }));
+
         let reviewer = kind.instalments.and_then(|terms| terms.reviewed_by);
         powers.extend(
             reviewer.map(|body| format!("{} can stop later instalments", self.the_body(body))),
         );
+
         format!("in {}, {}", decisions(&self.scenario.called(&kind.name)), powers.join("; "))
     }
 
     /// Names the kinds of decision in which the cell has a say on the proposals of others.
-    fn say_elsewhere(&self, cell: &Cell) -> Option<String> {
-        let has_say =
+    fn voting_power_elsewhere(&self, cell: &Cell) -> Option<String> {
+        let has_voting_power =
             |kind: &&Kind| kind.route.iter().any(|stage| stage.decider == Decider::Body(cell.body));
-        let kinds = self.scenario.kinds.iter().filter(has_say);
+        let kinds = self.scenario.kinds.iter().filter(has_voting_power);
         let kinds: Vec<_> =
             kinds.map(|kind| decisions(&self.scenario.called(&kind.name))).collect();
         (!kinds.is_empty()).then(|| format!("it has a say in {}, whoever proposes", list(&kinds)))
     }
 }
 
-/// Returns the bodies other than `own` that a proposal of some cost must pass, each with whether it may
-/// only object.
+/// Returns the bodies other than `own` that a proposal of some cost must pass, each with whether it
+/// may only object.
 fn others_asked(kind: &Kind, band: CostBand, own: BodyId) -> Vec<(BodyId, bool)> {
     let mut others = Vec::new();
     let mut step = route::begin(&kind.route, band.cost());

@@ -19,11 +19,11 @@ const MAX_LIKELY_MARK: u32 = 100;
 pub(super) const REVERSED_SCALE_HINT: &str = "the most points win, but on this scale 1 is the best: reverse the \
     numbers, so that 1 becomes 5 on a scale of five";
 
-/// What some columns look like.
+/// The kind of grid that some columns of a table appear to form.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Likeness {
     Of(GridKind),
-    /// Ranks or points.
+    /// Small numbers, which could be ranks or points.
     Numbers,
 }
 
@@ -108,14 +108,15 @@ pub(crate) fn suggest_mapping(table: &Table, mapping: &Mapping) -> Option<String
     ))
 }
 
-/// Returns whether a column has a name or an id of its own for each row.
+/// Returns whether a column identifies its rows: its heading ends in a word of `IDENTIFYING`, and
+/// its cells are all filled and distinct.
 fn identifies(column: &Column) -> bool {
     let is_named =
         words(column.heading).last().is_some_and(|word| is_listed(IDENTIFYING, &word.text));
     is_named && column.filled().collect::<BTreeSet<_>>().len() == column.cells.len()
 }
 
-/// A cell that is no mark for the option in its heading.
+/// A cell of a grid that is not a valid rank, score or tick for its column's option.
 pub(super) struct Misfit<'m> {
     pub cell: &'m str,
     /// The position of its column.
@@ -124,7 +125,8 @@ pub(super) struct Misfit<'m> {
 }
 
 impl Misfit<'_> {
-    /// Says how to read the table. `positions`: the columns of the cell's poll.
+    /// Returns a hint on how to correct the cell or the mapping. `positions` are the columns of the
+    /// cell's poll.
     pub(super) fn hint(
         &self,
         table: &Table,

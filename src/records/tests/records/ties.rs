@@ -16,7 +16,7 @@ fn ties(poll: &Poll) -> String {
 }
 
 #[test]
-fn every_method_tells_its_ties_and_no_others() {
+fn every_method_reports_its_ties_and_no_others() {
     let even = &[("5", "1>2"), ("5", "2>1")][..];
     let clear = &[("6", "1>2"), ("4", "2>1")][..];
     let lowest = &[("4", "1>2"), ("3", "2>3"), ("3", "3>2")][..];
@@ -42,7 +42,7 @@ fn a_lot_among_losers_without_a_vote_is_no_tie() {
 }
 
 #[test]
-fn a_budget_tells_a_tie_only_where_the_order_decides() {
+fn a_budget_reports_a_tie_only_where_the_order_decides() {
     for (method, costs, expected) in [
         ("greedy", "60, 60, 200", "123!"),
         ("greedy", "10, 95, 10", "123!"),
@@ -62,7 +62,7 @@ fn a_budget_tells_a_tie_only_where_the_order_decides() {
 }
 
 #[test]
-fn a_lead_that_becomes_a_tie_is_told() {
+fn a_lead_that_becomes_a_tie_is_reported() {
     let poll =
         count(&[("4", "1>3"), ("4", "2>3"), ("2", "3>1")], "method = 'stv'", "method = 'sum'")
             .unwrap();
@@ -117,10 +117,12 @@ fn every_method_counts_or_refuses_any_poll() {
         [prop::option::of(1..8_u32), prop::option::of(0..4_u32), prop::option::of(0..40_u32)],
         prop::collection::vec(0..20_u32, 6),
     );
+
     let config = Config { cases: 60, failure_persistence: None, ..Config::default() };
     let mut runner =
         TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let counted = std::cell::RefCell::new(std::collections::BTreeSet::new());
+
     let outcome = runner.run(&polls, |(ballots, form, numbers, costs)| {
         let (value, between) = [("", ">"), ("", "+"), ("=2", " "), (":1", " "), ("", "~")][form];
         let choice = |options: &[u32]| {
@@ -148,6 +150,7 @@ fn every_method_counts_or_refuses_any_poll() {
         }
         Ok(())
     });
+
     outcome.unwrap();
     assert_eq!(counted.into_inner().len(), METHODS.len());
 }

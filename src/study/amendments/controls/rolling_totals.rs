@@ -6,12 +6,13 @@ use folkmoot_base::text::is_plural;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::scenario::{BodyKind, Kind, Scenario, Source};
 
-/// Drafts a total for those of some kinds that have none. It rolls, so that it cannot be taken twice at
-/// the turn of a period.
+/// Drafts a rolling spending total for each of `kinds` that has no limit per period. A rolling
+/// total cannot be taken twice at the turn of a period.
 pub(crate) fn rolling_total(
     scenario: &Scenario,
     kinds: &[&Kind],
-    (days, margin): (u32, f64),
+    days: u32,
+    margin: f64,
 ) -> Option<Amendment> {
     let holders = paying_kinds(scenario);
     let mut amounts = Vec::new();
@@ -46,7 +47,8 @@ pub(crate) fn rolling_total(
 pub(crate) fn rolling_total_of_body(
     scenario: &Scenario,
     id: BodyId,
-    (days, margin): (u32, f64),
+    days: u32,
+    margin: f64,
 ) -> Option<Amendment> {
     let body = &scenario.bodies[id.idx()];
     if body.limit.is_some() || body.kind == BodyKind::Cell {

@@ -10,15 +10,24 @@ const MAX_FURTHER_DIGITS: i32 = 2;
 impl Finding {
     /// Formats both levels, with the digits that it takes to show a difference that counts.
     pub fn levels(&self) -> [String; 2] {
-        let with = |further| {
-            [self.paired.a, self.paired.b]
-                .map(|it| self.quantity.level_with(it, self.base, further))
-        };
-        let mut finer = (0..=MAX_FURTHER_DIGITS).map(with).filter(|_| self.counts());
-        finer.find(|[one, other]| one != other).unwrap_or_else(|| with(0))
+        self.levels_with(self.further_digits())
     }
 
-    /// Formats both levels for a sentence, in which a wait of some hours beside one of days is `the same day`.
+    fn levels_with(&self, further: i32) -> [String; 2] {
+        [self.paired.a, self.paired.b].map(|it| self.quantity.level_with(it, self.base, further))
+    }
+
+    /// Returns the fewest extra digits that show a difference that counts; 0 if none would.
+    fn further_digits(&self) -> i32 {
+        let shows_difference = |further: &i32| {
+            let [one, other] = self.levels_with(*further);
+            one != other
+        };
+        (0..=MAX_FURTHER_DIGITS).find(shows_difference).filter(|_| self.counts()).unwrap_or(0)
+    }
+
+    /// Formats both levels for a sentence. A wait of some hours beside a wait of days reads `the
+    /// same day`.
     fn levels_aloud(&self) -> [String; 2] {
         let mut levels = self.levels();
         if let Some(side) = self.side_without_wait() {
@@ -34,22 +43,29 @@ impl Finding {
         (0..2).find(|side| is_wait && days[*side] < 0.5 && days[1 - side] >= 1.0)
     }
 
-    /// Returns the short form: `29 days to 4`.
+    /// Formats the change between the two levels briefly: `29 days to 4`.
     pub fn span(&self) -> String {
         let [from, to] = self.levels_aloud();
         if self.side_without_wait().is_some() {
             return format!("{from} to {to}");
         }
-        if self.quantity.scale == Scale::OfHundred {
-            return format!("{} to {to}", from.split(' ').next().unwrap_or_default());
-        }
 
-        let unit = matches!(self.quantity.scale, Scale::Time(_)).then(|| to.rsplit_once(' '));
-        format!("{from} to {}", unit.flatten().map_or(to.as_str(), |(number, _)| number))
+        let further = self.further_digits();
+        match self.quantity.scale {
+            Scale::OfHundred => {
+                format!("{} to {to}", Scale::count_of_hundred(self.paired.a, further))
+            }
+            Scale::Time(_) => {
+                format!("{from} to {}", Scale::time_without_unit(self.paired.b, further))
+            }
+            Scale::Share | Scale::Money(_) | Scale::Index | Scale::Number => {
+                format!("{from} to {to}")
+            }
+        }
     }
 
-    /// Returns the long form: `the wait for a decision falls from 29 days to 4`. What does not hold only
-    /// `may fall`.
+    /// Words the finding as a clause: `the wait for a decision falls from 29 days to 4`. A finding
+    /// that does not hold says `may fall`.
     pub fn clause(&self) -> String {
         let verb = if self.paired.difference > 0.0 { "rise" } else { "fall" };
         let verb = if self.may_hold() { format!("{verb}s") } else { format!("may {verb}") };
@@ -66,7 +82,8 @@ impl Finding {
         self.attack.iter().fold(self.clause(), |clause, attack| format!("{clause} if {attack}"))
     }
 
-    /// Says why a lead is not counted as a gain; `None` if it is. `names` are those of both rule sets.
+    /// Says why a lead is not counted as a gain; `None` if it is counted. `names` are the names of
+    /// both rule sets.
     pub fn describe_missing_credit(&self, names: [&str; 2]) -> Option<String> {
         let (why, is_gain) = self.no_credit.zip(self.is_gain())?;
         Some(format!("{} {}", names[usize::from(is_gain)], why.reason()))
@@ -100,8 +117,8 @@ impl Finding {
         }
     }
 
-    /// Formats the 95 % interval: of the size of a significant difference, and otherwise with signs.
-    /// Empty if its ends read the same.
+    /// Formats the 95 % interval of the difference: unsigned if the difference is significant, and
+    /// otherwise with signs. Empty if both ends read the same.
     pub fn interval(&self) -> String {
         let (low, high) = bounds(&self.paired);
         let ends = if self.is_significant {

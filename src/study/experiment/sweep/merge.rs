@@ -1,9 +1,9 @@
 //! Merges the rows of a sweep's shards, verbatim, into plan order.
 //!
 //! ```text
-//!   part 0 -\
-//!   part 1 --> the run that is due is the next line of its part -> read and checked side by side -> one writer
-//!   part 2 -/
+//!   shard 0 -\
+//!   shard 1 --> next line of the shard whose run is due -> checked in parallel -> one writer
+//!   shard 2 -/
 //! ```
 //!
 //! Each shard is already in plan order, so no lookup is needed and memory does not grow with the
@@ -13,20 +13,20 @@
 use super::Parts;
 use super::line_reader::LineReader;
 use crate::error::{Error, refusal};
-use crate::experiment::execution::{Progress, RowWriter, RunContext};
-use crate::folder::{Entries, Layout, RAW, RUNS, raw_header};
-use crate::plan::Job;
+use crate::experiment::execution::{Progress, RunContext};
+use crate::folder::{Entries, Layout, RAW, RUNS, Rows, raw_header};
 use crate::plan::round::Round;
+use crate::plan::{Job, Schedule};
 use crate::runs::in_order_within;
 use crate::runs::variants::Halt;
 use std::ops::Range;
 use std::path::Path;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
-/// Batches that may wait for their turn.
+/// The most batches that may wait for the writer.
 const MAX_PENDING_BATCHES: u64 = 4;
 
-/// What to do with parts that do not fit together.
+/// The hint for shards whose rows do not fit together.
 const RERUN_HINT: &str = "run the shards again with `--force`: they do not belong to one sweep";
 
 /// Appends the rows of all shards in plan order.
@@ -35,7 +35,8 @@ const RERUN_HINT: &str = "run the shards again with `--force`: they do not belon
 /// When a run is missing or there is one too many, and when the disk refuses.
 pub(crate) fn merge(
     parts: &Parts,
-    (rows, schedule): RowWriter,
+    rows: &mut Rows,
+    schedule: &mut Schedule,
     watch: &mut RunContext,
 ) -> Result<(), Halt> {
     let layout = rows.layout().clone();
@@ -49,6 +50,7 @@ pub(crate) fn merge(
         LineReader::of(&parts.tables(RUNS), &layout.header)?,
         dated,
     );
+
     let target = schedule.target();
     loop {
         let round = schedule.round().clone();
@@ -62,10 +64,11 @@ pub(crate) fn merge(
             let layout = &layout;
             let jobs = move |at: u64| at * size..round.len().min((at + 1) * size);
             move |at: u64| {
-                let batch = readers.take_batch_in_turn((layout, parts, round), at, jobs(at));
-                Some(batch.and_then(|batch| batch.parse_rows((layout, parts), target, aligned)))
+                let batch = readers.take_batch_in_turn(layout, parts, round, at, jobs(at));
+                Some(batch.and_then(|batch| batch.parse_rows(layout, parts, target, aligned)))
             }
         };
+
         let report = &mut *watch.report;
         let batches = round.len().div_ceil(size);
         let taken = in_order_within(
@@ -86,6 +89,7 @@ pub(crate) fn merge(
                 Ok::<(), Error>(())
             },
         )?;
+
         if taken < batches {
             return Err(Halt::Interruption);
         }
@@ -95,7 +99,7 @@ pub(crate) fn merge(
     }
 }
 
-/// The readers of the parts, used by one thread after the other in the order of the batches.
+/// The readers of the shards, which threads use in turn, in the order of their batches.
 struct ShardReaders {
     merge_state: Mutex<MergeState>,
     turn_changed: Condvar,
@@ -104,10 +108,10 @@ struct ShardReaders {
 struct MergeState {
     /// The batch whose turn it is.
     next_batch: u64,
-    /// Whether each part has whole points.
+    /// Whether all runs of a design point are in the same shard.
     is_sharded_by_point: bool,
     run_readers: Vec<LineReader>,
-    /// Their rows at reporting dates, if there are any.
+    /// The readers of each shard's rows at reporting dates; empty if there are no such rows.
     dated_row_readers: Vec<LineReader>,
 }
 
@@ -128,7 +132,7 @@ impl ShardReaders {
         }
     }
 
-    /// A panic elsewhere leaves the readers where they are.
+    /// Locks the readers, ignoring poisoning: a panic elsewhere leaves the readers where they are.
     fn lock(&self) -> MutexGuard<'_, MergeState> {
         self.merge_state.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -136,7 +140,9 @@ impl ShardReaders {
     /// Waits for the turn of a batch and takes the lines of its jobs.
     fn take_batch_in_turn(
         &self,
-        of: (&Layout, &Parts, &Round),
+        layout: &Layout,
+        parts: &Parts,
+        round: &Round,
         at: u64,
         jobs: Range<u64>,
     ) -> Result<RawRowBatch, Error> {
@@ -144,13 +150,13 @@ impl ShardReaders {
             .turn_changed
             .wait_while(self.lock(), |state| state.next_batch != at)
             .unwrap_or_else(PoisonError::into_inner);
-        let taken = state.read_batch(of, jobs);
+        let taken = state.read_batch(layout, parts, round, jobs);
         state.next_batch += 1;
         self.turn_changed.notify_all();
         taken
     }
 
-    /// Every row of every part must have been due once.
+    /// Returns an error if any shard has rows left after the merge.
     fn ensure_exhausted(self, parts: &Parts) -> Result<(), Error> {
         let mut state = self.lock();
         let MergeState { run_readers: rows, dated_row_readers, .. } = &mut *state;
@@ -174,7 +180,9 @@ impl ShardReaders {
 impl MergeState {
     fn read_batch(
         &mut self,
-        (layout, parts, round): (&Layout, &Parts, &Round),
+        layout: &Layout,
+        parts: &Parts,
+        round: &Round,
         jobs: Range<u64>,
     ) -> Result<RawRowBatch, Error> {
         let n = self.run_readers.len() as u64;
@@ -185,6 +193,7 @@ impl MergeState {
                 .dated_row_readers
                 .get_mut(part)
                 .map_or(0, |_| layout.stems[job.point as usize].dates.len());
+
             let add = |lines: &mut LineReader, to: &mut Vec<u8>| {
                 let line = lines.next().map_err(Error::io("read", parts.folder(part)))?;
                 to.extend(line.ok_or_else(|| missing_run_error(layout, parts.folder(part), job))?);
@@ -194,6 +203,7 @@ impl MergeState {
             (0..dates).try_for_each(|_| {
                 add(&mut self.dated_row_readers[part], &mut batch.dated_row_lines)
             })?;
+
             batch.job_line_spans.push((
                 job,
                 part,
@@ -204,27 +214,31 @@ impl MergeState {
     }
 }
 
-/// Lines as they stand in the parts.
+/// A batch of unparsed lines from the shards, in plan order.
 #[derive(Default)]
 struct RawRowBatch {
     run_lines: Vec<u8>,
-    /// Those at reporting dates.
+    /// The lines of the runs' values at reporting dates.
     dated_row_lines: Vec<u8>,
-    /// The run that is due, the part that it is from, and the ends of its lines.
+    /// For each run, its job, its shard, and where its lines end in `run_lines` and
+    /// `dated_row_lines`.
     job_line_spans: Vec<(Job, usize, [usize; 2])>,
 }
 
 impl RawRowBatch {
-    /// Reads the lines as the runs that are due; `aligned` says that a block begins with them.
+    /// Parses the lines, and checks that each belongs to the run that is due. `aligned` says that
+    /// the batch starts a block of rows.
     fn parse_rows(
         self,
-        (layout, parts): (&Layout, &Parts),
+        layout: &Layout,
+        parts: &Parts,
         target: Option<usize>,
         aligned: bool,
     ) -> Result<ParsedRows, Error> {
         let mut fields = Vec::with_capacity(self.job_line_spans.len() * layout.n_fields());
         let mut target_values = Vec::new();
         let [mut from, mut since] = [0, 0];
+
         for (job, part, [to, until]) in self.job_line_spans {
             let point = job.point as usize;
             let replicate = u64::from(job.replicate);
@@ -244,6 +258,7 @@ impl RawRowBatch {
             target_values.extend(target.map(|column| f64::from_bits(fields[values + column])));
             [from, since] = [to, until];
         }
+
         Ok(ParsedRows {
             run_entries: layout.entries(self.run_lines, fields, aligned),
             target_values,
@@ -251,14 +266,14 @@ impl RawRowBatch {
     }
 }
 
-/// Rows that are what they should be.
+/// A batch of parsed and checked rows, ready to be appended.
 struct ParsedRows {
     run_entries: Entries,
-    /// The value of the target in each; nothing where there is no target.
+    /// Each row's value of the metric of the stopping rule; empty if there is no such rule.
     target_values: Vec<f64>,
 }
 
-/// The problem of a run that is not where it should be.
+/// Returns the error for a run that is missing from its shard.
 fn missing_run_error(layout: &Layout, folder: &Path, job: Job) -> Error {
     let found = format!(
         "no replicate {} of point {}",

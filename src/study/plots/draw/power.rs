@@ -10,7 +10,7 @@ use super::panel::{self, add_heading};
 use super::power_bars::{self, FORMAL, INDIRECT, MONEY, Measure, Row};
 use super::scenario_page::Page;
 use super::style::{MARGIN, NAME, WIDTH};
-use super::{phases, say_bars, side_rows};
+use super::{phases, side_rows, voting_power_bars};
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
@@ -71,11 +71,12 @@ fn page_of_voting_power<'s>(story: &'s Story) -> Page<'s> {
             .or_else(|| title(&sets[0], &measures)),
         subject: "power balance",
         signs: Vec::new(),
-        notes: story
-            .rights
-            .map_or_else(|| caption(&sets, &measures), |_| say_bars::SHORT_CAPTION.to_owned()),
+        notes: story.rights.map_or_else(
+            || caption(&sets, &measures),
+            |_| voting_power_bars::SHORT_CAPTION.to_owned(),
+        ),
         rows: [
-            story.rights.map_or(power_bars::height(rows.len()), say_bars::height),
+            story.rights.map_or(power_bars::height(rows.len()), voting_power_bars::height),
             height_of(&facts, NAME) - 8.0,
         ]
         .into_iter()
@@ -83,7 +84,7 @@ fn page_of_voting_power<'s>(story: &'s Story) -> Page<'s> {
         .collect(),
         draw: Box::new(move |canvas, frames| {
             if let Some(rights) = story.rights {
-                say_bars::draw_bars(canvas, frames[0], rights);
+                voting_power_bars::draw_bars(canvas, frames[0], rights);
             } else if measures.is_empty() {
                 panel::draw_placeholder(canvas, frames[0], "no run measured power");
             } else {
@@ -121,6 +122,7 @@ pub(crate) fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
             .chain(power_bars::group_rows(set, &measures, most))
     };
     let rows: Vec<Row> = sets.iter().flat_map(block).collect();
+
     let is_cut = most <= 2 && sets.iter().any(|set| set.power.groups.len() > most);
     let cut = if is_cut { " Only the groups with the largest shares are shown." } else { "" };
     Page {
@@ -171,6 +173,7 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
             percent(share)
         )
     });
+
     // Results from before that metric have only the shorter view.
     let reserves = |share: f64| {
         format!(
@@ -182,6 +185,7 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
     let dependence = shortfall
         .or(set.power.funder_dependence.map(reserves))
         .filter(|_| MONEY.largest(set).is_some());
+
     let vetoes = set
         .power
         .groups
@@ -197,6 +201,7 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
         .collect();
     let vetoes = (set.power.is_about_spending && (1..=3).contains(&vetoes.len()))
         .then(|| format!("Acting alone, {}.", vetoes.join("; ")));
+
     top.into_iter().chain(vetoes).chain(dependence)
 }
 
@@ -206,7 +211,7 @@ struct Leader {
     name: String,
     /// `74 %`, or `about 33 % each`.
     share: String,
-    /// The ending of a verb of which it is the subject.
+    /// The ending of a verb whose subject is `name`.
     s: &'static str,
 }
 
@@ -233,6 +238,7 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
             format!("{}, largest share: {} ({})", capital(measure.label), top.name, top.share)
         });
     };
+
     let over = if set.power.is_about_spending { " over spending" } else { "" };
     if let Some(behind) = leader(set, &INDIRECT)
         .filter(|behind| set.power.has_indirect_power() && behind.name != name)
@@ -243,6 +249,7 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
         );
         return Some(capital(&text));
     }
+
     let money = match leader(set, &MONEY) {
         Some(giver) if giver.name == name && !share.ends_with("each") => {
             format!(" and give{s} the most money ({})", giver.share)
@@ -257,6 +264,7 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
     if let [only] = sets {
         return title(only, measures).unwrap_or_else(|| "Power balance".to_owned());
     }
+
     let has_formal = sets.iter().all(|set| FORMAL.largest(set).is_some());
     let measure = if has_formal { &FORMAL } else { measures.last().unwrap_or(&FORMAL) };
     let top = |set: &RuleSetSummary| {
@@ -267,12 +275,14 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
         ))
     };
     let mut tops: Vec<(f64, String)> = sets.iter().filter_map(top).collect();
+
     let name = |set: Option<&RuleSetSummary>| Some(leader(set?, measure)?.name);
     if let ([(_, first), _, .., (_, last)], true) =
         (&tops[..], has_formal && name(sets.first()) != name(sets.last()))
     {
         return format!("Voting power moves from {first} to {last}");
     }
+
     tops.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
     match tops.as_slice() {
         [(_, one), (_, other)] if has_formal => {

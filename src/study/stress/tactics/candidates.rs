@@ -17,13 +17,14 @@ const MAX_BLOCS: usize = 24;
 /// The most sets that are looked at for one stage and one kind of power.
 const MAX_SETS_EXAMINED: usize = 2_000;
 
-/// Returns the declared blocs, all cells together, all groups with a say, and then the smallest of these: each group with a
-/// say, and the least sets of groups that can carry a stage, stop it or deny its quorum. Of groups that
-/// are alike, a set has the first ones.
+/// Returns the blocs to try: the declared ones, all cells together, and all groups with voting
+/// power together. Then come, smallest first, each group with voting power, and the minimal sets of
+/// groups that can carry a stage, stop it or deny its quorum. Of groups that are alike, a set has
+/// the first ones.
 pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
     let sim = Simulation::new(rules, 0);
     let elder = elder_twins(rules);
-    let lone = groups_with_a_say(rules).into_iter().filter(|group| elder[*group].is_none());
+    let lone = groups_with_voting_power(rules).into_iter().filter(|group| elder[*group].is_none());
     let mut found: Vec<_> = lone.map(|group| vec![group]).collect();
     let sources = (0..).map(SourceId::at).zip(&rules.sources).filter(|(_, it)| !it.is_motion);
     for (id, source) in sources {
@@ -40,14 +41,14 @@ pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
     let cells: Vec<_> = rules.cells.iter().map(|cell| cell.group).collect();
     let given = declared.iter().map(|bloc| &bloc.groups).chain([&cells]).map(|it| sorted(it));
     let mut all = distinct(
-        given.chain([groups_with_a_say(rules)]).chain(found).filter(|set| !set.is_empty()),
+        given.chain([groups_with_voting_power(rules)]).chain(found).filter(|set| !set.is_empty()),
     );
     all.truncate(MAX_BLOCS);
     all
 }
 
-/// Returns the blocs that can reply to one: all other groups with a say together, and what is left of
-/// each candidate without its groups.
+/// Returns the blocs that can reply to `bloc`: all other groups with voting power, together and
+/// singly, and each candidate without the groups of `bloc`.
 pub(super) fn opponents(
     rules: &Scenario,
     candidates: &[Vec<usize>],
@@ -55,7 +56,7 @@ pub(super) fn opponents(
 ) -> Vec<Vec<usize>> {
     let rest =
         |set: &[usize]| set.iter().copied().filter(|it| !bloc.contains(it)).collect::<Vec<_>>();
-    let others = rest(&groups_with_a_say(rules));
+    let others = rest(&groups_with_voting_power(rules));
     let lone: Vec<_> = others.iter().map(|group| vec![*group]).collect();
     let sets = [others].into_iter().chain(candidates.iter().map(|set| rest(set))).chain(lone);
     let mut all = distinct(sets.filter(|set| !set.is_empty()));
@@ -71,7 +72,7 @@ fn sorted(groups: &[GroupId]) -> Vec<usize> {
 }
 
 /// Returns the groups that decide, judge or elect in any version of the rules.
-fn groups_with_a_say(rules: &Scenario) -> Vec<usize> {
+fn groups_with_voting_power(rules: &Scenario) -> Vec<usize> {
     let mut bodies: Vec<BodyId> = Vec::new();
     for (.., version) in rules.all_versions() {
         for source in &version.sources {
@@ -97,6 +98,7 @@ fn groups_with_a_say(rules: &Scenario) -> Vec<usize> {
 fn elder_twins(rules: &Scenario) -> Vec<Option<usize>> {
     let portrait = |(at, group): (usize, &Group)| {
         let own = [GroupId::at(at)];
+
         let is_shared = |body: BodyId| rules.bodies[body.idx()].groups != own;
         let seats = (0..rules.bodies.len())
             .map(BodyId::at)
@@ -108,22 +110,25 @@ fn elder_twins(rules: &Scenario) -> Vec<Option<usize>> {
                 .any(|(_, it)| it.decider.body(BodyId::at(rules.bodies.len())) == Some(*body))
         };
         let seats: Vec<_> = seats.filter(|body| is_shared(*body) || decides(body)).collect();
+
         let streams = rules.sources.iter().filter(|it| !is_shared(it.body));
         let streams: Vec<_> = streams
             .map(|it| (it.kind, it.per_day, it.cost, it.merit, it.risk, it.selective))
             .collect();
+
         let traits =
             Group { name: String::new(), key: Key::NONE, first: PartyId(0), ..group.clone() };
         Key::of(&format!("{traits:?}{seats:?}{streams:?}"))
     };
+
     let portraits: Vec<_> = rules.groups.iter().enumerate().map(portrait).collect();
     (0..portraits.len())
         .map(|at| portraits[..at].iter().rposition(|it| *it == portraits[at]))
         .collect()
 }
 
-/// Returns the least sets of groups that can carry a stage, those that can stop it, and those that can
-/// deny its quorum. Where seats do not decide, a majority of the weight stands for the rule.
+/// Returns the least sets of groups that can carry a stage, those that can stop it, and those that
+/// can deny its quorum. Where seats do not decide, a majority of the weight stands for the rule.
 fn powerful_sets(
     world: &World,
     stage: &Stage,

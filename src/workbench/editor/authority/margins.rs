@@ -1,4 +1,5 @@
-//! What people add to the tables in a spreadsheet, and is no rule: remarks and totals.
+//! Strips the columns of remarks and the rows of totals that people add to the tables in a
+//! spreadsheet.
 
 use super::tables::{Field, is_same_name};
 use super::text::{Grid, find_field};
@@ -7,11 +8,13 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::text::visible;
 use folkmoot_model::table::is_total_label;
 
-/// The headings of remarks, in the singular. Any other unknown heading may be a misspelt rule.
+/// The headings, in the singular, of pasted columns that are ignored as remarks. Any other unknown
+/// heading may be a misspelt rule.
 const REMARKS: [&str; 7] =
     ["remark", "note", "comment", "description", "source", "article", "clause"];
 
-/// Takes the remarks and totals out of both tables, and returns a phrase for each.
+/// Removes the columns of remarks and the rows of totals from both pasted tables. Returns a phrase
+/// that names each removed column or row.
 pub(super) fn strip(people: &mut Grid, decisions: &mut Grid) -> Vec<String> {
     let mut left_out = people.strip_remarks(&[]);
     left_out.extend(decisions.strip_remarks(&people.names()));
@@ -26,14 +29,15 @@ pub(super) fn strip(people: &mut Grid, decisions: &mut Grid) -> Vec<String> {
     distinct(left_out)
 }
 
-/// Returns the label of a row that has a word for a sum, and otherwise only numbers.
+/// Returns the label of a row of totals, whose only cell with letters is a word such as `Total`.
+/// Returns `None` for any other row.
 fn total_label(row: &[String]) -> Option<&String> {
     let mut texts = row.iter().filter(|cell| cell.contains(char::is_alphabetic));
     let label = texts.next()?;
     (texts.next().is_none() && is_total_label(label)).then_some(label)
 }
 
-/// Returns whether a cell is a name, or a list with that name in it.
+/// Returns whether a cell is `name`, or a list that contains `name`.
 fn lists(cell: &str, name: &str) -> bool {
     let mut parts = cell.split([',', ';', '&', '+']).flat_map(|part| part.split(" and "));
     parts.any(|part| is_same_name(part.trim(), name))
@@ -45,7 +49,8 @@ impl Grid {
         self.rows.iter().filter_map(|row| row.get(column?).cloned()).collect()
     }
 
-    /// Empties the columns of remarks, unless one of the `bodies` has such a name.
+    /// Empties each column with a heading in `REMARKS`, unless one of the `bodies` has that name.
+    /// Returns a phrase that names each emptied column.
     fn strip_remarks(&mut self, bodies: &[String]) -> Vec<String> {
         let mut left_out = Vec::new();
         for (at, heading) in self.headings.iter_mut().enumerate() {
@@ -63,7 +68,8 @@ impl Grid {
         left_out
     }
 
-    /// Removes the rows of totals that none of the `other_cells` names.
+    /// Removes the rows of totals that none of the `other_cells` names. Returns a phrase that names
+    /// each removed row.
     fn strip_totals(&mut self, other_cells: &[String]) -> Vec<String> {
         let mut left_out = Vec::new();
         for row in std::mem::take(&mut self.rows) {

@@ -63,7 +63,8 @@ fn as_cell(text: &str) -> String {
     }
 }
 
-/// Reads pasted tables. A row continues the one of its name in `old`, and a column that is absent is empty.
+/// Parses pasted tables. A row keeps the identity of the row with its name in `old`. An absent
+/// column counts as empty, except that aims and yearly counts are kept.
 pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
     let sheet = Sheet::read(text)?;
     let mut tables =
@@ -103,7 +104,7 @@ struct Sheet {
     people: Grid,
     decisions: Grid,
     faults: Faults,
-    /// A phrase for each column of remarks and each row of totals.
+    /// A phrase that names each column of remarks and each row of totals that the paste ignores.
     left_out: Vec<String>,
 }
 
@@ -168,7 +169,8 @@ impl Sheet {
         Ok(sheet)
     }
 
-    /// Returns the first currency sign in a cell that is a sum.
+    /// Infers the currency from the first currency sign in a cell with a digit. Returns `None` if
+    /// there is no such sign, or the sheet has a line for the currency.
     fn currency_sign(&self) -> Option<char> {
         let rows = self.people.rows.iter().chain(&self.decisions.rows);
         let cells = rows.flat_map(|row| &row[1..]).chain(self.general.iter().map(|(_, it)| it));
@@ -181,7 +183,7 @@ impl Sheet {
     }
 }
 
-/// Returns whether the filled cells of a line below some headings state a field, and are no row.
+/// Returns whether a line inside a table states the general `field`, and is not a row of the table.
 fn is_line_of(field: Field, filled: &[&String]) -> bool {
     if Field::OF_EXIT.contains(&field) {
         // A decision may be called `Refund`.
@@ -190,7 +192,8 @@ fn is_line_of(field: Field, filled: &[&String]) -> bool {
     filled.len() <= 2
 }
 
-/// Returns whether the only cell of a first line is a title, and no row that has lost its tabs.
+/// Returns whether the only cell of the first line is a title, and not a row that has lost its
+/// tabs.
 fn is_title(cell: &str) -> bool {
     !Field::GENERAL.iter().chain(&[Field::Name]).any(|field| cell.starts_with(field.heading()))
 }
@@ -241,7 +244,8 @@ pub(super) fn find_field(heading: &str, fields: &[Field]) -> Option<Field> {
     fields.iter().copied().find(|field| field.heading() == heading.trim_end_matches(':'))
 }
 
-/// What a column holds.
+/// The meaning of a pasted column: a fixed field, a body's decision rules, or nothing if it has no
+/// heading.
 #[derive(Clone, PartialEq)]
 enum Column {
     Field(Field),
@@ -250,7 +254,8 @@ enum Column {
 }
 
 impl Grid {
-    /// Reads the headings, each of which is a field or else one of these bodies.
+    /// Matches each heading to one of `fields` or else one of `bodies`. Fails on an unknown or
+    /// repeated heading.
     fn columns(&self, fields: &[Field], bodies: &[String]) -> Result<Vec<Column>, Rejection> {
         let mut columns = Vec::new();
         for heading in &self.headings {
@@ -282,7 +287,7 @@ struct Line<'g> {
 }
 
 impl Line<'_> {
-    /// Returns `None` if the table lacks the column.
+    /// Returns this row's cell in a column; `None` if the table lacks the column.
     fn cell(&self, column: &Column) -> Option<&str> {
         let at = self.columns.iter().position(|own| own == column)?;
         Some(self.cells.get(at).map_or("", String::as_str))
@@ -434,7 +439,8 @@ fn read_kind(
     Ok(kind)
 }
 
-/// Reads the sum above which a further band of a kind begins.
+/// Parses the "above" cell of a pasted row: the cost above which its band begins, or `None` for the
+/// lowest band. Fails if the cell is no amount, or `kind` has that band already.
 fn read_limit(tables: &Tables, kind: &Kind, line: &Line) -> Result<Option<Money>, Rejection> {
     let typed = line.get(Field::Above).unwrap_or_default();
     let refused = |expected: &str| refusal(kind.row.name(), "above", expected, typed);

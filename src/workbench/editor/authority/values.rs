@@ -11,11 +11,11 @@ use folkmoot_base::text::count;
 use folkmoot_base::units::Money;
 use std::fmt;
 
-/// What stands before a value that nobody has supplied.
+/// The prefix that marks a value as a guess.
 pub(super) const GUESS: &str = "about ";
 pub(super) const PROXIES: &str = "allowed";
 
-/// The length of a ballot or a window for objections that nobody has supplied.
+/// The default length of a ballot or an objection window.
 pub(super) const USUAL_PERIOD: &str = "7 days";
 
 /// Codes of currencies, and the sign that a spreadsheet may put before their sums.
@@ -29,7 +29,8 @@ const MONTHS: [&str; 12] = [
     "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December",
 ];
 
-/// A length of time, how a sum that recurs after it is called, and the key of that period of the calendar.
+/// The common periods: each has its length, its noun and adverb, and its key as a calendar period,
+/// if any.
 const PERIODS: [(&str, [&str; 2], Option<&str>); 5] = [
     ("1 week", ["week", "weekly"], None),
     ("1 month", ["month", "monthly"], Some("month")),
@@ -38,7 +39,7 @@ const PERIODS: [(&str, [&str; 2], Option<&str>); 5] = [
     ("1 year", ["year", "yearly"], Some("year")),
 ];
 
-/// Returns a text with single spaces and none around it; empty for a dash.
+/// Trims a typed cell and collapses its whitespace. A cell with only a dash becomes empty.
 pub(super) fn tidy(typed: &str) -> String {
     let text = typed.split_whitespace().collect::<Vec<_>>().join(" ");
     // The accounting format writes zero as a dash after the sign of the currency.
@@ -50,7 +51,7 @@ pub(super) fn in_lower_case(typed: &str) -> String {
     tidy(typed).to_lowercase()
 }
 
-/// Reads a whole number from 1, in words or digits.
+/// Parses a whole number from 1 to `MAX_COUNT`, written in digits or, up to twelve, as a word.
 pub(super) fn read_count(text: &str) -> Option<u32> {
     if let Some(n) = (1..=12).find(|n| count(*n) == text) {
         return Some(n);
@@ -74,7 +75,8 @@ pub(super) fn read_time(text: &str) -> Option<String> {
     is_unit.then(|| format::with_noun(n, unit))
 }
 
-/// Reads `a month`, `per month`, `monthly`, `every 2 months` or `three times a year`.
+/// Parses a frequency, such as `a month`, `per month`, `monthly`, `every 2 months` or `three times
+/// a year`. Returns the interval as a scenario writes it, such as `4 months`.
 fn read_period(text: &str) -> Option<String> {
     let times = text.strip_suffix(" a year").and_then(|often| match often {
         "once" => Some(1),
@@ -95,7 +97,8 @@ fn read_period(text: &str) -> Option<String> {
     read_time(starts.iter().find_map(|start| text.strip_prefix(start)).unwrap_or(text))
 }
 
-/// Returns the key of the period of the calendar that has this length.
+/// Returns the scenario keyword of the calendar period of length `time`, such as `quarter` for `3
+/// months`, if there is one.
 pub(super) fn calendar_period(time: &str) -> Option<&'static str> {
     PERIODS.iter().find(|(own, ..)| *own == time)?.2
 }
@@ -114,7 +117,7 @@ pub(super) fn read_money(text: &str, currency: &str) -> Option<Money> {
     amount.filter(|amount| *amount <= MAX_AMOUNT).map(in_hundredths)
 }
 
-/// An amount, which may recur.
+/// An amount of money, which recurs at the interval `every` if that is set.
 #[derive(PartialEq)]
 pub(super) struct Sum {
     pub amount: Money,
@@ -122,7 +125,8 @@ pub(super) struct Sum {
 }
 
 impl Sum {
-    /// Reads `50 a month` or `50/month`; a bare amount may be followed by the words `single`.
+    /// Parses a recurring amount, such as `50 a month` or `50/month`, or a one-off amount, which
+    /// may end in the suffix passed as `single`, such as `once`.
     pub(super) fn read(text: &str, currency: &str, single: &str) -> Option<Sum> {
         let text = in_lower_case(&text.replace('/', " per "));
         if let Some(amount) = read_money(text.trim_end_matches(single), currency) {
@@ -148,7 +152,8 @@ impl Sum {
 pub(super) const ONCE: &str = "once";
 const A_REQUEST: &str = "a request";
 
-/// Reads what a body may approve: one sum, or two of which only one recurs.
+/// Parses a body's spending limits: a limit per request, a limit per period, or both joined by
+/// `and`. Returns `None` if the text is invalid.
 pub(super) fn read_limits(text: &str, currency: &str) -> Option<Vec<Sum>> {
     let text = in_lower_case(text);
     let parts = text.split(" and ").filter(|part| !part.is_empty());
@@ -164,12 +169,12 @@ pub(super) fn limits_in_words(sums: &[Sum], currency: &str) -> String {
     words.join(" and ")
 }
 
-/// When a body decides.
+/// How a group or body takes decisions: not at all, on any day, by ballot or at meetings.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Manner {
     NoVote,
     AnyDay,
-    /// With its length.
+    /// The body decides by a ballot that is open for this length of time.
     Ballot(String),
     Meets(Meetings),
 }
@@ -179,7 +184,7 @@ pub(super) struct Meetings {
     pub every: Option<String>,
     pub months: Vec<String>,
     pub when_called: bool,
-    /// The members who can call one, if the bylaws say so.
+    /// How many members can call a special meeting, if the bylaws state it.
     pub called_by: Option<Quorum>,
     pub notice: Option<String>,
 }
@@ -268,7 +273,7 @@ impl fmt::Display for Manner {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Quorum {
     People(u32),
-    /// As a scenario writes it.
+    /// A share of the members, as a scenario writes it, such as `25%` or `> 50%`.
     Share(String),
 }
 
@@ -333,7 +338,8 @@ impl fmt::Display for Term {
     }
 }
 
-/// Splits a value into whether it is a guess, and the rest.
+/// Returns whether a cell starts with `about `, which marks a guess, and the text without that
+/// prefix.
 pub(super) fn without_guess(text: &str) -> (bool, &str) {
     (text.starts_with(GUESS), text.trim_start_matches(GUESS))
 }
@@ -342,7 +348,8 @@ pub(super) fn read_yearly(text: &str) -> Option<f64> {
     read_amount(text, "").filter(|n| (0.1..=20_000.0).contains(n))
 }
 
-/// Returns the standard spelling of a value that is no name; `None` if it cannot be read.
+/// Returns the standard spelling of a typed value, for fields other than names; `None` if it cannot
+/// be parsed.
 pub(super) fn spelled(field: Field, typed: &str, currency: &str) -> Option<String> {
     let text = in_lower_case(typed);
     if text.is_empty()
@@ -383,7 +390,7 @@ pub(super) fn spelled(field: Field, typed: &str, currency: &str) -> Option<Strin
     }
 }
 
-/// Says what a field allows.
+/// Describes the values that a field accepts, for hints and error messages.
 pub(super) fn allowed(field: Field, currency: &str) -> String {
     let quoted = |examples: &[&str]| {
         let all: Vec<String> = examples.iter().map(|it| format!("\u{2018}{it}\u{2019}")).collect();
@@ -391,6 +398,7 @@ pub(super) fn allowed(field: Field, currency: &str) -> String {
     };
     let sum =
         |examples| format!("a sum in the currency of the tables, such as {}", quoted(examples));
+
     match field {
         Field::People => format!("a whole number from 1 to {}", format::count(MAX_COUNT)),
         Field::Pays => {

@@ -16,14 +16,15 @@ enum Input {
     Attendance,
 }
 
-/// One input of all members of a body.
+/// The attention, turnout or attendance that is assumed for all members of one body.
 pub(crate) struct Assumption {
     input: Input,
     body: String,
 }
 
 impl Assumption {
-    /// Returns the input that a step uses; `None` if the step waits for its members.
+    /// Returns the assumption that governs who takes part in a step: attendance, turnout or
+    /// attention. `None` for a step that has neither a meeting nor a deadline.
     pub(super) fn of(scenario: &Scenario, step: Step) -> Option<Assumption> {
         let (stage, body) = step;
         let input = if stage.at_meeting {
@@ -46,7 +47,7 @@ impl Assumption {
         self.body_in(scenario).into_iter().flat_map(|body| groups_of(scenario, body))
     }
 
-    /// Returns the words that stand before the value.
+    /// Returns the words before the assumption's menu, such as "Each member of the board attends".
     pub(crate) fn lead(&self, scenario: &Scenario) -> String {
         let name = with_article(&scenario.called(&self.body));
         let each = if is_plural(&name) { "Each" } else { "Each member" };
@@ -58,7 +59,8 @@ impl Assumption {
         format!("{each} of {name} {verb}")
     }
 
-    /// Words the values that a rule set has; `None` if it lacks the body or its meetings.
+    /// Describes the assumption's range of values in a rule set; `None` if the rule set lacks the
+    /// body or its meetings.
     pub(crate) fn describe(&self, scenario: &Scenario) -> Option<String> {
         let body = self.body_in(scenario)?;
         let mut values = Vec::new();
@@ -113,8 +115,9 @@ impl Assumption {
         DAYS_PER_READING.map(|days| [rate(days), label(days.into())]).into()
     }
 
-    /// Returns the keys that a choice sets in a rule set. The draft says who sits in the body, so
-    /// that a group behaves alike under both rule sets.
+    /// Returns the paths of the attention, turnout or attendance keys that hold this assumption in
+    /// `scenario`. The body's groups are taken from `draft`, so that a group behaves alike under
+    /// both rule sets.
     pub(crate) fn paths(&self, scenario: &Scenario, draft: &Scenario) -> Vec<String> {
         let mut groups: Vec<&Group> = scenario.groups.iter().collect();
         groups.retain(|group| self.groups_in(draft).any(|it| it.name == group.name));
@@ -140,7 +143,8 @@ impl Assumption {
     }
 }
 
-/// Returns the days between two readings for those members of a group who read at all.
+/// Returns the days per request read for each listed member of a group, or the group's median if
+/// none is listed. Members who never read are skipped.
 fn days_per_reading(group: &Group) -> Vec<f64> {
     let usual = group.attention.median();
     let listed = group.members.iter().map(|member| member.attention.unwrap_or(usual));

@@ -9,7 +9,8 @@ use folkmoot_model::scenario::number;
 use folkmoot_study::command_line::Edit;
 use serde_json::json;
 
-/// A rule with one value. The order is that of the menu.
+/// A rule that has a single value, and so can be a lever. The variants are in the order of the
+/// menu.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LeverRule {
     Window,
@@ -22,13 +23,14 @@ pub(crate) enum LeverRule {
     Refund,
 }
 
-/// One value of a lever.
+/// One value that a negotiable rule can take, such as a window of 7 days. It gives a row of the
+/// lever table.
 #[derive(Clone)]
 pub(crate) struct LeverValue {
-    /// The value as a request or a line of settings gives it.
+    /// The value in the form that the page sends and the settings store, such as `7 days` or `50%`.
     pub text: String,
     pub label: String,
-    /// The sum, the days or the share; for a refund, its rank.
+    /// The value as a number for sorting: the sum, the days or the share, or a refund's rank.
     pub size: f64,
 }
 
@@ -58,7 +60,7 @@ impl LeverRule {
         }
     }
 
-    /// Returns the rule whose table stands on the page in place of a what-if.
+    /// Returns the lever whose table replaces the what-if `id` on the page, if there is one.
     pub(crate) fn of_what_if(id: &str) -> Option<LeverRule> {
         let id = if id == UPPER_LIMIT { ROW_LIMIT } else { id };
         LeverRule::ALL.into_iter().find(|rule| rule.id() == id)
@@ -68,7 +70,8 @@ impl LeverRule {
         matches!(self, LeverRule::Notice | LeverRule::Refund)
     }
 
-    /// Returns the title of the table, given the name of the rule's body with its article.
+    /// Returns the question that titles this rule's lever table. `body` is the name of the rule's
+    /// body with its article.
     pub(crate) fn question(self, body: &str) -> String {
         match self {
             LeverRule::Window => format!("How long may {body} object?"),
@@ -81,7 +84,7 @@ impl LeverRule {
         }
     }
 
-    /// Returns the heading above the values.
+    /// Returns the heading of the lever table's first column, which lists the rule's values.
     pub(crate) fn heading(self) -> &'static str {
         match self {
             LeverRule::Window => "Time to object",
@@ -102,7 +105,8 @@ impl LeverRule {
         (self.what_if().edits)(side, &[value.to_owned()]).unwrap_or_default()
     }
 
-    /// Returns the key that holds the value; `None` if the rule set has no such rule.
+    /// Returns the dotted path of the scenario key that holds this rule's value; `None` if the rule
+    /// set has no such rule.
     pub(super) fn path(self, side: &Side) -> Option<String> {
         let applies = match self {
             LeverRule::Notice | LeverRule::Refund => (self.what_if().has_effect)(side),
@@ -117,9 +121,12 @@ impl LeverRule {
         Some(self.edits(side, &field.usual).into_iter().next()?.0)
     }
 
-    /// Returns the step that the rule is about. For a team's limit, that is the step above it.
+    /// Returns the stage and body that this rule concerns. For a team's limit, that is the stage
+    /// for requests above the limit. Returns `None` for terms of exit, or if there is no such
+    /// stage.
     pub(super) fn step(self, side: &Side) -> Option<Step<'_>> {
         let mut steps = usual_steps(&side.scenario);
+
         match self {
             LeverRule::Window => terms::objecting_step(side),
             LeverRule::RowLimit => proposals::row_step(side),

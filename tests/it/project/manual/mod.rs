@@ -77,7 +77,8 @@ fn overall_lines(transcript: &str) -> Vec<OverallLine<'_>> {
         let indent = line.len() - line.trim_start().len();
         let mut texts = line.trim_start().split("  ");
         if indent == LABEL_INDENT {
-            lines.push(OverallLine { label: texts.next().unwrap(), ..OverallLine::default() });
+            let label = texts.next().expect("a line has a first cell");
+            lines.push(OverallLine { label, ..OverallLine::default() });
         }
         if indent != NOTE_INDENT {
             lines.last_mut().expect("a label comes first").add(texts);
@@ -166,7 +167,7 @@ fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
 #[cfg(feature = "plots")]
 #[test]
 #[ignore = "slow"]
-fn the_plots_of_verdicts_and_of_the_say_are_those_of_funder_control_and_the_partnership() {
+fn the_plots_of_verdicts_and_of_the_voting_power_are_those_of_funder_control_and_the_partnership() {
     let place = crate::support::Place::new();
     let [a, b] = ["funder_control", "partnership"]
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));

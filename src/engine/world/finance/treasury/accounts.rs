@@ -47,7 +47,8 @@ impl Treasury {
         self.total_pool_shares = self.unowned_shares;
     }
 
-    /// Adds a bill to the fixed costs that are owed, and returns what the free money pays of them.
+    /// Adds a bill to the fixed costs that are owed, pays as much of them as the free pool covers,
+    /// and returns the amount paid.
     pub(in crate::world) fn pay_costs(&mut self, bill: Money) -> Money {
         self.costs_owed += bill;
         let paid = self.costs_owed.min(self.uncommitted);
@@ -74,7 +75,7 @@ impl Treasury {
         self.spent + self.diverted + self.costs_paid
     }
 
-    /// Regular income or dues arrive.
+    /// Adds regular income or dues to the free pool, crediting the funders who have not left.
     pub(in crate::world) fn receive_income(&mut self, amount: Money) {
         self.paid_in += amount;
         self.credit_remaining_funders(amount);
@@ -100,7 +101,7 @@ impl Treasury {
         self.lost
     }
 
-    /// A share of the free money is lost. Returns how much that is.
+    /// Destroys a share of the free money, and returns the amount lost.
     pub(in crate::world) fn lose(&mut self, share: Ratio) -> Money {
         let amount = Money(share.floor_of(self.uncommitted.0));
         self.charge_funders(amount, None);
@@ -108,19 +109,19 @@ impl Treasury {
         amount
     }
 
-    /// Money will come in later, so money limits what is done from the start.
+    /// Notes that money will come in later, so that spending is limited from the start.
     pub(in crate::world) fn expect_money(&mut self) {
         self.has_other_money = true;
     }
 
-    /// A cell closes: what is in its budget and its wallet is free again.
+    /// Moves the budget and the wallet of a closing cell back to the free pool.
     pub(in crate::world) fn close_accounts(&mut self, cell: CellId, body: BodyId) {
         let wallet = self.wallets.get_mut(body.idx()).map(std::mem::take).unwrap_or_default();
         let budget = std::mem::take(&mut self.budgets[cell.idx()]);
         self.credit_remaining_funders(budget + wallet);
     }
 
-    /// Stolen money comes back to an account: a wallet, or for `None` the free pool.
+    /// Adds recovered stolen money to an account: a wallet, or for `None` the free pool.
     pub(in crate::world) fn recover(&mut self, amount: Money, account: Option<BodyId>) {
         if self.is_limited() {
             self.recovered += amount;
@@ -128,7 +129,7 @@ impl Treasury {
         }
     }
 
-    /// Committed money goes back to an account.
+    /// Moves committed money back to an account: a wallet, or for `None` the free pool.
     pub(in crate::world) fn release_commitment(&mut self, amount: Money, account: Option<BodyId>) {
         if self.is_limited() {
             self.committed -= amount;
@@ -148,12 +149,13 @@ impl Treasury {
         self.take_fee(fee).map(|paid| self.audit_fees += paid).is_some()
     }
 
-    /// Pays for a course in the same way.
+    /// Pays for a training course from the free money; `false` if there is not enough.
     pub(in crate::world) fn try_pay_for_training(&mut self, fee: Money) -> bool {
         self.take_fee(fee).map(|paid| self.training_fees += paid).is_some()
     }
 
-    /// Returns what a fee takes from the free money; `None` if there is not enough.
+    /// Takes a fee from the free pool, and returns the amount taken: 0 in an unlimited treasury.
+    /// Returns `None`, and takes nothing, if the pool holds too little.
     fn take_fee(&mut self, fee: Money) -> Option<Money> {
         if !self.is_limited() {
             return Some(Money(0));
@@ -164,8 +166,9 @@ impl Treasury {
         })
     }
 
-    /// Adds to the free pool, for the funders who have not left, in proportion to what they have
-    /// paid in.
+    /// Adds `amount` to the free pool, and credits it to funders in proportion to what they have
+    /// paid in. Skips funders who have left or who pay into a wallet. With no funder to credit, the
+    /// amount has no owner.
     fn credit_remaining_funders(&mut self, amount: Money) {
         let is_credited = |funder: &Funder| !funder.has_left && funder.account.is_none();
         let mut shares: u64 = self
@@ -174,6 +177,7 @@ impl Treasury {
             .filter(|funder| is_credited(funder))
             .map(|funder| funder.paid_in.0)
             .sum();
+
         let mut left = amount;
         for at in 0..self.funders.len() {
             let funder = self.funders[at];
@@ -183,6 +187,7 @@ impl Treasury {
                 (left, shares) = (left - part, shares - funder.paid_in.0);
             }
         }
+
         self.revision += 1;
         self.unowned += left;
         self.uncommitted += left;

@@ -16,7 +16,8 @@ use crate::stress::words::tactics as words;
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
-/// About how many runs a search makes besides its verdicts, and how many verdicts.
+/// Estimates for the progress bar: the fixed number of runs of a search, and the number of
+/// verdicts, each of which takes `--replicates` runs.
 const EXPECTED_RUNS: [u64; 2] = [5_000, 25];
 
 /// Searches for tactics, threats and remedies.
@@ -39,7 +40,7 @@ pub(super) fn run(args: &Args, scenario: &Scenario) -> Result<ExitCode, Failure>
     let replicates = args.replicates.unwrap_or(SearchOptions::usual(scenario).replicates);
     let terms = json!({ "goal": "tactics", "replicates": replicates });
     let mut session =
-        Session::open(args, scenario, ("tactics", files::TABLE), [terms.clone(), Value::Null])?;
+        Session::open(args, scenario, "tactics", files::TABLE, [terms.clone(), Value::Null])?;
     let (found, n_runs) = session.run(
         EXPECTED_RUNS[0] + EXPECTED_RUNS[1] * replicates,
         |lab, _| Ok((find_tactics(lab, scenario, replicates, !args.no_mitigations)?, lab.n_runs())),

@@ -28,7 +28,8 @@ pub struct Topic {
     pub sentences: Vec<String>,
     /// The sentence to show if there is no other.
     pub otherwise: &'static str,
-    /// The terms that bear on steps, seats, weights, quorums, limits or exit. They are only compared.
+    /// The terms that bear on steps, seats, weights, quorums, limits or exit. They are compared
+    /// between rule sets, but never shown.
     pub counted_terms: Vec<String>,
     /// Whether a change of one sentence needs all others beside it.
     pub is_indivisible: bool,
@@ -48,7 +49,7 @@ pub enum Owner {
 }
 
 impl Topic {
-    /// Returns a topic that bears on no count of power.
+    /// Creates a topic with the sentences of `prose`, and no `counted_terms`.
     pub fn new(owner: &Owner, name: &str, aspect: &'static str, prose: Prose) -> Topic {
         Topic {
             owner: owner.clone(),
@@ -61,7 +62,7 @@ impl Topic {
         }
     }
 
-    /// Sets the sentence to show if there is no other.
+    /// Sets the sentence to show if the topic has no sentences.
     pub fn or(self, otherwise: &'static str) -> Topic {
         Topic { otherwise, ..self }
     }
@@ -89,8 +90,8 @@ pub fn topics(scenario: &Scenario, states_exit: bool) -> Vec<Topic> {
     .concat()
 }
 
-/// Returns the sentences of a text that are not yet told.
-fn without(mut text: Prose, told: &Prose) -> Prose {
-    text.0.retain(|sentence| !told.0.contains(sentence));
+/// Returns the sentences of `text` that the second text does not contain.
+fn without(mut text: Prose, described: &Prose) -> Prose {
+    text.0.retain(|sentence| !described.0.contains(sentence));
     text
 }

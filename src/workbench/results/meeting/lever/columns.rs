@@ -19,7 +19,7 @@ pub(crate) struct LeverColumn {
 pub(super) enum Measure {
     /// The share of the money requested on which the body with this name decides.
     DecidedBy(String),
-    /// The fewest absentees who can stop a body.
+    /// The fewest members whose absence makes a body miss its quorum.
     Absentees {
         quorum_path: String,
         n_seats: u32,
@@ -48,7 +48,8 @@ impl LeverColumn {
         LeverColumn { label: label.into(), measure }
     }
 
-    /// Returns the columns of a lever, given the baseline and the draft.
+    /// Chooses the measures that a lever's table shows as columns. `sets` holds the baseline and
+    /// the draft.
     pub(super) fn all_of(lever: &Lever, sets: [&Scenario; 2]) -> Vec<LeverColumn> {
         if lever.rule.is_exit_term() {
             return vec![
@@ -65,14 +66,16 @@ impl LeverColumn {
 
         let mut columns = Vec::from_iter(LeverColumn::of_body(lever, sets[1]));
         if let Some(funders) = refusing_funders(&sets) {
-            let label = format!("Spending the {} can stop", funders.name);
+            let together = if funders.members > 1 { " together" } else { "" };
+            let label = format!("Spending the {} can stop{together}", funders.name);
             columns.push(LeverColumn::new(label, Measure::Dispute(id::STOP_SHARE_FUNDERS)));
         }
-        columns.push(LeverColumn::new("Mean wait of all requests", Measure::Wait));
+        columns.push(LeverColumn::new("Mean wait for a yes or no, by amount", Measure::Wait));
         columns
     }
 
-    /// Returns the column on the lever's body; `None` without a body, or without money to decide on.
+    /// Returns the column that shows the power of the lever's body; `None` without a body, or
+    /// without money to decide on.
     fn of_body(lever: &Lever, draft: &Scenario) -> Option<LeverColumn> {
         let (_, body) = lever.step?;
         let name = name_of_body(lever, draft);

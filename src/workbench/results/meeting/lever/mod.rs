@@ -24,31 +24,33 @@ use std::sync::atomic::AtomicBool;
 #[derive(Serialize)]
 pub struct LeverTable {
     pub(crate) id: &'static str,
-    /// Tables with the same key have the same figures, and differ in the chosen row.
+    /// A hash of the rows' rule sets. Tables with the same key have the same figures, though their
+    /// chosen row may differ.
     key: String,
     pub(crate) question: String,
-    /// The id and the question of every lever.
+    /// The id and the question of each rule that the user can choose to vary.
     menu: Vec<[String; 2]>,
-    /// Whether the table stands before the form.
+    /// Whether the page shows this table above the comparison form.
     pub(crate) comes_first: bool,
     pub(crate) heading: &'static str,
     pub(crate) columns: Vec<LeverColumn>,
     pub(crate) rows: Vec<LeverRow>,
     pub(crate) assumption: Option<AssumptionMenu>,
-    /// The runs of each row so far; 0 while the figures are pending.
+    /// The number of runs behind each row so far; 0 while the figures are pending.
     n_runs: usize,
     pub(crate) footnote: String,
-    /// The table under each other assumption. Only a page without the engine has them.
+    /// This table under each other value of the assumption. Filled only for a page without the
+    /// engine.
     pub(crate) alternatives: Vec<LeverTable>,
 }
 
 #[derive(Serialize)]
 pub(crate) struct LeverRow {
-    /// Identifies the rule set of the row.
+    /// The SHA-256 hash of the row's resolved scenario.
     key: String,
     value: String,
     pub label: String,
-    /// `now`, `proposed`, or empty.
+    /// The row's badge: `now` for the present rules, `proposed` for the draft, and otherwise empty.
     pub role: &'static str,
     is_chosen: bool,
     pub cells: Vec<LeverCell>,
@@ -56,15 +58,15 @@ pub(crate) struct LeverRow {
 
 #[derive(Serialize)]
 pub(crate) struct AssumptionMenu {
-    /// The words before the menu.
+    /// The start of the sentence that the chosen value of the assumption completes.
     pub lead: String,
-    /// The value in force, which is empty unless it is one of the usual options, and its label.
+    /// The assumption's value in force; empty unless it is one of the usual options.
     pub value: String,
     pub label: String,
     pub options: Vec<[String; 2]>,
 }
 
-/// A table without figures, and the rule set of each of its rows.
+/// A lever table whose figures are yet to be simulated, with the scenario of each row.
 pub(crate) struct LeverPlan {
     table: LeverTable,
     scenarios: Vec<Scenario>,
@@ -72,7 +74,8 @@ pub(crate) struct LeverPlan {
 }
 
 impl LeverPlan {
-    /// Lays out the chosen lever of a task, without the events; `None` if the rules have no lever.
+    /// Lays out the table of a task's chosen lever, without the events; `None` if the rules have no
+    /// lever.
     pub(crate) fn of(task: &Staged) -> Option<LeverPlan> {
         let sides = task.calm.as_ref().unwrap_or(&task.pair.sides);
         let [baseline, draft] = sides.each_ref().map(|side| &side.scenario);
@@ -103,12 +106,13 @@ impl LeverPlan {
         Some(LeverPlan { table, scenarios, has_events })
     }
 
-    /// Returns whether every row has been run so many times.
+    /// Returns whether the cache has the figures of every row for `n_runs` runs.
     pub(crate) fn is_known(&self, runs: &LeverRuns, n_runs: usize) -> bool {
         self.scenarios.iter().all(|it| runs.is_known(it, &self.table.columns, n_runs))
     }
 
-    /// Returns the table with the figures of so many runs a row, which may be none.
+    /// Returns the table with figures from `n_runs` runs for each row. With 0, the cells are marked
+    /// as pending.
     pub(crate) fn fill_in(
         self,
         runs: &LeverRuns,
@@ -158,12 +162,14 @@ impl LeverTable {
     }
 }
 
-/// Returns the name of a lever's body with its article; empty if it has none.
+/// Returns the name of the body whose rule the lever varies, such as `the board`; empty if the
+/// lever concerns no body.
 fn name_of_body(lever: &Lever, scenario: &Scenario) -> String {
     lever.step.map(|(_, body)| with_article(&scenario.called(&body.name))).unwrap_or_default()
 }
 
-/// Returns each row with its rule set. A value that makes the rules invalid has no row.
+/// Builds a row without figures, and its scenario, for each value of a lever. Skips values that
+/// make the rules invalid, and puts the baseline first if no row equals it.
 fn rows_of(lever: &Lever, sides: &[Arc<Side>; 2], path: &Path) -> Vec<(LeverRow, Scenario)> {
     let [baseline, draft] = sides.each_ref().map(|side| &side.scenario);
     let row_of = |value: String, label: String, scenario: Scenario| {
@@ -193,7 +199,8 @@ fn rows_of(lever: &Lever, sides: &[Arc<Side>; 2], path: &Path) -> Vec<(LeverRow,
     rows
 }
 
-/// Loads the draft with a value as a session would: with the baseline's unit of value and prices.
+/// Loads the draft with the lever set to `value`, and with the baseline's unit of value and prices.
+/// Returns `None` if the result is invalid.
 fn load_with(
     lever: &Lever,
     value: &LeverValue,

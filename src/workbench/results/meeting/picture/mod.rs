@@ -1,6 +1,7 @@
 //! Where requests go: the table of who decides what, with the requests of one run in it.
 //!
-//! The page draws a frame as a function of the day, and only counts. Times are days since the start.
+//! The page draws each frame of the animation as a function of the day, and computes nothing but
+//! counts. Times are days since the start.
 
 mod marks;
 mod moments;
@@ -24,36 +25,36 @@ pub(super) const PROPOSAL_SIDES: [&str; 2] = ["Now", "Proposed"];
 
 const MAX_LINES: usize = 4;
 
-/// Of more requests on a side, every nth is drawn.
+/// The most requests that are drawn for a rule set. Beyond this, only every nth request is drawn.
 const MAX_DRAWN_MARKS: usize = 200;
 
-/// A box says how often its body misses the quorum from this share of meetings on.
-const MIN_TOLD_MISSES: f64 = 0.1;
+/// The least share of meetings without a quorum that a body's box reports.
+const MIN_REPORTED_MISSES: f64 = 0.1;
 
 #[derive(Serialize)]
 pub struct RequestPicture {
     pub title: String,
-    /// Where many requests are never answered; may be empty.
+    /// Sentences that name the bodies at which many requests lapse unanswered; empty if few do.
     pub lead: String,
     pub columns: Vec<String>,
     pub sides: Vec<PictureSide>,
     pub note: String,
-    /// The run whose requests are the marks.
+    /// The index of the run whose requests are drawn.
     replicate: usize,
     n_days: f64,
-    /// What the requests that pass are called.
+    /// The label for requests that pass: `paid`, or `accepted` if they move no money.
     paid_label: &'static str,
     moments: Vec<Moment>,
 }
 
-/// One rule set.
+/// The part of the picture that shows one rule set.
 #[derive(Serialize)]
 pub struct PictureSide {
     pub name: String,
     pub wait: String,
     wait_days: Option<f64>,
     lines: Vec<Line>,
-    /// By column.
+    /// The box of each body, in the order of the picture's columns.
     pub boxes: Vec<BodyBox>,
     marks: Vec<Mark>,
     paid: Vec<Level>,
@@ -62,7 +63,8 @@ pub struct PictureSide {
     spread: Option<Spread>,
 }
 
-/// A row of the table, and the columns that its requests must pass.
+/// One route in the picture: a kind of decision or range of costs, and the indices of the body
+/// columns that its requests must pass.
 #[derive(Serialize)]
 struct Line {
     label: String,
@@ -71,21 +73,21 @@ struct Line {
 
 #[derive(Serialize)]
 pub struct BodyBox {
-    /// Whether any request goes there under these rules.
+    /// Whether any request goes to this body under this rule set.
     pub is_used: bool,
     rule: String,
     pub part: String,
     part_days: f64,
-    /// How often it misses its quorum; empty if that is rare.
+    /// A note on how often the body misses its quorum; empty if that is rare.
     quorum: String,
-    /// The first and the last day of each time in which its last meeting had no quorum.
+    /// The first and last day of each period in which the body's latest meeting had no quorum.
     without_quorum: Vec<[f64; 2]>,
-    /// At the end of the run.
+    /// The number of requests that the body has rejected by the end of the shown run.
     pub n_rejected: usize,
     pub n_unanswered: usize,
 }
 
-/// The wait of the shown run among those of the others, on a scale from 0 to 1.
+/// The mean wait of the shown run beside the waits of the other runs, scaled from 0 to 1.
 #[derive(Serialize)]
 struct Spread {
     own: f64,
@@ -94,7 +96,8 @@ struct Spread {
 }
 
 impl RequestPicture {
-    /// Returns the picture of the present rules, and of the proposal if there is one; `None` without the logs.
+    /// Returns the picture of the present rules, and of the amendment if there is one; `None`
+    /// without the logs.
     pub(crate) fn of_proposal(found: &Comparison) -> Option<RequestPicture> {
         let names = PROPOSAL_SIDES;
         let logs = found.logs.as_ref()?;
@@ -119,7 +122,7 @@ impl RequestPicture {
                 wait_days,
                 lines: lines(run, selection),
                 boxes: (0..waits.columns.len())
-                    .map(|column| body_box(found, (run, side), selection, column))
+                    .map(|column| body_box(found, run, side, selection, column))
                     .collect(),
                 marks: run.marks(sampling),
                 paid: run.paid(),
@@ -151,7 +154,8 @@ impl RequestPicture {
         })
     }
 
-    /// Drops the run, which takes most of the room in a stored page. The figures at rest stay.
+    /// Drops the data for animating the run, which takes most of the space in a saved page. The
+    /// static figures stay.
     pub(crate) fn without_marks(mut self) -> RequestPicture {
         self.moments.clear();
         for side in &mut self.sides {
@@ -163,7 +167,8 @@ impl RequestPicture {
     }
 }
 
-/// Says how long requests wait, or how that changes, and where.
+/// Returns the picture's title: the mean wait for a decision, or how the amendment changes it. May
+/// name the body that accounts for most of it.
 pub(super) fn describe_wait(found: &Comparison, waits: &Waits) -> String {
     let Some(finding) = found.wait_finding() else {
         return "No request is decided in time".to_owned();
@@ -182,7 +187,7 @@ pub(super) fn describe_wait(found: &Comparison, waits: &Waits) -> String {
     }
 }
 
-/// Says on each side where many requests are never answered; empty if few are.
+/// Returns a sentence for each rule set on where many requests lapse unanswered; empty if few do.
 pub(super) fn describe_lapses(waits: &Waits, names: &[&str]) -> String {
     let mut sentences = Vec::new();
     for (side, name) in names.iter().enumerate().take(waits.sides.len()) {
@@ -196,8 +201,9 @@ pub(super) fn describe_lapses(waits: &Waits, names: &[&str]) -> String {
     sentences.join(" ")
 }
 
-/// Orders the runs by how near the baseline's are to the median rank, both in the sum paid and in the requests that
-/// found no money. The sum alone is often typical in a run whose money lasts, although that is rare.
+/// Returns the replicates, the most typical first: those whose baseline run is nearest to the
+/// median rank both in the sum paid and in the requests that found no money. The sum alone is often
+/// typical in a run whose money lasts, although that is rare.
 pub(super) fn rank_runs(logs: &[Arc<Log>; 2]) -> Vec<usize> {
     let measure = |run: &LoggedRun| {
         let with_end = |end| run.requests.iter().filter(move |request| request.end == end);
@@ -216,7 +222,8 @@ pub(super) fn rank_runs(logs: &[Arc<Log>; 2]) -> Vec<usize> {
     order
 }
 
-/// Returns, of the more typical half of the runs, the one whose waits are nearest to the means.
+/// Picks the run to draw. Among the more typical half by `rank_runs`, takes the run whose mean
+/// waits are nearest to those of all runs.
 fn typical_replicate(logs: &[Arc<Log>; 2], waits: &Waits) -> usize {
     let error = |run: &usize| -> f64 {
         let errors = waits
@@ -271,7 +278,8 @@ fn lines(run: &ShownRun, selection: &Selection) -> Vec<Line> {
 
 fn body_box(
     found: &Comparison,
-    (run, side): (&ShownRun, usize),
+    run: &ShownRun,
+    side: usize,
     selection: &Selection,
     column: usize,
 ) -> BodyBox {
@@ -296,7 +304,7 @@ fn body_box(
         rule: if rules.len() == 1 { rules.concat() } else { String::new() },
         part: whole_days(part_days),
         part_days,
-        quorum: if missed >= MIN_TOLD_MISSES {
+        quorum: if missed >= MIN_REPORTED_MISSES {
             format!("no quorum: {}", whole_percent(missed))
         } else {
             String::new()

@@ -12,19 +12,19 @@ use serde::Serialize;
 
 #[derive(Serialize)]
 pub struct Figure {
-    /// The id of its metric.
+    /// The id of the figure's metric.
     id: &'static str,
     pub label: String,
     pub values: Vec<String>,
-    /// The length of the longest value.
+    /// The number of characters in the longest of `values`.
     pub n_letters: usize,
     means: Vec<Option<f64>>,
     pub note: String,
-    /// On the proposal's difference.
+    /// The verdict on the difference that the amendment makes to this figure.
     pub verdict: Option<String>,
 }
 
-/// The criteria that have a figure wherever they have a value.
+/// The criteria that are always among the key figures if they have a value.
 const USUAL_FIGURES: [Criterion; 2] = [Criterion::Autonomy, Criterion::WaitByMoney];
 
 impl Figure {
@@ -41,8 +41,9 @@ impl Figure {
 }
 
 impl Look<'_> {
-    /// Returns the money spent, the teams' autonomy, the wait and any theft.
-    /// Others take the place of those that these rules do not have.
+    /// Returns up to four key figures: the money spent (or the requests accepted), the teams'
+    /// autonomy, the wait and any theft. Other criteria replace those that have no value under
+    /// these rules.
     pub(crate) fn figures(&self) -> Vec<Figure> {
         let found = &self.proposal;
         let theft = found.scenarios[1].organisation.adversary.is_some().then_some(Criterion::Taken);
@@ -57,7 +58,8 @@ impl Look<'_> {
         [first].into_iter().chain(rows.take(3).map(|row| self.figure(row))).collect()
     }
 
-    /// Spending is neither better nor worse, so it has no verdict.
+    /// Returns the figure for the money spent on work. Spending is neither better nor worse, so it
+    /// has no verdict.
     fn spending(&self) -> Figure {
         let found = &self.proposal;
         let note = match &self.event {
@@ -88,11 +90,10 @@ impl Look<'_> {
 
         // What an event makes better is no gain, and is not pointed out.
         let worsened = self.event.as_ref().filter(|event| {
-            row != Criterion::Value
-                && event
-                    .findings
-                    .get(row.finding_id())
-                    .is_some_and(|it| it.counts() && it.is_gain() == Some(false))
+            event
+                .findings
+                .get(row.finding_id())
+                .is_some_and(|it| it.counts() && it.is_gain() == Some(false))
         });
         let before =
             worsened.map(|it| format!("; {} without the {}", it.level(0, row), self.event_noun()));
@@ -113,25 +114,14 @@ impl Look<'_> {
 
         let sides = (0..self.n_sides())
             .map(|side| (found.trials.typical(side, row), found.level(side, row)));
-        let unit = if row == Criterion::Value {
-            "the present rules = 100"
-        } else {
-            finding_note(found, row)
-        };
-        let note = unit.to_owned() + &before.unwrap_or_default();
+        let note = finding_note(found, row).to_owned() + &before.unwrap_or_default();
         let verdict =
             found.differs.then(|| finding.map_or_else(String::new, |it| found.verdict(it)));
-        let label = match finding {
-            Some(it) if matches!(row, Criterion::Quorum | Criterion::Left) => {
-                capital(&it.quantity.label)
-            }
-            _ => label_of(row).to_owned(),
-        };
-        Figure { verdict, ..Figure::new(row.id(), &label, sides.collect(), note) }
+        Figure { verdict, ..Figure::new(row.id(), label_of(row), sides.collect(), note) }
     }
 }
 
-/// Returns the small print of the figure that stands for a criterion.
+/// Returns the note below a criterion's key figure, which explains what is measured.
 fn finding_note(found: &Comparison, row: Criterion) -> &'static str {
     let shown = found.findings.get(row.finding_id());
     shown.map_or_else(|| found.trials.quantity(row, found.scenarios[1]).note, |it| it.quantity.note)

@@ -4,7 +4,7 @@ mod rules;
 
 use super::lever::LeverTable;
 use super::picture::RequestPicture;
-use super::released::{self, PowerBlock, SlideFigure, say};
+use super::released::{self, PowerBlock, SlideFigure, voting_power};
 use super::{Look, money};
 use folkmoot_study::form::ComparisonForm;
 use serde::Serialize;
@@ -13,25 +13,29 @@ use serde::Serialize;
 pub struct Slide {
     /// The short titles of all slides.
     pub outline: Vec<String>,
-    /// What the room is asked before it sees the result; `None` if there is nothing to guess.
+    /// The question that the audience is asked before it sees the result; `None` if there is
+    /// nothing to guess.
     pub question: Option<String>,
-    /// What is proposed, to stand below the question.
+    /// The amendment's changes in words, to show below the question.
     pub changes: Vec<String>,
-    /// The title.
+    /// The slide's title.
     pub sentence: String,
     /// The author's description of an amendment; may be empty.
     pub summary: String,
-    /// The sections to show. Beside them, a page shows only a chart of the money.
+    /// The sections of the comparison form that the slide shows. Beside them, a page draws `chart`
+    /// only if it is the chart of the money.
     pub form: Option<ComparisonForm>,
-    /// The table of the slide "One rule", and of the start page.
+    /// The table that compares values of one rule. Set only for the slide "One rule" and the start
+    /// page.
     pub lever: Option<LeverTable>,
     pub chart: Chart,
     pub footnote: String,
-    /// Whether its differences have yet to be run under other assumptions.
+    /// Whether the slide's differences have yet to be run under other assumptions.
     pub awaits_verdicts: bool,
-    /// Where requests go under the rules and the event of this slide.
+    /// The animated picture of where requests go, under the rules and the event of this slide.
     pub requests: Option<RequestPicture>,
-    /// This key and the next two are released, but no page reads them.
+    /// The form's main lines as figures. This key, `rights` and `shows_requests` are released, but
+    /// no page reads them.
     pub figures: Vec<SlideFigure>,
     pub rights: Option<PowerBlock>,
     pub shows_requests: bool,
@@ -40,13 +44,13 @@ pub struct Slide {
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Chart {
-    Say(Vec<say::Stack>),
+    Say(Vec<voting_power::Stack>),
     Money(Box<money::Chart>),
-    /// Its first row has the headings.
+    /// A table of texts, whose first row has the headings.
     Table(Vec<Vec<String>>),
 }
 
-/// One of the three slides of an amendment.
+/// The topic of a slide about an amendment: its changes, the power balance, or speed and effort.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Aspect {
     Changes,
@@ -106,7 +110,7 @@ impl Look<'_> {
         };
         Slide {
             question: Some(question.to_owned()),
-            chart: Chart::Say(say::stacks(self, 1)),
+            chart: Chart::Say(voting_power::stacks(self, 1)),
             requests: RequestPicture::of_proposal(&self.proposal),
             ..Slide::of_form("Today", self.form.only(&["dispute", "throughput"]))
         }
@@ -146,6 +150,12 @@ impl Look<'_> {
     pub(crate) fn slide_of_event(&self, title: &str, form: &ComparisonForm) -> Slide {
         let mut slide = Slide::of_form(title, form.only(&["throughput"]));
         slide.question = self.task.events.first().map(|event| format!("What happens if {event}?"));
+
+        // The pictures show one amendment, in the colour that the table gives to the first.
+        if form.columns.len() > 2 {
+            return slide;
+        }
+
         slide.requests = RequestPicture::of_proposal(&self.proposal);
         if self.proposal.is_about_spending()
             && let Some(chart) = money::chart(self)

@@ -21,8 +21,8 @@ fn loss(lines: &[TheftLine], n_members: u32) -> f64 {
     own.map(|it| it.share_of_stake.mean).fold(0.0, f64::max)
 }
 
-/// Returns what a plan takes if it keeps the whole of each request. It then offers nothing that an honest
-/// member would approve.
+/// Returns what a plan takes if it keeps the whole of each request. It then offers nothing that an
+/// honest member would approve.
 fn loss_without_cover(rules: &Scenario, attack: &Attack) -> f64 {
     let mut plan = attack.adversary.clone();
     for step in &mut plan.plan {
@@ -41,7 +41,7 @@ fn loss_without_cover(rules: &Scenario, attack: &Attack) -> f64 {
 
 #[test]
 #[ignore = "soak"]
-fn mitigations_are_found_in_few_runs_and_survive_a_longer_attack() {
+fn remedies_are_found_in_few_runs_and_survive_a_longer_attack() {
     let mut faults = Vec::new();
     for seed in seeds("FOLKMOOT_MITIGATIONS", 1..5).chain([SHIPPED_SEED]) {
         let edit = [("seed".to_owned(), seed.to_string())];

@@ -11,11 +11,13 @@ use folkmoot_base::units::{BodyId, GroupId};
 struct Holder {
     group: usize,
     paid: f64,
-    say: f64,
+    voting_power: f64,
     veto: f64,
 }
 
-/// Replaces the shares of the members by those of each part of each seat.
+/// Replaces the members' voting power and vetoes in `power` with figures for each seat of the
+/// scope, by [`SeatPart`]: a group, the top member or the top ten. An active member counts only in
+/// the smallest body in which the member sits.
 pub(super) fn sum_by_seat(world: &World, scope: &ReportScope, power: &mut ScopedPower) {
     let shares = std::mem::take(&mut power.shares);
     let vetoes = std::mem::take(&mut power.vetoes);
@@ -25,8 +27,12 @@ pub(super) fn sum_by_seat(world: &World, scope: &ReportScope, power: &mut Scoped
     for (party, seat) in smallest_seats(world, scope).into_iter().enumerate() {
         if world.parties().active()[party] {
             let group = world.parties().group()[party].idx();
-            let holder =
-                Holder { group, paid: paid[party], say: shares[party], veto: vetoes[party] };
+            let holder = Holder {
+                group,
+                paid: paid[party],
+                voting_power: shares[party],
+                veto: vetoes[party],
+            };
             holders[seat].push(holder);
         }
     }
@@ -35,7 +41,8 @@ pub(super) fn sum_by_seat(world: &World, scope: &ReportScope, power: &mut Scoped
     power.parts = seats.map(|(seat, holders)| parts_of(world, seat, holders)).collect();
 }
 
-/// Returns, by member, the place of the first seat that the member holds.
+/// Returns, for each member, the index in `scope.seats` of the smallest body in which the member
+/// sits; the last index for a member who sits in none.
 fn smallest_seats(world: &World, scope: &ReportScope) -> Vec<usize> {
     let mut seat_of = vec![scope.seats.len() - 1; world.parties().active().len()];
     for (at, seat) in scope.seats.iter().enumerate().rev() {
@@ -72,7 +79,9 @@ fn shares_of_money(world: &World) -> Vec<f64> {
 }
 
 fn parts_of(world: &World, seat: &ScopeSeat, mut holders: Vec<Holder>) -> Vec<PartValues> {
-    holders.stable_sort_by(|a, b| b.say.total_cmp(&a.say).then(b.paid.total_cmp(&a.paid)));
+    holders.stable_sort_by(|a, b| {
+        b.voting_power.total_cmp(&a.voting_power).then(b.paid.total_cmp(&a.paid))
+    });
 
     let groups = &world.scenario().groups;
     let values = |part: SeatPart| match part {
@@ -87,7 +96,7 @@ fn parts_of(world: &World, seat: &ScopeSeat, mut holders: Vec<Holder>) -> Vec<Pa
 }
 
 fn total<'h>(holders: impl Iterator<Item = &'h Holder>) -> PartValues {
-    holders.fold([0.0; 4], |[n, paid, say, veto], holder| {
-        [n + 1.0, paid + holder.paid, say + holder.say, holder.veto.max(veto)]
+    holders.fold([0.0; 4], |[n, paid, voting_power, veto], holder| {
+        [n + 1.0, paid + holder.paid, voting_power + holder.voting_power, holder.veto.max(veto)]
     })
 }
