@@ -162,7 +162,10 @@ fn a_sole_signer_gets_a_second_signature_and_is_told_who_could_then_halt_the_wor
     ];
     let found = search(&place_with(&edits), "");
     let signature = &found["remedies"]["changes"][0];
-    assert_eq!(signature["change"]["words"], "the board must also sign (operational)");
+    assert_eq!(
+        signature["change"]["words"],
+        "each operational request also needs the signature of the board"
+    );
 
     assert_eq!(found["attacks"]["holes"][0]["signs_alone"], true);
     assert_eq!(signature["fewest_to_halt"]["n_members"], 1);
