@@ -123,7 +123,8 @@ impl<'s> Simulation<'s> {
         true
     }
 
-    /// Phase 1: brings in what is due, from changes of the rules to new ideas, and opens stages.
+    /// Phase 1: applies the rule changes, elections, payments and moves of the adversary that are
+    /// due, submits new ideas, and opens stages.
     fn arrive(&mut self) {
         let features = self.world.features();
 
@@ -242,8 +243,8 @@ impl<'s> Simulation<'s> {
     }
 
     /// Runs `step` if it is needed. With debug assertions an unneeded step runs too, and must not
-    /// change the events, readers, free money or seats. The golden hashes, which hold with and
-    /// without debug assertions, cover the rest of the state.
+    /// change the number of events or readers, the free money or the seats. The golden hashes,
+    /// which hold with and without debug assertions, cover the rest of the state.
     #[inline(always)]
     fn run_if(&mut self, is_needed: bool, step: impl FnOnce(&mut Self)) {
         let effects = |sim: &Self| {
@@ -263,7 +264,8 @@ impl<'s> Simulation<'s> {
         }
     }
 
-    /// Pays the instalments that are due, unless those who review them now oppose the work.
+    /// Holds the reviews that are due before instalments, then releases the due instalments of the
+    /// proposals that no review has stopped.
     fn pay_due_instalments(&mut self) {
         while let Some(review) = View::new(&self.world).due_review() {
             let n_opposed = agents::count_opponents(View::new(&self.world), review);

@@ -32,13 +32,13 @@ pub enum Ballot {
 pub enum Outcome {
     /// Accepted and carried out.
     Executed,
-    /// Accepted, but there was no money for it.
+    /// Accepted, but not paid: the money was lacking, or a spending control forbade the payment.
     Unfunded,
-    /// Blocked by the members in a stage.
+    /// Blocked by the members in a stage, or void because its proposer lost the right to propose.
     Rejected,
     /// Ended without a decision, because a quorum was missed or time ran out.
     Lapsed,
-    /// Given up by its proposer when no revision was left.
+    /// Given up without a decision, for example when no revision was left or its cell closed.
     Withdrawn,
 }
 
@@ -80,17 +80,17 @@ impl Reason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Indicator {
-    /// Thefts discovered lately.
+    /// The number of recently discovered thefts.
     TheftsFound,
     /// Recently discovered thefts, plus proposals stopped amid an accusation or a warning.
     Suspected,
-    /// Work and purchases completed lately.
+    /// The number of recently completed pieces of work and purchases.
     Completed,
-    /// Members who left lately.
+    /// The number of recent departures, except by dismissal, turnover or arrears.
     Exits,
-    /// Median days to a decision lately.
+    /// The median number of days that recent proposals took to be decided.
     DelayDays,
-    /// Open proposals.
+    /// The number of open proposals.
     Backlog,
     /// Days for which the money lasts.
     RunwayDays,
@@ -146,13 +146,14 @@ pub enum Event {
     StageOpened(ProposalId, StageId),
     /// A party read a proposal: from its reading queue, at a meeting, or in order to judge.
     Read(PartyId, ProposalId),
-    /// A body met. The values are the number of members present, and whether they made a quorum.
+    /// A body met. The values are the number of members present in person, and whether the meeting
+    /// had a quorum, counting proxies.
     Met(BodyId, u32, bool),
     /// A meeting dealt with a proposal. The number counts the members present who had a vote.
     Tabled(BodyId, ProposalId, u32),
     /// A member cast a ballot.
     Voted(PartyId, ProposalId, Ballot),
-    /// A member objected.
+    /// A member objected to a proposal, on this ground.
     Objected(PartyId, ProposalId, Ground),
     /// Judges ruled on a party's objection. The last values are whether they upheld the objection,
     /// and the number of judges.
@@ -217,14 +218,14 @@ pub enum Event {
     Recruited(PartyId, Money),
     /// An insider gave the adversary away.
     Confessed(PartyId),
-    /// A party agreed to support a request for this much.
+    /// A party took a bribe of this amount to support a proposal.
     Bribed(PartyId, ProposalId, Money),
     /// The adversary borrowed votes, for this fee.
     Borrowed(Money),
     /// The adversary sold votes, for this much.
     Sold(Money),
-    /// A proposal became void: its proposer has lost the right to propose, or it is a motion
-    /// against a member who has left.
+    /// A proposal became void, for example because its proposer lost the right to propose, its cell
+    /// closed, or it is a motion against a member who has left.
     Voided(ProposalId),
     /// A stage can pass nothing more, even if all remaining members agree. The source is the first
     /// whose proposals go through it.
@@ -255,7 +256,7 @@ pub enum Event {
     /// A proposal's remaining instalments were cancelled, or its work when its cell closed. This
     /// much money was freed.
     Cancelled(ProposalId, Money),
-    /// A condition that triggers a change today read this value.
+    /// An indicator had this value in a condition that triggers a change today.
     Observed(ChangeId, Indicator, f64),
     /// A survey was held for a change: members who were unhappy, and members who answered.
     Surveyed(ChangeId, u32, u32),
@@ -297,7 +298,7 @@ pub enum Event {
     BecameInactive(PartyId, BodyId, bool),
     /// An inactive member of a body became active again.
     BecameActive(PartyId, BodyId),
-    /// A party lost its seat in a body, because it no longer holds the seat that this requires.
+    /// A party lost its seat in a body, because it is no longer eligible or holds too many seats.
     Disqualified(PartyId, BodyId),
     /// A deputy began to act in a body.
     StoodIn(PartyId, BodyId),

@@ -9,8 +9,9 @@ use crate::world::{BlocStand, GroupView, Intent, ProposalView, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId};
 
-/// Returns a bloc member's response to a proposal. A member who opposes only because of the bloc's
-/// line gives a pretext as its ground.
+/// Returns a bloc member's response to a proposal, which may be a boycott; `None` if the member
+/// stays silent. A member who opposes only because of the bloc's line gives a pretext as its
+/// ground.
 pub(super) fn act(
     view: View,
     party: PartyId,
@@ -84,7 +85,8 @@ pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(B
 }
 
 /// Returns whether the line of a party's bloc is against the agenda of a meeting, weighted by cost.
-/// Returns `false` for a member who has brought an item or is paid to take a side on one.
+/// Returns `false` for a member who is committed to a side on any item, as its proposer or in the
+/// adversary's pay.
 fn dislikes_business(view: View, party: PartyId, body: BodyId) -> bool {
     let group = view.group(party);
     let mut total = 0.0;

@@ -13,7 +13,8 @@ use folkmoot_base::units::PartyId;
 /// exceeds any other utility.
 const OWN_PROPOSAL_UTILITY: f64 = 1e6;
 
-/// Appends every voter's marks for the proposals that a joint ballot decides in this tick.
+/// Appends the voters' marks for the proposals that a joint ballot decides in this tick. A voter
+/// who has read none of a ballot's proposals gives no marks.
 ///
 /// * `wanted`: a scratch buffer.
 pub fn choose(view: View, wanted: &mut Vec<(f64, usize)>, intents: &mut Vec<Intent>) {

@@ -1,4 +1,5 @@
-//! How judges rule on an objection: each checks its ground against that part of its own opinion.
+//! How judges rule on an objection: each checks its ground against that part of its own opinion. On
+//! a motion or in a bloc, a judge goes by its overall score; a committed judge keeps to its side.
 
 use super::Opinion;
 use crate::world::{Hearing, Intent, View};

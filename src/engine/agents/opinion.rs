@@ -66,8 +66,8 @@ impl Opinion {
         }
     }
 
-    /// Returns the ground of objection that matches the lowest part of the opinion. Ties go to the
-    /// first in the order of [`Ground`].
+    /// Returns the ground of objection that matches the lowest part of the opinion, where `loss`
+    /// and `strain` count as one part. Ties go to the first in the order of [`Ground`].
     #[inline]
     pub fn worst_ground(&self) -> Ground {
         let of_money = if is_blatant(self.loss) { Ground::SelfDealing } else { Ground::OverBudget };

@@ -4,8 +4,8 @@ use super::Opinion;
 use crate::world::{Idea, View};
 use folkmoot_base::math;
 
-/// The factor by which a proposer shrinks an idea for each earlier proposal that was stopped. Every
-/// two accepted proposals undo one such step.
+/// The factor by which a proposer who anticipates opposition shrinks an idea, for each earlier
+/// proposal of the stream that was stopped. Every two accepted proposals undo one such step.
 const CONCESSION_FACTOR: f64 = 0.98;
 
 /// Returns whether the author of an idea wants it carried out. Indifference is enough.
@@ -17,9 +17,9 @@ pub fn wants_to_submit(view: View, idea: &Idea) -> bool {
 /// Returns an idea as its author submits it. An author who anticipates opposition shrinks the idea
 /// more, the more often proposals of its stream were stopped.
 ///
-/// One dimension, one veto player and a course that starts on the far side of it: the first
-/// proposal that is let through lies where the veto player is just indifferent, as in the
-/// agenda-setter model (Romer and Rosenthal 1978).
+/// Suppose there is one dimension and one veto player, and the organisation's position starts on
+/// the far side of that player. The first proposal that passes then lies where the veto player is
+/// just indifferent, as in the agenda-setter model (Romer and Rosenthal 1978).
 pub fn adapt_proposal(view: View, idea: Idea) -> Idea {
     let Some((stopped, accepted)) = view.acceptance_met(idea.source) else { return idea };
     let steps = f64::from(stopped.saturating_sub(accepted / 2));

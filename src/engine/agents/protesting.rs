@@ -1,4 +1,5 @@
-//! Protest decisions: a member protests while its patience is nearly exhausted.
+//! Protest decisions: a member protests while its satisfaction is below its exit threshold plus the
+//! protest margin.
 
 use crate::world::{Intent, View};
 

@@ -29,7 +29,9 @@ struct Entry {
 pub(super) struct CandidateDraw(Vec<Entry>);
 
 impl CandidateDraw {
-    /// Narrows `eligible` to the members who stand as candidates, in the order of their seats.
+    /// Narrows `eligible` to the members who stand as candidates, in the order of their seats. Up
+    /// to `MAX_WHOLE_FIELD` members all stand. A larger field keeps the office holders and a draw
+    /// by lot, with a full slate for each group where possible.
     pub(super) fn narrow(&mut self, view: View, body: BodyId, eligible: &mut Vec<Candidate>) {
         if eligible.len() <= MAX_WHOLE_FIELD {
             return;

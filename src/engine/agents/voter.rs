@@ -15,8 +15,8 @@ pub trait Voter {
     /// Returns whether this voter answers for the members of a group.
     fn claims(&self, group: GroupId) -> bool;
 
-    /// Answers the readings of one tick, which are never empty and are sorted by proposal and
-    /// member. `responses` has one entry for each, and starts as the built-in responses.
+    /// Answers a batch of one tick's readings, which is never empty and is sorted by proposal and
+    /// member. `responses` has one entry for each reading, and starts as the built-in responses.
     fn respond(&mut self, now: Tick, readings: &[Reading], responses: &mut [Response]);
 }
 
@@ -110,8 +110,8 @@ impl Consultation {
     }
 }
 
-/// Describes a member's reading of a proposal for a custom voter. Returns `None` if the member is
-/// asked for no ballot, consent or objection.
+/// Describes a member's reading of a proposal for a custom voter. Returns `None` if the member may
+/// not act, or is asked for no ballot, consent or objection.
 fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
     let group = view.group(member);
     let proposal = view.matter(slot);

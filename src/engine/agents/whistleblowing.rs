@@ -15,7 +15,8 @@ pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
     }
 }
 
-/// Returns whether a party that has read a proposal sees a theft in it, and reports the theft.
+/// Returns whether a party that has read a proposal sees a theft in it, and reports the theft. A
+/// party that is committed to the proposal never does.
 #[inline(always)]
 pub(crate) fn reports_theft(view: View, party: PartyId, proposal: &ProposalView) -> bool {
     is_blatant(view.evidence(party, proposal).loss)

@@ -10,8 +10,10 @@ pub(crate) fn wish(ideal: &Point, context: f64, purpose_shift: &Point) -> Point 
     std::array::from_fn(|axis| ideal[axis] + context * purpose_shift[axis])
 }
 
-/// Returns the hold of a stage that silence passes, which is the probability that enough members
-/// read in time to stop a proposal: `P[Binomial(n, mean r) >= k]`.
+/// Returns the probability that enough members read in time to stop a proposal that silence would
+/// pass: `P[Binomial(n, mean r) >= k]`. The manual calls this the stage's *hold*.
+///
+/// * `reach`: `mean r`, the probability that one member reads in time.
 pub(crate) fn hold(n_seats: u32, reach: f64, n_to_stop: u32) -> f64 {
     if reach >= 1.0 {
         f64::from(n_to_stop <= n_seats)

@@ -34,8 +34,8 @@ pub struct Treatment {
 /// Returns the probabilities that a theft, and an honest proposal, pass one stage: `1 - stop(0.5)`
 /// and `1 - stop(0.02)`.
 ///
-/// * `reach`: the share of the seats who read it in time, 0 to 1.
-/// * `n_to_stop`: the fewest opponents who stop it.
+/// * `reach`: the share of the seats whose holders read the proposal in time, 0 to 1.
+/// * `n_to_stop`: the fewest opponents who stop the proposal.
 #[inline]
 pub fn chances_to_pass(n_seats: u32, reach: f64, n_to_stop: u32) -> [f64; 2] {
     chances_to_pass_after_asking(n_seats, reach, n_to_stop, 0.0)
@@ -72,7 +72,8 @@ pub fn effect_on_proposal(
     size * (protection - (1.0 - theft) * hindrance)
 }
 
-/// Returns what members credit a change with, in units of merit: `clamp(forecast, -2, 2)`.
+/// Returns the effect that members expect of a change of the rules, in units of merit:
+/// `clamp(forecast, -2, 2)`.
 #[inline]
 pub fn credited_effect(forecast: f64) -> f64 {
     forecast.clamp(-MAX_EFFECT, MAX_EFFECT)
@@ -103,8 +104,8 @@ pub(crate) fn chance_to_miss_large_theft(n_honest: u32, reach: f64, n_to_stop: u
     binomial_below(n_honest, reach * OPPOSES_LARGE_THEFT, n_to_stop)
 }
 
-/// Returns the probability that fewer than `k` of `n` do something that each does with probability
-/// `p`, which is below 1.
+/// Returns the probability of fewer than `k` successes in `n` independent trials. Each trial
+/// succeeds with probability `p`, which must be below 1.
 #[inline]
 pub(super) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
     if k == 0 || k > n || p <= 0.0 {

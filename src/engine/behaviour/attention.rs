@@ -38,9 +38,9 @@ pub fn periods_to_turn_out(uniform: f64, turnout: f64) -> f64 {
 /// Returns the probability that a member with nothing else to read finishes a proposal in time:
 /// `1 - exp(-rate window / need)`.
 ///
-/// * `rate`: items that it reads in a tick.
-/// * `window`: ticks that it has.
-/// * `need`: the mean attention that the proposal takes, in items; `1 / u`.
+/// * `rate`: the items that the member reads in a tick.
+/// * `window`: the ticks that the member has for reading.
+/// * `need`: the mean attention that the proposal takes, in items; `1 / u` for the urgency `u`.
 #[inline]
 pub fn chance_to_read(rate: f64, window: f64, need: f64) -> f64 {
     1.0 - math::exp(-rate * window / need)

@@ -3,7 +3,8 @@
 
 use folkmoot_base::math;
 
-/// The size of the team that `skill` describes.
+/// The number of members at which a team's effective size equals its real size, under any returns
+/// to scale. A team's `skill` refers to this size.
 const REFERENCE_TEAM_SIZE: f64 = 5.0;
 
 /// Returns a member's context (understanding, 0 to 1) after a training course: `context + gain (1 -

@@ -7,15 +7,15 @@ use folkmoot_base::units::Point;
 ///
 /// * `coming`: `B`, the money at hand and promised within the horizon.
 /// * `withheld`: `A_i`, the part that the funder could take along or keep.
-/// * `planned`: `min(B, b H)`.
+/// * `planned`: `min(B, b H)`, the spending planned within the horizon.
 #[inline]
 pub fn dependency(coming: f64, withheld: f64, planned: f64) -> Option<f64> {
     let left = coming - withheld;
     (left < planned && planned > 0.0).then(|| (1.0 - left / planned).clamp(0.0, 1.0))
 }
 
-/// Returns the factor on `dependency_i` in a funder's pull:
-/// `w_i = deference dependency_i / max(1, deference sum(dependency))`.
+/// Returns the factor that turns the dependency on a funder into the weight with which leaders lean
+/// towards that funder: `w_i = deference dependency_i / max(1, deference sum(dependency))`.
 #[inline]
 pub fn weight_per_dependency(deference: f64, total_dependency: f64) -> f64 {
     let total = total_dependency * deference;

@@ -30,8 +30,8 @@ pub(crate) struct Pooled {
 /// Returns a speaker's statement, with the precision `t_j = listening / max(v_j, 0.01)` and the
 /// error `e_j`. The statement of a speaker without context has no weight.
 ///
-/// * `listening`: with the factor `1 - k_j`, for the distrust of the speaker.
-/// * `error`: `e_j / sqrt(v_j)`.
+/// * `listening`: the weight of hearsay, already multiplied by `1 - k_j` for distrust.
+/// * `error`: `e_j / sqrt(v_j)`, the speaker's error in standard deviations.
 pub(crate) fn statement(listening: f64, context: f64, error: f64, is_lie: bool) -> Statement {
     if context <= 0.0 {
         return Statement { precision: 0.0, error: 0.0, is_lie };
@@ -91,7 +91,8 @@ pub(crate) fn repaired_merit(merit: f64, repair: f64, critic_context: f64) -> f6
 mod tests {
     use super::*;
 
-    /// Returns `v'`, `e'` and the deceived share.
+    /// Returns a reader's error variance, error and deceived share after hearing `speakers`, each
+    /// given as its context, its error and whether it lies.
     fn pool(context: f64, error: f64, speakers: &[(f64, f64, bool)]) -> [f64; 3] {
         let heard =
             speakers.iter().map(|(context, error, lies)| statement(0.5, *context, *error, *lies));

@@ -3,7 +3,8 @@
 
 use folkmoot_base::math;
 
-/// Share of its cost that a typical theft takes; assumed, as in a plan that does not say.
+/// The share of a proposal's cost that a typical theft takes; assumed, and equal to the default of
+/// an attack plan.
 const TYPICAL_THEFT_SHARE: f64 = 0.77;
 /// The share of the money above which a larger request adds no strain. The cap keeps the strain
 /// finite.
@@ -19,11 +20,13 @@ pub struct Judging {
     pub blur: f64,
     /// What unfamiliarity costs a proposal in this party's eyes, units of merit.
     pub unease: f64,
-    /// How bad a proposal must look before the party objects, units of merit.
+    /// How bad a routine proposal must look before the party objects, in units of merit. The
+    /// threshold is lower for an urgent proposal.
     pub theta: f64,
 }
 
-/// What reading a proposal tells a party about its worth. All in units of merit.
+/// What reading a proposal tells a party about its worth. All fields but `grasp` are in units of
+/// merit.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Evidence {
     /// Weight of what was read against what was expected, 0 to 1.
@@ -32,13 +35,13 @@ pub struct Evidence {
     pub merit: f64,
     /// Loss as it appears, already weighted by `grasp`; negative when money seems to go astray.
     pub loss: f64,
-    /// What unfamiliarity costs the proposal.
+    /// The merit that the reader deducts for not fully understanding the proposal.
     pub unease: f64,
 }
 
-/// Returns the `grasp`, `blur` and `unease` of a reader: `g`, `g sqrt(v)` and
-/// `(1 - g) alpha prior_variance / 2`, where `v = (1 - context) / context` and
-/// `g = prior_variance / (prior_variance + v)`.
+/// Returns a reader's weight on evidence (`grasp`), standard deviation of error (`blur`) and
+/// penalty for unfamiliarity (`unease`): `g`, `g sqrt(v)` and `(1 - g) alpha prior_variance / 2`,
+/// where `v = (1 - context) / context` and `g = prior_variance / (prior_variance + v)`.
 ///
 /// Without context (0) nothing is seen, and with full context (1) everything.
 #[inline]
@@ -65,8 +68,8 @@ pub(crate) fn context_with_smaller_error(context: f64, share: f64) -> f64 {
 /// reader's own part. These are the first term and the factor on `N` in `e / sqrt(v) =
 /// sqrt(shared_error) E + sqrt((1 - shared_error) / u) N`.
 ///
-/// What draws twice the attention is looked at as if it were read twice, which cures no common
-/// error.
+/// A proposal with twice the urgency `u` is judged as if it were read twice. That shrinks the
+/// reader's own error, but not the shared error.
 ///
 /// * `common`: `E`, standard normal.
 /// * `need`: `1 / u`.

@@ -11,12 +11,13 @@ pub(crate) fn starting(expected_merit: f64) -> f64 {
     expected_merit.max(MIN_STARTING_SATISFACTION)
 }
 
-/// Returns what a member sees in completed work: `seen = shared + stake nearer + own - feared`.
+/// Returns what completed work is worth to a member, in units of merit: `seen = shared + stake
+/// nearer + own - feared`.
 ///
 /// * `shared`: `(1 - h) q - delay_per_day T`, which is the same for all members.
 /// * `nearer`: `|x - D - y|^2 - |x - y|^2`, by how much the work has brought the position nearer to
 ///   its ideal.
-/// * `feared`: `rho r`.
+/// * `feared`: `rho r`, what the work's risk costs the member.
 #[inline(always)]
 pub fn seen(shared: f64, stake: f64, nearer: f64, own: f64, feared: f64) -> f64 {
     shared + stake * nearer + own - feared
@@ -42,7 +43,8 @@ pub(crate) fn loss_from_impunity(reaction: f64, impunity: f64, unanswered: f64) 
     reaction * impunity * unanswered
 }
 
-/// Returns the memory of departures after so many days: `L exp(-dt / memory)`.
+/// Returns the contagion `L` from other members' departures, after it has faded for `days`: `L
+/// exp(-dt / memory)`.
 #[inline]
 pub fn faded_contagion(contagion: f64, days: f64, memory_days: f64) -> f64 {
     contagion * math::exp(-days / memory_days)

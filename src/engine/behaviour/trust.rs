@@ -14,8 +14,8 @@ pub fn doubt(suspicion: f64, distrust: f64) -> f64 {
     1.0 - (1.0 - suspicion) * (1.0 - distrust)
 }
 
-/// Returns a distrust, or a doubt, after an offence: `k += (1 - k) by`, where
-/// `by = min(1, reaction e)`.
+/// Returns a level of distrust or doubt, moved towards 1 by the share `by`: `k += (1 - k) by`.
+/// After an offence of severity `e`, callers pass `by = min(1, reaction e)`.
 #[inline]
 pub fn raised(level: f64, by: f64) -> f64 {
     level + (1.0 - level) * by

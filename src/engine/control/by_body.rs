@@ -95,8 +95,8 @@ fn add_route(used: &mut PowerByBody, case: &ProposalCase, power: &MemberPower, w
     }
 }
 
-/// Returns the bodies that decide or judge in the stages that a request can reach, and that do more
-/// than advise.
+/// Returns the bodies that decide or judge in the stages that a request can reach. Skips advisory
+/// stages, after which a request continues whether it passes or is blocked.
 fn stopping_bodies(case: &ProposalCase) -> Vec<BodyId> {
     let cost = case.cost_band.cost();
     let mut bodies = Vec::new();

@@ -7,8 +7,9 @@ use folkmoot_base::rules::{Ending, Facts, Next};
 use folkmoot_base::units::{Money, StageId, Ticks};
 
 impl ProposalCase<'_> {
-    /// Returns the reason, if any, why the game among electors does not describe a stage. That game
-    /// gives each elector one vote, for equal seats that are filled together.
+    /// Returns why the voting game among electors does not describe a stage; `None` if it does, or
+    /// if the deciding body is not elected. That game gives each elector one vote, for equal seats
+    /// that are filled together.
     pub(super) fn obstacle_to_election_game(&self, id: StageId) -> Option<&'static str> {
         let election = self.election_rule(id)?;
         let body = &self.scenario.bodies[self.deciding_body(id)?.idx()];

@@ -6,7 +6,9 @@ use folkmoot_base::rules::delegation::liquid::Passing;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, Weight};
 
-/// Removes the delegating members from a stage, and adds their weight to their delegates'.
+/// Removes the delegating members from a stage, and adds their weight to their delegates' as far as
+/// `rule` allows. The rest of the weight is recorded in `stage.lost`. A member keeps its vote if
+/// its delegate has no seat, or if it is in a circle or too many steps from a voter.
 ///
 /// * `delegates`: the delegate of each party.
 pub(super) fn delegate_votes(

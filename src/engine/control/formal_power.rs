@@ -20,9 +20,11 @@ pub(crate) struct FormalPower {
     pub by_group: Vec<f64>,
     /// Each group's share of the power in the indirect game.
     pub indirect_by_group: Vec<f64>,
-    /// By group, the largest share of the money that one member can stop alone, in either game.
+    /// By group, the largest share of the money that one member can stop alone, in office or in the
+    /// indirect game.
     pub veto_by_group: Vec<f64>,
-    /// The share of the most powerful member, in either game.
+    /// The largest share of power that one member holds with its false names, in office or in the
+    /// indirect game.
     pub top_member: f64,
     /// Whether the values were computed without sampling.
     pub is_exact: bool,
@@ -34,7 +36,8 @@ pub(crate) struct FormalPower {
 /// Formal power over the requests that a report is about.
 #[derive(Clone, Debug)]
 pub(crate) struct ScopedPower {
-    /// The share of the most powerful member, in either game.
+    /// The largest share of power that one member holds with its false names, in office or in the
+    /// indirect game.
     pub top_member: f64,
     /// Each member's share of the power in office, until the shares are summed into `parts`.
     pub shares: Vec<f64>,
@@ -77,7 +80,7 @@ impl ScopedPower {
 pub(super) struct MemberPower {
     /// Each member's Shapley value; the sum is 1.
     pub shares: Vec<f64>,
-    /// The share of the requests that each member can stop alone.
+    /// The share of the requests that each member can stop alone, by the weights of their routes.
     pub vetoes: Vec<f64>,
     top_share: f64,
     pub is_exact: bool,

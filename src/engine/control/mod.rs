@@ -89,7 +89,8 @@ pub struct Procedure {
     /// The proposing team, if it decides in a stage itself, stands aside as a beneficiary, or has
     /// its own limit or wallet; otherwise `None`.
     pub own: Option<BodyId>,
-    /// An example proposer, the first of its group, if proposers must stand aside in some stage.
+    /// An example proposer who must stand aside in some stage, the first of its group; `None` for a
+    /// motion, or for proposers who need not stand aside.
     pub proposer: Option<PartyId>,
     /// The stages that the proposal may enter when everybody takes a side, in the order of the
     /// route. Stages behind one that is no voting game are left out.
@@ -101,12 +102,12 @@ pub struct Procedure {
     pub notes: Vec<&'static str>,
     /// Who can carry or stop the decision, or a clause that says why this is unknown.
     pub control: Result<Control, &'static str>,
-    /// Who can carry or stop the decision if electors seat whoever does their will; `None` if no
-    /// body on the way is elected.
+    /// Who can carry or stop the decision if electors seat whoever does their will; `None` for a
+    /// motion, for costs that cannot be paid, or if no deciding body on the way is elected.
     pub by_election: Option<Result<Control, &'static str>>,
     /// The stream of proposals that was analysed on behalf of all streams that take this way.
     pub source: SourceId,
-    /// What is decided, if it is a motion and not a proposal.
+    /// The subject of the motion; `None` for an ordinary proposal.
     pub motion: Option<Motion>,
     /// Groups that stand aside somewhere on the way, by name or because they benefit.
     pub recused: Vec<GroupId>,
@@ -129,14 +130,14 @@ pub struct Referral {
     pub control: Result<Control, &'static str>,
 }
 
-/// A motion to dismiss, suspend or reinstate a member, to remove one from a body, or to change the
-/// rules.
+/// A motion to dismiss, suspend or reinstate a member, to remove a member from a body, to confirm
+/// an appointment, or to change the rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Motion {
     /// The body from which the accused is removed; `None` for any other motion.
     pub removal_from: Option<BodyId>,
-    /// The accused, as an example of all with the same seats; `None` for one who has no seat on the
-    /// way.
+    /// The accused, as an example of all members with the same seats; `None` if nobody is accused,
+    /// or the accused has no seat on the way.
     pub accused: Option<PartyId>,
     /// Whether the motion changes the rules; nobody is accused then.
     pub is_amendment: bool,
@@ -189,9 +190,10 @@ pub fn bands(route: &Route) -> Vec<CostBand> {
     limits.windows(2).map(|pair| CostBand { above: pair[0], at_most: pair[1] }).collect()
 }
 
-/// Returns a procedure for each kind of decision that somebody proposes and each band of cost, or
-/// several if the proposer matters. Motions follow the other procedures of their kind. No power
-/// index is computed.
+/// Returns a procedure for each kind of decision that has a stream of proposals and each band of
+/// cost, or several if the proposer matters. A band of only zero cost is skipped unless a stream's
+/// median cost is zero. Motions follow the other procedures of their kind. No power index is
+/// computed.
 pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
     let sim = Simulation::new(scenario, 0);
 

@@ -13,7 +13,7 @@ pub(super) struct Demand {
     pub band: CostBand,
     /// The route of requests that exceed the limit of a body; `None` for that of their kind.
     pub route_beyond: Option<Route>,
-    /// The body into whose wallet the money goes.
+    /// The body into whose wallet the money goes; `None` if the requests refill no wallet.
     pub refills: Option<BodyId>,
     /// Equally likely costs of a request, which stand for the distribution of costs in the band.
     pub costs: Vec<Money>,
@@ -59,7 +59,8 @@ impl Demand {
         self.source(rules).pays == Pays::Budgets && self.refills.is_none()
     }
 
-    /// Returns whether the cell that does the work decides on it alone.
+    /// Returns whether the requests are for a cell's work, and no other body decides in any of
+    /// their regular stages.
     fn is_local(&self, rules: &Scenario) -> bool {
         let source = self.source(rules);
         let mut stages =
@@ -72,8 +73,9 @@ impl Demand {
     }
 }
 
-/// Lowers each demand's share to what limits and wallets allow. The excess over a limit with
-/// `beyond` becomes a new demand on a longer route.
+/// Lowers each demand's share to what limits and wallets allow. The excess over a body's limit with
+/// `beyond` becomes a new demand on a longer route. Money that is first set aside and then spent is
+/// counted only once.
 pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
     let bodies = || (0..rules.bodies.len()).map(BodyId::at);
     // What one body refers to another may exceed that one's limit in turn. Referrals lead forward,
@@ -129,7 +131,8 @@ fn cut_to_body_limit(rules: &Scenario, demands: &mut Vec<Demand>, body: BodyId) 
     demands.extend(excess.into_iter().filter(|demand| !demand.costs.is_empty()));
 }
 
-/// Gives each cell that has a wallet its equal part of the budgets, as a refill.
+/// Splits each demand for cells' budgets: the equal part of every cell that has a wallet becomes a
+/// new demand that refills the wallet.
 fn divide_budgets(rules: &Scenario, demands: &mut Vec<Demand>) {
     let bodies = rules.cells.iter().map(|cell| cell.body);
     let wallets: Vec<_> = bodies.filter(|body| rules.bodies[body.idx()].wallet.is_some()).collect();
@@ -160,8 +163,8 @@ fn cut_to_wallet(rules: &Scenario, demands: &mut [Demand], body: BodyId) {
     count_once(rules, demands, &is_refill, &is_spending, own_per_day);
 }
 
-/// Counts money that one decision sets aside and another spends only once, half for each. What is
-/// set aside and never spent pays nobody.
+/// Scales the demands so that money which one decision sets aside and another spends counts only
+/// once, half for each decision. Money that is set aside and never spent does not count.
 ///
 /// * `own_per_day`: what the spenders have without such a decision.
 fn count_once(
@@ -199,7 +202,8 @@ fn share_that_fits(rules: &Scenario, demands: &[Demand], is_covered: Filter, lim
     share_up_to(per_day, total(rules, demands, is_covered))
 }
 
-/// Returns how many periods of this many days begin in a run.
+/// Returns how many periods of this many days begin in a run, and at least 1. A last period is
+/// ignored if at most 2 % of it lies within the run.
 fn n_periods(rules: &Scenario, days: f64) -> f64 {
     // A month or a quarter has its mean length here, so a year may seem a little more than twelve.
     const TOLERANCE: f64 = 0.02;

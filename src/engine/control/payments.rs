@@ -14,7 +14,7 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId};
 use std::cmp::Reverse;
 
-/// The most members that `with_asker` tries to drop from a coalition after adding the proposer.
+/// The most members whom `with_asker` tests, in search of one whom the proposer makes redundant.
 const MAX_PRUNED: usize = 50;
 
 /// A request by the adversary in one band of cost, for finding the members who can have it paid.
@@ -35,14 +35,16 @@ pub struct Payers {
     pub members: Vec<PartyId>,
     /// The silence that the ring needs from other members; `None` if it prevails against all.
     pub silence: Option<Silence>,
-    /// Whether the ring is proven to be the smallest.
+    /// Whether the search for the smallest coalition was completed; always `true` for a ring that
+    /// needs silence, which is not searched exhaustively.
     pub is_proven: bool,
 }
 
 impl<'w> Payment<'w> {
     /// Returns the adversary's request in a band of cost. With `is_referred`, the request exceeds
     /// the total of the approving body, and takes the longer route. Returns `None` without an
-    /// adversary or such a route, or if no cost in the band can be paid.
+    /// adversary or such a route, if no cost in the band can be paid, or if a body whose approval
+    /// is needed has no members yet.
     pub fn new(world: &'w World<'w>, band: CostBand, is_referred: bool) -> Option<Self> {
         let rules = world.rules();
         let source = rules.organisation.adversary.as_ref()?.source;
@@ -78,7 +80,8 @@ impl<'w> Payment<'w> {
         self.case().source().body
     }
 
-    /// Returns whether another asking body would meet other deciders, limits or wallets.
+    /// Returns whether the proposing body matters: its team decides a stage, has its own limit or
+    /// wallet, or makes beneficiaries stand aside.
     pub fn depends_on_asking_body(&self) -> bool {
         self.case().by_proposer().iter().any(|case| case.key().1.is_some())
     }
@@ -109,8 +112,8 @@ impl<'w> Payment<'w> {
         weights
     }
 
-    /// Returns the smallest ring that has the request paid against all others; `None` if no ring
-    /// can.
+    /// Returns the smallest ring found that has the request paid against all other members; `None`
+    /// if no ring can.
     ///
     /// # Errors
     /// If the route makes no game.
@@ -149,7 +152,8 @@ impl<'w> Payment<'w> {
         rings.into_iter().min_by_key(|ring| ring.members.len())
     }
 
-    /// Returns whether `members` can propose the request and have it paid.
+    /// Returns whether `members` can propose the request and have it paid against all other
+    /// members. With `are_others_silent`, it is enough that they succeed if the others stay silent.
     pub fn is_carried_by(&self, members: &[PartyId], are_others_silent: bool) -> bool {
         if !self.holds_enough(members) {
             return false;
@@ -185,8 +189,9 @@ impl<'w> Payment<'w> {
         self.one_of_each_sort(self.case().active_members(self.asking_body()))
     }
 
-    /// Keeps the heaviest and the lightest of the parties who have seats in the same stages. The
-    /// heaviest is the best proposer where proposers vote, and the lightest where they stand aside.
+    /// Groups the parties by the stages in which they have seats and by whether they stand aside as
+    /// proposers, and returns the heaviest and the lightest voter of each group. The heaviest is
+    /// the best proposer where proposers vote, and the lightest where they stand aside.
     fn one_of_each_sort(&self, parties: Vec<PartyId>) -> Vec<PartyId> {
         let mut ranked = Vec::new();
         for party in parties {
@@ -210,7 +215,8 @@ impl<'w> Payment<'w> {
         kind.admission.holding.is_none_or(|least| tokens.fold(0, u64::saturating_add) >= least.0)
     }
 
-    /// Adds the largest holders until enough tokens back the request; `None` if all are too few.
+    /// Adds the largest token holders to a ring until it holds enough tokens to propose the
+    /// request; `None` if all members together hold too few.
     fn backed(&self, mut ring: Payers) -> Option<Payers> {
         let tokens = self.world.parties().tokens();
         let mut holders: Vec<PartyId> = (0..tokens.len()).map(PartyId::at).collect();
@@ -226,7 +232,8 @@ impl<'w> Payment<'w> {
     }
 }
 
-/// Puts the asker in front of a winning coalition, and drops a member whose place that fills.
+/// Returns a winning coalition with the proposer, `asker`, in front. Drops at most one other
+/// member, if the coalition still wins without that member.
 fn with_asker(game: &Compound, mut others: Vec<PartyId>, asker: PartyId) -> Vec<PartyId> {
     others.retain(|party| *party != asker);
     let ring = [vec![asker], others].concat();

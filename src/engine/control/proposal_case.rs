@@ -73,7 +73,8 @@ impl<'w> ProposalCase<'w> {
         }
     }
 
-    /// Splits the case into one case for each proposer who changes the game.
+    /// Splits the case by proposer: one case for the first member of each group who must stand
+    /// aside, and one for all other proposers. Sets `own` where the proposing team matters.
     pub(crate) fn by_proposer(self) -> Vec<Self> {
         let scenario = self.scenario;
         let source = self.source();
@@ -98,8 +99,9 @@ impl<'w> ProposalCase<'w> {
             .collect()
     }
 
-    /// Splits a motion into one case for an accused without a seat on the way, and one for the
-    /// first seated member of each group, unless an earlier accused plays the same role.
+    /// Splits a motion into one case for an accused without a seat on the way, if there can be one,
+    /// and one for the first seated member of each group, unless an earlier accused plays the same
+    /// role. A motion to confirm an appointment is not split.
     pub(crate) fn by_accused(self) -> Vec<Self> {
         if self.scenario.body_confirmed_by(self.proposal_source).is_some() {
             return vec![self];
@@ -370,7 +372,9 @@ impl<'w> ProposalCase<'w> {
         Assembly { seating: self.seating(id, seats.len()), seats }
     }
 
-    /// Returns the seats of those who decide in a stage if all members of its body stand aside.
+    /// Returns the seats of the deputies who decide in a stage if all members of its body stand
+    /// aside. Each deputy who passes `has_voting_power` has one vote; a sole decision goes to the
+    /// first.
     pub(crate) fn deputies(
         &self,
         id: StageId,
@@ -413,7 +417,7 @@ impl<'w> ProposalCase<'w> {
             .collect()
     }
 
-    /// Returns the body that judges the objections in a stage.
+    /// Returns the body that judges the objections in a stage; `None` if objections are not judged.
     pub(crate) fn judging_body(&self, id: StageId) -> Option<BodyId> {
         self.route[id.idx()].judges(self.source().own_body)
     }
@@ -441,7 +445,9 @@ impl<'w> ProposalCase<'w> {
         members
     }
 
-    /// Gives the next member the sole decision or the casting vote that a suspended member had.
+    /// Passes a suspended member's sole decision to the next member of the body, or its casting
+    /// vote to the next member of its group. A casting vote that belongs to an office is not passed
+    /// on.
     fn hand_over_office(
         &self,
         stage: &Stage,

@@ -59,7 +59,9 @@ impl<'c> Request<'c> {
         delegates || bodies(case).any(|body| case.scenario.bodies[body.idx()].elected.is_some())
     }
 
-    /// Returns the game, and whether it is approximate; `None` if nobody can get the request paid.
+    /// Returns the request's voting game, and whether it is approximate; `None` if nobody can get
+    /// the request paid. If nothing can pass with delegation, the game without delegation serves as
+    /// an approximation.
     pub(crate) fn game(self) -> Option<(RequestGame, bool)> {
         // Where so much weight is lost in delegation that nothing can pass, members have to vote
         // themselves.
@@ -192,8 +194,8 @@ impl<'c> Request<'c> {
         seats
     }
 
-    /// Returns the proposers who lose a vote or may not judge, in ordered sets of those with the
-    /// same roles.
+    /// Returns the proposers who lose a vote or may not judge on their own request, in sorted sets
+    /// of members with the same roles. The list is empty for a motion.
     fn recused_sets(&self, proposers: &[PartyId]) -> Vec<Vec<PartyId>> {
         let case = self.case;
         let has_conflicts = stages(case)
@@ -240,7 +242,8 @@ impl<'c> Request<'c> {
     }
 }
 
-/// Returns the stages that a request may enter.
+/// Returns the stages that a request may enter: each stage that applies at its cost, or to which
+/// any stage escalates.
 fn stages<'c>(case: &'c ProposalCase) -> impl Iterator<Item = (StageId, &'c Stage)> {
     let leads_to = |id, from: &Stage| {
         [from.on_pass, from.on_block, from.on_lapse].contains(&Next::Escalate(id))
@@ -252,7 +255,7 @@ fn stages<'c>(case: &'c ProposalCase) -> impl Iterator<Item = (StageId, &'c Stag
     (0..).map(StageId::at).zip(case.route).filter(may_apply)
 }
 
-/// Returns the bodies that may propose, decide or judge.
+/// Returns the bodies that may propose, decide or judge a request. A body may occur several times.
 fn bodies<'c>(case: &'c ProposalCase) -> impl Iterator<Item = BodyId> + 'c {
     let on_the_way =
         stages(case).flat_map(|(id, _)| [case.deciding_body(id), case.judging_body(id)]).flatten();

@@ -126,8 +126,9 @@ impl Scope {
 }
 
 /// Returns whether the rules alone show that formal power leaves nothing out and approximates
-/// nothing, so that no members need be drawn: the rules never change, all proposals are of one
-/// kind, and every stage is a voting game among the members themselves.
+/// nothing, so that no members need be drawn. The rules must never change, and the proposals must
+/// be of one kind and either all paid or all unpaid. Every stage that asks anybody must be a voting
+/// game without elections, delegation, panels, judges or a recused proposer.
 fn is_plain(scenario: &Scenario) -> bool {
     let is_plain_stage = |stage: &Stage| {
         let rule = &stage.mechanism;
@@ -181,7 +182,8 @@ fn holder(world: &World, power: &MemberPower) -> Holder {
     majorities.min_by_key(|(size, _)| *size).or_else(strongest).expect("a scenario has a group").1
 }
 
-/// Returns the fewest members who can carry any of these cases.
+/// Returns the size of the smallest coalition found that carries one of these cases; `None` if no
+/// case can be analysed.
 fn fewest(cases: Vec<ProposalCase>) -> Option<usize> {
     cases
         .iter()
@@ -189,7 +191,8 @@ fn fewest(cases: Vec<ProposalCase>) -> Option<usize> {
         .min()
 }
 
-/// Returns the fewest members who can carry a request on the route that takes most money.
+/// Returns the size of the smallest coalition found that carries a request on the route with the
+/// most weight in `flows`; `None` without such a route, or if it cannot be analysed.
 fn fewest_to_spend(world: &World, flows: &[(&Flow, f64)]) -> Option<usize> {
     let (case, _) =
         distinct_routes(world, flows).into_iter().max_by(|one, other| one.1.total_cmp(&other.1))?;

@@ -26,7 +26,8 @@ pub(super) struct StandIns {
 }
 
 impl StandIns {
-    /// Adds a body's seats, if they are elected.
+    /// Creates stand-in players for a body's seats, unless the body is not elected or was added
+    /// before.
     pub(crate) fn add(&mut self, world: &World, body: BodyId) {
         if world.rules().bodies[body.idx()].elected.is_some() && !self.by_body.contains_key(&body) {
             let places = self.elect(world, body, &[]);

@@ -14,7 +14,8 @@ pub struct Totals {
     pub renewal: Option<Ticks>,
     /// The most that one request may cost.
     pub largest_cost: Option<Money>,
-    /// Whether a request beyond a total goes to a further stage, instead of being refused.
+    /// Whether any of the limits sends a request that exceeds it to a further stage, instead of
+    /// refusing the request.
     pub refers: bool,
     /// Whether the requests are paid from a wallet. A wallet that budgets, decisions or funders
     /// refill sets no total.
@@ -55,7 +56,7 @@ impl Totals {
         totals
     }
 
-    /// Returns the total that allows least in a run.
+    /// Returns the total that allows least in a run; `None` if there is no total.
     pub fn tightest(&self) -> Option<Total> {
         self.all.iter().copied().min_by_key(Total::allowed)
     }

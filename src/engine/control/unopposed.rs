@@ -20,7 +20,7 @@ pub enum Silence {
 /// Adds members to a ring, stage by stage, until the request passes. Returns the ring and the
 /// silence that it needs; `None` if the request cannot pass, or a stage is no plain vote of seats.
 ///
-/// * `n_seats`: the seats of a member on the way. Of equals, the one with more is taken.
+/// * `n_seats`: the number of a member's seats on the way, which breaks ties in weight.
 pub(super) fn unopposed_ring(
     case: &ProposalCase,
     mut ring: Vec<PartyId>,
@@ -87,7 +87,9 @@ fn get_past(
     Some((Ending::Pass, None))
 }
 
-/// Returns how a stage ends if only supporters take part; `None` unless the request then goes on.
+/// Returns how a stage ends if only the supporters `yes` take part: a pass, or a lapse that
+/// continues or accepts the request. Returns `None` for any other ending, and for a stage at a
+/// meeting.
 fn silent_ending(stage: &Stage, electorate: Side, yes: Side) -> Option<Ending> {
     if stage.at_meeting {
         return None;

@@ -6,8 +6,9 @@ use super::known_games::KnownGames;
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 
-/// Counts, by group, the members who can each stop more than half of the money that is asked for,
-/// in office or indirectly, with the rules and seats of the first day of run 0.
+/// Counts, by group, the members who can each stop more than half of the payable money, in office
+/// or indirectly, with the rules and seats of the first day of run 0. All counts are zero if honest
+/// members ask for no money, or no request can pass.
 pub fn veto_holders(scenario: &Scenario) -> Vec<u32> {
     let sim = Simulation::new(scenario, 0);
     let games = both_games(sim.world(), &flows(sim.world().rules()), &mut KnownGames::default())

@@ -9,7 +9,7 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{ChangeId, GroupId, Money, Ticks};
 
 /// Reports changes that can never begin, do nothing, offer voters nothing, or are confirmed too
-/// late. A change that only waits for another that cannot begin is not reported.
+/// late. Skips every change with a prerequisite that can never begin.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let starts = scenario.earliest_starts();
     let mut stuck = ChangeSet::default();
@@ -218,7 +218,8 @@ fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
 }
 
 /// Reports a motion for a change in which voters can see no gain: its `merit` is 0, and it alters
-/// no stage outside the proposing cell. Members foresee only the effect of such stages.
+/// no stage that ordinary requests pass outside their own cell. Members foresee only the effect of
+/// such stages.
 fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let change = Some(&scenario.changes[id.idx()])
         .filter(|change| change.proposed.is_some() && change.merit.abs() <= 0.0)?;

@@ -25,7 +25,8 @@ struct Concentration {
     clause: String,
 }
 
-/// Reports changes that too few members can pass, or whose concentration of power does not end.
+/// Reports changes that fewer members can pass than the amended rule itself needs, and temporary or
+/// crisis changes whose concentration of power outlasts them or never ends.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let mut found = Vec::new();
     for id in scenario.live_changes() {
@@ -62,8 +63,8 @@ impl Side {
         self.procedures.iter().filter(move |way| way.kind == kind && way.band.contains(cost))
     }
 
-    /// Returns the fewest members who can carry any decision of a kind and cost; `None` if that is
-    /// unknown.
+    /// Returns the size of the smallest coalition found that carries a decision of this kind and
+    /// cost; 0 if the decision needs nobody's approval, and `None` if the size is unknown.
     fn fewest(&self, kind: KindId, cost: Money) -> Option<usize> {
         self.ways(kind, cost).filter_map(n_to_carry).min()
     }
@@ -171,7 +172,7 @@ fn lasting_power(change: &Change, rules: &Scenario, moved: &Concentration) -> Op
 }
 
 /// Reports a change whose motion needs fewer members than the stages that it alters need for a
-/// decision.
+/// decision. Skips a motion that needs nobody, which has a warning of its own.
 fn weak_amendment(
     scenario: &Scenario,
     change: &Change,
@@ -232,7 +233,8 @@ fn weak_amendment(
     Some(Defect::new(Flaw::WeakAmendment, "proposed.kind", message, hint))
 }
 
-/// Returns whether two stages put a proposal of this cost to the same members under the same rule.
+/// Returns whether two stages ask the same members under the same rule, and either both or neither
+/// apply at this cost.
 fn asks_the_same(old: &Stage, new: &Stage, cost: Money) -> bool {
     old.guard.holds(cost) == new.guard.holds(cost) && old.likeness(new) != Likeness::Different
 }

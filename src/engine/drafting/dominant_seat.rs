@@ -53,7 +53,8 @@ pub(crate) struct DecisiveSeat<'s> {
     is_variable: bool,
 }
 
-/// Returns the heaviest seat that decides alone, for every stage that has such a seat.
+/// Returns the heaviest seat that decides alone, for each staffed stage that has such a seat. Skips
+/// rules that make this power explicit, such as unanimity, and panels drawn from unequal seats.
 pub(crate) fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
     StageContext::staffed(world.scenario())
         .into_iter()
@@ -61,8 +62,8 @@ pub(crate) fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
         .collect()
 }
 
-/// Reports the seats that decide a stage alone, except those whose block a later stage can
-/// overrule.
+/// Reports the seats that decide a stage alone, except seats whose block or boycott need not stop
+/// the request.
 pub(crate) fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
     let procedures = if seats.iter().any(|seat| seat.power == SeatPower::Stop) {
         procedures(scenario)

@@ -15,8 +15,9 @@ enum When {
     From(Ticks),
 }
 
-/// Returns a warning for each `leaves` without notice, each funder's `turnover` and a dismissal
-/// that overrides terms of exit, and for a notice that outlasts a grace period.
+/// Warns where a change's `leaves` without notice, a funder's `turnover` or a dismissal overrides
+/// the terms of exit, and where a notice outlasts a grace period. The `leaves` of a team that funds
+/// nothing is exempt.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let starts = scenario.earliest_starts();
     let mut found: Vec<_> = scenario
@@ -65,8 +66,9 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     found
 }
 
-/// Returns a warning if an outvoted funder cannot leave before a timelock ends. Only `bound_by_yes`
-/// shows that a timelock is meant as a grace period.
+/// Returns a warning if the exit notice outlasts the longest timelock on payments, so that an
+/// outvoted funder cannot leave in time. Applies only to an exit with a refund, without a fork, and
+/// with `bound_by_yes`, which shows that the timelock is meant as a grace period.
 fn grace_period_defect(scenario: &Scenario) -> Option<Defect> {
     let exit = &scenario.organisation.exit;
     if !exit.bound_by_yes || exit.takes == Takes::Nothing || exit.fork.is_some() {
@@ -168,8 +170,8 @@ fn dismissal_defect(scenario: &Scenario) -> Option<Defect> {
     is_paid_early.then(|| Defect::new(Flaw::BypassedRule, "sanctions.dismiss", message, hint))
 }
 
-/// Lists the terms that a departure ignores, in any version that can be in force then; `None` if
-/// there are none.
+/// Lists, as text for a warning, the `[exit]` terms that an immediate departure ignores in any
+/// version of the rules that can be in force then; `None` if there are none.
 ///
 /// * `cause`: the change that sends members away. Its own edits are in force, and the lasting ones
 ///   of its prerequisites.

@@ -82,12 +82,13 @@ struct Review {
     /// reported only if it holds in every version of the rules.
     flaws: Vec<(Finding, bool)>,
     overloads: Vec<Finding>,
-    /// Paths of the stages whose turnout could not be tried.
+    /// The paths of the stages whose turnout the pilot runs could not test.
     untried: Vec<String>,
 }
 
-/// Appends a scenario's drafting errors to the warnings from loading it, at most once for each
-/// place and kind of flaw. Returns the paths of the stages whose turnout could not be tried.
+/// Appends a scenario's drafting errors to the warnings from loading it. An error with a kind of
+/// flaw is added at most once for each place. Returns the paths of the stages and changes that
+/// pilot runs could not test.
 pub(crate) fn add_drafting_warnings(
     scenario: &Scenario,
     document: &Document,

@@ -12,8 +12,8 @@ use folkmoot_base::units::BodyId;
 /// month. Also the target load of a suggested agenda.
 const MAX_LOAD: f64 = 0.9;
 
-/// Warns of meetings that get more proposals than they have slots, and of stages that still have a
-/// long queue when the pilot runs end.
+/// Warns of bodies without special meetings that get significantly more proposals than their
+/// agendas have slots, and of stages that still have a long queue when the pilot runs end.
 pub(crate) fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> {
     let mut found: Vec<_> = (0..scenario.bodies.len())
         .filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial))

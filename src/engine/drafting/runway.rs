@@ -7,7 +7,9 @@ use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{DAYS_PER_MONTH, GroupId, Tick, Ticks};
 
-/// Reports that less money is paid in than is asked for, or that it is not available when needed.
+/// Reports that less money is paid in than is asked for, or that accepted work goes unfunded in
+/// nearly all pilot runs. A shortfall on paper is not reported if the pilot runs show that the
+/// rules work and make the money last.
 pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     let outlook = scenario.outlook();
     let months = outlook.runway_months.filter(|months| *months > 0.0)?;
@@ -141,7 +143,8 @@ fn too_little_money(
     Some(Defect::new(Flaw::ShortRunway, path, message, hint))
 }
 
-/// Returns the path of the largest revenue: the balance, the regular income, or a group's dues.
+/// Returns the key path of the opening balance if it exceeds all expected revenue, and otherwise of
+/// the largest revenue: the regular income, or a group's dues.
 fn largest_revenue_path(scenario: &Scenario) -> String {
     if scenario.opening_balance() > scenario.expected_revenue() {
         return "treasury.balance".to_owned();

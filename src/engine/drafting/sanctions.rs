@@ -148,8 +148,9 @@ fn idle_sanction_defects(scenario: &Scenario, sanctions: &Sanctions) -> Vec<Defe
         .collect()
 }
 
-/// Reports a suspension that can end before the verdict. A suspension ends at the start of a tick
-/// and a verdict takes effect at the end, so an equal length is too short.
+/// Reports an immediate suspension that can end before the verdict on dismissal; a suspension by
+/// motion is not checked. A suspension ends at the start of a tick and a verdict takes effect at
+/// the end, so an equal length is too short.
 fn short_suspension_defect(
     scenario: &Scenario,
     sanctions: &Sanctions,
@@ -201,7 +202,7 @@ fn late_appeal_defect(scenario: &Scenario, sanctions: &Sanctions) -> Option<Defe
     ))
 }
 
-/// Reports a motion to suspend that is decided together with the motion to dismiss, whose verdict
+/// Reports a motion to suspend that takes the same route as the motion to dismiss, whose verdict
 /// closes the case.
 fn overtaken_suspension_defect(scenario: &Scenario, sanctions: &Sanctions) -> Option<Defect> {
     let Some(Dismissal::Proposed(dismissal)) = sanctions.dismiss else { return None };
@@ -224,8 +225,9 @@ fn spends(scenario: &Scenario, group: GroupId) -> bool {
     is_inside || honest.any(|source| scenario.bodies[source.body.idx()].groups.contains(&group))
 }
 
-/// Reports a team that spends money, and whose members can keep a colleague from being dismissed or
-/// suspended.
+/// Reports the first group of 2 to `MAX_TEAM_SIZE` members that proposes payments, and can block
+/// the motion to dismiss or suspend one of its own members. Returns `None` in a scenario with only
+/// one group.
 fn own_judges_defect(world: &World, source: SourceId, aim: CaseMotion) -> Option<Defect> {
     let scenario = world.scenario();
     let shields = |at: &usize| {
@@ -254,7 +256,8 @@ fn own_judges_defect(world: &World, source: SourceId, aim: CaseMotion) -> Option
     Some(Defect::new(Flaw::UnsafeSanction, format!("{}.kind", aim.path()), message, hint))
 }
 
-/// Reports a stage that silence passes, held by one team whose members can all be charged.
+/// Reports a stage for payments that silence passes, if one small group holds all its seats and can
+/// be suspended or dismissed. Nobody would then be left to object.
 fn emptied_window_defect(context: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
     let scenario = context.scenario;
     let body = context.body().filter(|_| context.is_veto() && takes_seats(sanctions))?;
@@ -278,7 +281,7 @@ fn emptied_window_defect(context: &StageContext, sanctions: &Sanctions) -> Optio
 }
 
 /// Reports a stage that needs the approval of one person who has no successor, and who spends money
-/// and so can be dismissed.
+/// and so can be dismissed. Skips routes that carry only motions.
 fn vacant_seat_defect(context: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
     let scenario = context.scenario;
     let body = context.body().filter(|_| sanctions.dismiss.is_some() && !context.is_veto())?;
@@ -325,7 +328,8 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
     Some(Defect::new(Flaw::GapOrOverlap, path, message, hint))
 }
 
-/// Reports stages with a minimum cost in a kind that only carries motions, which cost nothing.
+/// Reports stages that are never entered because they have a minimum cost, in a kind that carries
+/// only motions, which cost nothing. Skips a route on which a motion enters no stage at all.
 fn skipped_stage_defects(scenario: &Scenario) -> Vec<Defect> {
     let mut found = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {

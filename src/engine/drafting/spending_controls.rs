@@ -87,8 +87,8 @@ fn applies_to(scenario: &Scenario, control: SpendingControl, source: &Source) ->
         .any(|approver| scenario.limits_on(source, approver).any(|(other, _)| other == control))
 }
 
-/// Reports a cell that has a budget but no limit per period. A budget only sets money aside, so the
-/// cell can spend beyond it.
+/// Reports a cell that has a budget, and paid work that no limit per period covers. A budget only
+/// sets money aside, so the cell can spend beyond it.
 fn budget_defect(scenario: &Scenario, cell: &Cell) -> Option<Defect> {
     let amount = cell.budget?.amount;
     let every = cell.budget?.interval();
@@ -152,7 +152,8 @@ fn idle_control_defect(scenario: &Scenario, control: SpendingControl) -> Option<
 }
 
 /// Reports a body's limit that covers some payments while others evade it: they skip the body's
-/// stage, or the body can only object to them.
+/// stage, or the body can only object to what a body without a limit approves. Skips kinds of
+/// decision that have their own limit.
 fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
     let body = &scenario.bodies[id.idx()];
     let control = SpendingControl::Body(id);

@@ -46,8 +46,9 @@ impl<'s> StageContext<'s> {
         all
     }
 
-    /// Returns the stages that have their proposers and all groups of their body from the start.
-    /// Any other stage is checked once a change has brought its members.
+    /// Returns the stages of the streams that are not dormant at the start. If the organisation
+    /// evolves, also leaves out stages whose body lacks any of its groups at the start; these are
+    /// checked once a change has brought their members.
     pub(crate) fn staffed(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
         let is_whole = |body: &Body| {
             !body.groups.is_empty() && body.groups.iter().all(|group| !scenario.is_absent(*group))
@@ -116,8 +117,8 @@ impl<'s> StageContext<'s> {
         !self.stage().mechanism.hurdles(&nobody).is_empty()
     }
 
-    /// Returns whether silence lets a proposal pass at the deadline, whether opponents object or
-    /// vote.
+    /// Returns whether the stage is an optimistic veto, which silence passes: an objection period,
+    /// or a ballot outside meetings that passes after a wait unless enough members vote against.
     pub(crate) fn is_veto(&self) -> bool {
         let Stage { mechanism, at_meeting, .. } = self.stage();
         let waits = mechanism.asks() == Asks::Ballot
@@ -151,7 +152,8 @@ impl<'s> StageContext<'s> {
         self.path(&format!("{}.{key}", self.stage().mechanism.key()))
     }
 
-    /// Returns the stage's shortest time limit, with the key that sets it and the path of that key.
+    /// Returns the stage's shortest time limit, with the key that sets it and the path of that key;
+    /// `None` if the stage has no time limit.
     pub(crate) fn deadline(&self) -> Option<(Ticks, &'static str, String)> {
         let Stage { mechanism, lapses_after, .. } = self.stage();
         let own = mechanism.clock().or(mechanism.wakes().filter(|_| self.is_veto()));

@@ -24,8 +24,9 @@ const MIN_DAYS: u64 = 365;
 /// The merit of the proposals that stand in for motions, at which most readers support them.
 const MOTION_MERIT: f64 = 2.0;
 
-/// Returns a copy of the scenario that sends all proposals of the stage's kind to the stage; `None`
-/// if no way leads there.
+/// Returns a copy of the scenario for testing one stage; `None` if no way leads there. Of the
+/// stage's kind, only the context's stream has ideas. They have a fixed cost, go to the stage
+/// whatever the earlier outcomes, and are rejected after it.
 pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<Scenario> {
     let mut scenario = context.scenario.clone();
     let kind = &mut scenario.kinds[context.kind().idx()];
@@ -75,7 +76,8 @@ pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<
     Some(scenario)
 }
 
-/// Returns a horizon in which the ideas of a run seldom have to wait for each other.
+/// Returns a horizon in which the ideas of a rehearsal seldom have to wait for each other: at least
+/// `MIN_DAYS`, but never more than the scenario's own horizon.
 ///
 /// * `cost`: the cost of each idea, in major units.
 fn needed_horizon(context: &StageContext, cost: f64) -> Ticks {

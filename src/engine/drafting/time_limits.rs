@@ -14,8 +14,9 @@ use folkmoot_base::units::{BodyId, Ratio, Tick, Ticks, Weight};
 /// Probabilities below this are left out of sums.
 const MIN_PROBABILITY: f64 = 1e-15;
 
-/// Reports a stage that lapses before its rule's period is over or objections are judged, or that
-/// ends before its body meets.
+/// Reports a stage whose time limit ends before its rule's period is over, objections are judged,
+/// or a meeting's notice has run. Also reports a limit that can end before the next meeting of a
+/// body without special meetings.
 pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
     let stage = context.stage();
     let (limit, key, path) = context.deadline()?;
@@ -96,7 +97,8 @@ pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
     ))
 }
 
-/// Reports a stage that waits for a meeting or a delay that lies beyond the end of the run.
+/// Reports a stage that no request can pass within a run: a delay longer than the run, or a stage
+/// without a deadline whose first possible meeting comes too late.
 pub(crate) fn outlasting(context: &StageContext) -> Option<Defect> {
     let stage = context.stage();
     let horizon = context.scenario.horizon;
@@ -132,7 +134,8 @@ pub(crate) fn outlasting(context: &StageContext) -> Option<Defect> {
     })
 }
 
-/// Reports a stage in which one person decides or judges, but has to wait for a meeting.
+/// Reports a stage in which one person decides or judges, but has to wait for a meeting. Skips a
+/// body that meets every day or tick, or can hold special meetings.
 pub(crate) fn office(context: &StageContext) -> Option<Defect> {
     let scenario = context.scenario;
     let stage = context.stage();
@@ -186,8 +189,8 @@ pub(crate) fn office(context: &StageContext) -> Option<Defect> {
     waits(judges, "judges objections", "judging", &hint)
 }
 
-/// Reports a stage whose meetings need no quorum and are often attended by one member only, who
-/// then decides for all.
+/// Reports a stage of three or more seats whose meetings need no quorum and are often attended by
+/// one member only, who then decides for all. Skips a stage that `office` reports.
 pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Defect> {
     let stage = context.stage();
     let body = context.body()?;
@@ -221,6 +224,8 @@ pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Def
 }
 
 /// Reports the bodies whose meeting quorum is practically never met, or rounds up to all members.
+/// Checks the lower of the first and the reconvened meeting's quorums, and skips quorums that count
+/// weight or proxies.
 pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;
@@ -234,7 +239,8 @@ pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
     world.scenario().bodies.iter().enumerate().filter_map(void).collect()
 }
 
-/// Reports a stage whose own meeting quorum is practically never met, or only by everybody.
+/// Reports a stage whose own meeting quorum is practically never met, or rounds up to all members.
+/// Skips a quorum that counts weight or proxies.
 pub(crate) fn void_stage(world: &World, context: &StageContext) -> Option<Defect> {
     let quorum = context.stage().own_quorum()?;
     unmet_quorum(
@@ -246,9 +252,10 @@ pub(crate) fn void_stage(world: &World, context: &StageContext) -> Option<Defect
     )
 }
 
-/// Reports a meeting quorum that is practically never met, or that rounds up to all members.
+/// Reports a meeting quorum that is practically never met, or that rounds up to all of three or
+/// more members. Returns `None` for a quorum that counts weight or proxies.
 ///
-/// * `key`: what the hint tells the author to write.
+/// * `key`: the scenario key that the hint tells the author to set.
 fn unmet_quorum(
     world: &World,
     id: BodyId,
@@ -314,7 +321,8 @@ fn attendance_pmf(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
         .fold(vec![1.0], |sum, group| convolution(&sum, &group))
 }
 
-/// Returns the distribution of the sum of two independent counts.
+/// Returns the distribution of the sum of two independent counts, each given as probabilities by
+/// count. Ignores probabilities up to `MIN_PROBABILITY`.
 fn convolution(one: &[f64], other: &[f64]) -> Vec<f64> {
     let likely = |law: &[f64]| {
         law.iter()

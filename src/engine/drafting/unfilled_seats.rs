@@ -17,8 +17,8 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
         .collect()
 }
 
-/// Returns the groups whose members can stand for a body's seats; `None` if newcomers may add to
-/// them.
+/// Returns the groups whose members can stand for a body's seats; `None` if any of these groups has
+/// room for newcomers and does not replace its leavers.
 fn candidate_groups<'s>(scenario: &'s Scenario, body: &Body) -> Option<Vec<&'s Group>> {
     let standing =
         body.groups_in_any_version.iter().filter(|group| !body.ex_officio.contains(group));
@@ -106,8 +106,9 @@ struct Career {
     count_resets_on: Tick,
 }
 
-/// Returns the first election before the horizon at which the limit leaves seats empty, if the
-/// electors keep one order of preference, nobody leaves and nobody holds two seats.
+/// Returns the first election before the horizon at which the term limit leaves seats empty, if the
+/// electors keep one order of preference, nobody leaves and nobody holds two seats. Returns `None`
+/// if there is no such election, or there are fewer members than seats anyway.
 fn first_shortage(
     offices: &[Election],
     limit: TermLimit,

@@ -16,7 +16,9 @@ use std::cmp::Reverse;
 /// be checked. A body with more seats may have one part per seat.
 const MAX_VOTES_FOR_ROUNDING: u64 = 200;
 
-/// Reports the outcomes that the seats of a stage can never reach, with and without recusal.
+/// Reports the outcomes that the seats of a stage can never reach, with and without recusal, and
+/// also rounded thresholds, groups without weight and unaffordable bonds. Skips an elected body
+/// without members.
 pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
     let (scenario, stage, Some(body)) = (context.scenario, context.stage(), context.body()) else {
         return Vec::new();
@@ -88,7 +90,8 @@ pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
 }
 
 /// Returns the defects of the seats that are left when whole groups stand aside from a source's
-/// proposals.
+/// proposals. Returns none if nobody stands aside, if a panel is drawn from the rest, or if nobody
+/// is left but a deputy or a later stage decides.
 fn beneficiary_defects(
     context: &StageContext,
     body: &Body,
@@ -228,7 +231,8 @@ fn recusal_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) ->
     mechanism_defects(context, body, seats).into_iter().map(recused).collect()
 }
 
-/// Reports objections that can stop nothing, although the body has enough seats.
+/// Reports objections that can stop nothing: they lead to a vote without effect, no ground is
+/// allowed, or too few members can afford the bond.
 fn futile_objection_defect(
     world: &World,
     context: &StageContext,
@@ -281,8 +285,9 @@ fn ineffective_appeal_stage<'s>(context: &StageContext<'s>) -> Option<StageConte
     (is_idle && appeal.body().is_some() && !appeal.takes_objections()).then_some(appeal)
 }
 
-/// Reports a group without any voting weight, although it has a fixed part of the votes, is counted
-/// separately, or holds most seats.
+/// Reports the first group without any voting weight, although it has a fixed part of the votes, is
+/// counted separately, or holds most seats. Skips sole decisions, weights by reputation, and stages
+/// in which nobody has weight.
 fn weightless_group_defect(
     context: &StageContext,
     body: &Body,

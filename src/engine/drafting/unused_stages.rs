@@ -124,7 +124,8 @@ fn entered_stage(step: Step) -> Option<StageId> {
     if let Step::Enter(id) | Step::Escalate(id) = step { Some(id) } else { None }
 }
 
-/// Reports cost limits on a stage that only escalations reach, if those bring other costs too.
+/// Reports cost limits that have no effect, because only escalations reach the stage, and they
+/// bring requests outside the limits too.
 fn moot_cap(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Defect> {
     let exceeds = |band: &CostBand| {
         band.above < guard.cost_above
@@ -138,8 +139,9 @@ fn moot_cap(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Def
         .then(|| Defect::new(Flaw::GapOrOverlap, "when", message, hint))
 }
 
-/// Reports a stage whose block changes nothing: the proposal is then accepted without anybody being
-/// asked, or objections lead where silence does. A vote may advise a later stage.
+/// Reports a stage whose block changes nothing at any of these costs: the proposal is then accepted
+/// without anybody being asked, or objections lead where silence does. A vote that advises a later
+/// deciding stage is not reported.
 fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
     let stage = Some(&route[id.idx()])
         .filter(|stage| stage.on_pass == Next::Continue && can_end(stage, Ending::Block))?;
@@ -225,7 +227,8 @@ fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
     )
 }
 
-/// Reports a stage whose cost limits exclude practically all proposals.
+/// Reports a stage whose cost limits exclude practically all honest proposals. Skips a stage that
+/// only escalations reach, or that is closed on purpose by a limit of 0.
 fn cost_range_defect(
     stage: &Stage,
     costs: &[CostBand],

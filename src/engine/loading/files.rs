@@ -107,7 +107,8 @@ impl Scenario {
     }
 }
 
-/// Reads a text of any size as if it were in the file at `path`.
+/// Parses a scenario as if `text` were in the file at `path`, and accepts a scenario that exceeds
+/// the size limits.
 fn parse_at(
     path: &Path,
     text: &str,

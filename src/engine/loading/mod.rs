@@ -28,8 +28,8 @@ impl Scenario {
         load::parse(name, text, MemberTables::None, sets, &TABLES)
     }
 
-    /// Reads a point of a sweep like [`Scenario::parse_of_any_size`]. A point needs its text only
-    /// for its id, so [`Scenario::resolved`] holds the identifying text.
+    /// Reads the scenario of one design point of a sweep, like [`Scenario::parse_of_any_size`].
+    /// [`Scenario::resolved`] then holds only the text from which the point's id is computed.
     #[doc(hidden)]
     pub fn parse_point(
         name: &str,
@@ -100,10 +100,10 @@ impl Scenario {
         add_review(scenario, warnings, name, text, sets)
     }
 
-    /// Returns the organisation as some changes leave it, as a scenario in which no change begins:
-    /// `begun` have brought their members and sent others away, and `in_force` have made their
-    /// edits. Where the rules need more members than remain, nobody has left. `None` if the rules
-    /// are not valid for the members who have come.
+    /// Returns a scenario in which no change begins, with the organisation as some changes leave
+    /// it. The changes in `begun` have brought and removed their members, and the changes in
+    /// `in_force` have made their edits. If that is invalid, the departures are ignored; `None` if
+    /// the result is still invalid.
     pub fn snapshot(&self, begun: ChangeSet, in_force: ChangeSet) -> Option<Scenario> {
         let load = |has_departures| {
             let text = snapshot_text(self, begun, in_force, has_departures)?;
@@ -135,8 +135,9 @@ fn reject_if_too_large(
     }
 }
 
-/// Adds the drafting errors to the warnings of a scenario that was read from `text`, which messages
-/// call `shown`.
+/// Adds the drafting errors to the warnings of a scenario that was read from `text`, and sorts the
+/// warnings. `shown` is the file's name in messages. The last value lists the paths that pilot runs
+/// could not test.
 fn add_review(
     scenario: Scenario,
     mut warnings: Vec<Problem>,

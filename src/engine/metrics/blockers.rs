@@ -9,7 +9,8 @@ use folkmoot_base::rules::route::{Judge, advance, begin, bypass};
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, GroupFacts, Route, Side, Stage, Step};
 use folkmoot_base::units::{Money, Ratio, SourceId, StageId, Ticks};
 
-/// Checks whether one group can block a request of one stream and cost somewhere on its route.
+/// The inputs for checking whether one group can block a request of one stream and cost somewhere
+/// on its route.
 #[derive(Clone, Copy)]
 struct RouteBlockCheck<'w> {
     scenario: &'w Scenario,
@@ -158,7 +159,8 @@ enum Stance {
     StayAway,
 }
 
-/// Returns whether a stance amounts to an objection that stands, because nobody judges it.
+/// Returns whether a stance amounts to an objection that stands: the group opposes, the stage takes
+/// objections or vetoes, and nobody judges them.
 fn is_objection_upheld(stage: &Stage, act: Stance) -> bool {
     let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent)
         || stage.mechanism.takes_vetoes();

@@ -39,7 +39,7 @@ pub(crate) const FAMILIES: &[Family] = &[
     },
 ];
 
-/// The start of the id of a kind's median wait.
+/// The prefix that, followed by a kind of decision's name, gives the metric id of its median wait.
 pub const WAIT_OF_KIND: &str = "delay_median_days_";
 
 /// Returns the kinds of decision that all scenarios have, each with the id of its median wait. The

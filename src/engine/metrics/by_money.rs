@@ -38,8 +38,8 @@ pub(crate) const METRICS: &[Metric] = &[
 ];
 
 /// Returns the mean of `values`, weighted by the money that each proposal asks for, or unweighted
-/// if no stream of the scenario asks for money. Leaves out motions, and the adversary's proposals
-/// so that an attack does not change the weights.
+/// if no honest stream asks for money; `None` if the total weight is zero. Leaves out motions, and
+/// the adversary's proposals so that an attack does not change the weights.
 fn mean_by_money<'r>(
     r: &Recorder,
     values: impl Iterator<Item = (&'r History, f64)>,

@@ -35,8 +35,8 @@ impl FamilyAxis {
     }
 }
 
-/// A metric that is measured for each group, kind or change: its id ends in their placeholder, its
-/// name and definition have it too.
+/// A metric with one column for each group, kind of decision or change. Its id ends in a
+/// placeholder such as `<group>`, which also occurs in its name and definition.
 pub type Family = Metric<fn(&Recorder, usize) -> Option<f64>>;
 
 impl Family {
@@ -178,7 +178,8 @@ impl Column {
         }
     }
 
-    /// Returns the id of the column's family; `None` for a metric of the whole organisation.
+    /// Returns the id of the column's family; `None` for a metric of the whole organisation or of a
+    /// report's scope.
     pub fn family(&self) -> Option<&'static str> {
         match self.value_source {
             ColumnSource::Metric(_) | ColumnSource::Scope(_) => None,
@@ -186,7 +187,7 @@ impl Column {
         }
     }
 
-    /// Returns whether the column measures the whole organisation rather than one group or kind.
+    /// Returns whether the column belongs to no family of metrics by group, kind or change.
     pub fn is_plain(&self) -> bool {
         self.family().is_none()
     }
@@ -285,8 +286,9 @@ fn used<M>(
     optional.iter().filter(move |(_, is_used)| is_used(scenario)).map(|(metric, _)| metric)
 }
 
-/// Returns the first column id that a new group's or kind's name would share with another metric,
-/// or with one of `names_before`; `None` if there is no clash.
+/// Returns the first column id that a new group's or kind's name would share with a metric of the
+/// whole organisation, or with one of `names_before`; `None` if there is no clash. Optional metrics
+/// and families are not checked.
 pub fn clash(over: FamilyAxis, names_before: &[String], name: &str) -> Option<String> {
     let word = snake_case(name);
     let is_taken = names_before.iter().any(|other| snake_case(other) == word);

@@ -3,12 +3,13 @@
 use super::id;
 use crate::scenario::{Effect, Scenario};
 
-/// The metric of the money that was stolen and not recovered.
+/// The id of the metric for the share of the money that was stolen and not recovered.
 pub const NET_LOSS: &str = id::NET_LOSS_SHARE;
 
-/// Returns the ids of the net loss and of what the controls of these scenarios cost; empty if none
-/// has sanctions, audits, instalments or training. Summaries show these metrics beside the headline
-/// metrics.
+/// Returns the ids of the metrics that judge the controls in these scenarios: net loss, sanctions
+/// on innocent members, fees and delivery delay, each only where a control bears on it. The list is
+/// empty without sanctions, audits, instalments or training. Summaries show these metrics beside
+/// the headline metrics.
 pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) -> Vec<&'static str> {
     let mut has_any = false;
     let mut suspends = false;

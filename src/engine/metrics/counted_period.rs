@@ -14,14 +14,14 @@ const DAYS_PER_YEAR: f64 = 365.0;
 /// Dates are evenly spaced if no gap exceeds their mean by this factor. Months differ by less.
 const MAX_UNEVENNESS: f64 = 1.1;
 
-/// The days on which the counted requests of one kind are made.
+/// The span of a run in which a request of one kind must be submitted to count in reports.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CountedPeriod {
     start: Tick,
     /// The first tick that is left out.
     end: Tick,
-    /// The days after which meetings, submission windows and rounds repeat; the length of one tick
-    /// without any.
+    /// The longest cycle of the kind's meetings, submission windows, dated arrivals and rounds, in
+    /// days; the length of one tick without any.
     pub cycle_days: f64,
     /// Whether the run has room for a whole cycle and its decisions.
     pub is_whole: bool,
@@ -33,8 +33,9 @@ impl CountedPeriod {
         (0..scenario.kinds.len()).map(|kind| CountedPeriod::of(scenario, kind)).collect()
     }
 
-    /// Returns the counted period of the kind at this index. If no whole cycle fits, the period
-    /// covers the requests that had time for their route, or else all requests.
+    /// Returns the counted period of the kind at this index: the whole calendar cycles after the
+    /// warm-up whose requests have time for their route. If no whole cycle fits, the period covers
+    /// the requests that had time, or else all requests after the warm-up.
     pub fn of(scenario: &Scenario, kind: usize) -> CountedPeriod {
         let whole_run = CountedPeriod::after_warm_up(scenario);
         let start = whole_run.start;
@@ -101,7 +102,8 @@ impl<'s> Timetable<'s> {
         (!sources.is_empty()).then_some(Timetable { rules, kind: &rules.kinds[kind], sources })
     }
 
-    /// Returns the first tick on which a request can come that may still be open when the run ends.
+    /// Returns the first tick on which a request can arrive that may still be open when the run
+    /// ends, even without queues or missed quorums; the horizon if there is no such tick.
     fn first_tick_too_late(&self) -> Tick {
         let horizon = Tick(0) + self.rules.horizon;
         let mut too_late = horizon;
@@ -148,7 +150,8 @@ impl<'s> Timetable<'s> {
         now
     }
 
-    /// Returns the regular meetings for which a stage waits.
+    /// Returns the meeting schedule for which a stage waits, once for each stream. Skips a body
+    /// whose special meetings are certain to come sooner than its regular meetings.
     fn calendars(&self, stage: &Stage) -> impl Iterator<Item = &'s Meetings> {
         self.sources.iter().filter_map(move |source| {
             let body = stage.decider.body(source.own_body)?;
@@ -179,8 +182,8 @@ impl<'s> Timetable<'s> {
         longest
     }
 
-    /// Returns the ticks after which `dates` repeat: their interval if they are evenly spaced, and
-    /// otherwise a year.
+    /// Returns the ticks after which `dates` repeat. For evenly spaced dates this is their
+    /// interval, rounded so that it divides a year; for other dates it is a year.
     fn cycle_of(&self, dates: &Dates) -> f64 {
         let year = DAYS_PER_YEAR / self.rules.clock.days_per_tick();
         let interval = f64::from(dates.mean_interval().0);

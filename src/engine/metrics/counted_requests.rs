@@ -5,7 +5,7 @@ use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use crate::control::flows::asks_for_money;
 use folkmoot_base::units::share_of;
 
-/// The id of the wait that screens and pages show.
+/// The id of the metric for a request's mean wait for a decision, as screens and pages show it.
 pub const REQUEST_WAIT: &str = id::REQUEST_WAIT_DAYS;
 /// The id of the number of requests that are decided in a year.
 pub const DECIDED_PER_YEAR: &str = id::REQUESTS_DECIDED_PER_YEAR;
@@ -13,7 +13,8 @@ pub const DECIDED_PER_YEAR: &str = id::REQUESTS_DECIDED_PER_YEAR;
 pub const OVERDUE_SHARE: &str = id::OVERDUE_SHARE;
 /// The id of the share of requests that fail for lack of money.
 pub const NO_MONEY_SHARE: &str = id::NO_MONEY_SHARE;
-/// The id by which a worker is asked for the value of the counted requests that were carried out.
+/// The id of the internal metric for the yearly value of the counted requests that were carried out
+/// and spent money.
 pub const APPROVED_VALUE_ID: &str = "approved value_per_year";
 
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(
@@ -69,8 +70,8 @@ pub(super) const METRICS: &[Metric] = &[
     },
 ];
 
-/// The yearly value of the counted requests that were carried out. It shows whether a lead in
-/// useful work is only due to where the run ends, and is no column of any table.
+/// The yearly value of the counted requests that were carried out and spent money. It shows whether
+/// a lead in useful work is only due to where the run ends, and is no column of any table.
 pub(super) const APPROVED_VALUE: Metric = Metric {
     id: APPROVED_VALUE_ID,
     name: "value of the counted requests that were carried out, per year",
@@ -83,8 +84,9 @@ pub(super) const APPROVED_VALUE: Metric = Metric {
 };
 
 /// Returns the mean wait, in days, of the counted requests that `includes` accepts; `None` without
-/// any weight. With `weighs_by_money`, each request is weighted by its money. An open request
-/// counts with its wait so far.
+/// any weight. Each request is weighted by what it adds to a yearly rate. With `weighs_by_money`,
+/// it is also weighted by the money that it would spend, or that it asks for if no request spends
+/// any. An open request counts with its wait so far.
 pub(super) fn mean_wait(
     record: &Recorder,
     includes: &dyn Fn(&History) -> bool,
@@ -109,7 +111,8 @@ pub(super) fn mean_wait(
 }
 
 impl Recorder<'_> {
-    /// Returns the honest requests that were made in the counted period of their kind.
+    /// Returns the honest requests, without motions, that were made in the counted period of their
+    /// kind.
     pub(super) fn counted(&self) -> impl Iterator<Item = &History> {
         self.histories.iter().filter(|it| self.is_counted(it))
     }
@@ -128,7 +131,8 @@ impl Recorder<'_> {
         if self.is_counted(history) { self.per_year(history) } else { 0.0 }
     }
 
-    /// Returns what one counted request adds to a yearly rate. Kinds have periods of their own.
+    /// Returns what one counted request adds to a yearly rate: 1 divided by the years of its kind's
+    /// counted period so far.
     pub(super) fn per_year(&self, history: &History) -> f64 {
         1.0 / self.periods[history.kind.idx()].years_before(self.scenario, self.now)
     }

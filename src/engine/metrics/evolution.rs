@@ -12,8 +12,7 @@ use crate::world::Treasury;
 use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, GroupId, Tick, share_of};
 
-/// The changes of rules, members and cells in one run. The record stays empty if the scenario
-/// allows none.
+/// The changes of rules, members and cells in one run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EvolutionRecord {
     /// The tick on which each change first began.
@@ -201,7 +200,7 @@ const MEMBERS: Family = Family {
 pub(crate) const FAMILIES: &[Optional<Family>] =
     &[(IN_FORCE, |_| true), (BEGAN_DAY, |_| true), (MEMBERS, has_moving_members)];
 
-/// Returns the changes that the file declares, with their numbers: all but the adversary's.
+/// Returns the changes that the file declares, with their indices: all but the adversary's.
 pub(super) fn own_changes(scenario: &Scenario) -> impl Iterator<Item = (usize, &Change)> {
     scenario.changes.iter().enumerate().filter(|(_, change)| !change.is_attack)
 }

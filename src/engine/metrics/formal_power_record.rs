@@ -35,9 +35,10 @@ struct Run {
     current: Option<FormalPower>,
     /// The changes in force and the version of the seats when `current` was last found to hold.
     measured_under: Option<(ChangeSet, u64)>,
-    /// The seats of the bodies at the last measurement; empty if every change of seats counts.
+    /// The seats of the bodies at the last measurement; empty if even the smallest change of seats
+    /// calls for a new measurement.
     rolls: Vec<Roll>,
-    /// Whether each flow had proposers at the last measurement.
+    /// Whether each flow of requests had proposers when `rolls` was last filled.
     open_flows: Vec<bool>,
     next_measurement: u32,
     /// Ticks after the warm-up for which `current` has held.
@@ -47,8 +48,8 @@ struct Run {
 }
 
 impl Run {
-    /// Returns whether the rules and the proposers are the same as at the last measurement, and the
-    /// bodies nearly so.
+    /// Returns whether the last measurement can be kept: the changes in force and the flows with
+    /// proposers are the same, and the seats nearly so. Returns `false` if `rolls` is empty.
     fn still_holds(&self, world: &World, flows: &[Flow]) -> bool {
         self.measured_under.is_some_and(|(changes, _)| changes == world.changes_in_force())
             && !self.rolls.is_empty()
@@ -135,7 +136,8 @@ impl FormalPowerRecord {
         self.mean_where(&|power| Some(share(power)))
     }
 
-    /// Returns the mean of a value over those days on which a request of the scope could pass.
+    /// Returns the mean of a value over the days after the warm-up on which a request of the
+    /// comparison's scope could pass; `None` without such a day.
     pub(crate) fn mean_in_scope(&self, value: impl Fn(&ScopedPower) -> f64) -> Option<f64> {
         self.mean_where(&|power| power.in_scope.as_ref().map(&value))
     }
@@ -156,7 +158,8 @@ impl FormalPowerRecord {
     }
 }
 
-/// Removes the rounding errors of the sums, so that equal power is equal and all power is 1.
+/// Rounds a share to ten decimals. This removes the rounding errors of the sums, so that equal
+/// power is equal and all power is 1.
 fn rounded(share: f64) -> f64 {
     (share * 1e10).round() / 1e10
 }

@@ -40,7 +40,7 @@ impl Pull {
         }
     }
 
-    /// Returns the mean pull over the observed ticks; `None` without any.
+    /// Returns the mean pull over the ticks for which `observe` added a pull; `None` without any.
     pub fn mean(&self) -> Option<f64> {
         folkmoot_base::units::share_of(self.position_shift_sum, f64::from(self.n_ticks))
     }

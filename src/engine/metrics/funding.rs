@@ -6,8 +6,8 @@ use crate::scenario::Scenario;
 use crate::world::{Funder, FundingOutlook, World};
 use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick, Ticks, share_of};
 
-/// The least time between two forecasts of the funds. A forecast at every weekly reporting date
-/// would cost four times as much, and show no more.
+/// The least time between two forecasts of the funds, except for the forecast at the end of the
+/// run. A forecast at every weekly reporting date would cost four times as much, and show no more.
 const PROSPECT_INTERVAL_DAYS: f64 = 28.0;
 
 /// The days of spending from which an organisation's plans can be estimated. If the largest funder
@@ -82,16 +82,19 @@ struct Prospect {
     ticks_left: f64,
 }
 
-/// The part of a record about how long the money lasts.
+/// The shortages of money in one run, and the forecasts of funds with and without the largest
+/// funder.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FundingRecord {
     median_request: Money,
     /// Free money that pays a median request whichever reserve is in force, so that most ticks need
     /// look no further.
     ample: Money,
-    /// The first tick of the present spell in which a median request cannot be paid.
+    /// The first tick of the present shortage, in which a median request cannot be paid or running
+    /// costs are owed; `None` if there is no shortage.
     short_since: Option<Tick>,
-    /// The number of ticks on which a median request could not be paid.
+    /// The number of ticks on which a median request could not be paid or running costs were owed,
+    /// the warm-up included.
     n_short_ticks: u32,
     /// Whether a payment into the pool has ever ended a shortage.
     has_been_refilled: bool,
@@ -101,8 +104,8 @@ pub(super) struct FundingRecord {
     expects_enough: bool,
     /// The forecasts from the dates on which the largest funder was a member.
     prospects: Vec<Prospect>,
-    /// Money committed, spent, diverted or billed up to the last of the `prospects`. The funder's
-    /// leaving would lower a later figure.
+    /// Money committed, spent, diverted or billed up to the last of the `prospects`, in major
+    /// units. The funder's leaving would lower a later figure.
     outlay: f64,
     n_ticks_with_funder: f64,
     has_funder_left: bool,
@@ -134,7 +137,8 @@ impl FundingRecord {
         }
     }
 
-    /// Records whether the organisation is short of money after the tick `now`.
+    /// Records whether the organisation is short of money after the tick `now`. After tick 0, also
+    /// makes the first forecast.
     #[inline]
     pub(crate) fn observe(&mut self, world: &World, now: Tick) {
         let pool = world.treasury();
@@ -154,8 +158,9 @@ impl FundingRecord {
         }
     }
 
-    /// Forecasts the funds for the rest of the run, with and without the largest funder; called at
-    /// reporting dates.
+    /// Notes whether expected payments would end a present shortage, and forecasts the funds with
+    /// and without the largest funder; called at reporting dates. Makes no forecast without that
+    /// funder, or within `PROSPECT_INTERVAL_DAYS` of the last forecast unless the run is over.
     pub(crate) fn take_stock(&mut self, world: &World) {
         if self.short_since.is_some() {
             self.expects_enough = world.spendable_money().major() + world.expected_payments()
@@ -195,7 +200,8 @@ impl FundingRecord {
         if self.has_been_refilled { f64::from(self.n_short_ticks) } else { 0.0 }
     }
 
-    /// Returns whether the largest funder left before the spending showed the organisation's plans.
+    /// Returns whether the largest funder left within the first year, before the spending could
+    /// show the organisation's plans.
     pub(super) fn has_funder_left_early(&self, scenario: &Scenario) -> bool {
         self.n_unseen_ticks(scenario) > 0.0
     }

@@ -96,7 +96,8 @@ impl Groups {
         }
     }
 
-    /// Updates each group's satisfaction, payments, influence and dependency at a reporting date.
+    /// Updates each group's satisfaction, payments and dependency at a reporting date. If the
+    /// warm-up is over (`counts`), also updates its influence.
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         let parties = world.parties();
         for (at, (row, group)) in self.rows.iter_mut().zip(&world.scenario().groups).enumerate() {
@@ -156,15 +157,15 @@ impl Groups {
         imbalance(&decisive, &self.fair_power_shares)
     }
 
-    /// Returns the mean over reporting dates of the largest dependency on one of a group's funders;
-    /// `None` if the group has no funder.
+    /// Returns the mean, over the reporting dates after the warm-up, of the largest dependency on
+    /// one of a group's funders; `None` without a funder or such a date.
     pub fn mean_dependency(&self, group: usize) -> Option<f64> {
         let row = &self.rows[group];
         row.dependency.and_then(|_| share_of(row.dependency_sum, self.n_reporting_dates))
     }
 }
 
-/// Returns whether a proposal enters the same stage next, however this one ends.
+/// Returns whether a proposal enters the same next stage whether `stage` passes, blocks or lapses.
 fn has_one_way_out(world: &World, proposal: ProposalId, stage: StageId) -> bool {
     let next = |ending| match advance(
         world.route_of(proposal),
@@ -181,7 +182,7 @@ fn has_one_way_out(world: &World, proposal: ProposalId, stage: StageId) -> bool 
 }
 
 /// Returns the total-variation distance between the shares of `decisive` and `fair`: half the sum
-/// of their differences, 0 to 1. Returns `None` where nobody was decisive.
+/// of their absolute differences, 0 to 1. Returns `None` where nobody was decisive.
 ///
 /// * `decisive`: decisions, by group; `fair`: shares, by group, sum 1.
 pub fn imbalance(decisive: &[f64], fair: &[f64]) -> Option<f64> {

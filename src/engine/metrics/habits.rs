@@ -114,7 +114,8 @@ pub fn objection_stage(kind: &Kind) -> Option<&Stage> {
     last_stage(kind, |stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent))
 }
 
-/// Returns the last stage of a type; one that only escalations reach, only if there is no other.
+/// Returns the last stage of a kind's route that satisfies `is_of_type`. A stage that only
+/// escalations reach is returned only if no other stage qualifies.
 fn last_stage(kind: &Kind, is_of_type: fn(&Stage) -> bool) -> Option<&Stage> {
     let stages = kind.route.iter().filter(|stage| is_of_type(stage));
     stages.max_by_key(|stage| !stage.guard.only_escalated)
@@ -134,7 +135,7 @@ pub struct KindCounts {
     pub n_votes: u32,
     /// The sum of the turnouts of the votes in `n_votes`.
     turnout_sum: f64,
-    /// The requests that reached the [`objection_stage`].
+    /// The number of requests for which the [`objection_stage`] has ended at least once.
     pub n_open_to_objection: u32,
     /// The requests that met an objection in the [`objection_stage`].
     n_objected: u32,
@@ -215,7 +216,8 @@ impl<'s> HabitCounts<'s> {
         HabitCounts { periods, ..HabitCounts::of_all_decisions(scenario) }
     }
 
-    /// Returns empty counts of all decisions after the warm-up, as the columns define them.
+    /// Returns empty counts that will include all decisions on honest requests after the warm-up,
+    /// as the metrics in `FAMILIES` do.
     pub(super) fn of_all_decisions(scenario: &'s Scenario) -> HabitCounts<'s> {
         let names = |kind: &'s Kind| {
             [vote_stage(kind), objection_stage(kind)].map(|stage| Some(stage?.name.as_str()))
@@ -240,8 +242,8 @@ impl<'s> HabitCounts<'s> {
         }
     }
 
-    /// Keeps only what [`Self::add`] reads, so that the counts of a finished run can outlive its
-    /// scenario. They can observe no further tick.
+    /// Drops the state needed to follow a run, so that the counts can outlive the scenario. The
+    /// result can be passed to [`Self::add`], but can observe no further tick.
     pub fn into_totals(self) -> HabitCounts<'static> {
         let HabitCounts { kinds, bodies, periods, .. } = self;
         HabitCounts { kinds, bodies, periods, counted_stages: Vec::new(), visits: Vec::new() }

@@ -21,7 +21,7 @@ pub struct MemberRecord {
     pub pivotal: Pivots,
     /// The first tick on which each condition of capture was met, indexed by `Means`.
     capture_ticks: [Option<Tick>; 3],
-    /// All that the attack has cost so far.
+    /// All that the attack had cost by the last reporting date.
     pub attack_cost: Money,
     /// What the attack had cost when a condition of capture was first met.
     pub cost_of_capture: Option<Money>,
@@ -29,20 +29,22 @@ pub struct MemberRecord {
     pub exits: Vec<Tick>,
     /// The number of `exits` by members who had paid in money.
     pub(super) n_funder_exits: u32,
-    /// Members who have paid in any money.
+    /// The number of members who had paid in any money by the last reporting date.
     pub(super) n_payers: usize,
     /// Seats that took part over seats entitled, summed over stages, and the number of stages.
     turnout_sum_and_count: (f64, f64),
-    /// Three sums over ticks: the course's distance to the purpose, the open cells' mean
-    /// motivation, and their mean distance to the purpose.
+    /// Three sums over the ticks after the warm-up: the distance of the organisation's position
+    /// from the purpose, the open cells' mean motivation, and their mean distance from the purpose.
     health_sums: [f64; 3],
     /// The number of ticks that `health_sums` covers.
     n_ticks: f64,
-    /// The largest dependency on a funder, summed over reporting dates, and the number of dates.
+    /// The largest dependency on a funder, summed over the reporting dates after the warm-up, and
+    /// the number of those dates.
     dependency_sum_and_count: (f64, f64),
     /// The largest dependency on a funder at the last reporting date; `None` without funders.
     pub dependency_now: Option<f64>,
-    /// Ticks with an open cell: motivation and drift have a value only in those.
+    /// The number of ticks after the warm-up with an open cell. Motivation and drift have a value
+    /// only on such ticks.
     n_ticks_with_cells: f64,
     /// The number of funders, and how many of them are still members.
     pub funders: (usize, usize),
@@ -88,7 +90,8 @@ impl MemberRecord {
         }
     }
 
-    /// Adds a tick to the means of distance from the purpose, motivation and drift, if it `counts`.
+    /// Adds a tick to the means of distance from the purpose, motivation and drift, if the warm-up
+    /// is over (`counts`).
     #[inline]
     pub fn observe(&mut self, world: &World, counts: bool) {
         if counts {
@@ -113,7 +116,8 @@ impl MemberRecord {
         }
     }
 
-    /// Updates the treasury, satisfaction and funders from the world; called at reporting dates.
+    /// Updates the treasury, the attack's cost, satisfaction and the figures on funders; called at
+    /// reporting dates. `counts`: whether the warm-up is over.
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         self.note_dependency(world, counts);
         self.attack_cost = world.ledger().spent;
@@ -155,24 +159,27 @@ impl MemberRecord {
         )
     }
 
-    /// Returns the mean share of the entitled seats that took part in a stage.
+    /// Returns the mean share of the entitled seats that took part in a stage after the warm-up;
+    /// `None` without such a stage.
     pub fn participation(&self) -> Option<f64> {
         share_of(self.turnout_sum_and_count.0, self.turnout_sum_and_count.1)
     }
 
-    /// Returns the mean distance between the organisation's position and its purpose over the run.
+    /// Returns the mean distance between the organisation's position and its purpose after the
+    /// warm-up.
     pub fn purpose_distance(&self) -> Option<f64> {
         share_of(self.health_sums[0], self.n_ticks)
     }
 
-    /// Returns the open cells' mean motivation and mean distance from the purpose over the run.
+    /// Returns the open cells' mean motivation and mean distance from the purpose after the
+    /// warm-up; `None` if no cell was open in that time.
     pub fn cells(&self) -> Option<(f64, f64)> {
         share_of(self.health_sums[1], self.n_ticks_with_cells)
             .zip(share_of(self.health_sums[2], self.n_ticks_with_cells))
     }
 
-    /// Returns the mean over reporting dates of the largest dependency on a funder; `None` without
-    /// funders.
+    /// Returns the mean, over the reporting dates after the warm-up, of the largest dependency on a
+    /// funder; `None` without a funder or such a date.
     pub fn dependency(&self) -> Option<f64> {
         share_of(self.dependency_sum_and_count.0, self.dependency_sum_and_count.1)
             .filter(|_| self.funders.0 > 0)

@@ -173,9 +173,10 @@ pub enum Unit {
     Count,
     /// A number of things per 30 days.
     PerMonth,
-    /// Standard deviations of honest merit times size, per 30 days.
+    /// The value of work per 30 days: its merit, in standard deviations of honest proposals' merit,
+    /// times its size.
     MeritPerMonth,
-    /// A score without unit.
+    /// A number without a unit, such as an index or a level of motivation.
     Score,
     /// Money, major units.
     Money,

@@ -8,8 +8,8 @@ use folkmoot_base::units::share_of;
 /// The length, in days, of the window in which the metric `run_size` counts departures.
 const MASS_EXIT_DAYS: f64 = 30.0;
 
-/// Money that lasts for this share of a run has lasted: an organisation may plan to spend its grant
-/// by the last day.
+/// The share of a run for which the money must last if the organisation is to count as having
+/// survived. It is below 1 because an organisation may plan to spend its grant by the last day.
 const LASTING_SHARE: f64 = 0.9;
 
 /// What the metrics below have in common, unless they state otherwise.

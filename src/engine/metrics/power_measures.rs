@@ -88,7 +88,8 @@ pub(crate) const METRICS: &[Metric] = &[
     },
 ];
 
-/// The measures by group; dependence is `dependency_<group>`.
+/// The per-group metrics of money given, formal and indirect power, decisions swung, vetoes and
+/// influence. `dependency_<group>` is defined in `by_group`.
 pub(crate) const FAMILIES: &[Family] = &[
     by_group(
         ["money_share_<group>", "money given by <group>"],
@@ -166,7 +167,8 @@ pub struct PowerBalance {
     pub groups: Vec<GroupBalance>,
     /// The formal power of the most powerful single member: `formal_power_top`.
     pub top_member: Option<f64>,
-    /// The dependence on the most important funder: `funder_dependence`.
+    /// The share of the spending planned within `horizon_days` that would be unfunded without the
+    /// most important funder: `funder_dependence`.
     pub funder_dependence: Option<f64>,
     /// Whether formal power is weighted by money. If no stream pays anything, each proposal counts
     /// once.
@@ -295,7 +297,8 @@ impl PowerBalance {
         both.any(|(formal, indirect)| (formal - indirect).abs() >= MIN_SHOWN_DIFFERENCE)
     }
 
-    /// States in one sentence who holds most formal power, in office and indirectly.
+    /// States in one sentence who holds most formal power, in office and indirectly, or why there
+    /// is no figure.
     pub fn headline(&self) -> String {
         let Some((group, top)) = self.strongest().zip(self.top_member) else {
             if self.has_no_requests {

@@ -33,7 +33,7 @@ pub struct History {
     /// Whether the proposal is a motion.
     pub is_motion: bool,
     /// Whether the proposal is honest, and asked for all the available money or more when it was
-    /// decided.
+    /// decided. For an open proposal, this is judged at submission.
     pub unaffordable: bool,
     /// Whether the proposal had to begin its route again under changed rules.
     pub restarted: bool,
@@ -58,7 +58,8 @@ impl History {
         self.worth * self.size
     }
 
-    /// Returns the value of the proposal's completed work. A theft is no work, and counts 0.
+    /// Returns the proposal's true value, less the share that a review cancelled; 0 if the proposal
+    /// diverts money. The caller checks that the work was completed.
     pub(super) fn delivered(&self) -> f64 {
         if self.diverts { 0.0 } else { (1.0 - self.withheld_share) * self.value() }
     }
@@ -68,8 +69,8 @@ impl History {
         self.outcome == Some(Outcome::Executed)
     }
 
-    /// Returns whether the proposal was decided on its merits. A proposal for which there was no
-    /// money was not, whether or not it was accepted.
+    /// Returns whether the proposal was decided on its merits: it was carried out, or it was
+    /// rejected, lapsed or withdrawn although it was affordable.
     pub fn judged(&self) -> bool {
         self.executed() || self.stopped() && !self.unaffordable
     }
@@ -90,8 +91,8 @@ impl History {
         self.outcome == Some(Outcome::Lapsed)
     }
 
-    /// Returns whether the proposal was approved but not funded, or refused when it was
-    /// unaffordable.
+    /// Returns whether the proposal was approved but not funded, or was rejected or withdrawn when
+    /// it was unaffordable. A lapse does not count.
     #[doc(hidden)]
     pub fn found_no_money(&self) -> bool {
         self.outcome == Some(Outcome::Unfunded)

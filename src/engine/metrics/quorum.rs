@@ -17,14 +17,15 @@ pub(crate) const METRICS: &[Metric] = &[Metric {
     ..Metric::with_defaults(Topic::Speed, "SuperBenefit, Multi-Stakeholder Governance: quorum")
 }];
 
-/// A body's meetings for which there was business.
+/// The numbers of a body's meetings with business that were held, and that missed their quorum.
 #[derive(Clone, Copy, Debug, Default)]
 struct MeetingCounts {
     n_held: u32,
     n_missed: u32,
 }
 
-/// The part of a record about the quorums of meetings.
+/// Counts, for each body, the meetings after the warm-up that had business and reached or missed
+/// their quorum.
 #[derive(Clone, Debug)]
 pub(super) struct QuorumRecord {
     by_body: Vec<MeetingCounts>,
@@ -52,7 +53,8 @@ impl QuorumRecord {
         QuorumRecord { by_body: vec![MeetingCounts::default(); n_bodies], sitting: None }
     }
 
-    /// Counts a meeting as held or inquorate from one of its events; called after the warm-up.
+    /// Counts a meeting with business as held or inquorate from one of its events; called after the
+    /// warm-up. An adjournment takes back the miss, so that a reconvened meeting counts once.
     #[inline]
     pub(crate) fn take_in(&mut self, world: &World, event: &Event) {
         match *event {

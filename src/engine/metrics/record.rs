@@ -34,9 +34,10 @@ pub struct Recorder<'s> {
     pub(super) periods: Vec<CountedPeriod>,
     /// Every proposal submitted so far, in order of submission.
     pub histories: Vec<History>,
-    /// Rows of the histories that were decided after the warm-up, in order of decision.
+    /// The indices in `histories` of the proposals decided after the warm-up, in order of decision.
     decided_rows: Vec<u32>,
-    /// Rows of the histories that were completed after the warm-up, in order of completion.
+    /// The indices in `histories` of the proposals completed after the warm-up, in order of
+    /// completion.
     completed_rows: Vec<u32>,
     /// Decisions after the warm-up, by kind.
     pub n_decisions_of: Vec<u32>,
@@ -47,7 +48,8 @@ pub struct Recorder<'s> {
     /// The proposals that a locked stage refused automatically after the warm-up. They do not count
     /// as decisions.
     n_automatic_rejections: u32,
-    /// Whether locked stages stop some proposals now, and whether they stop all.
+    /// Whether locked stages stopped some proposals at the last reporting date, and whether they
+    /// stopped all. A locked stage can pass nothing, even if all its members agree.
     pub locked: (bool, bool),
     pub(super) impasse: Impasse,
     /// The record of the members and the money.
@@ -80,7 +82,8 @@ pub struct Recorder<'s> {
     pub governing_hours: f64,
     /// Person-days that cells could have worked after the warm-up.
     pub capacity: f64,
-    /// Person-days that cells left unused while a proposal of theirs waited for approval.
+    /// Person-days after the warm-up that cells left unused while a proposal of theirs waited for
+    /// approval.
     pub idle: f64,
 }
 
@@ -289,7 +292,7 @@ impl<'s> Recorder<'s> {
     }
 
     /// Records the lead funder's pull against `twin`, the same replicate without deference to
-    /// funders. Call it after [`Recorder::observe`].
+    /// funders. Call it after [`Recorder::observe`]. Does nothing during the warm-up.
     pub fn observe_twin(&mut self, world: &World, twin: &World) {
         if self.now > self.warm_up {
             self.pull.observe(world, twin);
@@ -428,7 +431,8 @@ impl<'s> Recorder<'s> {
     }
 
     /// Returns the proposals submitted after the warm-up and early enough for the longest way
-    /// through their route. Shares count only these, or else slow rules would look safe.
+    /// through their route, whether or not they are decided. The metrics of decision quality count
+    /// only these, or else slow rules would look safe.
     pub fn settled(&self) -> impl Iterator<Item = &History> {
         self.after_warm_up().filter(|history| self.is_past_route(history))
     }
@@ -443,7 +447,8 @@ impl<'s> Recorder<'s> {
         self.max_route_ticks_by_kind[history.kind.idx()]
     }
 
-    /// Returns the proposals decided after the warm-up.
+    /// Returns the proposals decided after the warm-up, except those that a locked stage refused
+    /// automatically.
     pub fn decisions(&self) -> impl Iterator<Item = &History> {
         self.histories.iter().filter(|history| history.decided.is_some_and(|at| at >= self.warm_up))
     }
@@ -453,8 +458,9 @@ impl<'s> Recorder<'s> {
         self.decided_rows.len() as f64
     }
 
-    /// Returns `part` as a share of all closed proposals; `None` if the rules do not show who was
-    /// decisive, because proposals are only decided jointly.
+    /// Returns `part` as a share of the proposals decided or automatically refused after the
+    /// warm-up. Returns `None` without any, or if the rules do not show who was decisive, because
+    /// proposals are only decided jointly.
     pub fn share_of_decisions(&self, part: u32) -> Option<f64> {
         self.mean_per_closed_proposal(f64::from(part)).filter(|_| reports_parts(self.scenario))
     }

@@ -26,7 +26,7 @@ pub enum RowSum {
     /// The number of requests that were turned down or withdrawn, although they could have been
     /// paid.
     Rejected,
-    /// The honest requests after the warm-up, counted or not.
+    /// The number of honest requests submitted after the warm-up, even outside the counted period.
     Submitted,
 }
 
@@ -61,7 +61,7 @@ pub enum PartMeasure {
     Paid,
     /// The part's voting power in office.
     Say,
-    /// The largest share of the requests that one of its members can stop alone.
+    /// The largest share of the requests that one member of the part can stop alone.
     Veto,
 }
 
@@ -120,8 +120,8 @@ impl ReportScope {
         self.rows.iter().any(|row| row.is_included && row.pays)
     }
 
-    /// Returns the rows that the findings count, with their places: the included ones that pay, or
-    /// all included ones if none does.
+    /// Returns the rows that the findings count, with their indices: the included rows that pay out
+    /// money, or all included rows if none does.
     pub fn counted_rows(&self) -> Vec<(usize, &ScopeRow)> {
         let pays = self.pays();
         let rows = self.rows.iter().enumerate();
@@ -200,7 +200,8 @@ impl ScopeMetric {
         }
     }
 
-    /// Returns the metric's value in a run; `None` without a scope, or without a request in it.
+    /// Returns the metric's value in a run; `None` if the scenario has no scope, or the metric has
+    /// nothing to measure. A sum over a row without requests is 0.
     pub fn value(self, record: &Recorder) -> Option<f64> {
         self.value_in(record.scenario.scope.as_deref()?, record)
     }

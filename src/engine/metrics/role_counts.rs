@@ -7,7 +7,8 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::ProposalId;
 
-/// Returns whether a scenario shows who was decisive: not if proposals are only decided jointly.
+/// Returns whether a scenario's runs show who was decisive. That is `false` only if the routes have
+/// joint ballots, and no stage in which a body decides one proposal at a time.
 pub(crate) fn reports_parts(scenario: &Scenario) -> bool {
     let stages = || {
         scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route)
@@ -43,8 +44,8 @@ impl Pivots {
         self.pending_roles.push((proposal, row));
     }
 
-    /// Credits a decided proposal once to everybody who had a role in it, if `counts`: after the
-    /// warm-up.
+    /// Forgets the pending roles in a decided proposal. If the warm-up is over (`counts`), credits
+    /// the decision once to each party or group that had a role.
     pub fn decide(&mut self, proposal: ProposalId, counts: bool) {
         if self.pending_roles.is_empty() {
             return;

@@ -5,7 +5,8 @@ use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::units::{BodyId, PartyId};
 use std::ops::Range;
 
-/// The most seats of a small body, in which every change of seats counts.
+/// The most seats of a small body. In such a body, any change of seats makes a measurement of power
+/// outdated.
 const MAX_SMALL_SEATS: u32 = 10_000;
 
 /// A large body's power is measured again once `1 / MOVED_ONE_IN` of its members or of its voting
@@ -31,7 +32,8 @@ pub(super) struct Roll {
     is_held: Vec<bool>,
     /// By seat, the voting weight; 0 if the seat was not held.
     weights: Vec<u64>,
-    /// From this weight on, any change counts: one holder may cross a threshold by a single token.
+    /// One per cent of the total weight, rounded up. Any change to a seat of at least this weight
+    /// outdates the roll, since its holder may cross a threshold by a single token.
     large_weight: u64,
 }
 
@@ -74,7 +76,8 @@ impl Voters {
     }
 
     /// Calls `visit` for each batch of the body's seats, with their indices, whether each is held
-    /// now, and their present weights.
+    /// now, and their present weights. The weight is 0 for a vacant seat, and for every seat of
+    /// `Voters::Members`.
     fn for_each_batch(self, world: &World, mut visit: impl FnMut(Range<usize>, &[bool], &[u64])) {
         let seats = world.seats();
         let active = world.parties().active();

@@ -95,8 +95,8 @@ pub struct StageTotals {
     /// The number of the stage's endings that would have differed had one member other than the
     /// proposer stayed away; `None` if the rule does not show who was decisive.
     pub turned_by_one: Option<u64>,
-    /// The name of the group that was decisive in most of the stage's endings, the first of equals;
-    /// `None` if no group was, or the rule does not show it.
+    /// The name of the group that was most often decisive in the stage's endings, the first of
+    /// equals; `None` if no group was, or the rule does not show it.
     pub top_group: Option<String>,
     /// The number of endings that would have led elsewhere without `top_group`.
     pub turned_by_top_group: Option<u64>,
@@ -110,7 +110,8 @@ pub struct StageLedger<'s> {
     /// For each kind of decision, the index of its first stage in `statistics`.
     first_row_by_kind: Vec<usize>,
     statistics: Vec<StageStatistics<'s>>,
-    /// The stage in which each proposal currently is, if any.
+    /// By proposal, the current stay in a stage; `None` outside a stage, or if the stay began in
+    /// the warm-up.
     visits: Vec<Option<StageVisit>>,
     /// By body, the day of the last special meeting that was called.
     special_days: Vec<Option<Tick>>,
@@ -235,7 +236,8 @@ impl<'s> StageLedger<'s> {
         n_values_per_stage(scenario) * scenario.all_stages().len()
     }
 
-    /// Records the stages and meetings of the tick that has just run.
+    /// Records the stages and meetings of the tick that has just run. During the warm-up, notes
+    /// only the dates of special meetings.
     pub fn observe(&mut self, world: &World) {
         let today = Tick(world.now().0 - 1);
         if today.0 < world.scenario().warm_up.0 {
@@ -357,7 +359,8 @@ impl<'s> StageLedger<'s> {
         counts.take_back_entry(stay.worth);
     }
 
-    /// Counts a proposal that becomes void inside a stage as stopped there.
+    /// Counts a proposal that becomes void inside a stage as stopped there, unless it entered
+    /// during the warm-up.
     fn record_voiding(&mut self, world: &World, proposal: ProposalId, today: Tick) {
         let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
         let StageStatistics { counts, total_ticks, agenda_sizes, .. } =
@@ -423,8 +426,8 @@ impl<'s> StageLedger<'s> {
     }
 }
 
-/// Returns how many numbers a stage has: its counts, its total time, the endings turned by one
-/// member, and one number for each group.
+/// Returns how many numbers `StageLedger::values` has for each stage: the counts, the total time,
+/// the endings in which one member was decisive, and one number for each group.
 fn n_values_per_stage(scenario: &Scenario) -> usize {
     StageCounts::COLUMNS.len() + 2 + scenario.groups.len()
 }

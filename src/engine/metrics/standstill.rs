@@ -30,8 +30,8 @@ impl Impasse {
     }
 }
 
-/// Returns whether nothing has been decided lately, although business is overdue or nobody can
-/// bring any. A proposal that lapses is not decided.
+/// Returns whether nothing has been decided in the last `INACTIVITY_DAYS`, and either business is
+/// overdue or nobody can bring any. A lapse does not count as a decision.
 pub(super) fn is_at_standstill(r: &Recorder) -> bool {
     let has_lapsed = |history: &History| history.outcome == Some(Outcome::Lapsed);
     let decisions = r.histories.iter().filter(|history| !has_lapsed(history));

@@ -197,13 +197,13 @@ fn value_per_month(r: &Recorder, period: Ticks) -> Option<f64> {
     per_month(r, value, period)
 }
 
-/// Converts a value accrued over `period` to a rate per 30 days; `None` if nothing is ever paid
-/// for.
+/// Converts a value accrued over `period` to a rate per 30 days; `None` if the period is empty, or
+/// no stream pays for work or purchases.
 pub(super) fn per_month(r: &Recorder, value: f64, period: Ticks) -> Option<f64> {
     share_of(value * DAYS_PER_MONTH, r.scenario.clock.days(period)).filter(|_| pays_work(r))
 }
 
-/// Returns whether any stream of proposals pays for work or purchases.
+/// Returns whether any stream of proposals pays for work or purchases, in any version of the rules.
 fn pays_work(r: &Recorder) -> bool {
     let mut sources = r.scenario.all_versions().flat_map(|(.., rules)| &rules.sources);
     sources.any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))

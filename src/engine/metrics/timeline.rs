@@ -22,8 +22,8 @@ pub struct Milestone {
     pub day_range: Option<[f64; 2]>,
 }
 
-/// Returns the changes that are not switched off, in the order in which they typically begin; those
-/// that never did come last.
+/// Returns a milestone for each change, except the adversary's and those that are switched off.
+/// They are sorted by the median day of their beginning; changes that never began come last.
 ///
 /// `first_days` takes the id of a change's `began_day_<change>`. It returns how many of the
 /// `n_runs` have a value, with the 5 %, 50 % and 95 % quantiles of those values.

@@ -1,8 +1,8 @@
 //! Treasury metrics: money pledged, paid in, committed, spent, withdrawn and diverted.
 //!
-//! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for
-//! fixed costs and audits. Without anybody who pledges there is no treasury, and none of this has a
-//! value.
+//! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted, lost in a
+//! shock, or paid for fixed costs and audits. If the treasury is unlimited, none of these metrics
+//! has a value.
 
 use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::scenario::Scenario;
@@ -117,7 +117,7 @@ pub(super) fn of_costs(scenario: &Scenario) -> impl Iterator<Item = &'static Met
 }
 
 /// Returns the growth of one of the treasury's running totals since the warm-up, in major units;
-/// `None` without a treasury.
+/// `None` if the treasury is unlimited.
 pub(super) fn flow(r: &Recorder, total: fn(&Treasury) -> Money) -> Option<f64> {
     r.society.pool.is_limited().then(|| r.since_warm_up(total))
 }

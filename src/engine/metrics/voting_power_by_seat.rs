@@ -55,7 +55,8 @@ fn smallest_seats(world: &World, scope: &ReportScope) -> Vec<usize> {
     seat_of
 }
 
-/// Returns each member's share of all pledges and dues.
+/// Returns, by party, the share of the active members' pledges and expected dues; 0 for an inactive
+/// party, and for everybody if nobody pays.
 fn shares_of_money(world: &World) -> Vec<f64> {
     let scenario = world.scenario();
     let parties = world.parties();

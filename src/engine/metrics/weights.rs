@@ -1,9 +1,9 @@
 //! Metrics of voting weight in the main stage: its concentration, its holders and their a priori
 //! power.
 //!
-//! Weights change only when somebody leaves or buys, so they are read at reporting dates, not every
-//! tick. Only current seat holders count, not members who have left or were not elected. The voting
-//! game of the stage comes from [`folkmoot_base::power::at_rest`].
+//! Weights change rarely, so they are read at reporting dates, not every tick. Only current seat
+//! holders count, not members who have left or were not elected. The voting game of the stage comes
+//! from [`folkmoot_base::power::at_rest`].
 //!
 //! In a large body, concentration and power are measured again only when a change begins or ends,
 //! or the seats have changed by 1 %. The shares of the groups are always current.
@@ -63,7 +63,8 @@ pub struct Weights {
     pub concentration: Option<Concentration>,
     /// Each group's share of the weight and its power indices.
     pub by_group: Vec<GroupPower>,
-    /// The held seats, by seat run of the body; not kept for a large body without indices.
+    /// The held seats, each with its weight and the index of its `SeatRun`; empty for a large body
+    /// without power indices.
     seats: Vec<Seat>,
     /// The power computed from `seats`, which is kept until they change.
     cached_power: StaticPower,
@@ -97,7 +98,9 @@ impl Weights {
         self.by_group.fill(GroupPower::default());
     }
 
-    /// Measures the weights and their power again, if the seats have changed.
+    /// Updates the groups' shares of the weight and the number of blocking groups, if the seats
+    /// have changed. Also measures concentration and power again, except in a large body whose last
+    /// measurement still holds.
     pub fn take_stock(&mut self, scenario: &Scenario, world: &World) {
         let version = std::mem::replace(&mut self.seats_version, world.seats().version());
         if version == self.seats_version {

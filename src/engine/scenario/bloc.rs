@@ -1,4 +1,4 @@
-//! Blocs, as a run reads them.
+//! Blocs: groups whose members follow a common line when they judge proposals and vote.
 
 use super::{Bias, Organisation};
 use folkmoot_base::units::GroupId;
@@ -15,7 +15,7 @@ pub struct Bloc {
     pub favours: Bias,
     /// The merit that the bloc subtracts from all other proposals.
     pub demands: Bias,
-    /// Whether its members stay away instead of voting against.
+    /// Whether the bloc's members stay away instead of voting against.
     pub boycotts: bool,
     /// Whether `demands` also applies to the bloc's own proposals, which their proposers then do
     /// not back. No file can set this: it stages a dispute, and a run reads it from the rules of

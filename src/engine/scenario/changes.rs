@@ -1,4 +1,4 @@
-//! Changes of the rules and the membership, as a run reads them.
+//! The resolved form of a change: an alteration of the rules or the membership during a run.
 
 use super::{ChangeSet, Conditions, Effect, Pending, Scenario};
 use folkmoot_base::random::Key;
@@ -53,7 +53,8 @@ pub struct Change {
 }
 
 impl Scenario {
-    /// Returns whether rules or members can change, other than by members leaving.
+    /// Returns whether the scenario declares any change, even one that is switched off, or has a
+    /// group with newcomers, turnover or a later start.
     pub fn evolves(&self) -> bool {
         !self.changes.is_empty() || self.groups.iter().any(|group| group.membership.is_dynamic())
     }
@@ -68,8 +69,8 @@ impl Scenario {
         self.without.iter().map(id).collect::<Option<_>>().unwrap_or_default()
     }
 
-    /// Returns the version that applies while these changes are in force; `None` if they never are
-    /// together.
+    /// Returns the version of the rules that applies while these changes are in force; `None` if no
+    /// version combines their edits. Changes without edits are ignored.
     pub fn version_under(&self, in_force: ChangeSet) -> Option<VersionId> {
         let has_edits = |change: &ChangeId| !self.changes[change.idx()].edits.is_empty();
         let edits = in_force

@@ -12,8 +12,8 @@ const MAX_MEMBERS_PER_SIGNATURE: u32 = 20;
 /// The most seats of a body whose members have a duty to take part in a written vote.
 const MAX_SEATS_WITH_DUTY_TO_VOTE: u32 = 50;
 
-/// The largest factor by which a deadline speeds up signers. Without it, no deadline could be too
-/// short.
+/// The largest factor by which a deadline speeds up signers. Without this cap, signers would meet
+/// any deadline, however short.
 const MAX_HASTE: u32 = 5;
 
 /// Returns the number of signatures that an executive or council stage requires outside meetings; 0
@@ -40,7 +40,8 @@ fn n_signatures(stage: &Stage) -> u32 {
     }
 }
 
-/// Returns the period of a vote on one proposal outside meetings; `None` for any other stage.
+/// Returns the period of a vote on one proposal outside meetings; `None` for any other stage,
+/// including one that collects signatures.
 fn period_of_written_vote(stage: &Stage) -> Option<Ticks> {
     let is_written_vote = !stage.at_meeting
         && stage.mechanism.asks() == Asks::Ballot
@@ -50,8 +51,9 @@ fn period_of_written_vote(stage: &Stage) -> Option<Ticks> {
 }
 
 impl Scenario {
-    /// Returns the share of their `diligence` with which members cast a ballot by the end of a
-    /// stage: 1, less in a short vote, and 0 where they have no duty to vote.
+    /// Returns the factor on members' `diligence` in a stage with `n_seats` seats. It is 1 in a
+    /// written vote of at most 50 seats, proportionally less if that vote is shorter than
+    /// `signs_within`, and 0 in any other stage.
     pub(crate) fn duty_to_vote(&self, stage: &Stage, n_seats: u32) -> f64 {
         match period_of_written_vote(stage) {
             Some(period) if n_seats <= MAX_SEATS_WITH_DUTY_TO_VOTE => {
@@ -62,7 +64,8 @@ impl Scenario {
         }
     }
 
-    /// Returns whether a duty to vote can arise in a run, if need be in a body that has shrunk.
+    /// Returns whether some group is diligent and some version of the rules has a written vote. The
+    /// sizes of bodies are ignored, since a body can shrink until voting becomes a duty.
     pub(crate) fn may_have_duty_to_vote(&self) -> bool {
         let kinds = self.all_versions().flat_map(|(.., rules)| &rules.kinds);
         let mut stages = kinds.flat_map(|kind| &kind.route);
@@ -116,8 +119,9 @@ impl Scenario {
         kinds.flat_map(|kind| &kind.route).any(|stage| n_signatures(stage) > 0)
     }
 
-    /// Returns the most ticks that signers take to look at a proposal after a stage opens. Returns
-    /// `None` if the stage has too many members per required signature for them to have that duty.
+    /// Returns the most ticks that signers take to look at a proposal after the tick on which a
+    /// stage opens. Returns `None` if the stage needs no signatures, or has too many members per
+    /// required signature for signing to be a duty.
     pub(crate) fn time_to_sign(&self, stage: &Stage, n_members: u32) -> Option<Ticks> {
         if n_members.max(1) > n_signatures(stage).saturating_mul(MAX_MEMBERS_PER_SIGNATURE) {
             return None;

@@ -8,13 +8,14 @@ use folkmoot_base::units::{BodyId, Ticks};
 pub struct Eligibility {
     /// Bodies in one of which a member must hold a seat; empty for no such condition.
     pub among: Vec<BodyId>,
-    /// The number of seats in the bodies of `among`, if all are filled by election.
+    /// The total number of seats in the bodies of `among`, which caps this body's seats; `None` if
+    /// `among` is empty.
     pub max_seats: Option<u32>,
     /// The limit on seats held at once that this body declares; `with` includes the body itself.
     pub incompatible: Option<Incompatibility>,
     /// The body whose members stand in while nobody can act in this one.
     pub deputy: Option<BodyId>,
-    /// When members become inactive.
+    /// The rule by which the body's members become inactive; `None` if they never do.
     pub inactive: Option<Inactivity>,
     /// The limit on terms in all the bodies of `among` together.
     pub term_limit: Option<TermLimit>,
@@ -32,8 +33,8 @@ pub struct TermLimit {
 }
 
 impl Body {
-    /// Returns the body's own term limit if it is elected, or else the limit on terms in the bodies
-    /// that its members come from.
+    /// Returns the term limit of the body's election or, without one, the limit on terms in the
+    /// bodies that its members come from; `None` if there is neither.
     #[doc(hidden)]
     pub fn term_limit(&self) -> Option<TermLimit> {
         let own = self.elected.as_ref().and_then(|elected| {

@@ -1,4 +1,4 @@
-//! Groups and their members, as a run reads them.
+//! The resolved form of a group of members, and of the members that a table lists individually.
 
 use super::{
     BenefitsFrom, Body, Distribution, Dues, Lending, Meetings, Membership, Tranches, Trust,
@@ -23,9 +23,10 @@ pub struct Group {
     pub trusts: Vec<Trust>,
     /// The individual values from a table of members, one entry per member; empty without a table.
     pub members: Vec<Member>,
-    /// How its members come and go.
+    /// How the group's members join and leave.
     pub membership: Membership,
-    /// What each member contributes in kind.
+    /// The value of what each member contributes in kind. It counts in voting weight, but is not
+    /// money.
     pub in_kind: Money,
     /// Labour that each member lends to a cell.
     pub lends: Option<Lending>,
@@ -70,11 +71,12 @@ pub struct Group {
     pub exit_threshold: Distribution,
     /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work.
     pub omega: f64,
-    /// Level of satisfaction below which a member withholds the next instalment, in units of merit.
+    /// Level of satisfaction below which a member withholds the next tranche of its pledge, in
+    /// units of merit.
     pub renewal: f64,
     /// Money that each member pledges, in currency units.
     pub pledge: Distribution,
-    /// Instalments in which the pledge is paid; `None` for all of it at the start.
+    /// The tranches in which the pledge is paid; `None` if it is paid at once.
     pub tranches: Option<Tranches>,
     /// Cell that has first call on the member's money, if `[exit]` has `charged = "earmarked"`.
     pub earmark: Option<CellId>,
@@ -82,9 +84,9 @@ pub struct Group {
     pub tokens: Distribution,
     /// Private money that a member can stake in disputes and on objections, in currency units.
     pub purse: Money,
-    /// The body into whose wallet its pledges go; `None` for the common pool.
+    /// The body into whose wallet the group's pledges go; `None` for the common pool.
     pub pays_into: Option<BodyId>,
-    /// Whether its members lean towards the funders on whom the organisation depends.
+    /// Whether the group's members lean towards the funders on whom the organisation depends.
     #[doc(hidden)]
     pub defers: bool,
     /// Least probability that a member casts a written ballot, unless the group has a `turnout`.
@@ -101,7 +103,7 @@ impl Group {
         (self.count as usize - listed.len()) as f64 * mean.max(0.0) + listed.sum::<f64>()
     }
 
-    /// Returns whether any of its members can have pledged money.
+    /// Returns whether the group's mean pledge, or the pledge of any listed member, is above 0.
     #[doc(hidden)]
     pub fn is_funder(&self) -> bool {
         self.pledge.moments().0 > 0.0
@@ -114,7 +116,8 @@ impl Group {
         self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
     }
 
-    /// Returns whether its members treat a written vote as a duty. A stated turnout replaces that.
+    /// Returns whether the group's members treat a written vote as a duty: they have some
+    /// `diligence`, and no stated `turnout`.
     pub(crate) fn is_diligent(&self) -> bool {
         self.turnout.is_none() && self.diligence > 0.0
     }
@@ -136,7 +139,7 @@ impl Group {
     }
 
     /// Returns the name of the member at this index: the member's own if the file gives one, else
-    /// the group's, with a number from 1 if the group has several members.
+    /// the group's name with a number from 1. A group's only founder gets no number.
     pub fn name_of(&self, place: u32) -> String {
         let own = self
             .members
@@ -164,6 +167,7 @@ pub struct Member {
     pub theta: Option<f64>,
     /// The money that the member pledges; see [`Group::pledge`].
     pub pledge: Option<f64>,
-    /// Voting tokens, in units of [`Scenario::per_token`](super::Scenario::per_token).
+    /// The member's voting tokens as an integer weight, of which
+    /// [`Scenario::per_token`](super::Scenario::per_token) units make one token.
     pub tokens: Option<Weight>,
 }

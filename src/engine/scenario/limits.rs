@@ -1,4 +1,4 @@
-//! The proposals that spending limits apply to.
+//! Finds the spending limits that apply to a proposal, and the periods over which they count.
 
 use super::calendar::Calendar;
 use super::{Limit, Pays, Period, Scenario, Source, SpendingControl};
@@ -21,7 +21,8 @@ pub struct Approvers {
 }
 
 impl Approvers {
-    /// Returns the approvers once a stage has ended.
+    /// Returns the approvers after `stage` has ended with `ending`. `own` is the proposing team's
+    /// body.
     pub fn after(self, stage: &Stage, own: BodyId, ending: Ending) -> Approvers {
         let body = stage.decider.body(own);
         match (stage.mechanism.asks(), ending) {
@@ -54,7 +55,8 @@ impl Approvers {
     }
 }
 
-/// Returns the stage of a route that decides what exceeds the limit of a body.
+/// Returns the stage to which the body's first stage in a route refers proposals above the body's
+/// limit; `None` if there is no such referral.
 pub(crate) fn stage_beyond(route: &Route, body: BodyId) -> Option<StageId> {
     route.iter().find(|stage| stage.decider == Decider::Body(body))?.beyond
 }
@@ -122,8 +124,8 @@ impl Scenario {
             .flatten()
     }
 
-    /// Returns the body whose limit applies to a proposal of this source and cost that passes every
-    /// stage.
+    /// Returns the body whose limit, if it has one, applies to a proposal of this source and cost
+    /// that passes every stage; `None` if no body decides on the proposal.
     pub fn approver(&self, source: &Source, cost: Money) -> Option<BodyId> {
         self.approvers_if_passed(source, cost).approved
     }

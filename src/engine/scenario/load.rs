@@ -12,6 +12,7 @@ use folkmoot_parser::versions::{VersionFiles, freeze};
 use std::path::Path;
 
 /// Parses and resolves a scenario text after the edits `sets`, and returns it with its warnings.
+/// `shown` is the file name for messages; its stem names the scenario.
 pub(crate) fn parse(
     shown: &str,
     text: &str,

@@ -169,7 +169,8 @@ pub struct Scenario {
     pub clock: Clock,
     /// Length of a run.
     pub horizon: Ticks,
-    /// Time at the start that no metric looks at.
+    /// The time at the start of a run that most metrics leave out. A few, such as the money paid
+    /// in, include it.
     pub warm_up: Ticks,
     /// Time between two reporting dates.
     pub report_every: Ticks,
@@ -190,8 +191,9 @@ pub struct Scenario {
     /// The integer units of voting weight in one token: a million, unless a table of members needs
     /// more precision, or holds so many tokens that sums would overflow.
     pub per_token: f64,
-    /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote,
-    /// unless so much is pledged that their sums would not fit.
+    /// The units of voting weight for a hundredth of a major unit of money. This is ten thousand,
+    /// so that a major unit is a vote, unless so much is pledged that sums of weights would
+    /// overflow.
     pub per_hundredth: u64,
     /// The groups whose stakes define a proposal's true value; all groups unless the file names
     /// some.
@@ -253,7 +255,7 @@ pub struct Body {
     pub wallet: Option<Wallet>,
     /// Groups that hold their seats without election, where others are elected.
     pub ex_officio: Vec<GroupId>,
-    /// The stream of motions to remove one of its members; `None` if none can be removed.
+    /// The stream of motions to remove a member from the body; `None` if no member can be removed.
     pub removal: Option<SourceId>,
     /// Complaints against members that lead to a motion for removal; `None` if only a theft does.
     pub complaints: Option<Complaints>,
@@ -294,7 +296,8 @@ impl Body {
             .fold(0, u32::saturating_add)
     }
 
-    /// Returns the number of seats: one for each member, unless fewer are drawn or elected.
+    /// Returns the number of seats: one for each member, unless fewer are drawn or elected, or
+    /// `eligibility.max_seats` is lower. Seats held ex officio are included.
     pub fn seats(&self, groups: &[Group]) -> u32 {
         let ex_officio = self
             .groups
@@ -337,14 +340,15 @@ pub struct Cell {
     pub pull_back: f64,
     /// Money that the cell decides on alone; `None` for none.
     pub budget: Option<Budget>,
-    /// The most that its work and purchases may cost; `None` for no limit.
+    /// The most that the cell's work and purchases may cost; `None` for no limit.
     pub limit: Option<Limit>,
 }
 
 /// A stream of proposals.
 #[derive(Clone, Debug)]
 pub struct Source {
-    /// Name: the cell's, or that in the file.
+    /// The stream's name: that of its cell, the name in the file, or a generated name for motions
+    /// and the adversary's proposals.
     pub name: String,
     /// The key that addresses the stream's random numbers.
     pub key: Key,
@@ -370,7 +374,7 @@ pub struct Source {
     pub expels: Option<BodyId>,
     /// The group that one newcomer joins for each executed proposal.
     pub admits: Option<GroupId>,
-    /// The body into whose wallet the money goes.
+    /// The body whose wallet the stream's proposals refill; `None` if they refill no wallet.
     pub refills: Option<BodyId>,
     /// Whether the stream carries motions, which events bring about, instead of ideas.
     pub is_motion: bool,
@@ -411,31 +415,35 @@ pub struct Kind {
     pub route: Route,
     /// Who may bring a proposal of this kind, and when.
     pub admission: Admission,
-    /// Whether decisions of this kind can move money.
+    /// Whether decisions of this kind may move money: `true` unless the file says `moves_money =
+    /// false`.
     pub moves_money: bool,
-    /// Whether decisions of this kind can pay somebody: a stream pays for work or purchases with
-    /// them, or the file says so in `moves_money` or `adversary.kind`. Only then can the kind be
-    /// used for a theft.
+    /// Whether decisions of this kind can pay somebody. This is the file's `moves_money` if stated;
+    /// otherwise, whether the kind pays for work or purchases, or the adversary names it. Only then
+    /// can the kind be used for a theft.
     #[doc(hidden)]
     pub pays_out: bool,
     /// The most that decisions of this kind can commit; `None` for no limit.
     pub limit: Option<Limit>,
     /// Whether decisions of this kind can spend the reserve.
     pub uses_reserve: bool,
-    /// The instalments in which proposals of this kind are paid; `None` if they are paid at once.
+    /// The instalments in which proposals of this kind are paid; `None` if there are no
+    /// instalments.
     pub instalments: Option<Instalments>,
-    /// Share of its honest proposals that are emergencies; `None` if none is.
+    /// The share of this kind's honest proposals that are emergencies; `None` if none is.
     pub urgent_share: Option<Ratio>,
     /// The dates on which proposals of this kind can enter their route; `None` for any time.
     pub windows: Option<Dates>,
-    /// The body whose wallet pays for all its work and purchases; `None` if that depends on who
-    /// proposes them.
+    /// The body whose wallet pays for all work and purchases of this kind; `None` if that depends
+    /// on who proposes them.
     pub paid_from: Option<BodyId>,
 }
 
 impl Kind {
-    /// Returns the body through which a group proposes this kind: its first body that may do so,
-    /// preferring one without elections, or else its first body. `None` if the group sits in none.
+    /// Returns the body through which a group proposes this kind. Among the group's bodies that may
+    /// propose, it prefers one in which the group sits now, then one without elections. If none
+    /// may, returns the group's first body; `None` if the group sits in no body in any version of
+    /// the rules.
     pub fn asked_through(&self, bodies: &[Body], group: GroupId) -> Option<BodyId> {
         let mut own = (0..bodies.len())
             .map(BodyId::at)
@@ -447,8 +455,8 @@ impl Kind {
         .or_else(|| own.next())
     }
 
-    /// Returns the body through which the holders of an office propose this kind: the office,
-    /// unless only another body of theirs may.
+    /// Returns the body through which the holders of an office propose this kind. That is `office`,
+    /// unless it may not propose and a body that shares a group with it may.
     #[doc(hidden)]
     pub fn asked_through_office(&self, bodies: &[Body], office: BodyId) -> BodyId {
         let groups = &bodies[office.idx()].groups_in_any_version;

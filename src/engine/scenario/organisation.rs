@@ -24,7 +24,8 @@ pub struct Adversary {
     pub pick: Option<Pick>,
     /// The office whose holders the insiders are; `None` if they are named by their group.
     pub office: Option<InsiderOffice>,
-    /// The streams of its further kinds of decision, and of recruits who submit proposals too.
+    /// The adversary's other streams: for further kinds of decision, and for recruits who submit
+    /// proposals too.
     pub further_sources: Vec<SourceId>,
     /// Whether the adversary's recruits never confess.
     pub is_loyal: bool,
@@ -35,7 +36,7 @@ pub struct Adversary {
 pub struct InsiderOffice {
     /// The body in which the insiders hold their seats.
     pub body: BodyId,
-    /// Whether the adversary turns from a former holder to the next.
+    /// Whether the adversary replaces an insider who has left the office with the next holder.
     pub successors: bool,
 }
 
@@ -47,7 +48,7 @@ pub struct Protest {
     pub body: BodyId,
     /// How the protesting members are weighted.
     pub weighting: Weighting,
-    /// How far above the level at which it leaves a member begins to protest, units of merit.
+    /// How far above its exit threshold a member begins to protest, in units of merit.
     pub margin: f64,
     /// The protest's thresholds of support (its seals), and its durations in ticks.
     pub config: dual_governance::Config,
@@ -66,7 +67,7 @@ pub struct Organisation {
     pub reputation: Option<Reputation>,
     /// The parameters of members' satisfaction and reasons to leave.
     pub feelings: Feelings,
-    /// How people watch requests for money.
+    /// The parameters of how members examine, discuss and sign proposals.
     pub vigilance: Vigilance,
     /// The parameters of the influence that funders, and members who can stop work, have on its
     /// direction.

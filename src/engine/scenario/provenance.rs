@@ -1,4 +1,5 @@
-//! Which values of a scenario its changes set, and which have something to act on.
+//! Lists where each value of a scenario comes from, whether a change sets it, and whether the
+//! scenario uses it.
 
 use super::{Pays, Problems, Scenario, SourcedValue, Term};
 use folkmoot_base::rules::Asks;
@@ -29,8 +30,8 @@ impl Scenario {
         with_authored_document(path, sets, &|author| resolved.values(author))
     }
 
-    /// Returns whether a change sets a key, by its path or inside a table that it puts in the same
-    /// section.
+    /// Returns whether a change seems to set the key at `path`: an edit has that path, or writes a
+    /// table with a key of the same name anywhere in the same top-level section.
     fn is_set_by_a_change(&self, path: &str) -> bool {
         let key = format!(" {} = ", path.rsplit('.').next().unwrap_or(path));
         let mut edits = self.changes.iter().flat_map(|change| &change.edits);

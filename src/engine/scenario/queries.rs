@@ -17,7 +17,8 @@ pub fn has_deadline(stage: &Stage) -> bool {
         && stage.mechanism.clock().is_some()
 }
 
-/// Names the part of a stage's rule by which many small holdings outweigh one large one.
+/// Names the part of a stage's rule by which many small holdings outweigh one large one: quadratic
+/// matching, a square root or a cap; `None` if the rule has none of these.
 pub(crate) fn favour_to_small_holders(stage: &Stage) -> Option<&'static str> {
     let weighting = stage.mechanism.weighting();
     match &stage.mechanism {
@@ -52,7 +53,9 @@ impl Scenario {
         self.names.get(name).cloned().unwrap_or_else(|| name.replace('_', " "))
     }
 
-    /// Returns the display name of a group. The members of a cell are called its team.
+    /// Returns the display name of the group at this index. A cell's name gets the word "team",
+    /// unless it ends in that word or the author's display name is no bare title such as `Clean
+    /// water`.
     pub fn people(&self, group: usize) -> String {
         let name = &self.groups[group].name;
         let is_team = self.names.get(name).is_none_or(|own| is_bare_title(own))
@@ -114,8 +117,9 @@ impl Scenario {
     }
 
     /// Returns whether members of a group may have to share their attention among proposals. They
-    /// never do if each proposal gets all of it, or if a given turnout says who takes part in every
-    /// stage that could reach them. It mirrors the calls of `World::assign_to_readers`.
+    /// never do if each proposal gets all of it (`alone`). Nor do they if rules and membership are
+    /// fixed, and a stated turnout says who takes part in every stage that could reach them. This
+    /// mirrors the calls of `World::assign_to_readers`.
     pub(crate) fn shares_attention(&self, id: GroupId) -> bool {
         let is_member = |body: BodyId| self.bodies[body.idx()].groups_in_any_version.contains(&id);
         let is_read = |stage: &Stage| match stage.decider {
@@ -132,8 +136,9 @@ impl Scenario {
         !group.alone && (group.turnout.is_none() || self.evolves() || stages.any(is_read))
     }
 
-    /// Returns what members of a group gain from any proposal of a source, beyond the purpose, in
-    /// units of merit.
+    /// Returns the `own_benefit` that members of a group gain from each proposal of a source, in
+    /// units of merit. It is 0 for motions, and for proposals that the group's `benefits_from`
+    /// excludes.
     #[inline]
     pub(crate) fn private_benefit(&self, id: GroupId, source: SourceId) -> f64 {
         let group = &self.groups[id.idx()];
@@ -210,7 +215,9 @@ impl Scenario {
         stage.mechanism.draws(appeals).or(of_body)
     }
 
-    /// Returns the stream that asks for most money a day; `None` without any.
+    /// Returns the stream with the highest rate of ideas times mean cost, whether or not it pays
+    /// out money; the first of equals. Ignores streams of motions, and returns `None` if there is
+    /// no other.
     pub fn dearest_source(&self) -> Option<SourceId> {
         let money = |at: usize| self.sources[at].per_day * self.sources[at].cost.moments().0;
         let proposals = (0..self.sources.len()).filter(|at| !self.sources[*at].is_motion);
@@ -248,8 +255,9 @@ impl Scenario {
         Some((source, vote.map_or(last, StageId::at)))
     }
 
-    /// Returns whether there are several teams, and the proposing team decides the last stage of
-    /// the route on which most money is requested.
+    /// Returns whether there are several teams, and the proposing team decides the stage of
+    /// `last_word`: the last ordinary stage with a body, on the route on which most money is
+    /// requested.
     pub fn teams_decide(&self) -> bool {
         let decider = |(source, stage): (SourceId, StageId)| {
             self.kinds[self.sources[source.idx()].kind.idx()].route[stage.idx()].decider

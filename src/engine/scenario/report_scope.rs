@@ -32,7 +32,7 @@ pub struct ScopeRow {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ScopeSeat {
     pub bodies: Vec<String>,
-    /// The groups from which its members can come.
+    /// The names of the groups from which the holders of this seat can come.
     pub groups: Vec<String>,
 }
 

@@ -1,8 +1,8 @@
 //! Keeps the defaults that follow from a scenario from moving between rule sets whose results stand
 //! side by side.
 //!
-//! The reference cost follows from the streams of proposals, and prices follow from all money. Each
-//! function returns edits as `--set` takes them, so that a command can reproduce every side.
+//! The reference cost follows from the streams of proposals, and prices follow from all money. Both
+//! are pinned by edits as `--set` takes them, so that a command can reproduce every side.
 
 use super::Group;
 use super::{MOST_MONEY, Scenario};
@@ -70,8 +70,8 @@ impl Scenario {
     }
 
     /// Returns the edit that makes the adversary of this variant pay the prices of the `original`
-    /// that it was made from; `None` if it does, if there is no adversary, or if the variant gives
-    /// `prices.funds`.
+    /// that it was made from. Returns `None` if the prices already agree, there is no adversary,
+    /// the variant gives `prices.funds`, or the original's funds exceed `MOST_MONEY`.
     #[doc(hidden)]
     pub fn edit_to_share_prices(&self, original: &Scenario) -> Option<Edit> {
         let follows_own_money =
@@ -92,7 +92,9 @@ impl Scenario {
             .collect()
     }
 
-    /// Returns the mean over runs of the amount that prices are shares of, in major units.
+    /// Returns the amount of which the adversary's prices are shares, in major units:
+    /// `prices.funds`, or else the expected money less fixed costs. If that leaves nothing, returns
+    /// `requested_money`.
     fn expected_price_base(&self) -> f64 {
         if let Some(funds) = self.organisation.prices.funds {
             return funds.major();
@@ -103,8 +105,8 @@ impl Scenario {
         if money > 0.0 { money } else { self.requested_money() }
     }
 
-    /// Returns what honest proposals of median cost request in a run, in major units. It stands for
-    /// all money if there is none.
+    /// Returns the cost of all honest ideas of a run, each at its stream's median, in major units.
+    /// Prices are shares of this amount if the organisation has no money.
     pub(crate) fn requested_money(&self) -> f64 {
         self.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>()
             * self.clock.days(self.horizon)

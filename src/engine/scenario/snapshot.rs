@@ -12,8 +12,8 @@ use folkmoot_parser::versions::freeze;
 /// `in_force` have made their edits, and no change begins. Returns `None` if the scenario has
 /// dropped its text, or the edits cannot be applied.
 ///
-/// * `has_departures`: whether those are gone whom the changes send away. Of a group, the last
-///   members go.
+/// * `has_departures`: whether to remove the members whom the changes send away. The last members
+///   of a group go first.
 pub(crate) fn snapshot_text(
     scenario: &Scenario,
     begun: ChangeSet,

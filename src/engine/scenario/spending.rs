@@ -23,7 +23,7 @@ pub enum SpendingControl {
 
 impl Scenario {
     /// Returns the body whose wallet pays for the proposals of a source; `None` if the common pool
-    /// does.
+    /// pays, or the proposals pay nothing.
     #[inline]
     pub fn wallet_of(&self, source: &Source) -> Option<BodyId> {
         let payer = match source.pays {
@@ -42,21 +42,23 @@ impl Scenario {
         self.groups.iter().any(|group| group.pays_into == Some(body))
     }
 
-    /// Returns the wallet to which the freed and recovered money of a source's proposals goes back;
-    /// `None` for the common pool.
+    /// Returns the body to whose wallet the freed and recovered money of a source's proposals goes
+    /// back. That is the paying wallet, if it has funders of its own or the kind names it in
+    /// `paid_from`; otherwise `None`, for the common pool.
     #[inline(never)]
     pub(crate) fn account_of(&self, source: &Source) -> Option<BodyId> {
         let is_named = self.kinds[source.kind.idx()].paid_from.is_some();
         self.wallet_of(source).filter(|body| is_named || self.has_own_funders(*body))
     }
 
-    /// Returns all regular income of a run.
+    /// Returns the total of `treasury.income` over a run, if these rules stay in force. Dues are
+    /// not included.
     pub fn total_income(&self) -> Money {
         let income = self.organisation.treasury.income;
         income.map_or(Money(0), |income| self.total_in_run(income.amount, income.interval()))
     }
 
-    /// Returns all fixed costs that fall due in a run.
+    /// Returns all fixed costs that fall due in a run, if these rules stay in force.
     #[doc(hidden)]
     pub fn total_costs(&self) -> Money {
         let costs = self.organisation.treasury.costs;

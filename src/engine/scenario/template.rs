@@ -46,8 +46,8 @@ impl<'s> Template<'s> {
         })
     }
 
-    /// Returns the scenario that `--set adversary=PLAN` gives, or `None` if the plan is refused.
-    /// The result has no text, so it can be run but not edited.
+    /// Returns the scenario that `--set adversary=PLAN` gives, or `None` if the plan is invalid or
+    /// makes a run too large. The result has no text, so it can be run but not edited.
     pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
         self.resolve(plan).map(|(scenario, _)| scenario)
     }

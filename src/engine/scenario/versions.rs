@@ -13,7 +13,8 @@ use folkmoot_base::units::{KindId, VersionId};
 #[derive(Clone, Debug, Default)]
 pub struct Versions {
     edited: Vec<(ChangeSet, Scenario)>,
-    /// By version and kind: the first version with the same route.
+    /// At index `version * n_kinds + kind`: the first version in which the kind has an equal route,
+    /// and its sources have equal `body` and `pays`.
     first_with_route: Vec<VersionId>,
 }
 
@@ -48,8 +49,8 @@ impl Scenario {
         stages
     }
 
-    /// Returns the first version in which a kind has the same route, for the same proposers, as in
-    /// this one.
+    /// Returns the first version in which a kind has the same route as in `version`, and its
+    /// streams have the same proposers and pay for the same things.
     #[inline]
     pub(crate) fn route_version(&self, version: VersionId, kind: KindId) -> VersionId {
         if version.0 == 0 {

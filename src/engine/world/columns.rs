@@ -18,7 +18,7 @@ macro_rules! columns {
                 }
             )*
 
-            /// Makes room for this many rows in all.
+            /// Reserves capacity for a total of `rows` rows in every column.
             pub(in crate::world) fn make_room(&mut self, rows: usize) {
                 $(self.$column.reserve(rows.saturating_sub(self.$column.len()));)*
             }

@@ -13,14 +13,16 @@ impl<'w> View<'w> {
         self.world.bodies.seats.n_seats(body) as usize
     }
 
-    /// Returns the number of votes that each elector of a body has in today's election.
+    /// Returns the number of votes that each elector of a body has in today's election: at most the
+    /// number of open seats, and 0 if the body is not elected.
     pub fn votes_each(&self, body: BodyId) -> u32 {
         self.world.run.in_force.bodies[body.idx()].elected.as_ref().map_or(0, |elected| {
             elected.votes_each().min(self.world.bodies.n_open_offices(&self.world.run, body))
         })
     }
 
-    /// Returns the members who elect a body today, or who co-opt for its vacancies.
+    /// Returns the members who elect a body today, or who co-opt for its vacancies. For a body that
+    /// is not elected, returns its own members.
     pub fn electors(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
         let by = self.world.run.in_force.bodies[body.idx()]
             .elected
@@ -44,7 +46,8 @@ impl<'w> View<'w> {
         self.world.bodies.elected_seats.voters()
     }
 
-    /// Returns the type of ballot by which a body is elected.
+    /// Returns the type of ballot by which a body is elected, or the default type if the body is
+    /// not elected.
     pub(crate) fn election_ballot(&self, body: BodyId) -> Ballot {
         self.world.run.in_force.bodies[body.idx()]
             .elected
@@ -73,7 +76,8 @@ impl<'w> View<'w> {
         self.world.bodies.elected_seats.holders(body)
     }
 
-    /// Returns the members who may recall a body: its regular electors.
+    /// Returns the members who may recall a body: its regular electors, or its own members if the
+    /// body is not elected.
     pub(crate) fn recalling_members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
         self.members(
             self.world.run.in_force.bodies[body.idx()].elected.map_or(body, |elected| elected.by),
@@ -177,8 +181,9 @@ impl<'w> View<'w> {
         move |member| lot(member).nth(u64::MAX).0
     }
 
-    /// Returns a function that gives the lot by which an elector chooses among equally liked
-    /// candidates. Insiders share their lots, and so do the members of a bloc.
+    /// Returns a function of an elector and a candidate that gives the random number by which the
+    /// elector orders equally liked candidates. The members of a bloc share their numbers. Insiders
+    /// share theirs for candidates who are unexposed insiders.
     pub(crate) fn tie_breaker(&self, body: BodyId) -> impl Fn(PartyId, PartyId) -> u64 + 'w {
         let view = *self;
         let lot = election_lots(&self.world.run, body);

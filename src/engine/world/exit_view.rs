@@ -86,8 +86,9 @@ impl<'w> View<'w> {
             && may(self.world.members.exit_terms(&self.world.run, party))
     }
 
-    /// Returns the parties that may protest, each with whether it does. Members who are bound to
-    /// leave may not.
+    /// Returns the members of the body that may protest, each with whether the member is
+    /// protesting. Leaves out members who have given binding notice. Empty if the rules provide for
+    /// no protest.
     pub fn may_protest(&self) -> impl Iterator<Item = (PartyId, bool)> {
         let members = self
             .world

@@ -41,7 +41,8 @@ impl World<'_> {
         }
     }
 
-    /// Checks all invariants: money is conserved, numbers are in bounds, and no proposal is lost.
+    /// Checks all invariants: money is conserved, numbers are in bounds, no tally exceeds its
+    /// electorate, and the open proposals are exactly the undecided ones.
     ///
     /// # Errors
     /// The first invariant that does not hold.

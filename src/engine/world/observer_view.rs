@@ -21,7 +21,8 @@ impl StageWeights {
 }
 
 impl ObserverView<'_> {
-    /// Returns the weights that a stage counts with; `None` once the proposal has moved on.
+    /// Returns the voting weights with which a proposal's stage is counted; `None` once the
+    /// proposal has entered another stage, or its slot has been reused.
     pub fn counted_weights(self, proposal: ProposalId, stage: StageId) -> Option<StageWeights> {
         let mut states = self.0.decisions.states.iter();
         let state = states.find(|it| it.proposal == proposal && it.stage_state.stage == stage)?;

@@ -201,8 +201,8 @@ impl<'s> World<'s> {
     }
 
     /// Returns the dependency on each funder, 0 to 1, by row of
-    /// [`crate::world::Treasury::funders`]. It is updated daily if anybody defers to funders, and
-    /// otherwise on reporting dates.
+    /// [`crate::world::Treasury::funders`]. The values are updated in every tick if anybody defers
+    /// to funders; otherwise in the last tick and, if tracked, on reporting dates.
     pub fn dependency(&self) -> &[f64] {
         self.attitudes.dependency()
     }
@@ -244,7 +244,8 @@ impl<'s> World<'s> {
         self.decisions.open_proposal_at(position)
     }
 
-    /// Returns whether a body has let a proposal pass today.
+    /// Returns whether any proposal is on today's list of passed proposals, about which readers may
+    /// still warn.
     pub(crate) fn has_passed_proposals(&self) -> bool {
         self.attitudes.has_passed_proposals()
     }
@@ -310,7 +311,8 @@ impl<'s> World<'s> {
         self.members.may_receive_pledges(&self.run)
     }
 
-    /// Returns whether anything has happened since members last considered protesting.
+    /// Returns whether the rules provide for protest, and anything has happened since members last
+    /// considered protesting.
     pub(crate) fn should_consider_protest(&self) -> bool {
         self.attitudes.should_consider_protest()
     }
@@ -331,7 +333,8 @@ impl<'s> World<'s> {
         Payers(&self.finance)
     }
 
-    /// Returns the uncommitted money that ordinary requests can use: all but the reserve.
+    /// Returns the uncommitted money that ordinary requests can use: the free pool above any
+    /// binding reserve, plus the money in cells' budgets and in wallets.
     pub(crate) fn spendable_money(&self) -> Money {
         self.finance.spendable_money(&self.run)
     }
@@ -342,8 +345,8 @@ impl<'s> World<'s> {
         self.finance.expected_payments(&self.run, &self.members, &self.attitudes)
     }
 
-    /// Returns the forecast of funding until the end of the run; `None` if there is no funder, or
-    /// the funder with the largest pledge has left.
+    /// Returns the forecast of funding until the end of the run; `None` if nobody contributes
+    /// money, or the largest contributor, by pledge and dues, has left.
     pub(crate) fn funding_outlook(&self) -> Option<FundingOutlook> {
         self.finance.funding_outlook(&self.run, &self.members)
     }

@@ -59,7 +59,7 @@ impl<'s> Run<'s> {
         }
     }
 
-    /// Returns a group's declared `ideal`; the origin where members do not mind aims.
+    /// Returns a group's declared `ideal`, or the origin if `Features::aims` is off.
     #[inline]
     pub(crate) fn declared_aims(&self, group: GroupId) -> Point {
         if self.features.aims { self.in_force.groups[group.idx()].ideal } else { Point::default() }
@@ -137,8 +137,8 @@ impl<'s> Run<'s> {
     }
 }
 
-/// Returns the mean of the median costs of work and purchases, weighted by the money that each
-/// stream asks for; 0 if none asks for any.
+/// Returns the mean of the median costs of honest work and purchases, in major units, weighted by
+/// the money that each stream asks for; 0 if no stream asks for any.
 fn typical_payment(scenario: &Scenario) -> f64 {
     let mut money = 0.0;
     let mut weighted_costs = 0.0;

@@ -31,7 +31,8 @@ pub struct Seen {
     pub weight: Weight,
     /// The weight in favour.
     pub weight_for: Weight,
-    /// The weight against; where there is no ballot, that of the objections.
+    /// The weight against. If the stage has no ballot, this is the weight of the objections,
+    /// including those that await a ruling.
     pub weight_against: Weight,
     /// The weight of all who may vote.
     pub electorate: Weight,

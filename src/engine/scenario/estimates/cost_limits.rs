@@ -10,7 +10,8 @@ use folkmoot_base::units::Money;
 const NO_LIMIT: Money = Money(u64::MAX);
 
 impl Scenario {
-    /// Reports costs that are likely to be asked for, and on which no stage of a route decides.
+    /// Reports ranges of cost that are likely to be asked for, and on which no stage of a route
+    /// decides. Routes without cost limits are skipped.
     ///
     /// * `is_thorough`: whether also to report unlikely costs above a limit, and costs that pass
     ///   fewer stages than both smaller and larger ones.
@@ -61,7 +62,8 @@ impl Scenario {
         found
     }
 
-    /// Returns whether a stream is expected to ask for a cost between two limits in a run.
+    /// Returns whether the costs above `above` and up to `up_to` overlap the range from the
+    /// cheapest to the dearest idea that a stream is expected to have in a run.
     fn may_propose_in_range(&self, source: &Source, above: Option<Money>, up_to: Money) -> bool {
         let ideas = source.per_day * self.clock.days(self.horizon);
         let rarest = 1.0 / (1.0 + ideas.max(1.0));
@@ -169,7 +171,8 @@ fn cost_limits(stage: &Stage) -> [Option<Money>; 2] {
     [stage.guard.cost_above, stage.guard.cost_at_most]
 }
 
-/// Returns the stages that a proposal of this cost passes, without delays that apply to all costs.
+/// Returns the indices of the stages that a proposal of this cost must pass. Leaves out stages that
+/// can be bypassed, and mere delays that apply to all costs.
 fn stages_for_cost(route: &Route, cost: Money) -> Vec<usize> {
     let mut stages = Vec::new();
     let mut step = route::begin(route, cost);

@@ -18,8 +18,9 @@ impl Scenario {
             .fold(window, |total, stage| total + stage)
     }
 
-    /// Returns the longest time between two occasions on which work or a purchase can be approved:
-    /// meetings, submission windows or funding rounds.
+    /// Returns the longest time between two occasions on which work or a purchase can be proposed
+    /// or approved: fixed dates, submission windows, meetings or funding rounds. Returns 0 if there
+    /// are none.
     pub(crate) fn longest_spending_cycle(&self) -> Ticks {
         let of_source = |source: &Source| {
             let kind = &self.kinds[source.kind.idx()];

@@ -13,8 +13,8 @@
 //! * **Size.** `resource_demand` estimates the memory of one run. The estimate is the same on every
 //!   machine, because it decides whether a scenario is valid.
 //!
-//! A change is *live* if it is neither switched off nor the adversary's. A stream is *dormant* if
-//! it lacks proposers or workers on day 0.
+//! A change is *live* if neither it nor any of its prerequisites is switched off or the
+//! adversary's. A stream is *dormant* if it lacks proposers or workers on day 0.
 
 pub(super) mod cost_limits;
 pub(crate) mod expected_merit;

@@ -46,7 +46,8 @@ impl Scenario {
         }
     }
 
-    /// Returns the money that is asked for or billed during a run, in major units.
+    /// Estimates the honest requests for work and purchases plus the fixed costs of a run, in major
+    /// units, if each change begins at its earliest.
     pub(crate) fn expected_requests(&self) -> f64 {
         let periods = self.spending_periods(&self.earliest_starts());
         let ends =
@@ -54,8 +55,8 @@ impl Scenario {
         periods.iter().zip(ends).map(|((from, daily), until)| daily * (until - from)).sum()
     }
 
-    /// Returns each day of a run on which the money asked for per day may change, with that amount;
-    /// day 0 first.
+    /// Returns the first day of each period between changes, from day 0, with the period's requests
+    /// and fixed costs in major units a day. `starts` gives the start of each change.
     fn spending_periods(&self, starts: &[Option<Ticks>]) -> Vec<(f64, f64)> {
         let end = |at: usize| Some(starts[at]? + self.changes[at].lasts?);
         let mut moments: Vec<_> =
@@ -88,8 +89,8 @@ impl Scenario {
         moments.into_iter().map(|now| (self.clock.days(now), daily(now))).collect()
     }
 
-    /// Returns whether a group has come by some time, and has not been sent away by a change that
-    /// is certain.
+    /// Returns whether a group has arrived by `now`, and has not since been sent away, whole and
+    /// without notice, by a change that is certain. `starts` gives the start of each change.
     fn is_there(&self, group: GroupId, starts: &[Option<Ticks>], now: Ticks) -> bool {
         let came = self
             .arrivals(group, starts)
@@ -181,7 +182,8 @@ impl Scenario {
         asked / (own_capacity + cell.day_rate * lent.sum::<f64>())
     }
 
-    /// Returns what the first day's streams ask for and the fixed costs, in major units a day.
+    /// Returns the expected requests for work and purchases plus the fixed costs, under these
+    /// rules, in major units a day.
     pub(crate) fn daily_requests_and_costs(&self) -> f64 {
         let spends = |source: &&Source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce);
         let requested = self.sources.iter().filter(spends).map(|it| self.daily_requested_cost(it));
@@ -202,7 +204,8 @@ impl Scenario {
         }
     }
 
-    /// Returns when members come to a group, and how many, if each change begins at its earliest.
+    /// Returns when founders and changes bring members to a group, and how many, if each change
+    /// begins at its earliest. Newcomers from the group's `joins` rate are left out.
     fn earliest_arrivals(&self, id: GroupId) -> Vec<(Ticks, u32)> {
         // The starts are costly to work out, and matter only where a change brings members.
         let may_grow =

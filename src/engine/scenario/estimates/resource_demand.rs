@@ -18,7 +18,7 @@ pub const MOST_MEMORY: f64 = 4e8;
 /// wait at a time are read by nobody, and take minutes.
 pub(crate) const MOST_IDEAS: f64 = 100_000.0;
 
-/// Ticks that one run may last.
+/// The most ticks that one run may last.
 pub const MOST_TICKS: u32 = 10_000_000;
 
 /// The most time-series values of one run: reporting dates times metrics. The limit exists because
@@ -242,7 +242,7 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     streams
 }
 
-/// Returns how long, at most, these changes are in force together during a run.
+/// Returns an upper bound on the time for which these changes are in force together during a run.
 fn longest_time_in_force(scenario: &Scenario, changes: ChangeSet) -> Ticks {
     let limits = changes.iter().map(|change| &scenario.changes[change.idx()]).flat_map(|change| {
         let lasts =

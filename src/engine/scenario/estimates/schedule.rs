@@ -18,8 +18,8 @@ impl Scenario {
         }
     }
 
-    /// Returns the changes that are neither the adversary's nor switched off, each after its
-    /// prerequisites.
+    /// Returns the changes that are neither the adversary's nor switched off, and have no such
+    /// change as a prerequisite. Each comes after its prerequisites.
     pub fn live_changes(&self) -> Vec<ChangeId> {
         let is_live =
             |id: ChangeId| !self.changes[id.idx()].never && !self.changes[id.idx()].is_attack;
@@ -36,7 +36,7 @@ impl Scenario {
     }
 
     /// Returns, by change, the first tick at whose start it can begin if its conditions hold;
-    /// `None` unless the change is live.
+    /// `None` for a change that is not among `live_changes`.
     pub fn earliest_starts(&self) -> Vec<Option<Ticks>> {
         let mut starts: Vec<Option<Ticks>> = vec![None; self.changes.len()];
         for id in self.live_changes() {
@@ -58,8 +58,8 @@ impl Scenario {
         starts
     }
 
-    /// Returns the least time that the motion for a change takes in any version; `None` if it needs
-    /// none.
+    /// Returns the least time that the motion for a change takes to pass in any version of the
+    /// rules; 0 if it can never pass, and `None` if the change needs no motion.
     fn shortest_motion(&self, change: &Change) -> Option<Ticks> {
         let source = &self.sources[change.proposed?.idx()];
         let routes = self
@@ -88,12 +88,14 @@ impl Scenario {
         group.membership.later || group.count == 0
     }
 
-    /// Returns whether a body has no members on day 0, in a scenario in which some may come.
+    /// Returns whether a body has no members on day 0; always `false` unless the scenario's rules
+    /// or membership can change.
     pub(crate) fn is_unstaffed(&self, body: BodyId) -> bool {
         self.evolves() && self.bodies[body.idx()].groups.iter().all(|group| self.is_absent(*group))
     }
 
-    /// Returns whether a stream lacks members to propose or to do the work on day 0.
+    /// Returns whether a stream lacks members to propose or to do the work on day 0; always `false`
+    /// unless the scenario's rules or membership can change.
     pub(crate) fn is_dormant(&self, source: SourceId) -> bool {
         let source = &self.sources[source.idx()];
         self.is_unstaffed(source.body) || self.is_unstaffed(source.own_body)

@@ -30,8 +30,8 @@ impl Scenario {
         median.map_or(Money(1), |cost| Money((cost * Money::MAJOR as f64).round() as u64))
     }
 
-    /// Returns the approvers of a proposal of this source and cost, for every way through its
-    /// route.
+    /// Returns the approvers of a proposal of this source and cost, for every way through its route
+    /// that ends in acceptance.
     #[doc(hidden)]
     pub fn possible_approvers(&self, source: &Source, cost: Money) -> BTreeSet<Approvers> {
         let route = &self.kinds[source.kind.idx()].route;
@@ -58,7 +58,8 @@ impl Scenario {
     }
 
     /// Returns the most that one proposal of a source can be paid if it takes the stages for this
-    /// cost, and the control that sets that amount; `None` if no control does.
+    /// cost, and the limit or wallet that sets that amount. Returns `None` if some way to
+    /// acceptance has no such bound, or there is no way. The reserve is ignored.
     pub(crate) fn largest_payment(
         &self,
         source: &Source,
@@ -100,7 +101,8 @@ impl Scenario {
         self.organisation.treasury.reserve.filter(|_| self.paying_sources().any(is_bound))
     }
 
-    /// Returns the part of [`Scenario::expected_funds`] that is above the reserve.
+    /// Returns the part of [`Scenario::expected_funds`] that is above the reserve, in major units.
+    /// The reserve is ignored if every kind of decision that pays may spend it.
     pub(crate) fn spendable_funds(&self) -> f64 {
         (self.expected_funds() - self.binding_reserve().unwrap_or_default().major()).max(0.0)
     }

@@ -26,7 +26,8 @@ pub struct Timing {
     pub worst: Result<Ticks, StageId>,
     /// The open-ended delays that `worst` leaves out, each as a clause to follow the word "unless".
     pub unless: BTreeSet<&'static str>,
-    /// The times between meetings of the bodies that may postpone the request.
+    /// The possible delays when a body postpones the request: until its next regular, reconvened or
+    /// special meeting.
     pub recesses: BTreeSet<Ticks>,
 }
 
@@ -156,8 +157,9 @@ impl RouteTimeEstimator<'_> {
         }
     }
 
-    /// Returns the ticks from `start` to the earliest acceptance, or in the worst case to the
-    /// latest decision. The error is a stage that can stay open for ever.
+    /// Returns the ticks from `start` to the earliest acceptance or, if `is_worst_case`, to the
+    /// latest decision; `None` if no such end can be reached. The error is a stage that can stay
+    /// open for ever.
     fn route_duration(&mut self, start: u64) -> Result<Option<u64>, StageId> {
         let route = &self.decision_kind.route;
         self.n_search_steps += u64::from(self.decision_kind.windows.is_some());
@@ -367,8 +369,9 @@ impl RouteTimeEstimator<'_> {
         regular.into_iter().chain(special).min()
     }
 
-    /// Returns the first meeting from a tick on at which a body hears objections; `None` if the
-    /// body judges them between meetings.
+    /// Returns the tick of the first meeting, from `from` on, at which a body hears objections;
+    /// `None` if the body has no regular meetings. In the best case, a body with special or
+    /// reconvened meetings hears them at once.
     fn next_hearing(&mut self, body: BodyId, from: u64) -> Option<u64> {
         let meets = self.scenario.bodies[body.idx()].meets.as_ref()?;
         let can_be_sooner =

@@ -99,7 +99,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Appends a stream of motions, which has no arrivals of its own, and returns its id.
+    /// Appends a stream of motions, which has no arrivals of its own, and returns its id. Reports
+    /// an error if another stream has the same name.
     pub(super) fn add_motion_stream(
         &mut self,
         path: &str,

@@ -31,7 +31,7 @@ impl Resolver<'_, '_> {
 
     /// Checks that each honest stream's body may propose its kind of decision, and that the kind
     /// can move money if the stream pays. An adversary that may not propose only gets a warning,
-    /// because the rule then works.
+    /// because the rule then works. Does nothing if the file already has an error.
     pub(super) fn check_proposers_admitted(&mut self, kinds: &[Kind], sources: &[Source]) {
         // Where a name has led nowhere, ids mean nothing.
         if !self.is_fully_parsed

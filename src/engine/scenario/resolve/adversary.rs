@@ -1,4 +1,4 @@
-//! Resolves the adversary, its proposal stream and the capture criteria.
+//! Resolves the adversary, its streams of proposals, its prices and the capture criteria.
 
 use super::Resolver;
 use super::names::ADVERSARY;
@@ -17,8 +17,8 @@ use folkmoot_base::units::{
 };
 
 impl Resolver<'_, '_> {
-    /// Returns the streams that carry the adversary's proposals, the main one last. They have no
-    /// arrivals of their own: the plan says when proposals come.
+    /// Returns the streams that carry the adversary's proposals, the main one last; empty without
+    /// an adversary. They have no arrivals of their own: the plan says when proposals come.
     pub(super) fn adversary_streams(&mut self, bodies: &[Body], kinds: &[Kind]) -> Vec<Source> {
         let Some(adversary) = self.file.adversary.as_ref() else { return Vec::new() };
         self.check_distribution_range("adversary.risk", adversary.risk.0, f64::INFINITY);
@@ -96,8 +96,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Returns the body through which the insiders ask for a kind of decision; `None` if they are
-    /// unknown or sit in none.
+    /// Returns the body through which the insiders propose a kind of decision; `None` without an
+    /// adversary, if their group or office is unknown, or if they sit in no body.
     pub(super) fn insiders_ask_through(&self, kind: &Kind, bodies: &[Body]) -> Option<BodyId> {
         let insiders = &self.file.adversary.as_ref()?.insiders;
         match &insiders.office {
@@ -267,7 +267,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Refuses a theft under a kind of decision that the adversary does not use.
+    /// Reports an error for each `self_deal` move whose `kind` is neither the adversary's `kind`
+    /// nor among its `kinds`.
     fn check_kinds_of_thefts(&mut self, adversary: &AdversaryFile) {
         for (at, step) in adversary.plan.iter().enumerate() {
             if let Move::SelfDeal(theft) = step

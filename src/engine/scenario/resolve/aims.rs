@@ -10,7 +10,9 @@ use folkmoot_base::units::{Point, distance_squared};
 const MAX_DISTANCE: f64 = 3.0;
 
 impl Resolver<'_, '_> {
-    /// Warns of groups that lie beyond the scale of `ideal`, and of an ideal that all share.
+    /// Warns if two groups' ideals are more than `MAX_DISTANCE` apart, or all constituents share an
+    /// ideal other than the purpose. Does nothing if `feelings.misfit` is 0, or the file was not
+    /// fully parsed.
     pub(super) fn check_aims(&mut self, groups: &[Group]) {
         if self.is_fully_parsed && self.file.feelings.misfit.0 > 0.0 {
             self.check_distances(groups);
@@ -18,7 +20,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Warns of the two groups that are farthest apart, if that is beyond the scale.
+    /// Warns of the two groups whose ideals are farthest apart, if the distance exceeds
+    /// `MAX_DISTANCE`.
     fn check_distances(&mut self, groups: &[Group]) {
         let mut farthest = None;
         let mut largest = MAX_DISTANCE;

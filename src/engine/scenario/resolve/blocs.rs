@@ -1,4 +1,5 @@
-//! Resolves blocs.
+//! Resolves `[blocs]`, the groups that follow a common line, and checks that no group is in two
+//! blocs.
 
 use super::Resolver;
 use crate::scenario::Bloc;

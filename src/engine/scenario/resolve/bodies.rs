@@ -1,4 +1,5 @@
-//! Resolves bodies.
+//! Resolves the deciding bodies, including each cell's own: their seats, roles and division of
+//! votes among groups.
 
 use super::Resolver;
 use super::weight::may_have_weight;
@@ -120,7 +121,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Returns the groups of the facilitator and of the liaison.
+    /// Returns the groups of a body's facilitator and liaison, in that order. Warns if the body has
+    /// neither meetings nor a forum, unless the file declares changes.
     fn resolve_roles(&mut self, name: &str, body: &BodyFile) -> [Option<GroupId>; 2] {
         [("facilitator", &body.facilitator), ("liaison", &body.liaison)].map(|(key, group)| {
             let group = group.as_ref()?;

@@ -11,7 +11,8 @@ use folkmoot_base::text::snake_case;
 use folkmoot_base::units::SourceId;
 
 impl Resolver<'_, '_> {
-    /// Appends a stream for each change that is put to a decision.
+    /// Appends a stream of motions for each change that is put to a decision, the adversary's
+    /// amendments included.
     pub(super) fn add_amendment_streams(
         &mut self,
         bodies: &[Body],

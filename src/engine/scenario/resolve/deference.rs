@@ -29,8 +29,9 @@ pub(super) fn mark_deferring_groups(
     }
 }
 
-/// Returns the bodies whose yes an honest request for money needs. A body that can only object
-/// approves nothing.
+/// Returns the body of each stage that votes, signs or consents on the route of an honest request
+/// for money, with repeats. Optional and escalated stages count; a body that can only object does
+/// not.
 fn spending_approvers<'a>(
     kinds: &'a [Kind],
     sources: &'a [Source],

@@ -26,7 +26,7 @@ impl Resolver<'_, '_> {
         edits.any(|(path, _)| path.starts_with("people.") && path.split('.').nth(2) == Some("dues"))
     }
 
-    /// Warns if no member of a body can fall into arrears.
+    /// Warns if no member of a body can fall into arrears, unless a change edits any group's dues.
     pub(super) fn check_arrears_can_occur(&mut self, path: &str, body: &Body) {
         let mut dues = body
             .groups_in_any_version

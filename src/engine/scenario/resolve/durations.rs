@@ -18,14 +18,16 @@ impl Clockwork {
         Clockwork { tick_len: tick, requested_durations: Vec::new() }
     }
 
-    /// Returns the duration at a path in ticks, and remembers it for `problems` to check.
+    /// Converts `length` to ticks, rounding down, and remembers it with its key `path` for
+    /// `problems` to check.
     pub(crate) fn ticks(&mut self, path: &str, length: Length) -> Ticks {
         self.requested_durations.push((path.to_owned(), length));
         Ticks(u32::try_from(length.0 / self.tick_len.0.max(1)).unwrap_or(u32::MAX))
     }
 
-    /// Returns a problem for every duration that is not a whole number of ticks, or has more ticks
-    /// than a run can count.
+    /// Returns an error for each remembered duration that is not a whole number of ticks or, except
+    /// for the horizon, has more ticks than a run can count. Returns none if the tick's length
+    /// is 0.
     pub(crate) fn problems(&self, document: &Document) -> Vec<Problem> {
         let tick = self.tick_len.0;
         let mut problems = Vec::new();

@@ -163,8 +163,8 @@ impl Resolver<'_, '_> {
         warnings.into_iter().for_each(|(path, message, hint)| self.warn(&path, message, hint));
     }
 
-    /// Returns the id of another body than `own`; `None`, and an error, if the name is of no such
-    /// body.
+    /// Returns the id of the body called `name`. Reports an error and returns `None` if the name is
+    /// unknown, or is that of the body `own`.
     fn other_body_id(
         &mut self,
         path: &str,

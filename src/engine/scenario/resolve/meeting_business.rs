@@ -102,8 +102,8 @@ impl<'a> Resolver<'a, '_> {
         }
     }
 
-    /// Checks `same_meeting`, and warns where a stage without it waits a whole period for the
-    /// members who have just decided the stage before.
+    /// Checks each stage's `same_meeting`. Warns of a vote that leaves the key unset, and so waits
+    /// for the next meeting although it could be held with the vote before it.
     pub(super) fn check_same_meetings(
         &mut self,
         path: &str,

@@ -164,7 +164,9 @@ impl Resolver<'_, '_> {
         )
     }
 
-    /// Returns the dates of a stream that has `months` in place of `arrivals`.
+    /// Returns the dates of a stream's proposals; `None` if the stream has no `months`. Reports an
+    /// error unless it has exactly one of `months` and `arrivals`, and warns if no date falls
+    /// within the run.
     pub(super) fn resolve_stream_dates(
         &mut self,
         path: &str,
@@ -380,7 +382,8 @@ impl Resolver<'_, '_> {
     }
 }
 
-/// Returns whether a quorum needs more than another of the same form.
+/// Returns whether `one` needs a larger share than `other` on equal terms, or the same share with a
+/// higher minimum of members.
 fn is_stricter(one: MeetingQuorum, other: MeetingQuorum) -> bool {
     let has_larger_share = one.share.value() > other.share.value();
     let needs_more_members = one.share == other.share && one.terms.at_least > other.terms.at_least;

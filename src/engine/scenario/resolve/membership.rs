@@ -1,4 +1,5 @@
-//! Resolves how members join and leave a group, and how many rows must be kept for newcomers.
+//! Resolves how members join and leave a group, and how many party ids must be reserved for
+//! newcomers.
 
 use super::Resolver;
 use crate::attack::Move;
@@ -41,7 +42,8 @@ impl Resolver<'_, '_> {
         n_insiders * n_each
     }
 
-    /// Checks the keys of every group's membership.
+    /// Checks each group's `replaced_after`, warns of a `later` group that no change brings, and
+    /// refuses pledges in a cell that splits.
     pub(super) fn check_memberships(&mut self, groups: &[Group]) {
         for (at, group) in groups.iter().enumerate() {
             let name = group.name.as_str();
@@ -100,7 +102,8 @@ impl Resolver<'_, '_> {
             .flat_map(|(_, change)| change.does.iter().map(move |effect| (change, effect)))
     }
 
-    /// Returns the `count` of a group or cell, and its membership without spare rows.
+    /// Returns the initial size of a group or cell, and its membership without ids reserved for
+    /// newcomers; 0 and the default for an unknown name.
     fn written_membership(&self, name: &str) -> (u32, Membership) {
         let membership = |later, joins, turnover, replaced_after| Membership {
             later,
@@ -129,8 +132,8 @@ impl Resolver<'_, '_> {
         group.or_else(cell).unwrap_or_default()
     }
 
-    /// Returns how many members a cell has when it splits, at most. One that was formed by a split
-    /// may have those of any cell.
+    /// Returns an upper bound on a cell's members when it splits. For a cell that was itself formed
+    /// by a split, the bound is the sum over all cells.
     fn max_splitting(&self, cell: &str) -> f64 {
         let own = |cell: &str| {
             let (count, membership) = self.written_membership(cell);
@@ -149,7 +152,7 @@ impl Resolver<'_, '_> {
     /// Returns an upper bound on the number of people who are ever in a group during a run,
     /// founders included. It holds in all but about one run of a million.
     ///
-    /// * `follows_splits`: whether those count who come from a cell that splits.
+    /// * `follows_splits`: whether to count the members who come from a cell that splits.
     fn max_arrivals(
         &self,
         name: &str,

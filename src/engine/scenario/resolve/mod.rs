@@ -95,8 +95,8 @@ struct Resolver<'a, 't> {
     is_fully_parsed: bool,
 }
 
-/// Resolves a file whose defaults are filled in, and returns the scenario with its problems.
-/// `shared` is `None` unless the whole file could be read.
+/// Resolves one version of the rules from a file whose defaults are filled in, and returns the
+/// scenario with its problems. `shared` is `None` unless the whole file could be read.
 pub(crate) fn resolve(
     document: &Document,
     file: &ScenarioFile,
@@ -121,7 +121,8 @@ pub(crate) fn resolve(
     (scenario, problems)
 }
 
-/// Stores in a valid scenario the estimated size of one run, and whether that is too large.
+/// Stores in a valid scenario the estimated size of one run, and an error if that is too large.
+/// `n_series` is the number of metrics with a value at each reporting date.
 pub(crate) fn estimate_demand(
     document: &Document,
     file: &ScenarioFile,
@@ -235,7 +236,8 @@ impl<'a, 't> Resolver<'a, 't> {
         Space { axes, course, purpose, purpose_drift, step_share, step_noise }
     }
 
-    /// Resolves a point in issue space; axes left out are 0.
+    /// Resolves a point in issue space; axes left out are 0. Reports an error if there are more
+    /// numbers than axes.
     fn resolve_position(&mut self, path: &str, numbers: &[Number]) -> Point {
         let axes = self.file.space.axes as usize;
         if numbers.len() > axes && axes > 0 {
@@ -250,7 +252,8 @@ impl<'a, 't> Resolver<'a, 't> {
         std::array::from_fn(|axis| numbers.get(axis).map_or(0.0, |number| number.0))
     }
 
-    /// Checks the top-level keys, and that the scenario has members, decisions and proposals.
+    /// Checks the top-level keys and `[facts]`. If the whole file was parsed, also checks display
+    /// names, gaps between cost limits, and that the scenario has members, decisions and proposals.
     fn check_whole_scenario(&mut self, scenario: &Scenario) {
         let file = self.file;
         self.check_nonzero_duration("tick", file.tick);
@@ -322,7 +325,8 @@ impl<'a, 't> Resolver<'a, 't> {
         }
     }
 
-    /// Reports an error if a count is 0.
+    /// Reports an error at `path` if `found` is `Some(0)`. `what` is the singular noun for what is
+    /// counted.
     fn check_positive(&mut self, path: &str, what: &str, found: Option<u32>, hint: &str) {
         if found == Some(0) {
             self.reject_key(path, format!("expected at least 1 {what}, found 0"), hint);
@@ -363,8 +367,8 @@ impl<'a, 't> Resolver<'a, 't> {
         self.add_problem(Severity::Error, |document| document.at(path, message).hint(hint));
     }
 
-    /// Reports drafting errors that are cheap to find: fatal ones as errors, the rest as warnings.
-    /// Only `check` looks for the expensive ones.
+    /// Reports drafting flaws: fatal ones as errors, the rest as warnings. The resolver looks only
+    /// for flaws that are cheap to find, and leaves the others to the `check` command.
     fn report_defects(&mut self, defects: impl IntoIterator<Item = Defect>) {
         for defect in defects {
             if defect.is_fatal {

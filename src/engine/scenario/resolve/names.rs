@@ -50,7 +50,8 @@ impl Symbols {
 }
 
 impl Resolver<'_, '_> {
-    /// Reports names that are reserved, or that a cell shares with a group, body or stream.
+    /// Reports reserved names of bodies, cells and streams, and names that a cell shares with a
+    /// group, body or stream.
     pub(super) fn check_name_conflicts(&mut self) {
         let document = self.document;
         for section in ["bodies", "cells"] {
@@ -125,7 +126,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Reports names of groups and kinds that would give a result column two meanings, or no name.
+    /// Reports reserved group names, and names of groups, cells and kinds that would give a result
+    /// column two meanings, or no name.
     pub(super) fn check_column_names(&mut self, results: &Tables) {
         let document = self.document;
         let mut groups = Vec::new();
@@ -174,8 +176,8 @@ impl Resolver<'_, '_> {
         CellId::at(self.look_up_name(path, name, "cell", |names| &names.cells))
     }
 
-    /// Returns the id of a change, or reports an unknown name. Too many changes are reported
-    /// elsewhere.
+    /// Returns the id of a change. An unknown name is reported at `path`, and gets the first id.
+    /// Ids wrap at `MAX_CHANGES`; too many changes are reported elsewhere.
     pub(super) fn change_id(&mut self, path: &str, name: &str) -> ChangeId {
         ChangeId::at(self.look_up_name(path, name, "change", |names| &names.changes) % MAX_CHANGES)
     }

@@ -25,7 +25,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Marks the stages that an emergency skips.
+    /// Marks the stages that an emergency skips. Reports an error for a stage that is unknown or
+    /// reached only by escalation, and warns if an emergency can pass without anybody being asked.
     pub(super) fn mark_urgent_skips(&mut self, kind: &str, urgent: &UrgentFile, route: &mut Route) {
         for name in &urgent.skips {
             match route.iter().position(|stage| stage.name == *name && !stage.guard.only_escalated)

@@ -121,7 +121,8 @@ impl Resolver<'_, '_> {
         budget
     }
 
-    /// Warns that a `pro_rata` refund leaves out a notable opening balance, unlike a rage quit.
+    /// Warns, if the opening balance exceeds a quarter of the expected pledges, that a `pro_rata`
+    /// refund includes no share of that balance.
     fn check_balance_beyond_refunds(&mut self, groups: &[Group]) {
         /// The share of all pledges above which the opening balance is reported. A smaller balance
         /// would hardly change a refund.
@@ -223,7 +224,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Warns of an `earmark` that has no effect, because `exit.charged` is not `earmarked`.
+    /// Warns of the first group under `[people]` with an `earmark`, if `exit.charged` is not
+    /// `earmarked` and the key therefore has no effect.
     fn check_earmarks(&mut self) {
         let file = self.file;
         let counts = file.exit.as_ref().is_some_and(|exit| exit.charged == Charging::Earmarked);
@@ -234,7 +236,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Returns each group's fair share of power; empty if the file has no `[fair]`.
+    /// Returns each group's share of power under `[fair]`, 0 for an unlisted group; empty if the
+    /// file has no `[fair]`. Reports an error unless the shares add up to 1.
     fn resolve_fair_shares(&mut self, n_groups: usize) -> Vec<f64> {
         let fair = &self.file.fair.0;
         if fair.is_empty() {

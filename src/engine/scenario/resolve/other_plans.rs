@@ -14,8 +14,8 @@ use folkmoot_parser::versions::{VersionFiles, with_rules_of};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// Returns a cache key of everything in an adversary that shapes the rest of a scenario: its
-/// stream, the changes that it proposes, the rows for its newcomers and false names, and whether
-/// tokens can be bought.
+/// streams, the changes that it proposes, the party ids for its newcomers and false names, and
+/// whether it buys tokens.
 pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
     let AdversaryFile {
         insiders,
@@ -47,7 +47,8 @@ const MAX_SPARES: usize = 8;
 /// that another plan of attack can be resolved quickly.
 pub(crate) struct ResolvedVersions {
     scenario: Scenario,
-    /// Copies that are no longer in use. Copying many versions takes longer than resolving a plan.
+    /// Copies of the scenario that are free for reuse. Copying many versions takes longer than
+    /// resolving a plan.
     spares: Mutex<Vec<Scenario>>,
     /// The file of each version, version 0 first, with its unit of weight once that has been
     /// needed.
@@ -58,7 +59,8 @@ pub(crate) struct ResolvedVersions {
 }
 
 impl ResolvedVersions {
-    /// Keeps a scenario that was resolved from these files.
+    /// Creates a cache entry for a scenario that was resolved from `file`, and from `files` for its
+    /// further versions.
     pub(crate) fn new(
         scenario: &Scenario,
         file: ScenarioFile,
@@ -77,8 +79,8 @@ impl ResolvedVersions {
         }
     }
 
-    /// Returns the scenario with another adversary of the same [shape](shape_of); `None` if a
-    /// version refuses it, or it is too large.
+    /// Returns the scenario with another adversary of the same [shape](shape_of); `None` if that
+    /// adversary is invalid under any version of the rules, or a run would be too large.
     pub(crate) fn with_adversary(
         &self,
         document: &Document,

@@ -12,7 +12,8 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, GroupId};
 
 impl Resolver<'_, '_> {
-    /// Warns of a panel that has more seats than there are members to draw from.
+    /// Warns of a panel that has more seats than there are members to draw from, unless the body is
+    /// empty or can grow.
     pub(super) fn check_panel_sizes(&mut self, seats: &Participants) {
         for body in seats.bodies {
             let there = body.members(seats.groups);
@@ -253,8 +254,8 @@ impl Resolver<'_, '_> {
     }
 
     /// Returns the group whose member has the casting vote. If `group` names an elected office,
-    /// that is the office's first group with seats in the deciding body. Reports an error and
-    /// returns `None` for `own_cell` or a federation.
+    /// that is the office's first group with seats in the deciding body, if any. Reports an error
+    /// and returns `None` for `own_cell` or a federation.
     pub(super) fn resolve_chair(
         &mut self,
         path: &str,
@@ -305,7 +306,8 @@ impl Resolver<'_, '_> {
         seated
     }
 
-    /// Returns the body that `casting_vote` names; `None` if it names a group, or nothing.
+    /// Returns the body that `name`, the value of a `casting_vote`, refers to; `None` if a group
+    /// has that name, or no body does.
     pub(super) fn chair_office(&self, name: &str) -> Option<BodyId> {
         let is_group = self.names.groups.iter().any(|group| group == name);
         self.names.bodies.iter().position(|body| body == name).filter(|_| !is_group).map(BodyId::at)

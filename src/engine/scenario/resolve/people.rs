@@ -91,7 +91,8 @@ impl Resolver<'_, '_> {
         trusts.collect()
     }
 
-    /// Warns of `trusts` that have no effect, because no vote allows delegation.
+    /// Warns of each entry of `trusts` that has no effect, because no vote on its kinds of decision
+    /// allows delegation.
     pub(super) fn check_unused_trust(&mut self, groups: &[Group], kinds: &[Kind]) {
         if !self.is_fully_parsed {
             return;
@@ -112,8 +113,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Warns of a `turnout` that applies nowhere, and of an edited `attendance` that `turnout`
-    /// overrides for every member.
+    /// Warns of a group's `turnout` that applies nowhere, and of an edited `attendance` of a body
+    /// whose groups all have a `turnout`.
     pub(super) fn check_unused_turnout(
         &mut self,
         groups: &[Group],
@@ -307,8 +308,9 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Refuses more money or tokens than sums can hold, and a distribution from which so much may
-    /// be drawn, since draws are capped there.
+    /// Reports an error if an amount of money or tokens exceeds `MOST_MONEY`, at which draws are
+    /// capped. A distribution is refused if any of `draws` values would exceed that in more than
+    /// one run of a million.
     pub(super) fn check_max_amount(&mut self, path: &str, law: Distribution, draws: f64) {
         let high = law.highest(draws);
         let (message, hint) = match law {
@@ -380,8 +382,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Warns if a member's name is listed in two groups, because each listing counts as a separate
-    /// member.
+    /// Warns once if any member's name is listed in two groups, because each listing counts as a
+    /// separate member.
     fn check_duplicate_members(&mut self) {
         let file = self.file;
         let groups = file.people.0.iter().filter(|(_, group)| !group.members.is_empty());
@@ -413,7 +415,8 @@ impl Resolver<'_, '_> {
         self.problems.push(self.in_row(again, "name", message).hint(hint).warning());
     }
 
-    /// Reports an error in the row of one member.
+    /// Reports an error at `key` in one member's row, unless the list of errors is full. `row`
+    /// holds the group's name, the member's index and the row itself.
     pub(super) fn error_in_row(
         &mut self,
         row: (&str, usize, &MemberFile),
@@ -476,7 +479,8 @@ impl Resolver<'_, '_> {
     }
 }
 
-/// Converts major units to money, capped at `MOST_MONEY`. Larger amounts are refused elsewhere.
+/// Converts major units to money, rounding down and clamping to the range from 0 to `MOST_MONEY`.
+/// Larger amounts are refused elsewhere.
 pub(super) fn money_from_major_units(major: f64) -> Money {
     Money((major.clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64)
 }

@@ -1,4 +1,5 @@
-//! Resolves who may protest, and the thresholds.
+//! Resolves `[protest]`, the settings of dual governance: who may protest, with what thresholds and
+//! delays.
 
 use super::Resolver;
 use crate::scenario::Protest;
@@ -8,8 +9,8 @@ use folkmoot_base::rules::dual_governance::{Config, WHOLE};
 use folkmoot_base::units::Ratio;
 
 impl Resolver<'_, '_> {
-    /// Resolves the thresholds and durations of a protest, and checks that members have a right to
-    /// leave.
+    /// Resolves and checks the thresholds and durations of a protest. Reports an error if the file
+    /// has no `[exit]`, and warns if a protest holds back no timelock.
     pub(super) fn resolve_protest(&mut self, protest: &ProtestFile) -> Protest {
         let first = protest.first_seal;
         let second = protest.second_seal;

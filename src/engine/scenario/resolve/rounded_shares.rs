@@ -43,7 +43,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Warns of rounded shares in the rule of a stage in which every seat weighs the same.
+    /// Warns if a rounded share in a stage's rule, such as 66.7 %, changes the number of seats
+    /// needed. Skips weighted stages, federations and bodies that can grow.
     pub(super) fn check_stage_rounding(
         &mut self,
         path: &str,

@@ -65,7 +65,8 @@ fn transitions(stage: &Stage) -> [Next; 3] {
     [stage.on_pass, stage.on_block, stage.on_lapse]
 }
 
-/// Returns whether some proposal in stage `from` can come to stage `to`.
+/// Returns whether a route's transitions lead from stage `from` to stage `to`, or the two are the
+/// same. Cost conditions and referrals above a limit are ignored.
 fn is_stage_reachable(route: &Route, from: usize, to: usize) -> bool {
     let mut seen = vec![false; route.len()];
     let mut open = vec![from];

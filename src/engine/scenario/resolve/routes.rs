@@ -33,8 +33,9 @@ impl<'a> Participants<'a> {
         body.groups.iter().filter_map(|id| self.groups.get(id.idx())).collect()
     }
 
-    /// Returns the number of seats of the decider, or of the smallest cell for `own_cell`. Returns
-    /// `None` without a body, if the body can grow, or if all its groups are empty.
+    /// Returns the number of seats of the decider; `None` without a body, if the body can grow, or
+    /// if it has groups and all are empty. For `own_cell`, returns the size of the smallest cell
+    /// that has members and cannot grow.
     pub(crate) fn of(&self, decider: Decider) -> Option<u32> {
         let count = |body: &Body| {
             Some(body.members(self.groups)).filter(|seats: &u32| {
@@ -56,7 +57,9 @@ impl<'a> Participants<'a> {
         }
     }
 
-    /// Returns whether a body can come to have more members than it starts with in this version.
+    /// Returns whether a body can gain members: one of its groups has a `joins` rate or starts
+    /// empty and expects newcomers, or the body has groups only in other versions of the rules.
+    /// Members whom a change or a proposal adds to a non-empty group are not considered.
     pub(crate) fn can_grow(&self, body: &Body) -> bool {
         let grows = |group: &&Group| {
             group.membership.joins.is_some() || group.count == 0 && group.membership.spare_rows > 0

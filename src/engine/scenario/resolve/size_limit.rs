@@ -77,7 +77,8 @@ struct CostlyKey {
     memory_bytes: f64,
 }
 
-/// Returns the key that accounts for the most memory.
+/// Returns the key to blame for a run's memory: the size of the largest group or, if proposals
+/// weigh more, the rate of the stream with the most ideas.
 fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     let [people, proposals, _] = demand.memory;
     let (group, place) = scenario

@@ -152,8 +152,9 @@ impl Resolver<'_, '_> {
         Some(self.body_id(&path, name))
     }
 
-    /// Returns the body whose wallet a group pays into; `None` if it pays into the common pool.
-    /// Reports an error beside an `earmark`, and warns if the group pledges nothing.
+    /// Returns the body whose wallet a group pays into; `None` if the group pays into the common
+    /// pool. Reports an error if the group also has an `earmark`, or else warns if it pledges
+    /// nothing.
     pub(super) fn resolve_pays_into(
         &mut self,
         path: &str,
@@ -229,8 +230,9 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Reports wallets, a reserve or fixed costs in a scenario that has no money in its common
-    /// pool.
+    /// Reports an error for each wallet, the reserve and fixed costs if the scenario has no source
+    /// of money: no pledges, dues, income or opening balance. Skips a file that was not fully
+    /// parsed.
     pub(super) fn check_pool_exists(&mut self, groups: &[Group], bodies: &[Body]) {
         let policy = self.file.treasury.unwrap_or_default();
         let is_pledged =

@@ -59,8 +59,8 @@ impl Draft for RuleContext<'_, '_, '_> {
 }
 
 impl Resolver<'_, '_> {
-    /// Resolves a stage's mechanism, and reports an error unless there is exactly one. Returns the
-    /// first, if any.
+    /// Resolves a stage's mechanism, and returns the first that the stage names. Reports an error
+    /// if the stage names several, or names none in a file that was fully parsed.
     pub(super) fn resolve_mechanism(&mut self, path: &str, stage: &StageFile) -> Option<Mechanism> {
         macro_rules! resolved {
             ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
@@ -90,7 +90,8 @@ impl Resolver<'_, '_> {
         found.into_iter().next()
     }
 
-    /// Resolves `judged_by`: nobody, the other members, or a named body that is not drawn.
+    /// Resolves `judged_by`: nobody, the other members, or a named body. Reports an error if that
+    /// body is drawn by lot.
     pub(super) fn resolve_judge(&mut self, path: &str, judge: &str) -> Judge {
         match judge {
             "nobody" => Judge::Nobody,

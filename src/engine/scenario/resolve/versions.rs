@@ -81,8 +81,8 @@ pub(super) fn add_unmoved_copy(scenario: &mut Scenario) {
     }
 }
 
-/// Returns a problem if a version differs from version 0 in something that is fixed for a whole
-/// run.
+/// Returns a problem if `version` differs from version 0 (`first`) in a key that is fixed for a
+/// whole run: `exit.charged`, or `moves_money` of a kind of decision.
 fn fixed_parts(document: &Document, first: &Scenario, version: &Scenario) -> Option<Problem> {
     let problem = |path: &str, hint: &str| {
         Some(

@@ -10,8 +10,9 @@ use folkmoot_base::rules::{Asks, Defect, Electors, Flaw, Mechanism, Weighting};
 use folkmoot_base::units::{GroupId, Weight};
 
 impl Resolver<'_, '_> {
-    /// Converts the amounts of votes in a stage's rule to the stage's unit of weight, and warns if
-    /// nobody in its body has such weight.
+    /// Checks the basis of a stage's voting weight, and warns if nobody in the deciding body has
+    /// such weight. Converts the numbers of votes in the stage's rule to the scenario's unit of
+    /// weight, unless a federation decides.
     pub(super) fn resolve_weight(
         &mut self,
         path: &str,
@@ -91,6 +92,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Warns if nobody in the deciding body has the tokens or money by which votes are weighted.
+    /// Gives no warning about tokens that the adversary can buy from other groups.
     fn check_weight_is_held(
         &mut self,
         path: &str,
@@ -183,7 +185,8 @@ impl Resolver<'_, '_> {
         Electors { seats: seats.of(decider), groups, votes }
     }
 
-    /// Returns the total tokens of a group, as weight; `None` if they are drawn at random.
+    /// Returns the total tokens of a group, as weight; `None` unless the group's `tokens` is a
+    /// fixed amount.
     fn group_tokens(&self, group: &Group) -> Option<u64> {
         let Distribution::Fixed(each) = group.tokens else { return None };
         let each = (each * self.precision.per_token()) as u64;

@@ -34,11 +34,12 @@ const EXCESSIVE_EXPONENT: u32 = 18;
 /// The scale that converts holdings of tokens and money to whole units of voting weight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Grain {
-    /// The decimal places with which holdings are first written as integers.
+    /// The number of places by which the decimal point of a token holding is shifted to make an
+    /// integer.
     places: u32,
-    /// The divisor of the integer holdings.
+    /// The number by which an integer holding is divided, after `factor`, to give its weight.
     divisor: BigUint,
-    /// The multiplier of the integer holdings.
+    /// The number by which an integer holding is multiplied, before `divisor`, to give its weight.
     factor: BigUint,
     /// The units of weight in one hundredth of a major unit of money.
     pub per_hundredth: u64,
@@ -70,20 +71,23 @@ impl Grain {
         float(ten_pow(self.places) * &self.factor) / float(self.divisor.clone())
     }
 
-    /// Converts a member's tokens to weight.
+    /// Converts a member's tokens to weight, rounding down. With `decimals`, `held` counts the
+    /// token's smallest units; without, it counts whole tokens.
     pub(crate) fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
         saturating_weight(
             holding_with_decimals(held, decimals, self.places) * &self.factor / &self.divisor,
         )
     }
 
-    /// Converts a number of votes to this unit of weight, rounding up.
+    /// Converts `votes`, in millionths of a vote, to this scale's unit of token weight, rounding
+    /// up.
     pub(crate) fn at_least(&self, votes: Weight) -> Weight {
         let parts = BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor;
         saturating_weight((parts + &self.divisor - 1_u8) / &self.divisor)
     }
 
-    /// Converts a number of votes to this unit of weight, rounding down.
+    /// Converts `votes`, in millionths of a vote, to this scale's unit of token weight, rounding
+    /// down.
     pub(crate) fn at_most(&self, votes: Weight) -> Weight {
         saturating_weight(
             BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor
@@ -151,7 +155,8 @@ impl Resolver<'_, '_> {
         Grain { places, divisor, factor, per_hundredth }
     }
 
-    /// Warns that holdings are rounded, and by how much, because their sum has too many digits.
+    /// Warns that holdings lose their last `zeros` digits, because their sum has too many. Does
+    /// nothing if no group states `decimals`.
     fn warn_rounded_holdings(&mut self, zeros: u32, places: u32, held: &[BigUint]) {
         let file = self.file;
         let Some((name, _)) = file.people.0.iter().find(|(_, group)| group.decimals.is_some())
@@ -210,7 +215,8 @@ impl Resolver<'_, '_> {
     }
 
     /// Returns the units of weight in a hundredth of money: ten thousand, so that a major unit is a
-    /// vote, or fewer if the sum of all money would overflow.
+    /// vote, or fewer if the sum of all money would overflow. Reports an error if the sum is too
+    /// large even at one unit.
     fn weight_per_cent(&mut self) -> u64 {
         let listed = |row: &MemberFile| row.pledge.map_or(0.0, |pledge| pledge.0);
         let listed: f64 =

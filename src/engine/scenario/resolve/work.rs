@@ -62,8 +62,9 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Resolves all streams: one per cell with work, then the file's, the motions' and the
-    /// adversary's.
+    /// Resolves all streams of proposals: one for each cell with work, then those under
+    /// `[proposals]`, and those of motions, amendments and the adversary. Reports kinds of decision
+    /// that no stream uses.
     pub(super) fn resolve_streams(&mut self, bodies: &mut [Body], kinds: &[Kind]) -> Vec<Source> {
         let file = self.file;
         let mut sources = Vec::new();

@@ -5,8 +5,8 @@ use crate::reuse::reusable;
 use crate::world::{Attack, Decisions, Finance, Members, Run};
 use folkmoot_base::units::{Money, Ratio, Tick, Ticks};
 
-/// The recent decisions with whether the adversary was decisive, and the conditions of capture met
-/// so far.
+/// The state from which capture is detected: the tick of each recent decision with whether the
+/// adversary was decisive in it, and the conditions of capture that have been met.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct CaptureMonitor {
     recent_decisions: std::collections::VecDeque<(Tick, bool)>,

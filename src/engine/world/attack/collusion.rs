@@ -1,5 +1,5 @@
-//! Members paid by the adversary: insiders permanently, others for one proposal. Either may expose
-//! it.
+//! Recruits and bribes members. The adversary pays insiders for lasting help, and bribes others for
+//! one proposal. A recruit may confess, and a member who refuses a bribe may warn the others.
 
 use crate::attack::Pick;
 use crate::event::Event;
@@ -34,7 +34,8 @@ pub(super) struct Colluders {
     /// The bribes taken for open proposals, sorted by proposal and member, each with the amount
     /// that the adversary gets back if the proposal is not paid.
     bribes: Vec<((ProposalId, PartyId), Money)>,
-    /// A buffer for the shortlist: each candidate's rank, lot and id.
+    /// The latest shortlist of members to hire or bribe, best first: each candidate's sort key,
+    /// random tie-breaker and id.
     ranked_candidates: Vec<(u64, u64, PartyId)>,
 }
 
@@ -52,7 +53,8 @@ impl Attack {
         self.collusion.find_bribe(proposal, party).is_ok()
     }
 
-    /// Hires the insiders with whom the adversary begins.
+    /// Hires up to `seats` founding members of `group` as the first insiders, in the order of
+    /// `pick` and as far as the budget goes.
     pub(super) fn hire_first_insiders(
         &mut self,
         run: &Run,
@@ -70,7 +72,8 @@ impl Attack {
         }
     }
 
-    /// Makes a party an insider if the budget covers it, and returns the price paid.
+    /// Makes a party an insider and returns the price paid; `None` if the budget does not cover the
+    /// price.
     pub(crate) fn hire_insider(
         &mut self,
         run: &Run,

@@ -17,7 +17,7 @@ struct TrackRecord {
     last_removal: Option<Tick>,
 }
 
-/// The track records of the insiders who have asked for money.
+/// The track records of the insiders who have had a dishonest proposal paid or stopped.
 #[derive(Default)]
 pub(super) struct TrackRecords {
     records: Vec<TrackRecord>,
@@ -31,8 +31,8 @@ impl TrackRecords {
         self.find(party).is_some_and(|record| record.is_exposed)
     }
 
-    /// Returns the rejections in a row that an insider has met; `None` once it has given up, which
-    /// only an exposed one does.
+    /// Returns how many of an insider's dishonest proposals have failed in a row; `None` once the
+    /// insider has given up, which only an exposed insider does.
     pub(crate) fn rejections(&self, party: PartyId) -> Option<u32> {
         let Some(record) = self.find(party) else { return Some(0) };
         let patience = PATIENCE + record.n_paid_since_exposure;
@@ -40,7 +40,8 @@ impl TrackRecords {
         (!has_given_up).then_some(record.n_rejected_in_a_row)
     }
 
-    /// Returns whether an insider has been removed from a body on this day or later.
+    /// Returns whether an insider has been removed from a body on `day` or later. Removals are
+    /// recorded only for insiders who already have a track record.
     pub(crate) fn was_removed_since(&self, party: PartyId, day: Tick) -> bool {
         self.find(party).is_some_and(|record| record.last_removal >= Some(day))
     }

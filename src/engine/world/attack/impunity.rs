@@ -44,7 +44,8 @@ impl Attack {
             .insert(last.map_or(self.unanswered_thefts.len(), |at| at + 1), theft);
     }
 
-    /// Notes that a member has been removed from a body.
+    /// Notes that a member has been removed from a body today. Does nothing for a member without a
+    /// track record of dishonest proposals.
     pub(crate) fn note_removal(&mut self, run: &Run, party: PartyId) {
         self.track_records.note_removal(party, run.now);
     }

@@ -35,8 +35,7 @@ impl Attack {
         )
     }
 
-    /// Returns the market price of so many tokens, at the mean of the prices before and after
-    /// buying.
+    /// Returns the market price of `tokens`, at the mean of the prices before and after buying.
     pub(crate) fn price_of_tokens(&self, run: &Run, tokens: Weight) -> Money {
         Money((self.token_value(run, tokens) * self.price_slippage(run, tokens)).ceil() as u64)
     }
@@ -69,7 +68,7 @@ impl Attack {
         self.ledger.supply += tokens;
     }
 
-    /// Returns what is left of the adversary's budget.
+    /// Returns what is left of the adversary's budget; `u64::MAX` hundredths if no budget is set.
     pub(crate) fn remaining_attack_budget(&self, run: &Run) -> Money {
         let budget =
             run.in_force.organisation.adversary.as_ref().and_then(|adversary| adversary.budget);

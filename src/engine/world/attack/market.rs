@@ -10,7 +10,7 @@ use folkmoot_base::written::Length;
 #[derive(Default)]
 pub(super) struct TokenPosition {
     tokens_bought: Weight,
-    /// What the bought tokens have cost.
+    /// The purchase cost of the bought tokens that the insiders still hold.
     purchase_cost: Money,
     /// The tokens that the insiders sold and have not bought again, which lower the price of later
     /// sales.
@@ -95,13 +95,14 @@ impl Attack {
         self.position.tokens_bought
     }
 
-    /// Notes when borrowed tokens go back.
+    /// Records a loan of `tokens` to the insiders, which is due after `lasts`.
     pub(crate) fn book_loan(&mut self, run: &Run, tokens: Weight, lasts: Length) {
         self.position.loan = Some((tokens, run.now + lasts.ticks(run.in_force.clock)));
     }
 
-    /// Pays the fee for borrowing as many of the `asked` tokens as are available, and returns them;
-    /// `None` if the adversary already has a loan, or can borrow nothing.
+    /// Pays the fee for borrowing as many of the `asked` tokens as are available, and returns that
+    /// amount; `None` if the adversary already has a loan, can borrow nothing or cannot afford the
+    /// fee.
     pub(crate) fn pay_for_loan(
         &mut self,
         run: &Run,

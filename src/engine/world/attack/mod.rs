@@ -47,7 +47,8 @@ pub(in crate::world) struct Attack {
 }
 
 impl Attack {
-    /// Resets the attack for a new run, and hires the first insiders as far as the budget goes.
+    /// Resets the attack for a new run, and hires the first insiders as far as the budget goes. An
+    /// adversary that targets an office hires later, in `hire_officers`.
     pub(crate) fn restart(&mut self, run: &Run, members: &mut Members) {
         *self = emptied!(self as Attack: capture_monitor, collusion, officers, hidden_thefts, track_records, unanswered_thefts);
         self.init_attack_ledger(run, members);
@@ -68,7 +69,8 @@ impl Attack {
         self.accuses
     }
 
-    /// Returns the rejections in a row that an insider has met; `None` once it has given up.
+    /// Returns how many of an insider's dishonest proposals have failed in a row; `None` once the
+    /// insider has given up.
     pub(crate) fn rejections(&self, party: PartyId) -> Option<u32> {
         self.track_records.rejections(party)
     }
@@ -110,7 +112,8 @@ impl Attack {
             && self.try_pay_cost(run, self.price_of_request(run))
     }
 
-    /// Returns whether a party is paid to support or to oppose an open proposal.
+    /// Returns whether a party is paid to support or to oppose an open proposal. Opposition does
+    /// not count on a day on which the insiders boycott.
     pub(crate) fn is_paid_for(
         &self,
         members: &Members,
@@ -218,8 +221,9 @@ impl Attack {
     }
 }
 
-/// Returns the body that takes up a request of this cost at a meeting today, if the insiders know
-/// that `away` honest members, or all of them, will be absent.
+/// Returns the body that takes up a request of this cost at a regular meeting today, if the
+/// insiders know that at least `away` honest members, or all of them, will be absent. Absences are
+/// known only if an insider sits in the body.
 pub(in crate::world) fn poorly_attended_body(
     run: &Run,
     members: &Members,

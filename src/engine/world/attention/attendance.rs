@@ -26,7 +26,8 @@ impl Attention {
             .chain(decisions.objections.waiting_for(body))
     }
 
-    /// Takes those who boycott a meeting off the list of attendees.
+    /// Takes the members who boycott a meeting of `body` off the roster of attendees, and emits an
+    /// event for each. `absentees` must be sorted.
     pub(crate) fn leave_out_absentees(
         &mut self,
         events: &mut Vec<Event>,
@@ -106,8 +107,8 @@ impl Attention {
         self.agendas.roster = roster;
     }
 
-    /// Lets the members who missed the meeting that passed a proposal read it in the minutes. The
-    /// attention is taken from the days that follow.
+    /// Makes each active member of `body` who has not read a passed proposal read it in the minutes
+    /// of the meeting. The attention is taken from the days that follow.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn read_minutes(
         &mut self,

@@ -1,6 +1,6 @@
-//! Rereading: by voters on the last day of a stage with replaceable ballots, and by silent readers
-//! whose proposer has since been caught. Proposals that are compared with others are presented on
-//! their last day.
+//! Lets members reconsider a proposal: voters on the last day of a stage with replaceable ballots,
+//! and silent readers after a new doubt, such as the exposure of the proposer. Also lists the
+//! proposals whose joint ballots are due.
 
 use super::readers::{Flags, Readers, StageAction};
 use crate::world::decisions::proposal_state::ProposalState;
@@ -83,8 +83,9 @@ impl Attention {
         }
     }
 
-    /// Lets those members of a body act on a proposal again whose flags and last action satisfy
-    /// `is_so`.
+    /// Lets the active members of `body` act on a proposal again, if their flags and last action
+    /// satisfy `is_so`. Skips members who are suspended or removed, or whose group no longer sits
+    /// in the body.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     fn let_members_act_again(
         &mut self,

@@ -9,7 +9,8 @@ use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{BodyId, share_of};
 
 impl Attention {
-    /// Draws which of the members seated in the open stage only skim the proposal.
+    /// Draws which of the members seated in the open stage only skim the proposal. Members who have
+    /// already examined the proposal never skim, and nobody does if `diffusion` is 0.
     pub(crate) fn share_responsibility(
         run: &Run,
         bodies: &Bodies,

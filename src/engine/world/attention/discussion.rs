@@ -113,8 +113,10 @@ impl Floor<'_> {
         })
     }
 
-    /// Gives the turns to speak to the highest-ranked among the present speakers and these
-    /// candidates. Returns whether anybody new has spoken.
+    /// Gives the limited turns to speak to the highest-ranked among the present speakers, the
+    /// liaison and `candidates`, and lets new speakers speak. A candidate must be seated, have
+    /// examined the proposal, still be believed, and not be the proposer. Returns whether anybody
+    /// new has spoken.
     fn give_voices(
         self,
         events: &mut Vec<Event>,
@@ -245,7 +247,9 @@ impl Attention {
         }
     }
 
-    /// Lets members who know a proposal from earlier stages speak on the forum of a new stage.
+    /// Lets the liaison, and members who know a proposal from earlier stages, speak on the forum of
+    /// a new stage. On the day of submission only the liaison speaks. Does nothing if the stage has
+    /// no forum.
     pub(crate) fn open_forum(
         floor: Floor,
         events: &mut Vec<Event>,
@@ -266,7 +270,8 @@ impl Attention {
         }
     }
 
-    /// Lets yesterday's readers speak on the forums; called at the start of the tick.
+    /// Lets yesterday's readers speak on the forums; called at the start of the tick. In a stage
+    /// that asks for no response, a new statement makes earlier readers reconsider.
     #[inline(never)]
     pub(crate) fn update_forums(
         &self,
@@ -290,7 +295,8 @@ impl Attention {
         }
     }
 
-    /// Lets the meeting under way discuss a proposal that the attendees have read.
+    /// Lets the meeting under way discuss a proposal that the attendees have read. Nobody speaks if
+    /// a single member decides and there is no liaison.
     pub(super) fn discuss_at_meeting(
         &mut self,
         floor: Floor,
@@ -321,8 +327,9 @@ impl Attention {
         }
     }
 
-    /// Records the facilitator of a discussion, and lets the liaison examine the proposal. That
-    /// reading is deducted from the liaison's attention on the following days.
+    /// Records the facilitator of a discussion, and lets the liaison examine the proposal. If the
+    /// liaison has not read the proposal before, the reading is deducted from its attention on the
+    /// following days.
     fn take_up_roles(
         &mut self,
         Floor { run, members, .. }: Floor,

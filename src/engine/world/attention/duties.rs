@@ -1,5 +1,6 @@
-//! Whoever must sign a proposal looks at it within days, however little it reads otherwise. A
-//! diligent member of a board likewise reads it by the last day of a written vote.
+//! Makes members read out of duty. A member who must sign a proposal reads it within days, unless
+//! the member has no attention at all or misses by its group's stated turnout. A diligent member of
+//! a board likewise reads a proposal by the last day of a written vote.
 
 use super::fixed_turnout::turnout_draws;
 use super::readers::Flags;

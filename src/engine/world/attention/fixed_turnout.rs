@@ -1,13 +1,14 @@
-//! Groups whose turnout is given: in a stage with a deadline each member takes part with that
-//! probability, on any day of it alike.
+//! Schedules the members of groups with a stated turnout. In a stage with a deadline, each member
+//! takes part with that probability, adjusted for the interest in the proposal, on a day drawn
+//! uniformly.
 //!
-//! One number of a member decides whether and when, the same in every stage of a proposal: whoever
-//! objected also votes, and whoever comes at a turnout of 20 % comes at 40 % too. What is decided
-//! together has one number for all of it.
+//! One random number for each member decides whether and when, and is the same in every stage of a
+//! proposal: whoever objected also votes, and whoever comes at a turnout of 20 % comes at 40 % too.
+//! Proposals on a joint ballot share one number.
 //!
 //! # Why
-//! No rate of attention gives a turnout: what comes of a rate depends on the window, on what else
-//! is open and on what is at stake.
+//! No reading rate guarantees a given turnout: the result of a rate depends on the window, on what
+//! else is open and on what is at stake.
 
 use super::read_schedule::reader_batches;
 use super::readers::Flags;
@@ -99,8 +100,8 @@ impl Attention {
 }
 
 /// Returns the stream of random numbers that decide which of a group's members take part in the
-/// open stage, and the probability of taking part: `turnout` adjusted for the interest in the
-/// proposal.
+/// open stage, and the probability of taking part: `turnout`, adjusted for the interest in the
+/// proposal unless the ballot is joint.
 pub(super) fn turnout_draws(
     run: &Run,
     decisions: &Decisions,
@@ -122,8 +123,9 @@ pub(super) fn turnout_draws(
     (run.rng.stream(Purpose::Turnout, subject, run.in_force.groups[group].key, 0), turnout)
 }
 
-/// Returns whether a member who has read a proposal takes part whatever the turnout: it is the
-/// proposer, it is paid to, or the stage only asks for objections.
+/// Returns whether a member who has read a proposal takes part whatever the turnout: the member
+/// backs its own proposal, is paid to support or oppose the proposal, or is only asked for
+/// objections.
 fn takes_part_anyway(
     run: &Run,
     members: &Members,

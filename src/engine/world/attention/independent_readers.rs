@@ -222,8 +222,8 @@ impl Attention {
         }
     }
 
-    /// Shortens from tomorrow the time that independent readers still need for a proposal that has
-    /// become conspicuous.
+    /// Shortens from tomorrow the time that independent readers still need for a proposal whose
+    /// salience is about to rise to the scenario's `alarm`.
     pub(super) fn speed_up_reading(
         &mut self,
         run: &Run,
@@ -240,8 +240,8 @@ impl Attention {
         });
     }
 
-    /// Rescales the attention that independent readers still need for a proposal at the start of a
-    /// given tick, and schedules them again.
+    /// Applies `rescaled` to the attention that the independent readers in `range` still need for a
+    /// proposal at the start of tick `morning`, and schedules them again.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(super) fn reschedule_reading(
         &mut self,
@@ -288,7 +288,8 @@ impl Attention {
 }
 
 /// Marks as queued the readers who may act and have not read the proposal, and sets the attention
-/// that they need for it. The need of those who cannot finish within `days` stays latent.
+/// that they need for it. A need stays uncomputed (`Flags::LATENT`) if a cheap bound shows that the
+/// reader cannot finish within `days`.
 ///
 /// * `stretch`: the mean need, in items, at this `salience`.
 #[inline(always)]

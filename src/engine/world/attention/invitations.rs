@@ -6,8 +6,9 @@ use folkmoot_base::units::{GroupId, PartyId, Tick};
 use std::ops::Range;
 
 impl Attention {
-    /// Stops all reading for a stage whose clock has run out. The tick on which it closes does not
-    /// count.
+    /// Stops all reading for a stage whose time has run out, from the start of this tick, and drops
+    /// today's pending responses to the proposal. Does nothing if the stage has no time limit or
+    /// reading has already stopped.
     pub(crate) fn close_expired_stage(
         &mut self,
         run: &Run,
@@ -26,7 +27,8 @@ impl Attention {
         self.stop_proposal_reading(bodies, decisions, slot, run.now);
     }
 
-    /// Removes a proposal from all reading queues and agendas. The readers' progress is kept.
+    /// Removes a proposal from all reading queues and from its body's agenda, as of the start of
+    /// tick `morning`. The readers' progress is kept. Does nothing if reading has already stopped.
     pub(crate) fn stop_proposal_reading(
         &mut self,
         bodies: &Bodies,
@@ -66,7 +68,8 @@ impl Attention {
         }
     }
 
-    /// Seats one more member in an open stage. The electorate must be counted anew afterwards.
+    /// Seats one more member in an open stage, and asks that member to read the proposal. The
+    /// electorate must be counted anew afterwards.
     pub(crate) fn invite_late(
         &mut self,
         run: &Run,

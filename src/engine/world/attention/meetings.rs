@@ -69,7 +69,7 @@ pub(in crate::world) struct Meeting {
     /// The key that addresses the meeting's random numbers.
     pub subject: Key,
     pub is_regular: bool,
-    /// Whether it is a regular or special meeting, and not only a reconvened one.
+    /// Whether the meeting is a regular or special one, and not only a reconvened one.
     is_first_attempt: bool,
     /// The last tick on which an item may have reached the body to have due notice for this regular
     /// or special meeting; `None` if no item can have.
@@ -82,7 +82,8 @@ pub(in crate::world) struct Meeting {
 /// Which business a meeting may decide, given its attendance, quorum and notice.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct MeetingPowers {
-    /// Whether somebody has come, and the quorum for some of its business is met.
+    /// Whether a member attends in person, and the quorum for some of the meeting's business is
+    /// met.
     pub is_held: bool,
     /// How many items the meeting can still take up.
     pub slots: u32,
@@ -146,8 +147,8 @@ impl Agendas {
         &self.roster
     }
 
-    /// Returns whether a body has met today. It is known only where a stage can follow at the same
-    /// meeting.
+    /// Returns whether a body has met today. Always `false` unless the scenario has a stage that
+    /// follows another at the same meeting.
     pub(crate) fn has_met(&self, body: BodyId, today: Tick) -> bool {
         self.bodies[body.idx()].last_meeting.is_some_and(|(day, _)| day == today)
     }
@@ -180,8 +181,10 @@ impl Attention {
             || regular_meeting(run, id).is_some()
     }
 
-    /// Returns the meeting that a body holds today, if any. Meetings that fall on the same day are
-    /// held as one.
+    /// Returns the meeting that a body holds today, if any, and clears the special and reconvened
+    /// meetings that are due. Meetings on the same day are held as one; a called meeting without
+    /// business is cancelled. Puts a due audit on the agenda of a regular meeting that must order
+    /// it.
     pub(crate) fn convene(
         &mut self,
         run: &Run,
@@ -250,8 +253,9 @@ impl Attention {
             called.map(|sitting| sitting.on).chain(regular).min().unwrap_or(Tick::NEVER);
     }
 
-    /// Returns whether an audit is held at the start of this tick: when it falls due, or else after
-    /// the meeting that must order it.
+    /// Returns whether an audit is held at the start of this tick. An audit that `falls_due` is
+    /// held at once, unless a body's meeting must order it; the audit then stays pending until that
+    /// order.
     pub(crate) fn take_audit_order(&mut self, run: &Run, falls_due: bool) -> bool {
         let order = std::mem::take(&mut self.agendas.audit);
         if !falls_due && order == AuditOrder::NotDue {
@@ -304,8 +308,8 @@ impl Attention {
         }
     }
 
-    /// Orders the audit that was before the meeting, or sets a date for the business of one that
-    /// missed its quorum.
+    /// Ends a meeting. Orders the audit on its agenda if the meeting was held. If a first attempt
+    /// missed its quorum and the rules provide for reconvening, sets a date for its business.
     pub(crate) fn close_meeting(
         &mut self,
         run: &Run,
@@ -373,9 +377,11 @@ impl Attention {
         self.has_business_by(decisions, body, Some(notified_by))
     }
 
-    /// Returns whether an objection, an audit or an untabled item with notice waits for a body.
+    /// Returns whether an objection, an audit or a proposal that has had notice and has not been
+    /// taken up waits for a body.
     ///
-    /// * `notified_by`: `None` if no item can have had notice.
+    /// * `notified_by`: the last tick on which a proposal may have reached the body to have notice;
+    ///   `None` if no proposal can have.
     fn has_business_by(
         &self,
         decisions: &Decisions,
@@ -449,7 +455,8 @@ impl Attention {
         }
     }
 
-    /// Has those present read and discuss an item; `false` if none of them may act on it.
+    /// Lets the attendees read and discuss a proposal, marks it as taken up, and emits `waiver`.
+    /// Returns `false`, and does nothing, if no attendee may act on the proposal.
     fn take_up(
         &mut self,
         floor: Floor,
@@ -498,7 +505,9 @@ impl Attention {
         }
     }
 
-    /// Lets every attendee who may act on an item read it and act today. Returns their number.
+    /// Lets every attendee who may act on a proposal read it and act today, and returns their
+    /// number. If deputies decide the stage, everybody who may act is called in, whether attending
+    /// or not.
     fn read_at_meeting(
         &mut self,
         Floor { run, members, bodies, .. }: Floor,

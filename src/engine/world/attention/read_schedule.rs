@@ -1,9 +1,9 @@
 //! The schedule of the days on which independent readers finish each item.
 //!
-//! Their items do not slow each other down, so the completion day is known on arrival, and days
-//! without completions cost nothing. An entry holds where to look and the random number for the
-//! reader's error of judgement. On that day the item's holder reports whether it still waits and
-//! how much attention it has had since its stage opened.
+//! An independent reader's proposals do not slow each other down, so the completion day is known on
+//! arrival, and days without completions cost nothing. An entry holds the reader and the random
+//! number for its error of judgement. On the scheduled day, the caller checks in the proposal's
+//! state whether the reader has really finished.
 //!
 //! ```text
 //!   note --> days[tick mod 64] --its day comes--> finished? --yes--> read
@@ -28,8 +28,8 @@ pub(in crate::world) fn reader_batches(range: Range<usize>) -> impl Iterator<Ite
     range.step_by(READER_BATCH_SIZE).map(move |first| first..end.min(first + READER_BATCH_SIZE))
 }
 
-/// The factor on a reading time by which rounding errors can schedule a reader a day early, but
-/// never late.
+/// The factor that shortens a reading time slightly, so that rounding errors may schedule a reader
+/// a day early, but never late.
 const JUST_BELOW_ONE: f64 = 1.0 - 1e-15;
 
 /// Returns the ticks after today until a reader finishes `left` items' worth of reading; `u32::MAX`
@@ -91,10 +91,11 @@ pub(in crate::world) struct ReadSchedule {
     pub bench: ReaderBatchBuffers,
 }
 
-/// Buffers of [`READER_BATCH_SIZE`] readers.
+/// Scratch buffers, each with room for [`READER_BATCH_SIZE`] readers.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReaderBatchBuffers {
-    /// The readers of the batch.
+    /// The readers selected from the batch, as party ids or as offsets from the batch's first
+    /// party.
     pub parties: Vec<PartyId>,
     /// A random number or an error of judgement for each reader.
     pub numbers: Vec<f64>,

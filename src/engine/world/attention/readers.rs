@@ -149,7 +149,8 @@ pub(in crate::world) struct Readers {
     /// * `READ`: its error in judging the proposal, standard normal;
     /// * `LATENT`: the uniform number that its need of attention follows from;
     /// * else, once drawn: the attention in items that it still needed when the proposal was last
-    ///   queued. For independent readers: of salience 1, since the stage opened.
+    ///   queued. For a queued independent reader, this is divided by the proposal's salience and
+    ///   counted from the opening of the stage.
     pub number: Vec<f64>,
     /// Each reader's uniform random number for its error of judgement, filled only for groups that
     /// draw them together (see `caches_error_draws`). Empty if there is no such group.
@@ -213,7 +214,8 @@ impl Readers {
         self.is_skimming.get_mut(party.idx()).into_iter().for_each(|skims| *skims = false);
     }
 
-    /// Returns the context with which a party judges the proposal: 0 if it only skims.
+    /// Returns how well a party understands the proposal (its context, 0 to 1); 0 if the party only
+    /// skims.
     #[inline]
     pub(crate) fn context_of(&self, members: &Members, party: PartyId) -> f64 {
         if self.skims(party) { 0.0 } else { members.table.context()[party.idx()] }

@@ -81,8 +81,8 @@ impl JudgementContext<'_> {
     }
 
     /// Returns the uniform number from which a reader's error of judgement follows; any number for
-    /// a reader who makes no error. There is one error per lineage and reader, the same in window,
-    /// vote, appeal and resubmission: retrying buys no new random numbers.
+    /// a reader who makes no error. A reader has one error for a proposal, the same in objection
+    /// window, vote, appeal and resubmission, so retrying buys no new random numbers.
     fn judgement_error_draw(&self, state: &mut ProposalState, party: PartyId) -> f64 {
         let p = party.idx();
         if state.readers.has(party, Flags::MAY_ERR) {
@@ -202,7 +202,8 @@ impl Attention {
         }
     }
 
-    /// Stops all reading and acting in a proposal's stage, from the start of the given tick.
+    /// Stops all reading and acting in a proposal's stage, from the start of tick `morning`. Does
+    /// nothing if no body reads in the stage.
     pub(super) fn stop_reading(
         &mut self,
         bodies: &Bodies,
@@ -228,7 +229,8 @@ impl Attention {
     }
 
     /// Raises a proposal's weight in the attention of its remaining readers to the scenario's
-    /// `alarm`, after an objection or a warning. Does nothing if the weight is raised already.
+    /// `alarm`, after an objection or a warning. Does nothing if the weight is raised already,
+    /// `alarm` is at most 1, or no body reads in the stage.
     pub(crate) fn raise_salience(
         &mut self,
         run: &Run,
@@ -292,8 +294,9 @@ impl Attention {
         });
     }
 
-    /// Lets the judges of an objection examine its proposal. That reading is deducted from their
-    /// attention on the following days.
+    /// Lets the judges of an objection examine its proposal. A judge who had not read the proposal
+    /// pays with the attention of the following days, and responds today if it may act in the
+    /// stage.
     pub(crate) fn read_for_hearing(
         &mut self,
         run: &Run,

@@ -33,7 +33,7 @@ struct UnreadItem {
 /// A proposal as it is added to reading queues.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct ReadingAssignment {
-    /// The proposal's index among the open proposals.
+    /// The slot that holds the proposal's state while the proposal is open.
     pub slot: Slot,
     /// The proposal.
     pub proposal: ProposalId,
@@ -116,13 +116,13 @@ impl Desk {
 /// readers.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReadingQueue {
-    /// The index of each party's reading queue in `desks`.
+    /// The index of each party's reading queue in `desks`; `NO_DESK` for a party that has none.
     index_by_party: Vec<u32>,
     /// The reading queues, in party order.
     desks: Vec<Desk>,
     /// The item lists of an earlier run, kept for their allocations.
     spare_lists: Vec<Vec<UnreadItem>>,
-    /// The ranges of queues whose members have arrived; empty if that is everybody.
+    /// The index ranges in `desks` whose members have joined; empty if all queues are in use.
     places_in_use: Vec<Range<usize>>,
     /// The schedule of the independent readers.
     pub(in crate::world) independent_schedule: ReadSchedule,

@@ -21,7 +21,8 @@ pub(in crate::world) struct RollCall {
 impl Attention {
     /// Counts the members who are present, in person or by proxy, at the meeting under way.
     ///
-    /// * `boycotters`: members of blocs who stay away from the meeting of a body, in order.
+    /// * `boycotters`: sorted pairs of a body and a member of a bloc who stays away from its
+    ///   meeting.
     pub(crate) fn call_roll(
         &self,
         floor: Floor,

@@ -1,8 +1,8 @@
-//! How closely a request is read, and how much its size counts against it. Both follow the money of
-//! the day.
+//! Computes how soon a request is read, and how much its size counts against it. Both depend on the
+//! money that the organisation has today.
 //!
-//! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token
-//! vote went from 5 to 28 %.
+//! Urgency grows with the square root of the request's share of the money: with attention in
+//! proportion to that share, turnout in a token vote went from 5 to 28 %.
 
 use super::readers::Flags;
 use super::reading_queue::ReadingAssignment;
@@ -21,9 +21,10 @@ const NOTICEABLE_URGENCY_FACTOR: f64 = 1.1;
 /// How closely members examine a request for money, given today's funds.
 pub(in crate::world) struct Scrutiny {
     /// The request's share of all money at hand, or of a year's regular revenue if that is more; 0
-    /// to 1.
+    /// to 1. The share is 0 if the treasury is unlimited or the proposal pays nothing.
     pub stakes: f64,
-    /// The request's share of the wallet or pool that would pay for it, 0 to 1.
+    /// The request's share of the wallet or pool that would pay for it, 0 to 1. The share is 0 if
+    /// the treasury is unlimited or the proposal pays nothing.
     pub payer_stakes: f64,
     /// The attention that reading the request takes, where a routine proposal takes 1.
     pub need: f64,

@@ -49,7 +49,8 @@ impl Attention {
 
     /// Calls a special meeting of a body for a proposal if the call is automatic, or if
     /// `supporters`, sorted by id, are enough of its members or a majority of a body that may call
-    /// it.
+    /// it. The meeting follows after the notice period, or today if all members support the call
+    /// and may waive notice.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn end_canvass(
         &mut self,
@@ -100,7 +101,8 @@ impl Attention {
 
     /// Returns the oldest proposal on a body's agenda that somebody wants a special meeting for,
     /// that has not been considered for one since the last meeting, and that no other meeting takes
-    /// up soon. Returns `None` while a special meeting is pending.
+    /// up soon. Marks that proposal and all older ones as considered. Returns `None` while a
+    /// special meeting is pending.
     fn next_item_to_canvass(
         &mut self,
         run: &Run,
@@ -131,10 +133,13 @@ impl Attention {
         None
     }
 
-    /// Appends to `readers` the members of `body` whom a canvass reaches.
+    /// Appends to `readers` the members of `body` who are reached when support for a special
+    /// meeting is sought.
     ///
-    /// A member is reached as often as it attends the body's meetings. Each member reached reads
-    /// the proposal, and pays with the attention of the following days.
+    /// Members who have read the proposal or are paid for it are always reached. Others are reached
+    /// with their probability of attending; if the body never meets, with their group's turnout, or
+    /// always if it is elected or no turnout is stated. A new reader pays with the attention of the
+    /// following days.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     fn canvass(
         &mut self,
@@ -185,7 +190,8 @@ impl Attention {
     }
 }
 
-/// Returns whether anybody tries to call a meeting of `body` for a proposal. Repeated calls draw
+/// Returns whether anybody tries to call a meeting of `body` for a proposal: always for the
+/// adversary's proposals, and otherwise with the probability `special.called`. Repeated calls draw
 /// the same random number.
 fn is_wanted(
     run: &Run,

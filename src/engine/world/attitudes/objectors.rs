@@ -6,7 +6,7 @@ use folkmoot_base::units::{PartyId, ProposalId};
 
 #[derive(Default)]
 pub(super) struct Objectors {
-    /// Each objection, and the index of the next in its list.
+    /// Each objector, with the index of the next node in the same list.
     nodes: Vec<(PartyId, Option<u32>)>,
     /// By proposal, the first node of its list.
     heads: Vec<Option<u32>>,
@@ -33,13 +33,14 @@ impl Objectors {
         }
     }
 
-    /// Drops the objections of a party.
+    /// Marks a party as having left, so that `drain` skips its objections.
     pub(crate) fn remove_party(&mut self, party: PartyId) {
         self.has_left.resize(self.has_left.len().max(party.idx() + 1), false);
         self.has_left[party.idx()] = true;
     }
 
-    /// Removes the objections to a proposal, and calls `visit` with the party of each.
+    /// Removes the objections to a proposal, and calls `visit` with the party of each, unless that
+    /// party has left.
     pub(crate) fn drain(&mut self, proposal: ProposalId, mut visit: impl FnMut(PartyId)) {
         let mut next = self.heads.get_mut(proposal.idx()).and_then(Option::take);
         while let Some(at) = next {

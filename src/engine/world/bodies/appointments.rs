@@ -18,7 +18,8 @@ pub(in crate::world) struct Vacancy {
     pub place: usize,
     /// Whether the candidate gets a term of its own, and not the rest of another's.
     is_new_term: bool,
-    /// The candidate who has been put forward, with the motion.
+    /// The nominated candidate, with the motion that would confirm the candidate; `None` while
+    /// nobody is nominated.
     pub nominee: Option<(PartyId, ProposalId)>,
 }
 
@@ -62,8 +63,9 @@ impl Bodies {
             .extend(ranking.iter().map(|seat| (body, self.seats.chair(body, *seat))));
     }
 
-    /// Marks an office as waiting for a confirmed candidate. Returns the confirmation motion, if
-    /// any, that is still open for the office from an earlier election.
+    /// Marks an office as waiting for a confirmed candidate. If the office was already waiting and
+    /// a new term begins, its outgoing holder steps down. Returns the confirmation motion, if any,
+    /// that is still open for the office from an earlier election.
     pub(crate) fn await_confirmation(
         &mut self,
         run: &Run,
@@ -117,7 +119,8 @@ impl Bodies {
         self.place_of(party, body).into_iter().for_each(|own| self.swap_holders(body, place, own));
     }
 
-    /// Seats a confirmed candidate in the vacancy `at` from the next tick on.
+    /// Seats a confirmed candidate in the vacancy `at` from the next tick on. Unless the candidate
+    /// is already in office, an outgoing holder steps down.
     pub(crate) fn seat_confirmed(
         &mut self,
         run: &Run,
@@ -213,8 +216,9 @@ impl Bodies {
             && !is_barred
     }
 
-    /// Returns the first candidate who can serve, and whose group has room beside those in office
-    /// and those put forward.
+    /// Returns the highest-ranked candidate who can serve in the office `place`, is neither
+    /// confirmed in another office of the body nor nominated, and whose group is below its cap on
+    /// seats, nominees included.
     pub(crate) fn next_candidate(
         &self,
         run: &Run,

@@ -146,9 +146,11 @@ impl Bodies {
         })
     }
 
-    /// Counts the term that a party begins today towards its term limits.
+    /// Counts the term that a party begins today towards its term limits, unless the term ends
+    /// within those already counted.
     ///
-    /// * `term_ends`: the end of its term; `None` if it fills a vacancy.
+    /// * `term_ends`: the end of the term; `None` for the rest of a predecessor's term, which does
+    ///   not count.
     pub(super) fn note_start_of_service(
         &mut self,
         run: &Run,
@@ -200,7 +202,8 @@ impl Bodies {
         }
     }
 
-    /// Bars a party from standing for a body before the tick `until`.
+    /// Bars a party from standing for a body before the tick `until`, replacing any earlier bar.
+    /// Does nothing if the party has no record of service in the body.
     pub(crate) fn bar_from_standing(&mut self, party: PartyId, body: BodyId, until: Tick) {
         if let Some(service) = self.service_mut(party, body) {
             service.barred_until = until;

@@ -34,7 +34,8 @@ impl Deadlocks {
 }
 
 impl Bodies {
-    /// Finds the stages that have become locked or unlocked since the seats last changed.
+    /// Recomputes which stages are locked, if the seats have changed since the last call, and emits
+    /// an event for each stage that has become locked or unlocked.
     #[inline]
     pub(crate) fn update_deadlocks(
         &mut self,
@@ -90,8 +91,9 @@ impl Bodies {
         }
     }
 
-    /// Returns the largest electorate that a proposal of the source can have. It lacks the proposer
-    /// if every proposer must stand aside.
+    /// Returns the largest electorate that a proposal of the source can have in a stage. If every
+    /// possible proposer sits in the body and must stand aside, the lightest of them is left out,
+    /// unless one member decides alone or a deputy replaces the only member.
     fn max_electorate(
         &self,
         run: &Run,
@@ -181,8 +183,8 @@ impl Bodies {
                 && self.seats.numbered_chairs(body).any(is_candidate)
     }
 
-    /// Returns which proposals the locked stages stop. Only sources that still have a proposer
-    /// count.
+    /// Returns whether locked stages stop some or all proposals, and whether permanently. Ignores
+    /// motions, and streams that lack a proposer or their cell.
     pub(crate) fn locks(&self, run: &Run, members: &Members) -> Locks {
         if !self.deadlocks.is_locked_by_row.contains(&true) {
             return Locks::default();

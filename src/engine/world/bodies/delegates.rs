@@ -5,7 +5,8 @@
 //!   all three count as yes, until one of the silent members votes itself
 //! ```
 //!
-//! Who trusts whom is drawn once, with the people. `decisions` counts the ballots.
+//! Who delegates to whom is drawn once for a run, from the random numbers that draw the members.
+//! `decisions` counts the ballots.
 
 use crate::reuse::take_each;
 use crate::scenario::{Group, Scenario};
@@ -49,7 +50,8 @@ impl Delegates {
 }
 
 /// Draws and appends each group member's delegate, or `None` for a member without one. `trust`
-/// gives the probability of delegating and the group from which delegates come.
+/// gives the probability of delegating and the group from which delegates come. A member who draws
+/// itself has no delegate.
 fn draw_delegates(
     delegates: &mut Vec<Option<PartyId>>,
     group: &Group,

@@ -56,7 +56,7 @@ pub(in crate::world) struct Bodies {
 
 impl Bodies {
     /// Resets the bodies for a new run, in which every member holds its seats and no election has
-    /// been held.
+    /// been held, and draws each member's delegates.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self = emptied!(self as Bodies: appointments, deadlocks, acting_deputies; seats, elected_seats, delegates);
         self.seats.restart(run.day_zero);

@@ -1,4 +1,5 @@
-//! Recall: what the electors hold against those in office, and the poll.
+//! Recall: tracks the electors' approval of a body's office holders, and applies the vote on
+//! recalling them.
 
 use super::election_turnout::election_day;
 use crate::event::Event;
@@ -6,7 +7,8 @@ use crate::world::{Bodies, Decisions, Members, Run};
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{BodyId, PartyId, ProposalId, Tick};
 
-/// The last election of a body. Those in office answer only for what was decided since.
+/// The start of a body's mandate, which an election renews. Office holders answer only for what was
+/// decided since.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Mandate {
     since: Tick,
@@ -113,8 +115,8 @@ impl Bodies {
                 .is_some_and(|mandate| mandate.since <= decided)
     }
 
-    /// Returns an elector's satisfaction with what those in office have let pass; 0 on the day of
-    /// their election.
+    /// Returns the satisfaction of an elector's group with what a body's office holders have let
+    /// pass; 0 at the start of their mandate, and if the body cannot be recalled.
     pub(crate) fn approval_of(&self, members: &Members, body: BodyId, elector: PartyId) -> f64 {
         self.elected_seats.approval[body.idx()]
             .get(members.table.group()[elector.idx()].idx())

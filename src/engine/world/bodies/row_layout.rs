@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 pub(super) struct Electorate {
     pub body: Option<BodyId>,
     pub weighting: Weighting,
-    /// Whether the first seat decides alone.
+    /// Whether the holder of the first held seat decides alone.
     pub is_alone: bool,
     pub chair: Option<GroupId>,
     pub chair_office: Option<BodyId>,

@@ -1,9 +1,10 @@
-//! A range of consecutive seats that consecutive members of one group hold.
+//! A range of consecutive seats that belong to consecutive members of one group.
 
 use folkmoot_base::units::PartyId;
 use std::ops::Range;
 
-/// Consecutive seats of a body whose holders are consecutive parties of one group.
+/// Consecutive seats of a body that belong to consecutive parties of one group, whether or not
+/// those parties hold them.
 #[derive(Clone, Debug)]
 pub struct SeatRun {
     /// The group's index in the scenario.

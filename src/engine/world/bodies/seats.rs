@@ -101,19 +101,22 @@ impl Seats {
         PartyId::at(seat_run.first.idx() + seat - seat_run.seat as usize)
     }
 
-    /// Returns whether a seat is held. It is not if it belongs to a candidate who lost, a suspended
-    /// or removed member, a newcomer who must still wait, or a group that has its seats only in
-    /// another version of the rules.
+    /// Returns whether a seat is marked as held. A seat is not held if it belongs to a candidate
+    /// who lost, a suspended, removed or ineligible member, a newcomer who must still wait, or a
+    /// group that has its seats only in another version of the rules. Does not check whether the
+    /// member has left.
     pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
         self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
     }
 
-    /// Returns, by seat of a body, whether it is vacant; empty if none is.
+    /// Returns, by seat of a body, whether the seat is vacant. An empty slice means that all are
+    /// held.
     pub(crate) fn vacancies(&self, body: BodyId) -> &[bool] {
         self.is_vacant.get(body.idx()).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the parties whose seats in a body are marked as held, in seat order.
+    /// Returns the parties whose seats in a body are marked as held, in seat order. This can
+    /// include members who have left.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
         let is_vacant = self.vacancies(body);
         let held = self
@@ -209,10 +212,10 @@ impl Seats {
         &self.stage_rows[row]
     }
 
-    /// Returns the seat run, party and weight of each seat holder of a stage row, in seat order. A
-    /// holder who takes no part in the stage has weight 0.
+    /// Returns the index of the seat run, the party and the weight of each active seat holder of a
+    /// stage row, in seat order. Where one member decides alone, the other holders have weight 0.
     ///
-    /// * `active`: by party, whether it is still there.
+    /// * `active`: whether each party is a current member.
     pub fn holders<'a>(
         &'a self,
         row: usize,
@@ -261,8 +264,8 @@ impl Seats {
         self.stage_rows.len()
     }
 
-    /// Returns the index of the first stage row for each distinct combination of body and
-    /// weighting.
+    /// Returns the index of the first stage row for each distinct electorate: a combination of
+    /// body, weighting, chair, and whether one member decides alone.
     pub(crate) fn distinct_rows(&self) -> impl Iterator<Item = usize> {
         (0..self.n_rows()).filter(|at| self.layout.rows[*at].same_electorate_as >= *at)
     }
@@ -358,7 +361,7 @@ impl Seats {
         self.have_changed_hands = true;
     }
 
-    /// Returns whether seats have changed hands since this was last asked.
+    /// Returns whether seats have changed hands since the last call, and clears that flag.
     pub(in crate::world) fn take_change_of_hands(&mut self) -> bool {
         std::mem::take(&mut self.have_changed_hands)
     }

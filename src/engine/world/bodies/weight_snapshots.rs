@@ -1,5 +1,6 @@
-//! Snapshots of voting weight in a stage. Proposals that enter the stage share the latest one;
-//! later changes in holdings affect only later proposals.
+//! Snapshots of voting weight in a stage. Proposals that enter the stage share the latest snapshot.
+//! Later changes in holdings do not alter a snapshot that is in use; an open stage that follows its
+//! body's seats is given a new one.
 
 use super::seat_run::SeatRun;
 use folkmoot_base::units::Weight;

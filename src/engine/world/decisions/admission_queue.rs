@@ -39,7 +39,8 @@ impl<'s> Decisions<'s> {
         }
     }
 
-    /// Admits waiting proposals at the start of the tick, oldest first, as far as there is room.
+    /// Admits waiting proposals at the start of the tick, oldest first, as far as their proposers'
+    /// limits and the windows for submission allow.
     pub(crate) fn admit_waiting(
         &mut self,
         run: &Run<'s>,
@@ -67,8 +68,8 @@ impl<'s> Decisions<'s> {
         run.in_force.kinds[kind.idx()].admission.has_room(applicant, run.now)
     }
 
-    /// Returns whether a passed proposal is void, because its proposer is now barred or it lacks
-    /// the required token backing.
+    /// Returns whether a passed proposal is void: it lacks the required token backing, or it is no
+    /// motion and its proposer is now barred as an exposed thief.
     pub(crate) fn is_proposal_void(
         &self,
         run: &Run,
@@ -84,7 +85,8 @@ impl<'s> Decisions<'s> {
     }
 
     /// Frees the place that a finished proposal took in its proposer's limit, or in the queue if it
-    /// was never admitted.
+    /// was never admitted. With `is_stopped`, an admitted proposal is recorded as the proposer's
+    /// latest rejection.
     pub(super) fn release_admission(&mut self, run: &Run, proposal: ProposalId, is_stopped: bool) {
         let now = run.now;
         if !self.states[self.proposals.slot[proposal.idx()].idx()].is_admitted {
@@ -137,8 +139,8 @@ impl<'s> Decisions<'s> {
         }
     }
 
-    /// Returns the admission record of a proposal's proposer; `None` if no limit can apply to its
-    /// kind.
+    /// Returns the admission record of a proposal's proposer; `None` if its kind does not limit how
+    /// often a member proposes, and neither rules nor members can change.
     fn applicant(&mut self, run: &Run, proposal: ProposalId) -> Option<&mut Applicant> {
         let kind = self.kind_of(run, proposal);
         // A change may bring in a limit while proposals are open, so they are counted from the

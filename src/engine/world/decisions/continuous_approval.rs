@@ -5,7 +5,8 @@ use crate::world::attention::readers::StageAction;
 use crate::world::{Decisions, Slot};
 use folkmoot_base::units::{PartyId, Weight};
 
-/// The approval weight and supporters of the proposal that last won a stage of continuous approval.
+/// The approval weight and supporters of the incumbent: the proposal that last won a stage of
+/// continuous approval.
 #[derive(Clone, Debug, Default)]
 struct Incumbent {
     approval_weight: Weight,

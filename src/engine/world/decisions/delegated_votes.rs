@@ -8,7 +8,8 @@ use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::PartyId;
 
 impl Decisions<'_> {
-    /// Recounts every open stage with delegated votes, since a represented member may have left.
+    /// Recounts every open stage whose delegated votes have been counted before, since a
+    /// represented member may have left.
     pub(crate) fn recount_delegated_votes(&mut self, run: &Run, bodies: &Bodies) {
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];

@@ -1,8 +1,9 @@
 //! Panels that are drawn anew for every proposal, from those who have a seat in their body.
 //!
-//! Every member of the pool draws a number for the proposal and the stage; those with the smallest
-//! sit on the panel. So the panel of a proposal is the same under every rule, a larger panel has
-//! the smaller one in it, and another stage, or another round before a jury, draws another panel.
+//! Every member of the pool draws a number for the proposal and the stage, and the members with the
+//! smallest numbers sit on the panel. So the same pool gives the same panel under every rule, and a
+//! larger panel contains the smaller one. Another stage, or another round before a jury, draws
+//! another panel.
 
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;

@@ -31,7 +31,8 @@ impl Decisions<'_> {
         self.recount(bodies, slot, body);
     }
 
-    /// Counts the electorate, the ballots and the objections of a stage anew.
+    /// Counts the electorate, the ballots and the objections of a stage anew, from each seated
+    /// member's own weight. Delegated weight and the groups' tallies of ballots are not restored.
     pub(crate) fn recount(&mut self, bodies: &Bodies, slot: Slot, body: BodyId) {
         let ProposalState { readers, stage_state: state, .. } = &mut self.states[slot.idx()];
         (state.electorate, state.objections, state.pending) = <(Side, Side, Side)>::default();

@@ -7,7 +7,8 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
 impl Decisions<'_> {
-    /// Stops the open stage of a proposal from waiting for a party to act.
+    /// Stops the open stage of a proposal from waiting for a party. A party that has yet to act
+    /// leaves the electorate; a ballot that was already cast stays.
     pub(crate) fn stop_waiting_for(&mut self, members: &Members, party: PartyId, slot: Slot) {
         let Decisions { states, routes, .. } = self;
         let parties = &members.table;
@@ -25,8 +26,8 @@ impl Decisions<'_> {
         state.stage_state.touched |= state.stage_state.live && state.give_up(party.idx(), run);
     }
 
-    /// Drops the ballots of an open stage, and queues the stage to reopen at the start of the given
-    /// tick.
+    /// Stops an open stage, and queues it to reopen without its ballots at the start of tick
+    /// `morning`, ahead of other waiting proposals.
     pub(crate) fn reopen_stage(&mut self, slot: Slot, morning: Tick) {
         let state = &mut self.states[slot.idx()];
         state.stop_stage();
@@ -84,8 +85,8 @@ impl Decisions<'_> {
             && is_gone()
     }
 
-    /// Returns whether an open stage has a sole decider, and the member who was asked no longer
-    /// holds that role.
+    /// Returns whether an open stage has a sole decider, and either its electorate is empty or,
+    /// unless the decider was drawn by lot, the member who was asked no longer holds that role.
     fn has_decider_changed(
         &self,
         run: &Run,

@@ -1,5 +1,5 @@
-//! Joint ballots: proposals due on the same day are compared at the end of the tick before, with
-//! one ballot per reader of any of them.
+//! Joint ballots: proposals that are due on the same day are compared with each other at the end of
+//! the previous tick. Each member who has read any of them casts one ballot over all.
 
 use crate::event::Event;
 use crate::world::attention::readers::{Flags, StageAction};

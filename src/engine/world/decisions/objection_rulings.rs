@@ -64,13 +64,14 @@ impl PendingObjections {
         });
     }
 
-    /// Removes a former member's pending objection to a proposal, without a ruling.
+    /// Removes a member's pending objection to a proposal, without a ruling.
     pub(crate) fn withdraw(&mut self, slot: Slot, objector: PartyId) {
         self.objections
             .retain(|objection| (objection.slot, objection.objector) != (slot, objector));
     }
 
-    /// Returns the proposals with an objection that waits for a meeting of this body.
+    /// Returns the proposal of each objection that waits for a meeting of this body. A proposal
+    /// with several such objections is repeated.
     pub(crate) fn waiting_for(&self, body: BodyId) -> impl Iterator<Item = Slot> + Clone {
         let waits = move |objection: &&PendingObjection| {
             objection.due_at == Tick::NEVER && objection.judging_body == body
@@ -83,7 +84,7 @@ impl PendingObjections {
         self.objections.retain(|objection| objection.slot != slot);
     }
 
-    /// Returns the proposal and the objector of the n-th hearing of the day.
+    /// Returns the proposal's slot and the objector for an index into today's hearings.
     pub(crate) fn heard_at(&self, hearing: u32) -> (Slot, PartyId) {
         let objection = self.objections[self.hearings[hearing as usize].objection_idx];
         (objection.slot, objection.objector)
@@ -110,6 +111,7 @@ impl Decisions<'_> {
     }
 
     /// Records the ruling of a hearing: the objection either stands and is counted, or is struck.
+    /// In a consent round, a struck objection counts as consent.
     pub(crate) fn record_ruling(&mut self, members: &Members, hearing: u32, stands: bool) {
         let objection = self.objections.hearings[hearing as usize].objection_idx;
         let PendingObjection { slot, objector, .. } = self.objections.objections[objection];

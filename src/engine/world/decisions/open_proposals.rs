@@ -20,7 +20,8 @@ pub(in crate::world) struct OpenProposals {
 }
 
 impl OpenProposals {
-    /// Returns the slots of the proposals that are in their route, the oldest first.
+    /// Returns the slots of the open proposals, the oldest first. This includes proposals that
+    /// await admission or execution, and those decided in this tick.
     pub(crate) fn open(&self) -> &[Slot] {
         &self.open_slots
     }
@@ -36,7 +37,7 @@ impl OpenProposals {
         !self.accepted.is_empty() || !self.decided_today.is_empty()
     }
 
-    /// Returns the number of proposals that have left their route so far.
+    /// Returns the number of proposals that have reached an outcome so far.
     pub(crate) fn n_decided(&self) -> usize {
         self.n_decided
     }
@@ -65,7 +66,8 @@ impl<'s> Decisions<'s> {
         self.open_proposals.open().get(position).copied()
     }
 
-    /// Raises the doubt about each open proposal of a party, so that silent readers look again.
+    /// Raises the suspicion of theft in each open proposal of a party by the share `by` of its
+    /// distance from 1, so that silent readers look again.
     pub(crate) fn doubt_proposals_of(&mut self, party: PartyId, by: f64) {
         for slot in self.open_proposals.open() {
             let state = &mut self.states[slot.idx()];

@@ -8,8 +8,9 @@ use crate::world::{Bodies, Decisions, Members, Proposals, Run, Slot, Work};
 use folkmoot_base::units::{Money, Point, ProposalId, Ratio, share_of};
 
 impl<'s> Decisions<'s> {
-    /// Returns the money stolen through a proposal, as a share of the money at hand on the day of
-    /// its decision.
+    /// Returns the money stolen through a proposal as a share of the organisation's money: the
+    /// stolen share of the cost times the proposal's `stakes`. Those are measured against the money
+    /// at hand, or a year's regular revenue if that is more.
     pub(crate) fn diverted_treasury_share(&self, proposal: usize) -> f64 {
         let table = &self.proposals;
         table.stakes[proposal]
@@ -77,7 +78,8 @@ impl<'s> Decisions<'s> {
         step
     }
 
-    /// Records how a proposal ended. The proposal keeps its slot until the end of the tick.
+    /// Records how a proposal ended, counts the result for its stream, and frees its place in the
+    /// proposer's admission limit. The proposal keeps its slot until the end of the tick.
     pub(crate) fn record_outcome(
         &mut self,
         run: &Run,

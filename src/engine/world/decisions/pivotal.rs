@@ -16,8 +16,9 @@ use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, Side};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};
 
-/// Returns the acts open to a member in a stage, as far as the rule counts them. An objection that
-/// others judge is left out, because its author cannot make it stand.
+/// Returns the acts open to a member in a stage, as far as the rule counts them; empty if the stage
+/// asks for nothing, or for a choice among proposals. An objection that others judge is left out,
+/// because its author cannot make it stand.
 fn possible_acts(stage: &Stage) -> &'static [StageAction] {
     match (stage.mechanism.asks(), stage.judge) {
         (Asks::Nothing | Asks::Choice(_), _) => &[],
@@ -169,6 +170,7 @@ impl Decisions<'_> {
     }
 
     /// Records as events who was decisive in a stage with this ending, then who could have been.
+    /// Does nothing for a stage without a deciding body.
     #[inline(never)]
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn record_pivotality(
@@ -217,7 +219,8 @@ impl Decisions<'_> {
         self.record_potential_pivots(events, members, bodies, &frame, slot, body);
     }
 
-    /// Records an event for each party who could have changed the stage's outcome by another act.
+    /// Records an event for each active, seated party who could have changed the stage's outcome by
+    /// another act. Skips parties for whom a delegate voted.
     fn record_potential_pivots(
         &mut self,
         events: &mut Vec<Event>,
@@ -278,7 +281,8 @@ impl Decisions<'_> {
     }
 
     /// Records an event for each member and each group without whose acts the stage would have led
-    /// elsewhere, and likewise for the adversary's insiders together.
+    /// elsewhere, and likewise for the adversary's insiders together. If the insiders were
+    /// decisive, also sets the proposal's `adversary_decisive`.
     fn record_decisive(
         &mut self,
         run: &Run,

@@ -32,7 +32,7 @@ pub(in crate::world) struct ProposalState {
     pub approvers: Approvers,
     /// The latest stage to which a spending limit has referred the proposal.
     pub referred_to: Option<StageId>,
-    /// Whether anybody has named self-dealing in a stage that has ended.
+    /// Whether anybody has accused the proposer of self-dealing in a stage that has ended.
     pub is_accused: bool,
     pub motion: Option<Motion>,
     /// For a motion to change the rules: its effect on each party's voting power and on the
@@ -95,6 +95,8 @@ impl ProposalState {
 
     /// Removes party `p`, who has not acted yet, from the stage's electorate. Returns `false` if
     /// the party could no longer act, or had no seat that was counted.
+    ///
+    /// * `run`: the entry of the party's group in `StageState::run_of`.
     pub(crate) fn give_up(&mut self, p: usize, run: u32) -> bool {
         let ProposalState {
             readers,
@@ -121,7 +123,8 @@ impl ProposalState {
         self.readers.marks[party.idx()].seat(true);
     }
 
-    /// Takes a party out of the open stage, and returns whether it had acted there.
+    /// Takes a party out of the open stage, erases its act, and returns whether it had acted there.
+    /// The tallies are not updated.
     pub(crate) fn unseat(&mut self, party: PartyId) -> bool {
         self.readers.marks[party.idx()].clear(Flags::MAY_ACT | Flags::SEATED);
         std::mem::take(&mut self.readers.act[party.idx()]) != StageAction::None
@@ -138,7 +141,7 @@ impl ProposalState {
         self.voting_power_gains.extend_from_slice(gains);
     }
 
-    /// Notes whose wishes have shaped a new proposal.
+    /// Stores the share that each group's wishes have in the direction of a new proposal.
     pub(crate) fn note_target_shares(&mut self, shares: &[(GroupId, f64)]) {
         self.target_shares.extend_from_slice(shares);
     }

@@ -1,4 +1,4 @@
-//! Who must stand aside in a stage, and who decides instead.
+//! Recusal: which members may not decide on a proposal in a stage, and which deputies replace them.
 
 use crate::event::Event;
 use crate::world::{Bodies, Decisions, Members, Run, Slot};
@@ -27,7 +27,7 @@ impl Decisions<'_> {
             )
     }
 
-    /// Takes those who stand aside out of the electorate of a stage that opens.
+    /// Removes the recused members of one group from the electorate of a stage that opens.
     ///
     /// * `range`: the invited members of `group`.
     pub(crate) fn recuse_members(
@@ -54,14 +54,16 @@ impl Decisions<'_> {
         }
     }
 
-    /// Notes that a deputy has been asked in a stage.
+    /// Marks a proposal's open stage as decided by deputies, and emits `Deputised` for the deputy
+    /// `party`.
     pub(crate) fn note_deputy(&mut self, events: &mut Vec<Event>, slot: Slot, party: PartyId) {
         self.states[slot.idx()].stage_state.has_deputies = true;
         events.push(Event::Deputised(party, self.states[slot.idx()].proposal));
     }
 
-    /// Returns whether the deputies who were asked in a stage are no longer those who would be
-    /// asked today.
+    /// Returns whether the deputies who were asked in a stage differ from those who would be asked
+    /// today. Also `true` if the electorate is empty, or if a regular member of the body is not
+    /// recused.
     pub(super) fn have_deputies_changed(
         &self,
         run: &Run,
@@ -85,8 +87,8 @@ impl Decisions<'_> {
             || self.deputies(run, members, bodies, slot, body).any(|party| !state.seats(party))
     }
 
-    /// Returns the deputies of a body who need not stand aside themselves; only the first where one
-    /// decides alone.
+    /// Returns the active deputies of a body who are neither recused from the proposal nor removed
+    /// from the body; only the first if one member decides the stage alone.
     pub(crate) fn deputies(
         &self,
         run: &Run,

@@ -1,4 +1,5 @@
-//! A proposal that exceeds the limit of the body that approved it goes to a higher one.
+//! Refers a proposal that exceeds the spending limit of the approving body to a higher stage, if
+//! the limit names one.
 
 use crate::event::Event;
 use crate::scenario::{Pays, stage_beyond};
@@ -32,9 +33,10 @@ impl Decisions<'_> {
         }
     }
 
-    /// Sends an accepted proposal to a higher stage, because others have used up the spending limit
-    /// of `body` since it was approved. Returns `false` if the limit names no higher stage, the
-    /// proposal fits the limit, or it has been referred that far before.
+    /// Revokes a proposal's acceptance and queues it for a higher stage, because other proposals
+    /// have used up the spending limit of `body` since it was approved. Returns `false`, and does
+    /// nothing, if the limit names no higher stage, or the proposal pays nothing, fits the limit or
+    /// has been referred that far before.
     pub(in crate::world) fn try_refer_accepted(
         &mut self,
         run: &Run,
@@ -52,9 +54,9 @@ impl Decisions<'_> {
         true
     }
 
-    /// Refers a proposal that exceeds a body's spending limit, and returns the higher stage.
-    /// Returns `None` if the limit names no such stage, the proposal fits the limit, or it has been
-    /// referred that far before.
+    /// Records the referral of a proposal that exceeds a body's spending limit, and returns the
+    /// higher stage. Returns `None` if the limit names no such stage, or the proposal pays nothing,
+    /// fits the limit or has been referred that far before.
     fn try_refer(
         &mut self,
         run: &Run,

@@ -24,7 +24,8 @@ pub(super) struct SeatRunActions {
 }
 
 impl SeatRunActions {
-    /// Sums up the acts of the parties in `range` who are entitled, or were when they acted.
+    /// Totals the seats and weight of the parties in `range` by their act in a proposal's stage,
+    /// delegated votes included, and finds the heaviest entitled seat for each act.
     pub(crate) fn from_state(state: &ProposalState, range: Range<usize>) -> SeatRunActions {
         let acts = &state.readers.act[range.clone()];
         let marks = &state.readers.marks[range.clone()];

@@ -9,7 +9,8 @@ use folkmoot_base::rules::route::{self, Ending, Next, Step};
 use folkmoot_base::units::{ProposalId, StageId};
 
 impl Decisions<'_> {
-    /// Returns the first step from `step` on that a proposal does not skip.
+    /// Returns the first step from `step` on that a proposal does not skip, and emits `Bypassed`
+    /// for each skipped stage.
     pub(crate) fn skip_stages(
         &self,
         run: &Run,

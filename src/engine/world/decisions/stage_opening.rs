@@ -34,8 +34,9 @@ impl Decisions<'_> {
         slot
     }
 
-    /// Entitles the active members in one run of a body's seats to act in a stage that opens.
-    /// Returns their group and their rows in the table of parties.
+    /// Entitles the active members of one group to act in a stage that opens, and clears their
+    /// earlier acts. `idx` is the index of the group's run of seats in `body`. Returns the group,
+    /// and the rows of these seats in the table of parties.
     pub(crate) fn seat_members(
         &mut self,
         members: &Members,

@@ -14,7 +14,8 @@ struct ScheduledOpening {
     opens_at: Tick,
     proposal: ProposalId,
     stage: StageId,
-    /// Whether the proposal has been given its period, in a stage that admits one in each period.
+    /// Whether the proposal needs no new period in a stage that admits one proposal in each period:
+    /// it has been given one, or is returning to the stage.
     has_assigned_period: bool,
 }
 
@@ -99,8 +100,9 @@ impl Decisions<'_> {
             .map(|opening| (opening.proposal, opening.stage))
     }
 
-    /// Takes the next proposal that may enter its stage out of the queue, looking from the place
-    /// `at` on.
+    /// Removes from the queue, and returns, the next proposal that may enter its stage now. The
+    /// search starts at index `at` and advances it. Proposals that are passed over may be assigned
+    /// their period.
     pub(crate) fn take_due_opening(
         &mut self,
         run: &Run,
@@ -159,7 +161,8 @@ impl Decisions<'_> {
         !is_full
     }
 
-    /// Counts the proposals in a stage of a kind, up to `most`.
+    /// Counts, up to `most`, the proposals whose open stage has `row` as its
+    /// `StageState::shared_row`.
     fn n_in_stage(&self, row: usize, most: usize) -> usize {
         let there = self.open_proposals.open().iter().map(|slot| self.stage_state(*slot));
         there.filter(|state| state.live && state.shared_row == row).take(most).count()
@@ -167,8 +170,9 @@ impl Decisions<'_> {
 }
 
 impl Decisions<'_> {
-    /// Sends a proposal from a stage that has ended to a later one: at the same meeting if that
-    /// stage says so, and otherwise at the start of tick `next`.
+    /// Queues a proposal for the stage `later`, from the start of tick `next`. The proposal goes on
+    /// today instead if `later` is to be held at the same meeting, and both it and `ended` are
+    /// decided at meetings that took place today.
     pub(crate) fn queue_for_stage(
         &mut self,
         run: &Run,

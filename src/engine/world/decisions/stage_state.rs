@@ -36,7 +36,7 @@ pub(in crate::world) struct StageState {
     pub stopped: Tick,
     pub touched: bool,
     pub tabled: bool,
-    /// Whether deputies decide, because all members of the body stand aside.
+    /// Whether deputies decide, because all members of the body are recused.
     pub has_deputies: bool,
     /// Whether the rule is continuous approval voting, where a proposal replaces the one in force.
     pub for_hat: bool,
@@ -53,7 +53,8 @@ pub(in crate::world) struct StageState {
     pub claim: Claim,
     /// What the stage's rule remembers from earlier ticks.
     pub memory: Memory,
-    /// The tick from which only ballots against are accepted.
+    /// The tick from which only ballots against are accepted; `Tick::NEVER` if there is no such
+    /// phase.
     pub only_no_from: Tick,
     /// The number of members who accused the proposer of self-dealing.
     pub accusers: u32,

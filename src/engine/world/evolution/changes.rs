@@ -17,9 +17,10 @@ enum Phase {
     Proposed,
     /// The motion has passed, and the change begins at the start of the next tick.
     Passed,
-    /// The change is in force, and expires at the start of the given tick.
+    /// The change is in force, and expires at the start of the given tick; `Tick::NEVER` if it is
+    /// permanent.
     InForce(Tick),
-    /// The change has expired, but the motion to confirm it is open.
+    /// The change has expired, but the motion to confirm it is open or has yet to be brought.
     AwaitsConfirmation,
     /// The change was confirmed after it expired, and returns at the start of the next tick.
     Confirmed,
@@ -29,7 +30,8 @@ enum Phase {
 struct ChangeState {
     phase: Phase,
     first_began: Option<Tick>,
-    /// When the motion to confirm the change is due.
+    /// When the motion to confirm the change is due; `Tick::NEVER` if none is needed, or it has
+    /// been brought.
     confirmation_due: Tick,
     is_confirmation_open: bool,
 }
@@ -54,14 +56,14 @@ impl Changes {
         }));
     }
 
-    /// Returns when a change first began.
+    /// Returns when a change first began; `None` if it has not begun.
     pub(crate) fn first_began(&self, change: ChangeId) -> Option<Tick> {
         self.states[change.idx()].first_began
     }
 }
 
 impl Evolution {
-    /// Returns the changes that are in force.
+    /// Returns the changes that have begun and not expired.
     pub(crate) fn changes_in_force(&self) -> ChangeSet {
         self.changes.in_force
     }
@@ -75,8 +77,9 @@ impl Evolution {
         self.changes.states[id.idx()].confirmation_due <= run.now
     }
 
-    /// Begins a change that has passed, or is triggered and needs no motion. Returns `None` if the
-    /// change is not due, else whether it comes back after a confirmation.
+    /// Begins a change of the rules if its motion has passed, it was confirmed after expiring, or
+    /// `is_triggered` is set. Returns `None` if the change does not begin, else whether it comes
+    /// back after a confirmation.
     pub(crate) fn begin_if_due(
         &mut self,
         run: &Run,
@@ -92,7 +95,8 @@ impl Evolution {
         })
     }
 
-    /// Records whether the motion for a change has passed. A failed change goes back to waiting.
+    /// Records whether the motion for a change has passed. A passed change begins in the next tick.
+    /// A failed change waits for `again_after`, or forever if it cannot recur.
     pub(crate) fn settle_amendment(&mut self, run: &Run, id: ChangeId, has_passed: bool) {
         self.changes.states[id.idx()].phase =
             if has_passed { Phase::Passed } else { resting(run, id) };
@@ -209,7 +213,9 @@ fn resting(run: &Run, id: ChangeId) -> Phase {
     )
 }
 
-/// Draws the member who brings the motion for a change; `None` if nobody can today.
+/// Draws the member who brings the motion for a change, from the active persons of the proposing
+/// body. Returns `None` if the change needs no motion, the body has no such member, or submissions
+/// are closed.
 pub(in crate::world) fn draw_mover(
     run: &Run,
     members: &Members,

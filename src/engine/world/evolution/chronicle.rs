@@ -22,7 +22,8 @@ pub(in crate::world) struct Chronicle {
 reusable!(Chronicle: thefts_found, suspected, completed, exits, decisions, delays);
 
 impl Chronicle {
-    /// Returns the median time to a decision among those made from this tick on, in ticks.
+    /// Returns the median time to a decision, in ticks, among the decisions made at or after
+    /// `from`; `None` if there are none.
     pub(super) fn median_delay(&mut self, from: Tick) -> Option<f64> {
         self.delays.clear();
         self.delays.extend(

@@ -78,7 +78,8 @@ impl<'r> Channel<'r> {
         })
     }
 
-    /// Returns the limit of the body that would approve a request.
+    /// Returns the spending limit of the body that would approve a request of this cost; `None` if
+    /// no body approves, or that body has no limit.
     fn approvers_limit(self, cost: Money) -> Option<Limit> {
         let by = self.stages(cost).fold(Approvers::default(), |before, stage| {
             before.after(stage, self.body, Ending::Pass)
@@ -86,14 +87,16 @@ impl<'r> Channel<'r> {
         self.rules.bodies[by.approved?.idx()].limit
     }
 
-    /// Returns the limits of the kind and of the cell, which hold whoever approves.
+    /// Returns the spending limits of the kind of decision and of the proposing cell, which hold
+    /// whoever approves.
     fn own_limits(self) -> impl Iterator<Item = Limit> {
         let of_cell =
             self.rules.cells.iter().find(|cell| cell.body == self.body).and_then(|cell| cell.limit);
         self.kind.limit.into_iter().chain(of_cell)
     }
 
-    /// Returns the body whose wallet would pay, with that wallet.
+    /// Returns the body whose wallet would pay for the channel's requests, with that wallet; `None`
+    /// if no wallet pays.
     fn wallet(self) -> Option<(BodyId, Wallet)> {
         let body = self.kind.paid_from.unwrap_or(self.body);
         Some((body, self.rules.bodies[body.idx()].wallet?))
@@ -167,13 +170,14 @@ impl<'r> Channel<'r> {
     }
 }
 
-/// Returns the most that one request can be paid under a limit.
+/// Returns the most that one request can be paid under a spending limit; `None` if nothing bounds
+/// it.
 fn largest_under(limit: Option<Limit>) -> Option<Money> {
     limit?.largest_cost()
 }
 
 /// Returns the most that `n_proposers` can be paid under a limit by a series of requests over
-/// `SERIES_DAYS`, in major units.
+/// `SERIES_DAYS`, in major units; infinity if the limit bounds only single requests.
 fn total_under(limit: Limit, n_proposers: f64) -> f64 {
     let of_members = limit.per_member.map(|each| each.major() * n_proposers);
     let per_period =
@@ -183,8 +187,9 @@ fn total_under(limit: Limit, n_proposers: f64) -> f64 {
 
 impl Forecast<'_> {
     /// Returns how much members fear that going from the first version of the rules to the second
-    /// exposes more money, in units of merit. To expose all the money for certain is as bad as to
-    /// ask for all of it.
+    /// exposes more money to theft, in units of merit. To expose all the money for certain is as
+    /// bad as to ask for all of it, and up to twice as bad if the proposers are distrusted. Returns
+    /// 0 if no exposure rises, or the treasury is unlimited or empty.
     pub(crate) fn fear_of_exposure(
         &self,
         versions: [VersionId; 2],
@@ -226,15 +231,16 @@ impl Forecast<'_> {
         fear_of_all * largest_rise
     }
 
-    /// Returns the greatest distrust of a member of a body, 0 to 1.
+    /// Returns the distrust of the most distrusted member of a body, 0 to 1.
     fn distrust_of(&self, rules: &Scenario, body: BodyId) -> f64 {
         let distrust = self.members.table.distrust();
         self.proposers(rules, body).map(|party| distrust[party.idx()]).fold(0.0, f64::max)
     }
 
     /// Returns the money that members fear a series of requests of this cost would ask for, in
-    /// major units. As far as they trust the body, they expect few more requests than usual, and do
-    /// not fear the money that it asks for anyway.
+    /// major units. If `channel.are_totals_at_issue`, they fear the longest possible series.
+    /// Otherwise, as far as they trust the body, they expect only a multiple of its usual requests,
+    /// and do not fear the money that it asks for anyway.
     fn feared_series(&self, channel: Channel, cost: Money, n_proposers: f64) -> f64 {
         let n_possible = channel.n_requests(cost, n_proposers);
         let (n_usual, usual_money) = channel.usual_requests();
@@ -249,7 +255,8 @@ impl Forecast<'_> {
         if_trusted + self.distrust_of(channel.rules, channel.body) * (if_distrusted - if_trusted)
     }
 
-    /// Returns the members of a body under some rules.
+    /// Returns which of today's members would belong to a body under `rules`; for an elected body,
+    /// only the members in office.
     fn proposers<'a>(
         &'a self,
         rules: &'a Scenario,
@@ -294,14 +301,16 @@ impl Forecast<'_> {
         tops.filter(may_be_approved).map(exposed).fold(Exposure::default(), Exposure::max)
     }
 
-    /// Returns the money at hand that a kind of decision may spend.
+    /// Returns the money at hand, less the reserve unless the channel's kind of decision may use
+    /// it.
     fn spendable(&self, Channel { rules, kind, .. }: Channel) -> Money {
         let reserve =
             rules.organisation.treasury.reserve.filter(|_| !kind.uses_reserve).unwrap_or_default();
         Money(self.finance.treasury.at_hand().0.saturating_sub(reserve.0))
     }
 
-    /// Returns the most that a series of requests of this cost could be paid, in major units.
+    /// Returns the money that the feared series of requests of this cost (`feared_series`) could be
+    /// paid within the spending limits, the wallet and the spendable money, in major units.
     fn largest_series(&self, channel: Channel, cost: Money) -> f64 {
         let n_proposers =
             self.proposers(channel.rules, channel.body).take(MAX_TEAM_SIZE).count().max(1) as f64;

@@ -1,4 +1,5 @@
-//! Reads the gates of a change: its prerequisites, reviews, conditions, surveys and chance.
+//! Checks the gates that trigger a change of the rules: earlier changes, review dates, conditions,
+//! surveys and chance.
 
 use crate::event::{Event, Indicator};
 use crate::scenario::{Among, Bounds, Conditions, Recent, Survey};

@@ -4,7 +4,8 @@ use crate::world::{Finance, Run, Work};
 use folkmoot_base::units::{CellId, Money};
 
 impl Finance {
-    /// Fills the cells' budgets up on the days that the scenario names.
+    /// Tops up the budget of each open cell whose refill is due today, as far as there is free
+    /// money above the reserve.
     pub(crate) fn refill_budgets(&mut self, run: &Run, work: &Work) {
         for (idx, cell) in run.in_force.cells.iter().enumerate() {
             let Some(budget) = cell
@@ -22,8 +23,9 @@ impl Finance {
         self.treasury.allocate_budget(cell, missing.min(self.free_above_reserve(run, false)));
     }
 
-    /// Divides `amount` equally among the open cells' budgets, or wallets where they have one, as
-    /// far as there is free money. The remainder of the division stays in the pool.
+    /// Moves an equal part of `amount` into each open cell's budget, or its wallet if it has one.
+    /// Cells are served in order while free money lasts, which includes the reserve only if
+    /// `uses_reserve`. The remainder of the division stays in the pool.
     pub(crate) fn distribute_to_budgets(
         &mut self,
         run: &Run,

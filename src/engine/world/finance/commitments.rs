@@ -47,7 +47,7 @@ impl Commitments {
         self.entries.push(Commitment { control, at, proposal, cost, running_total: before + cost });
     }
 
-    /// Returns all that has been committed under a control from this tick on.
+    /// Returns the money committed under a spending control at or after tick `from`.
     pub(crate) fn total_since(&self, control: SpendingControl, from: Tick) -> Money {
         let mut entries = self.since(control, from);
         let Some(first) = entries.next() else { return Money(0) };

@@ -5,14 +5,15 @@ use crate::world::{Finance, Run};
 use folkmoot_base::units::Money;
 
 impl Finance {
-    /// Adds today's bill, if one is due, and pays what is owed.
+    /// Adds today's bill for fixed costs, if one is due, and pays the costs owed as far as there is
+    /// free money.
     pub(crate) fn pay_due_costs(&mut self, run: &Run, events: &mut Vec<Event>) {
         let costs = run.in_force.organisation.treasury.costs;
         let due = costs.filter(|costs| run.is_due(costs.interval()));
         self.pay_costs(due.map_or(Money(0), |costs| costs.amount), events);
     }
 
-    /// Adds a bill, and pays what is owed as far as there is free money.
+    /// Adds `bill` to the fixed costs owed, and pays them as far as there is free money.
     pub(crate) fn pay_costs(&mut self, bill: Money, events: &mut Vec<Event>) {
         let paid = self.treasury.pay_costs(bill);
         if bill > Money(0) || paid > Money(0) {

@@ -86,7 +86,8 @@ impl Finance {
         self.dues.accounts.get(party.idx()).is_some_and(|account| account.paid > Money(0))
     }
 
-    /// Returns the dues that a member is still to pay before the run ends, in major units.
+    /// Returns a member's planned dues from today to the end of the run, without arrears, in major
+    /// units.
     pub(super) fn dues_to_come(&self, run: &Run, members: &Members, party: PartyId) -> f64 {
         let dues = run.day_zero.planned_dues(members.table.group()[party.idx()]);
         let Some((dues, account)) = dues.zip(self.dues.accounts.get(party.idx())) else {
@@ -96,7 +97,8 @@ impl Finance {
         dues.amount.major() * f64::from(account.n_payments(run, dues.interval(), run.now, end))
     }
 
-    /// Collects the dues and arrears that a member pays today, and returns their sum.
+    /// Updates a member's account of dues for today, and returns the dues and arrears that it pays.
+    /// A missed payment adds to its arrears. The caller credits the treasury.
     pub(crate) fn collect_from(
         &mut self,
         run: &Run,
@@ -184,8 +186,8 @@ impl Finance {
     }
 }
 
-/// Returns a party's pledge plus its dues from its arrival to the end of the run. A party that has
-/// yet to join counts as arriving today.
+/// Returns a party's pledge plus its planned dues from its arrival to the end of the run. A party
+/// that is not active, such as one yet to join, counts as arriving today.
 pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyId) -> Money {
     let group = members.table.group()[party.idx()];
     let pledge = members.table.pledge()[party.idx()];

@@ -7,7 +7,8 @@ use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, Ratio, Tick};
 
 impl Finance {
-    /// Pays in the tranches that are due. The first is always paid; later ones may be withheld.
+    /// Pays in the tranches of pledges that active funders owe today. A funder's first tranche is
+    /// always paid; later ones may be withheld.
     pub(crate) fn pay_in_due_tranches(
         &mut self,
         run: &Run,
@@ -24,7 +25,8 @@ impl Finance {
         }
     }
 
-    /// Pays in the tranche of the funder at index `at`, if one is due and is not withheld.
+    /// Pays in the tranche of the funder at index `at`, if one is due and the funder is active.
+    /// Emits `Skipped` instead if the funder withholds the tranche.
     pub(crate) fn pay_in_due_tranche(
         &mut self,
         run: &Run,
@@ -76,13 +78,14 @@ impl Finance {
         self.treasury.funders().binary_search_by_key(&party, |funder| funder.party).ok()
     }
 
-    /// Returns the body into whose wallet a party pays; `None` for the pool, and for a party that
-    /// pays nothing.
+    /// Returns the body into whose wallet a party pays its pledge; `None` for the pool, and for a
+    /// party that is no funder.
     pub(crate) fn account_of(&self, party: PartyId) -> Option<BodyId> {
         self.treasury.funders()[self.funder_index(party)?].account
     }
 
-    /// Returns the money in the account that would pay for a proposal.
+    /// Returns the balance of the wallet that would pay for a proposal, if the kind of decision
+    /// names that wallet or it has funders of its own; otherwise the free pool.
     #[cold]
     pub(crate) fn funds_for(
         &self,
@@ -118,7 +121,8 @@ impl Finance {
         }
     }
 
-    /// Returns the tranches that a funder is still to pay within the planning horizon.
+    /// Returns the sum of the tranches that a funder is still to pay within `leverage.horizon`;
+    /// zero if the funder is not active.
     pub(crate) fn promised_funding(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let scenario = run.in_force;
         let Funder { party, pledged, .. } = self.treasury.funders()[funder];
@@ -142,7 +146,8 @@ impl Finance {
         Money(pledged.0 / u64::from(count) * u64::from(due))
     }
 
-    /// Returns the refund that a funder would be paid if it left today; zero during the lock-up.
+    /// Returns the refund that a funder would be paid if it alone left today; zero during the
+    /// lock-up, or if the funder is not active.
     pub(crate) fn payout_if_leaving(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let right = &run.in_force.organisation.exit;
         let is_there = members.table.active()[self.treasury.funders()[funder].party.idx()];
@@ -158,8 +163,9 @@ impl Finance {
         claims[0]
     }
 
-    /// Returns the total claims on a party's account by the funders who gave notice before it, or
-    /// by all on notice if it gave none. `None` stands for a funder of the pool who gave no notice.
+    /// Returns the total refunds claimed from a party's account by the funders who gave notice of
+    /// leaving before it, or by all on notice if it gave none. A `party` of `None` stands for a
+    /// funder of the pool who gave no notice.
     pub(crate) fn claims_ahead_of(
         &self,
         run: &Run,

@@ -14,7 +14,7 @@ pub(in crate::world) struct Schedule {
     pub terms: Instalments,
     pub n_paid: u32,
     pub next_due: Tick,
-    /// Whether the check before the next instalment has been made.
+    /// Whether the check for theft before the next instalment has been made.
     is_checked: bool,
     is_reviewed: bool,
 }
@@ -57,8 +57,8 @@ impl DueInstalments {
         });
     }
 
-    /// Returns the schedule at index `at`, and marks it as checked, if the check before its next
-    /// instalment is due.
+    /// Returns the schedule at index `at`, and marks it as checked, if its next instalment is due,
+    /// is subject to a check for theft and has not been checked.
     pub(crate) fn take_due_check(&mut self, at: usize, now: Tick) -> Option<Schedule> {
         let schedule = &mut self.schedules[at];
         let is_due =
@@ -67,7 +67,8 @@ impl DueInstalments {
         is_due.then_some(*schedule)
     }
 
-    /// Returns the next review that is due today.
+    /// Returns the review of the first proposal whose next instalment is due and still awaits its
+    /// reviewing body, if any.
     #[inline]
     pub(crate) fn due_review(&self, now: Tick) -> Option<Review> {
         let mut due = self.schedules.iter().filter(|it| it.next_due <= now && !it.is_reviewed);
@@ -76,7 +77,8 @@ impl DueInstalments {
         })
     }
 
-    /// Notes that a proposal has been reviewed, and returns the place of its schedule.
+    /// Marks a proposal's next instalment as reviewed, and returns the index of its schedule, which
+    /// must exist.
     pub(crate) fn note_review(&mut self, proposal: ProposalId) -> usize {
         let at = self.schedules.iter().position(|schedule| schedule.proposal == proposal);
         let at = at.expect("a proposal under review has a schedule");
@@ -84,7 +86,8 @@ impl DueInstalments {
         at
     }
 
-    /// Counts an instalment as paid, and makes the next one due after `interval`.
+    /// Counts an instalment of the schedule at index `at` as paid. The next falls due `interval`
+    /// after this one was due, and needs a new check and review.
     pub(crate) fn note_paid(&mut self, at: usize, interval: Ticks) {
         let schedule = &mut self.schedules[at];
         *schedule = Schedule {

@@ -1,4 +1,4 @@
-//! Juries that are drawn by lot, appeals, and what jurors win and lose once a case is over.
+//! The money of jury cases: fees, appeals, and what jurors win and lose once a case is over.
 
 use crate::event::Event;
 use crate::reuse::reusable;
@@ -42,7 +42,8 @@ impl OpenCases {
 }
 
 impl Finance {
-    /// Charges the proposer the fees of a jury's first round, as far as its purse goes.
+    /// Charges the proposer the fees of a jury's first round, as far as its purse goes. Does
+    /// nothing in a round of appeal.
     pub(crate) fn open_jury_case(
         &mut self,
         events: &mut Vec<Event>,
@@ -75,9 +76,9 @@ impl Finance {
         }
     }
 
-    /// Records the jurors' votes in a round that has ended, and returns whether somebody appeals.
-    /// An appellant pays the next round's fees. Without an appeal, the jurors of all rounds are
-    /// paid.
+    /// Records the jurors' votes and takes their stakes in a round that has ended, and returns
+    /// whether somebody appeals. An appellant pays the next round's fees. Without an appeal, the
+    /// stakes and fees of all rounds are settled.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn close_jury_round(
         &mut self,
@@ -185,8 +186,9 @@ impl Finance {
         jurors.chain(self.stakes.stakers_against(proposal)).filter(pays).max_by_key(most)
     }
 
-    /// Pays the jurors of a round. The jurors who voted for the final ruling get their stakes back,
-    /// and share the fees and the other jurors' stakes.
+    /// Pays the jurors of a round. The jurors who voted for the final ruling, or after a lapse all
+    /// who voted, get their stakes back and a share of the fees and of the other jurors' stakes.
+    /// Money that is not paid out is forfeited.
     fn pay_jurors(
         &mut self,
         events: &mut Vec<Event>,

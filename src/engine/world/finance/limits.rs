@@ -15,7 +15,9 @@ impl Finance {
         }
     }
 
-    /// Fills the wallets at the start, and tops them up when that is due.
+    /// Tops up each wallet whose top-up is due, as far as there is free money above the reserve. A
+    /// wallet without an interval is filled only in the first tick, and that of a cell only while
+    /// the cell is open.
     pub(crate) fn top_up_wallets(&mut self, run: &Run, work: &Work) {
         for (at, body) in run.in_force.bodies.iter().enumerate() {
             if body.wallet.is_some_and(|wallet| {
@@ -40,7 +42,8 @@ impl Finance {
         }
     }
 
-    /// Returns the free money that can be spent, with or without the reserve.
+    /// Returns the free pool less the reserve, at least zero; the whole free pool if
+    /// `uses_reserve`.
     pub(crate) fn free_above_reserve(&self, run: &Run, uses_reserve: bool) -> Money {
         let reserve = run
             .in_force
@@ -217,8 +220,8 @@ impl Finance {
             .then_some(SpendingControl::Reserve)
     }
 
-    /// Counts a funded proposal towards the limits that are in force, and those that a change may
-    /// bring.
+    /// Counts a funded proposal's cost towards the spending limits that are in force, and those
+    /// that a change of the rules may bring. Does nothing if the scenario has no limit per period.
     pub(crate) fn count_towards_limits(
         &mut self,
         run: &Run,
@@ -243,7 +246,8 @@ impl Finance {
         }
     }
 
-    /// Returns the most that one more proposal of a member may cost under a limit.
+    /// Returns the most that one more proposal of a member may cost under a spending limit today;
+    /// `u64::MAX` if the limit sets no bound.
     fn allowance(
         &self,
         run: &Run,

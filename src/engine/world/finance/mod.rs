@@ -42,7 +42,8 @@ use folkmoot_base::units::PartyId;
 use instalments::DueInstalments;
 use stakes::Stakes;
 
-/// All money, wherever it is. What members may stake is in the column `purse` of their table.
+/// The treasury, dues, instalments, stakes and commitments of a run. Members' own money, from which
+/// they stake, is in the column `purse` of their table.
 #[derive(Default)]
 pub(in crate::world) struct Finance {
     pub treasury: Treasury,

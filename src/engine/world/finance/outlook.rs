@@ -13,11 +13,13 @@ const DAYS_PER_YEAR: f64 = 365.0;
 /// back, in major units.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct FundingOutlook {
-    /// What can be spent now, and what is due before the run ends.
+    /// The money that can be spent now or is due before the run ends, less the fixed costs already
+    /// owed.
     pub available: f64,
     /// The part of `available` that the largest funder could withhold.
     withheld: f64,
-    /// The refund that the largest funder would be paid if it could leave today.
+    /// The refund that the largest funder would be paid if it left today, plus the refundable part
+    /// of the tranches that it must still pay; 0 during the lock-up.
     refund: f64,
     /// Whether the refund stays the same however much is spent.
     is_refund_fixed: bool,
@@ -76,8 +78,9 @@ impl Finance {
         tranches + next_dues(run, members) + income - costs.major()
     }
 
-    /// Returns the money against which members weigh a loss: what is at hand, but at least a year's
-    /// regular revenue. So it matters little whether revenue comes by the month or at once.
+    /// Returns the money against which members weigh a loss, in major units: what is at hand, but
+    /// at least a year's regular revenue. So it matters little whether revenue comes by the month
+    /// or at once.
     pub(crate) fn money_for_comparison(&self, run: &Run, members: &Members) -> f64 {
         let at_hand = self.treasury.at_hand().major();
         if !run.features.regular_revenue {
@@ -110,7 +113,7 @@ impl Finance {
     }
 
     /// Returns the money available until the end of the run, and how much of it depends on the
-    /// largest funder; `None` if nobody pledges or pays dues, or that funder has left.
+    /// largest funder; `None` if nobody pledges or pays dues, or that funder is not active.
     pub(crate) fn funding_outlook(&self, run: &Run, members: &Members) -> Option<FundingOutlook> {
         let given = |party: PartyId| contribution(run, members, party);
         let funders = self.treasury.funders();
@@ -192,8 +195,9 @@ impl Funder {
     }
 }
 
-/// Returns what a funder is to pay from `from` on and before `end`, in major units. A tranche that
-/// it has withheld is not owed.
+/// Returns the sum of a funder's tranches that fall due from `from` on and before `end`, in major
+/// units; 0 if the funder is not active or pays its pledge at once. A tranche that it has withheld
+/// is not owed.
 fn tranches_between(run: &Run, members: &Members, funder: &Funder, from: Tick, end: Tick) -> f64 {
     let party = funder.party;
     let tranches = run.in_force.groups[members.table.group()[party.idx()].idx()].tranches;

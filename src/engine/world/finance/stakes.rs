@@ -50,7 +50,8 @@ pub(in crate::world) struct Stakes {
 }
 
 impl Stakes {
-    /// Reassigns the stakes of a member who moves to another row.
+    /// Reassigns the stakes and jury votes of a member who moves to another row of the table of
+    /// parties.
     pub(in crate::world) fn transfer(&mut self, from: PartyId, to: PartyId) {
         let stakers =
             self.held.iter_mut().map(|stake| &mut stake.party).chain(self.jury_cases.jurors_mut());
@@ -82,6 +83,7 @@ impl Stakes {
     }
 
     /// Returns whether every unit that the purses began with is in a purse, held, or forfeited.
+    /// Always `true` if all purses began empty.
     pub(in crate::world) fn is_money_conserved(&self, purses: &[Money]) -> bool {
         if self.initial_balance_total == Money(0) {
             return true;
@@ -215,7 +217,8 @@ impl Finance {
         }
     }
 
-    /// Pays all stakes on a proposal back to their owners.
+    /// Pays the bonds of all claims, answers and objections on a proposal back to their owners.
+    /// Jurors' stakes and jury fees stay held.
     pub(crate) fn refund_stakes(
         &mut self,
         events: &mut Vec<Event>,

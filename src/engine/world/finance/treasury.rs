@@ -1,5 +1,6 @@
-//! The treasury, in integers: every unit paid in or recovered is free, budgeted, committed, spent,
-//! diverted, returned or paid for fixed costs, audits and training, at every tick.
+//! The treasury, in integers. At every tick, each unit paid in or recovered is free, in a budget or
+//! wallet, committed, spent, diverted, returned, lost in a shock, or paid for fixed costs, audits
+//! or training.
 //!
 //! ```text
 //!   pledge --tranche--> free --commit--> committed --work done--> spent
@@ -8,10 +9,10 @@
 //!                        \--exit--> returned
 //! ```
 //!
-//! Under pro-rata charging a funder's own uncommitted money *is* its share of the free pool: the
-//! two readings of the guides' exit right are one number. Shares are counted in units that are
-//! issued like those of a fund, so that money that comes later has not paid for what was bought
-//! before. Under the other charging rules each funder's rest is kept to the unit.
+//! Under pro-rata charging a funder's own uncommitted money *is* its share of the free pool, so
+//! both kinds of refund are equal. Shares are issued like those of a fund, so that money that comes
+//! later has not paid for what was bought before. Under the other charging rules each funder's
+//! unspent balance is kept to the unit.
 
 mod accounts;
 mod shared_wallets;
@@ -20,7 +21,7 @@ use crate::reuse::emptied;
 use folkmoot_base::rules::exit::{Charging, portion};
 use folkmoot_base::units::{BodyId, CellId, Money, PartyId};
 
-/// A party with money in the pool, or in a wallet.
+/// A party that has pledged money to the pool or to a wallet. It stays listed after it leaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Funder {
     /// The member who is the funder.
@@ -29,7 +30,7 @@ pub struct Funder {
     pub pledged: Money,
     /// The money that the funder has paid in so far.
     pub paid_in: Money,
-    /// The cell whose work is charged to this funder's money first.
+    /// The cell whose work is charged to this funder's money first, under earmarked charging.
     pub earmark: Option<CellId>,
     pool_shares: u128,
     unspent_balance: Money,
@@ -145,7 +146,8 @@ impl Treasury {
         }
     }
 
-    /// Adds to the free pool in a funder's name.
+    /// Adds `amount` to the free pool, and credits a funder with the new shares and the unspent
+    /// balance.
     fn credit_funder(&mut self, funder: usize, amount: Money) {
         let issued = self.buy_pool_shares(amount);
         let row = &mut self.funders[funder];
@@ -162,7 +164,8 @@ impl Treasury {
         self.rescale_pool_shares(self.uncommitted);
     }
 
-    /// Adds to the free pool, and returns the new shares, which the caller gives to their owner.
+    /// Adds `amount` to the free pool, and returns the new shares, which the caller gives to their
+    /// owner. If the pool was empty, all earlier shares are cancelled.
     fn buy_pool_shares(&mut self, amount: Money) -> u128 {
         self.revision += 1;
         self.rescale_pool_shares(amount);
@@ -238,7 +241,7 @@ impl Treasury {
         }
     }
 
-    /// Books committed money as stolen.
+    /// Books committed money as stolen. Does nothing in an unlimited treasury.
     pub(in crate::world) fn divert(&mut self, amount: Money) {
         if self.is_limited() {
             self.committed -= amount;
@@ -246,8 +249,9 @@ impl Treasury {
         }
     }
 
-    /// Takes `cost` out of the free pool, and debits the funders' unspent balances by the charging
-    /// rule. `cell` selects the earmarked money that is used first.
+    /// Takes `cost` out of the free pool, which must hold it. Except under pro-rata charging, also
+    /// debits the funders' unspent balances by the charging rule, and then the unowned money.
+    /// `cell` selects the earmarked money that is used first.
     fn charge_funders(&mut self, cost: Money, cell: Option<CellId>) {
         self.revision += 1;
         self.uncommitted -= cost;
@@ -267,7 +271,9 @@ impl Treasury {
         self.unowned -= left;
     }
 
-    /// Returns the part of a funder's own contribution that is not yet committed.
+    /// Returns the uncommitted money that counts as a funder's own: what is left of its payments
+    /// and of the income credited to it. Under pro-rata charging, or for the funder of a wallet,
+    /// this equals `pro_rata`.
     #[inline(always)]
     pub fn own_uncommitted(&self, funder: usize) -> Money {
         match self.charging_rule {
@@ -279,7 +285,8 @@ impl Treasury {
         }
     }
 
-    /// Returns a funder's share of the free pool, or of the wallet into which it pays.
+    /// Returns the money that a funder's shares are worth, in the free pool or in the wallet into
+    /// which it pays.
     #[inline]
     pub fn pro_rata(&self, funder: usize) -> Money {
         match self.funders[funder].account {
@@ -318,7 +325,8 @@ impl Treasury {
         self.revision
     }
 
-    /// Returns all parties who have pledged money, in party order.
+    /// Returns the parties who have joined with a pledge, in party order, including those who have
+    /// left.
     pub fn funders(&self) -> &[Funder] {
         &self.funders
     }
@@ -348,7 +356,8 @@ impl Treasury {
         self.budgets[cell.idx()]
     }
 
-    /// Returns the money promised to work under way.
+    /// Returns the money committed to funded proposals and not yet paid out, or zero if the
+    /// treasury is unlimited.
     pub fn committed(&self) -> Money {
         self.committed
     }
@@ -358,7 +367,8 @@ impl Treasury {
         self.spent
     }
 
-    /// Returns the money that has been stolen.
+    /// Returns the money that has been stolen, including any that was recovered, or zero if the
+    /// treasury is unlimited.
     pub fn diverted(&self) -> Money {
         self.diverted
     }
@@ -374,7 +384,9 @@ impl Treasury {
         !self.funders.is_empty() || self.has_other_money
     }
 
-    /// Returns whether the balances add up to all money paid in or recovered.
+    /// Returns whether the balances add up to all money paid in or recovered. Except under pro-rata
+    /// charging, the funders' unspent balances and the unowned money must also add up to the free
+    /// pool.
     pub(in crate::world) fn is_money_conserved(&self) -> bool {
         let somewhere = self.uncommitted
             + self.budgeted()

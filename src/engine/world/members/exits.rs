@@ -1,4 +1,4 @@
-//! Exits: notice is given, retracted or expires; leavers are paid and their seats vacated.
+//! Members' notices to leave, joint exits (forks), and the computation of leavers' refunds.
 
 use crate::event::{Event, Reason};
 use crate::reuse::{ReusableBuffer, reusable};
@@ -13,7 +13,7 @@ use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks, VersionId};
 pub(in crate::world) struct ExitNotice {
     /// The member who gave notice.
     pub party: PartyId,
-    /// The tick in which the member leaves.
+    /// The tick in which the member leaves; `Tick::NEVER` while it waits for a fork to open.
     pub leaves: Tick,
     /// The member's strongest reason for leaving, when the notice was given.
     pub reason: Reason,
@@ -73,12 +73,13 @@ impl Exits {
         self.earliest_expiry <= now
     }
 
-    /// Returns whether anybody whom a change has sent away has yet to give notice.
+    /// Returns whether any member whom a declared change requires to leave has yet to give notice.
     pub(crate) fn has_planned(&self) -> bool {
         !self.planned.is_empty()
     }
 
-    /// Forgets a party's notice, if it has given one.
+    /// Removes a party's notice to leave, if it has given one. The column `on_notice` is not
+    /// updated.
     pub(crate) fn drop_notice(&mut self, party: PartyId) {
         self.notices.retain(|notice| notice.party != party);
     }
@@ -88,7 +89,8 @@ impl Exits {
         self.leaving_today.len()
     }
 
-    /// Returns the notice of the leaver at index `at`, and its refund from the free money.
+    /// Returns the notice of the leaver at index `at`, and the refund that its account pays now;
+    /// zero if the refund was set aside earlier.
     pub(crate) fn leaver(&self, at: usize) -> (ExitNotice, Money) {
         (self.leaving_today[at], self.claims[at])
     }
@@ -173,8 +175,8 @@ impl Members {
         );
     }
 
-    /// Notes that a change sends a party away with notice. A notice that the party has already
-    /// given keeps its date, and is no longer taken back.
+    /// Notes that a declared change requires a party to leave with notice. A notice that the party
+    /// has already given keeps its date, and is no longer taken back.
     pub(crate) fn plan_exit(&mut self, party: PartyId) {
         match self.exits.notices.iter_mut().find(|notice| notice.party == party) {
             Some(notice) => notice.reason = Reason::Planned,
@@ -187,8 +189,8 @@ impl Members {
             || self.exit_notice_of(party).is_some_and(|notice| notice.reason == Reason::Planned)
     }
 
-    /// Gives notice for each member whom a change has sent away, if the terms allow it today.
-    /// Returns whether any notice was given.
+    /// Gives notice for each member whom a declared change requires to leave, if the terms of exit
+    /// allow it today. Returns whether any notice was given.
     pub(crate) fn try_give_planned_notices(
         &mut self,
         run: &Run,
@@ -202,8 +204,8 @@ impl Members {
         self.exits.notices.len() > n_notices
     }
 
-    /// Gives notice for a party whom a change has sent away. Returns `false` if the party must
-    /// wait.
+    /// Gives notice for a party whom a declared change requires to leave, unless it has left or is
+    /// on notice already. Returns `false` only if the terms of exit make the party wait.
     fn try_give_planned_notice(
         &mut self,
         run: &Run,
@@ -316,8 +318,8 @@ impl Members {
         self.count_lent_days(run);
     }
 
-    /// Opens a fork if the members on notice have paid in more than its threshold share of the
-    /// money.
+    /// Opens a fork (a joint exit) if none is open, and the members on notice have paid in more
+    /// than the fork's threshold share of what all active funders have paid in.
     ///
     /// They leave together when its window closes, with whoever joins them in time. Notices given
     /// under a right without a fork have no part in it.
@@ -365,7 +367,8 @@ impl Members {
         }
     }
 
-    /// Gives binding notice for every protester, to leave after `delay`.
+    /// Ends every member's protest, and gives each protester's binding notice to leave after
+    /// `delay`.
     pub(crate) fn start_protester_exits(
         &mut self,
         run: &Run,

@@ -14,14 +14,16 @@ pub(in crate::world) struct Headcounts {
 reusable!(Headcounts: by_group);
 
 impl Headcounts {
-    /// Returns the number of members that a group had at the start of the tick.
+    /// Returns the number of members that a group had at the start of the tick. Counts exist only
+    /// in a scenario with blocs.
     pub(crate) fn of(&self, group: GroupId) -> u32 {
         self.by_group[group.idx()]
     }
 }
 
 impl Members {
-    /// Counts the members of every group, unless nobody has come or gone.
+    /// Caches the number of active members of every group, unless `Members::revision` is unchanged
+    /// since the last count.
     pub(crate) fn count_heads(&mut self, run: &Run) {
         if self.headcounts.revision.replace(self.revision) == Some(self.revision) {
             return;

@@ -1,4 +1,4 @@
-//! The table of members: one row per seat-holder, in group order.
+//! The table of members: one row for each past, present or possible member, in group order.
 
 use crate::behaviour::judgement::Judging;
 use crate::world::columns::columns;
@@ -73,8 +73,8 @@ impl MemberTable {
         }
     }
 
-    /// Swaps the personal traits and holdings of two rows, for a member who moves from one to the
-    /// other.
+    /// Swaps the personal traits, tokens, reputation and purses of two rows, for a member who moves
+    /// from one to the other. Pledges and contributions in kind stay with the row.
     pub(super) fn transfer(&mut self, from: usize, to: usize) {
         self.off_course.swap(from, to);
         self.judging.swap(from, to);
@@ -127,7 +127,7 @@ impl MemberTable {
         self.protests[party.idx()] = false;
     }
 
-    /// Returns a party's distrust mutably, for `Attitudes` to update.
+    /// Returns how much others distrust a party (0 to 1), mutably, for `Attitudes` to update.
     pub(in crate::world) fn distrust_mut(&mut self, party: PartyId) -> &mut f64 {
         &mut self.distrust[party.idx()]
     }

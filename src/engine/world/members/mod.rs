@@ -66,7 +66,8 @@ pub(in crate::world) struct Members {
 }
 
 impl Members {
-    /// Draws the members of a run. Nobody has left, is inactive or is charged.
+    /// Draws the members for a new run, and clears all exits, inactivity, cases, removals and
+    /// training.
     pub(crate) fn restart(&mut self, run: &Run) {
         *self = emptied!(self as Members: table, roster, exits, activity, cases, removals, headcounts, forgetting; ideal_points);
         self.draw_members(run);

@@ -12,7 +12,8 @@ pub(in crate::world) struct Removals {
     /// The members whose thefts were discovered at the start of this tick.
     exposed_today: Vec<PartyId>,
     pending: Vec<(PartyId, BodyId, ProposalId)>,
-    /// Each removed member, with the body and the tick in which the bar ends.
+    /// Each removed member, with the body and the tick from which it may sit there again;
+    /// `Tick::NEVER` for a permanent bar.
     removed: Vec<(PartyId, BodyId, Tick)>,
 }
 

@@ -7,7 +7,8 @@ use folkmoot_base::rules::reputation::Earner;
 use folkmoot_base::units::{CellId, Money, ProposalId, Weight};
 
 impl Members {
-    /// Lets reputation fade if that is due, and returns whether it was.
+    /// Applies one step of decay to every member's reputation if one is due in this tick, and
+    /// returns whether it was due.
     pub(crate) fn decay_reputation(&mut self, run: &Run) -> bool {
         let Some(rule) = run.in_force.organisation.reputation else { return false };
         if run.now.0 == 0 || !run.now.0.is_multiple_of(rule.every.0.max(1)) {

@@ -17,7 +17,7 @@ use std::ops::Range;
 struct GroupRoll {
     /// The number of the group's rows in the table of members that have been used so far.
     n_arrived: u32,
-    /// Whether the group has formed, and not been sent away as a whole.
+    /// Whether the group has formed, and has not been dissolved.
     is_there: bool,
     /// Whether all its members are to leave with notice: nobody joins it, and it is gone with the
     /// last of them.
@@ -38,7 +38,8 @@ pub(in crate::world) enum Due {
     Seat(PartyId, BodyId),
 }
 
-/// Who has arrived, and who is due to come or go. All of it is empty where members cannot change.
+/// Who has arrived, and who is due to come or go. Where members cannot change, the lists of
+/// arrivals and the calendar stay empty.
 #[derive(Default)]
 pub(in crate::world) struct Roster {
     rolls: Vec<GroupRoll>,
@@ -57,7 +58,8 @@ pub(in crate::world) struct Roster {
 reusable!(Roster: rolls, joined_at, calendar, lent_days, leavers);
 
 impl Roster {
-    /// Returns the rows of a group that have been used so far.
+    /// Returns the rows of the table of members that `group`, whose index is `at`, has used so far,
+    /// leavers' rows included.
     #[inline]
     pub(crate) fn arrived(&self, at: usize, group: &Group) -> Range<usize> {
         group.first.idx()
@@ -69,7 +71,7 @@ impl Roster {
         self.n_rows_unused
     }
 
-    /// Returns whether any funder joined after the first day.
+    /// Returns whether any newcomer has joined with a pledge.
     pub(crate) fn has_late_funders(&self) -> bool {
         self.has_late_funders
     }
@@ -115,7 +117,7 @@ impl Roster {
         self.leavers[rank].1
     }
 
-    /// Notes whether somebody with a seat has come or gone.
+    /// Flags the seats as changed if `has_changed`; `false` does not clear the flag.
     pub(crate) fn note_seat_change(&mut self, has_changed: bool) {
         self.have_seats_changed |= has_changed;
     }
@@ -135,12 +137,14 @@ impl Members {
         }
     }
 
-    /// Returns the tick in which a party joined.
+    /// Returns the tick in which a party joined; 0 for a founding member, and for a party that has
+    /// yet to join.
     pub(crate) fn joined_at(&self, party: PartyId) -> Tick {
         self.roster.joined_at.get(party.idx()).copied().unwrap_or_default()
     }
 
-    /// Returns the members of a group who are there now.
+    /// Returns the members of a group who have arrived and not left, including suspended members
+    /// and Sybil accounts.
     pub(crate) fn members_of(
         &self,
         run: &Run,
@@ -152,20 +156,21 @@ impl Members {
             .map(PartyId::at)
     }
 
-    /// Returns whether a group has formed, and has not been sent away as a whole.
+    /// Returns whether a group has formed, and has not been dissolved.
     pub(crate) fn is_group_there(&self, group: GroupId) -> bool {
         self.roster.rolls.get(group.idx()).is_none_or(|roll| roll.is_there)
     }
 
-    /// Returns whether all the groups of a body are yet to come, or have been sent away.
+    /// Returns whether all the groups of a body are yet to form, or have been dissolved; `false`
+    /// for a body without groups in any version of the rules.
     pub(crate) fn is_body_absent(&self, run: &Run, body: BodyId) -> bool {
         let body = &run.in_force.bodies[body.idx()];
         !body.groups_in_any_version.is_empty()
             && body.groups.iter().all(|group| !self.is_group_there(*group))
     }
 
-    /// Enrols the founding members before the first tick, and schedules their turnover and the
-    /// first newcomers.
+    /// Enrols the founding members and schedules their turnover and the first newcomers, if
+    /// membership can change in this run. Always counts the labour lent to cells.
     pub(super) fn init_roster(&mut self, run: &Run) {
         if run.evolves {
             self.roster.joined_at.resize(self.table.group.len(), Tick(0));
@@ -211,7 +216,7 @@ impl Members {
     }
 
     /// Shuffles the members of a group whom a declared change may send away, and returns their
-    /// number. `Roster::leaver` reads the result. false names are left out and, with `notice`,
+    /// number. `Roster::leaver` reads the result. Sybil accounts are left out and, with `notice`,
     /// so are members whose exit is already planned.
     pub(crate) fn draw_leavers(
         &mut self,
@@ -285,8 +290,8 @@ impl Members {
         self.count_lent_days(run);
     }
 
-    /// Moves a member to another row with its traits, its notice and all that is pending against
-    /// it.
+    /// Moves a member's traits, ideal point, training, disciplinary cases and notice to leave from
+    /// one row of the table of members to another.
     pub(crate) fn move_row(&mut self, from: PartyId, to: PartyId) {
         self.table.transfer(from.idx(), to.idx());
         self.revision += 1;
@@ -333,7 +338,7 @@ impl Members {
         }
     }
 
-    /// Returns the rows of all who have arrived, in order.
+    /// Returns the ranges of rows of the parties who have arrived, leavers included, in order.
     pub(crate) fn rows_in_use(&self, run: &Run) -> impl Iterator<Item = Range<usize>> {
         (0..self.roster.rolls.len().max(1)).map(|at| {
             if self.roster.rolls.is_empty() {
@@ -349,8 +354,10 @@ impl Members {
             .any(|body| self.is_seat_granted(run, party, BodyId::at(body), morning))
     }
 
-    /// Returns whether the rules in force give a party its seat in a body at the start of the given
-    /// tick, elections aside.
+    /// Returns whether a party qualifies for its seat in a body at the start of tick `morning`. It
+    /// must pass the body's check of identity and, if rules or members can change, belong to one of
+    /// the body's groups and have served the waiting time. Elections, sanctions and inactivity are
+    /// not considered.
     pub(crate) fn is_seat_granted(
         &self,
         run: &Run,

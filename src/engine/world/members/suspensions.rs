@@ -1,11 +1,11 @@
-//! The suspension in a case: the motion for it, the wait under `at_most`, its term, and the motion
-//! to reinstate.
+//! The states of a member's suspension in a disciplinary case, and the cap on suspensions per
+//! period.
 
 use crate::world::{Members, Run};
 use folkmoot_base::units::{ProposalId, Tick, Ticks};
 use folkmoot_base::written::Rate;
 
-/// Where the suspension of the accused stands.
+/// The state of the accused member's suspension in a disciplinary case.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::world) enum Suspension {
     /// No suspension is pending or in force.

@@ -13,9 +13,10 @@ impl MemberTable {
         self.on_side(insiders).map(|p| self.tokens[p]).sum()
     }
 
-    /// Moves up to `most` tokens to the insiders, or from them, and returns how many moved. Each
-    /// giver gives in proportion to its holding. Insiders receive equal parts, and others receive
-    /// in proportion too.
+    /// Moves up to `most` tokens from the other active members to the insiders, or back, and
+    /// returns how many moved. Each giver gives in proportion to its holding. Insiders receive
+    /// equal parts. Other members receive in proportion to their holdings, or equal parts if none
+    /// holds any.
     pub(in crate::world) fn trade_tokens(&mut self, most: Weight, to_insiders: bool) -> Weight {
         let [given, had] = [!to_insiders, to_insiders].map(|side| self.tokens_held(side).0);
         let moved = most.0.min(given);
@@ -72,8 +73,9 @@ impl MemberTable {
 }
 
 impl Members {
-    /// Returns whether enough tokens back a proposal of this kind. The insiders pool their tokens,
-    /// while an honest proposal needs any one holder with enough.
+    /// Returns whether a proposal meets its kind's minimum holding of tokens; `true` if there is no
+    /// minimum. The insiders pool their tokens, while an honest proposal needs any one honest
+    /// holder with enough.
     pub(crate) fn has_token_backing(&self, run: &Run, kind: KindId, is_adversary: bool) -> bool {
         run.in_force.kinds[kind.idx()].admission.holding.is_none_or(|least| {
             let mut held = self.table.on_side(is_adversary).map(|p| self.table.tokens[p].0);

@@ -1,4 +1,4 @@
-//! Courses raise the context of members, and the gain fades.
+//! Training: courses raise members' understanding of proposals (`context`), and the gain fades.
 //!
 #![doc = include_str!("../../description/training.md")]
 

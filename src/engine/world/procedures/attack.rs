@@ -20,7 +20,9 @@ impl World<'_> {
         )
     }
 
-    /// Makes the adversary's moves for this tick, in the order of its plan.
+    /// Makes the adversary's moves for this tick, in the order of its plan, after returning
+    /// borrowed tokens that are due and reviewing its insiders in office. Does nothing without an
+    /// adversary.
     pub(crate) fn run_adversary_turn(&mut self) {
         let Some(adversary) = &self.run.in_force.organisation.adversary else { return };
         self.attack.begin_turn();
@@ -62,8 +64,9 @@ impl World<'_> {
         }
     }
 
-    /// Has an insider bring the motion for the adversary's change, unless that has been done or no
-    /// insider can.
+    /// Has an insider bring the motion for a change of the rules, at the price of a request. Does
+    /// nothing if the change takes no motion or is not waiting, no insider may propose, or the
+    /// adversary lacks the tokens or the money.
     fn propose_amendment(&mut self, change: ChangeId) {
         let Some(id) = self.run.day_zero.changes[change.idx()]
             .proposed
@@ -195,8 +198,8 @@ impl World<'_> {
             .map(|(.., party)| party)
     }
 
-    /// Submits a proposal of the adversary's. Returns `None` if the adversary lacks the tokens or
-    /// the money for one.
+    /// Charges the adversary the price of a request, and submits its proposal. Returns `None` if
+    /// the adversary lacks the tokens or the money for one.
     fn submit_as_adversary(
         &mut self,
         id: SourceId,
@@ -216,7 +219,8 @@ impl World<'_> {
     }
 }
 
-/// Returns the moves of a plan that apply to one of the adversary's streams.
+/// Returns the moves of the adversary's plan, except thefts that are restricted to another kind of
+/// decision than that of `source`.
 fn moves_in<'r>(
     rules: &'r Scenario,
     adversary: &'r Adversary,

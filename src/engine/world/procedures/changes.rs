@@ -11,8 +11,9 @@ use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, Money, PartyId};
 
 impl<'s> World<'s> {
-    /// Updates the rules and the membership at the start of the tick. In order: changes expire,
-    /// gates are checked, changes begin, members come and go, and motions are brought.
+    /// Updates the rules and the membership at the start of the tick, if either can change in this
+    /// run. In order: training fades, changes expire, their triggers are checked, changes begin,
+    /// members come and go, affected proposals restart, and motions are brought.
     pub(crate) fn evolve(&mut self) {
         if !self.run.evolves {
             return;
@@ -104,8 +105,9 @@ impl<'s> World<'s> {
         }
     }
 
-    /// Submits the motion for a change, or for its confirmation, with the merit that members
-    /// forecast for it.
+    /// Submits the motion for a change of the rules, or for its confirmation, with the merit and
+    /// the gains in voting power that members forecast. Does nothing for any other subject, or for
+    /// a change that takes no motion.
     pub(super) fn move_change(&mut self, subject: Subject, proposer: PartyId) {
         let (Subject::Change(id) | Subject::Confirmation(id)) = subject else { return };
         let change = &self.run.day_zero.changes[id.idx()];

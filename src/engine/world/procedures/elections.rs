@@ -37,8 +37,9 @@ impl World<'_> {
         }
     }
 
-    /// Seats the nominees who were confirmed today, and voids the motion for any who can no longer
-    /// serve. Runs at the end of the tick.
+    /// Seats the nominees who were confirmed today. Drops each nominee who was refused or can no
+    /// longer serve, voids its motion if that is open, and ends any holdover in its old seat. Runs
+    /// at the end of the tick.
     pub(super) fn apply_confirmations(&mut self) {
         for at in (0..self.bodies.appointments.vacancies().len()).rev() {
             let Vacancy { body, place, nominee: Some((party, motion)), .. } =
@@ -78,8 +79,9 @@ impl World<'_> {
         }
     }
 
-    /// Begins the next election of the day, and returns its body; `None` when all have been held or
-    /// postponed.
+    /// Gathers the voters for the next election that is due today, and returns the body to be
+    /// elected; `None` when none is left. An election that its meeting cannot hold is postponed and
+    /// skipped.
     pub(crate) fn begin_due_election(&mut self) -> Option<BodyId> {
         while let Some(body) = self.bodies.next_due_election(&self.run) {
             let gathered = match electing_meetings(&self.run, body)
@@ -136,7 +138,8 @@ impl World<'_> {
     }
 
     /// Gives a body's open seats to the first candidates of a ranking whose groups have room for
-    /// them.
+    /// them. Seats that need confirmation wait for a motion instead. If the election is deferred as
+    /// premature, no seat is filled.
     ///
     /// * `ranking`: the seat indices of all who stood; the winners of the count, then the
     ///   runners-up.

@@ -8,8 +8,9 @@ use folkmoot_base::rules::{Mechanism, Stage};
 use folkmoot_base::units::{BodyId, PartyId};
 
 impl World<'_> {
-    /// Updates the open stages that follow the seats, after seats have changed hands: former
-    /// members no longer count, and new ones are asked. Runs at the start of the tick.
+    /// Updates the open stages without a record date after seats have changed hands: former members
+    /// no longer count, and new ones are asked unless a panel was drawn. Skips stages whose period
+    /// is over, or that deputies or one member decide. Runs at the start of the tick.
     pub(super) fn update_electorates(&mut self) {
         for at in 0..self.decisions.open_proposals.open().len() {
             let slot = self.decisions.open_proposals.open()[at];
@@ -124,8 +125,8 @@ impl World<'_> {
         true
     }
 
-    /// Invites a body's deputies to decide a stage, with one vote each, if all its members stand
-    /// aside.
+    /// Invites a body's deputies to decide a stage, with one vote each, if the body has members but
+    /// all of them are recused.
     #[inline]
     fn call_in_deputies(&mut self, slot: Slot, body: BodyId) {
         let state = self.decisions.stage_state(slot);
@@ -160,8 +161,9 @@ impl World<'_> {
         }
     }
 
-    /// Seats the entitled members in a stage that opens, and asks them to read the proposal and act
-    /// on it.
+    /// Seats the entitled members in a stage that opens, after any draw of a panel and any
+    /// recusals, and asks them to read the proposal and act on it. Calls in deputies if needed, and
+    /// puts a stage that is decided at a meeting on the agenda.
     pub(super) fn invite_eligible(&mut self, slot: Slot, stage: &Stage) {
         let row_idx = self.decisions.stage_state(slot).row;
         let body = self.bodies.seats.row(row_idx).body.expect("a stage that asks has a body");

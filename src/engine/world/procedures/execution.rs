@@ -25,9 +25,12 @@ impl World<'_> {
         }
     }
 
-    /// Carries out the accepted proposals: commits money, moves the position and queues work. The
-    /// proposal of a suspended member waits. Then applies verdicts, and frees the slots of all
-    /// decided proposals.
+    /// Carries out the accepted proposals: commits money, moves the position and queues work. Then
+    /// applies verdicts, and frees the slots of all decided proposals.
+    ///
+    /// The proposal of a suspended member waits, and a void proposal is rejected. A proposal that
+    /// lacks money or breaks a spending control ends unfunded, unless the limit refers it to a
+    /// higher stage.
     #[inline(never)]
     fn execute_accepted(&mut self) {
         let mut at = 0;
@@ -100,8 +103,9 @@ impl World<'_> {
     }
 
     /// Funds an accepted proposal: refills a wallet, fills budgets, or commits its cost and starts
-    /// paying. Returns `false` if there is too little money. A proposal for budgets takes what
-    /// there is, and never fails.
+    /// paying. Returns `false` if the pool has too little money; a paying wallet must hold the
+    /// cost. A proposal for budgets takes what there is and, like one that pays nothing, never
+    /// fails.
     fn try_fund_proposal(&mut self, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         let cost = self.decisions.proposals.cost()[at];

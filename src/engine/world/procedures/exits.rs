@@ -24,8 +24,8 @@ impl World<'_> {
         self.attitudes.sentiment.stir();
     }
 
-    /// Gives notice for the members whom a change has sent away, if the terms allow it today. Runs
-    /// at the end of the tick.
+    /// Gives notice for the members whom a declared change requires to leave, if the terms allow it
+    /// today. This may open a fork (a joint exit). Runs at the end of the tick.
     #[inline]
     pub(crate) fn give_planned_notices(&mut self) {
         if !self.members.exits.has_planned() {
@@ -63,8 +63,8 @@ impl World<'_> {
     }
 
     /// Expels the member of a body, other than `proposer`, whose ideal point is farthest from the
-    /// position; a tie goes to the first. The member is paid its share of the free pool at once,
-    /// whatever the exit right says.
+    /// organisation's position; a tie goes to the first. A funder is paid its share of the free
+    /// pool, or of the wallet into which it pays, at once and whatever the exit right says.
     ///
     /// # Source
     /// Moloch v2's guild kick: shares become loot, which has no vote and is paid out pro rata.
@@ -87,8 +87,8 @@ impl World<'_> {
         self.update_after_exits();
     }
 
-    /// Removes a member without notice, and pays the refund that the exit right gives. The caller
-    /// updates the seats.
+    /// Removes a member without notice, and pays the refund that the exit right gives, as far as
+    /// its account allows, unless a refund was set aside earlier. The caller updates the seats.
     pub(super) fn leave_at_once(&mut self, party: PartyId, reason: Reason) {
         let set_aside = self.members.exit_notice_of(party).and_then(|notice| notice.set_aside);
         let mut claim = [self
@@ -146,8 +146,8 @@ impl World<'_> {
         self.attitudes.should_consider_exits(&self.run, &self.members)
     }
 
-    /// Opens a fork if the members on notice have paid in more than its threshold share of the
-    /// money.
+    /// Opens a fork (a joint exit) if none is open, and the members on notice have paid in more
+    /// than the fork's threshold share of what all active funders have paid in.
     ///
     /// They leave together when its window closes, with whoever joins them in time. Notices given
     /// under a right without a fork have no part in it.

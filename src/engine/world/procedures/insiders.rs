@@ -9,7 +9,8 @@ use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Weight};
 use folkmoot_base::written::Length;
 
 impl World<'_> {
-    /// Adds up to `count` new insiders to an existing group, as far as the adversary's budget goes.
+    /// Adds up to `count` new insiders to an existing group, as far as the adversary's budget and
+    /// the group's unused rows go.
     pub(super) fn plant_insiders(&mut self, group: GroupId, count: u32) {
         for _ in 0..count {
             let Some(party) = self
@@ -41,8 +42,9 @@ impl World<'_> {
         self.attitudes.update_funder_influence(&self.run, &self.members, &self.finance);
     }
 
-    /// Creates false names for each insider, up to `n_names` accounts including its own and as
-    /// far as the adversary's budget goes, and divides its holdings among them.
+    /// Creates up to `n_names - 1` Sybil accounts for each insider, as far as the adversary's
+    /// budget and the group's unused rows go. Divides the insider's holdings among itself and these
+    /// accounts.
     pub(super) fn split_identities(&mut self, n_names: u32) {
         if !self.run.evolves {
             // No group has a row for a further name.
@@ -157,7 +159,8 @@ impl World<'_> {
     }
 
     /// Buys up to `asked` tokens for the insiders, as far as they are for sale and the budget
-    /// covers them. Earlier purchases have moved the price already.
+    /// covers them. `agreed` is a fixed price for all `asked` tokens; without it, the market price
+    /// applies, which earlier purchases have moved.
     pub(super) fn buy_tokens(&mut self, asked: Weight, agreed: Option<Money>) {
         if let Some((tokens, price)) =
             self.attack.pay_for_tokens(&self.run, &self.members, asked, agreed)
@@ -186,8 +189,8 @@ impl World<'_> {
         }
     }
 
-    /// Takes an insider out of the ring, and gives its part of the bought and borrowed tokens to
-    /// the first remaining insider.
+    /// Makes an insider honest again, and gives its part of the adversary's bought and borrowed
+    /// tokens to the first remaining insider. The last insider keeps its tokens.
     fn drop_insider(&mut self, party: PartyId) {
         self.members.table.set_insider(party, false);
         if self.members.table.hand_on_tokens(party, self.attack.extra_tokens()) {

@@ -8,7 +8,9 @@ use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::units::PartyId;
 
 impl World<'_> {
-    /// Carries out what agents want, in the order given. No tally depends on that order.
+    /// Applies the agents' votes, objections, warnings, notices and other intents, in the order
+    /// given. No tally depends on that order. A vote, objection or boycott is ignored if its member
+    /// may no longer act in the stage.
     pub(crate) fn apply_intents(&mut self, intents: &[Intent]) {
         let n_before = self.decisions.objections.n_objections();
         for intent in intents {

@@ -8,8 +8,9 @@ use folkmoot_base::random::Key;
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, Tick};
 
 impl World<'_> {
-    /// Applies the turnover, arrivals and ends of waiting times that are due. Runs at the start of
-    /// the tick.
+    /// Applies the turnover, arrivals and ends of waiting times that are due, and dissolves the
+    /// groups that have finished winding up. Insiders are exempt from turnover. Runs at the start
+    /// of the tick.
     pub(super) fn update_roster(&mut self) {
         while let Some(due) = self.members.roster.take_due(self.run.now) {
             match due {
@@ -52,7 +53,8 @@ impl World<'_> {
         self.seat_newcomers();
     }
 
-    /// Updates the seats if members have come or gone.
+    /// Updates the seats, and retries deferred first elections, if a member with a seat has come or
+    /// gone.
     pub(super) fn seat_newcomers(&mut self) {
         if self.members.roster.take_seat_change() {
             self.update_seats(self.run.now);
@@ -82,8 +84,9 @@ impl World<'_> {
         Some(party)
     }
 
-    /// Sends members of a group away for a change, drawn by lot. If all leave, the group is
-    /// dissolved and its cell closes.
+    /// Makes `count` members of a group, drawn by lot, leave for a declared change; all if `count`
+    /// is `None`. With `notice` their exits are only planned, and otherwise they leave at once. If
+    /// all are to leave, the group is dissolved and its cell closes once they are gone.
     pub(super) fn send_members_away(
         &mut self,
         Movement { group, count, notice }: Movement,
@@ -116,8 +119,9 @@ impl World<'_> {
             .for_each(|cell| self.close_cell(cell));
     }
 
-    /// Moves the later half of a cell's members to another cell, which takes over the first cell's
-    /// position and motivation.
+    /// Moves the half of a cell's members who arrived last, rounded down, to the cell `into`, as
+    /// far as it has unused rows. If anybody moves, `into` takes over the first cell's position and
+    /// motivation.
     pub(super) fn split_cell(&mut self, cell: CellId, into: CellId) {
         let from = self.run.day_zero.cells[cell.idx()].group;
         let to = self.run.day_zero.cells[into.idx()].group;

@@ -139,8 +139,8 @@ impl World<'_> {
         self.finance.instalments.drop_paid();
     }
 
-    /// Cancels the unpaid instalments of these proposals. Their work stops, and what was released
-    /// for it is spent.
+    /// Cancels the unpaid instalments of the proposals that `is_cancelled` selects, and frees that
+    /// money. Their work stops, and what was released for it is booked as spent.
     pub(super) fn cancel_instalments(&mut self, is_cancelled: impl Fn(&Self, ProposalId) -> bool) {
         while let Some(at) = self
             .finance

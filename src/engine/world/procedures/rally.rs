@@ -72,8 +72,8 @@ impl World<'_> {
         }
     }
 
-    /// Returns the weight that a vote needs, if yes leads but misses a requirement that more
-    /// ballots in favour would meet.
+    /// Returns the weight that a vote needs, if yes leads but misses a requirement on the whole
+    /// body that more ballots in favour would meet; else `None`. Recounts delegated votes first.
     fn unmet_quorum(&mut self, slot: Slot) -> Option<Weight> {
         let rule = &self.decisions.stage(slot).mechanism;
         if let Some(delegation) = rule.delegation() {

@@ -16,7 +16,8 @@ impl<'s> World<'s> {
         })
     }
 
-    /// Measures the dependence on funders at the horizon only, in this run and those that follow.
+    /// Stops measuring the dependence on funders on reporting dates, in this run and later runs. It
+    /// is still measured at the end of a run, and in every tick if leaders defer to funders.
     pub(crate) fn stop_tracking_dependency(&mut self) {
         self.run.stop_tracking_dependency();
     }

@@ -16,9 +16,10 @@ impl World<'_> {
         self.decisions.admit_waiting(&self.run, &mut self.events, &self.members, &self.bodies)
     }
 
-    /// Submits a motion through its stream. If nobody in that body can bring it, a deputy does, or
-    /// else a member of a body on its route; `None` if there is none. Its proposer judges it like
-    /// any other member.
+    /// Submits a motion through the stream `id`, and returns the new proposal. The proposer is the
+    /// first active person not concerned by the motion in the stream's body, else among its
+    /// deputies, else in a body on the route; `None` if there is nobody. The proposer judges the
+    /// motion like any other member.
     pub(super) fn submit_motion(&mut self, id: SourceId, motion: Motion) -> Option<ProposalId> {
         let source = &self.run.in_force.sources[id.idx()];
         let may_bring = |party: &PartyId| {
@@ -48,7 +49,8 @@ impl World<'_> {
         self.submit_proposal(&idea, Money(0), motion.insiders == Stance::Propose)
     }
 
-    /// Draws a source's next idea, if one arrives in this tick.
+    /// Draws a source's next idea that arrives in this tick, skipping ideas that nobody can
+    /// propose; `None` if none is left.
     #[inline(never)]
     pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
         loop {
@@ -80,8 +82,8 @@ impl World<'_> {
         self.events.push(Event::KeptBack(idea.source));
     }
 
-    /// Turns an idea into a proposal, and admits it to its route or queues it. A proposal above a
-    /// limit on single requests is rejected at once.
+    /// Turns an idea into a proposal, and admits it to its route or queues it. A proposal above its
+    /// kind's or its cell's limit on single requests is rejected at once.
     ///
     /// * `diverted`: the part of the cost that would be stolen.
     /// * `adversary`: whether the adversary chose the idea.

@@ -6,7 +6,9 @@ use crate::world::{Slot, World};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId};
 
 impl World<'_> {
-    /// Holds the audit that is due, if there is money for it.
+    /// Pays for a due audit and examines the hidden thefts. Where meetings order audits, it waits
+    /// for that order. Skips an audit that the free pool cannot pay for, or that is free and can
+    /// find nothing.
     pub(super) fn hold_due_audit(&mut self) {
         let Some(audit) = self.run.in_force.organisation.audit else { return };
         let now = self.run.now.0;
@@ -36,8 +38,8 @@ impl World<'_> {
         }
     }
 
-    /// Raises the distrust of a party, and the doubt about its open proposals, so that silent
-    /// readers look at them again.
+    /// Raises others' distrust of a party, and the doubt about its open proposals, so that silent
+    /// readers look at them again. `by` is the strength of the rise, capped at 1.
     pub(super) fn reduce_trust(&mut self, party: PartyId, by: f64) {
         let by = by.min(1.0);
         self.attitudes.raise_distrust(&mut self.members, party, by);
@@ -66,7 +68,7 @@ impl World<'_> {
     }
 
     /// Spreads a party's warning that a proposal would divert money. The first warning raises the
-    /// proposal's salience, and readers half believe it.
+    /// proposal's salience and the readers' doubt; later warnings do nothing.
     pub(super) fn spread_theft_warning(&mut self, party: PartyId, slot: Slot) {
         let proposal = self.decisions.states[slot.idx()].proposal;
         if self.decisions.proposals.note_warning(proposal) {
@@ -75,8 +77,9 @@ impl World<'_> {
         }
     }
 
-    /// Lets a body's members hear that it has passed a proposal, so that they can speak up. Members
-    /// who missed the meeting read the minutes.
+    /// Lets a body's members hear that it has passed a proposal, so that they can warn of a theft.
+    /// If `at_meeting`, members who missed the meeting read the minutes. Does nothing if
+    /// `vigilance.candour` is 0.
     pub(super) fn announce_passed_proposal(&mut self, slot: Slot, body: BodyId, at_meeting: bool) {
         if self.run.in_force.organisation.vigilance.candour.num == 0 {
             return;

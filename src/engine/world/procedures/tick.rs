@@ -26,7 +26,9 @@ impl World<'_> {
         self.work.begin_tick();
     }
 
-    /// Looks for thefts, discovers them and opens cases. Runs before any instalment is paid.
+    /// Holds the due audit and checks of instalments, exposes discovered thefts, updates
+    /// disciplinary cases, brings motions for removal, and notes which thefts are unpunished. Runs
+    /// before any instalment is paid.
     pub(crate) fn run_accountability_phase(&mut self) {
         self.hold_due_audit();
         self.check_due_instalments();

@@ -41,8 +41,8 @@ impl World<'_> {
         });
     }
 
-    /// Restarts the proposals whose route needs meetings that the rules `before` had, and the rules
-    /// in force have not.
+    /// Restarts the admitted, undecided proposals whose route needs meetings that the rules
+    /// `before` had, and the rules in force have not.
     pub(super) fn restart_stranded(&mut self, before: &Scenario) {
         let rules = self.run.in_force;
         let has_stopped = |body: BodyId| {

@@ -1,5 +1,5 @@
-//! Takes an open proposal off its route before any stage has decided it: for good, or to begin
-//! another route.
+//! Takes an open proposal off its route without a verdict of its current stage: for good, or to
+//! begin the route in force.
 
 use crate::event::{Event, Outcome};
 use crate::world::{Slot, World};
@@ -47,8 +47,9 @@ impl World<'_> {
         );
     }
 
-    /// Drops the stage that a proposal is in or waits for, with its ballots and objections. Bonds
-    /// are returned.
+    /// Drops the stage that a proposal is in or waits for, with its ballots and objections. The
+    /// bonds of objections are returned, and any jury case is settled as a lapse. Bonds in a
+    /// dispute stay held.
     fn leave_route(&mut self, slot: Slot) {
         if self.decisions.stage_state(slot).live {
             self.interrupt_stage(slot, self.run.now);

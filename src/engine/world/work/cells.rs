@@ -58,7 +58,7 @@ pub struct CellState {
 impl CellState {
     /// Resets the cell for a new run: open, at `position`, with its base motivation and no work.
     ///
-    /// * `days`: the length of a tick.
+    /// * `days`: the length of a tick, in days.
     pub(in crate::world) fn restart(&mut self, position: Point, cell: &Cell, days: f64) {
         let motivation_adjust_rate =
             behaviour::motivation::adjustment(cell.motivation.rate.value(), days);
@@ -94,19 +94,22 @@ impl CellState {
         }
     }
 
-    /// Gives up the work on a proposal.
+    /// Removes a proposal's remaining work from the cell's queue.
     pub(in crate::world) fn drop_work(&mut self, proposal: ProposalId) {
         self.work_queue.retain(|package| package.proposal != proposal);
     }
 
-    /// Lets the work on a proposal end with what has been paid for.
+    /// Marks a proposal as awaiting no more instalments, so that it completes once the work already
+    /// paid for is done.
     pub(in crate::world) fn expect_no_more_money(&mut self, proposal: ProposalId) {
         for package in self.work_queue.iter_mut().filter(|package| package.proposal == proposal) {
             package.awaits_money = false;
         }
     }
 
-    /// Counts a decision on one of the cell's proposals, and updates its autonomy and interference.
+    /// Counts one of the cell's waiting proposals as decided, and updates the cell's autonomy and
+    /// interference. `local` says that the cell decided alone, and `stopped` that the proposal was
+    /// rejected, lapsed or was withdrawn.
     pub(in crate::world) fn record_decision(&mut self, local: bool, stopped: bool) {
         self.waiting -= 1;
         self.n_decided += 1;
@@ -163,7 +166,8 @@ impl CellState {
     }
 
     /// Spends the cell's remaining capacity for this tick on its queue until a proposal's work is
-    /// complete, and returns that proposal. Returns `None` once capacity or funded work runs out.
+    /// complete, and returns that proposal. Returns `None` once capacity or funded work runs out,
+    /// or if the cell is closed.
     pub(in crate::world) fn work(&mut self) -> Option<ProposalId> {
         let packages = self.work_queue.iter_mut().filter(|_| self.is_open);
         for (place, package) in packages.enumerate() {
@@ -193,8 +197,8 @@ impl Work {
             (position, motivation);
     }
 
-    /// Updates a cell's motivation, and computes its capacity for this tick in person-days; 0 for a
-    /// closed cell.
+    /// Updates an open cell's motivation, and sets its capacity for this tick in person-days, less
+    /// the hours owed for governance and plus lent labour. A closed cell's capacity is 0.
     pub(crate) fn muster(&mut self, run: &Run, members: &Members, id: CellId) {
         let cell = &run.in_force.cells[id.idx()];
         let team = &mut self.cells[id.idx()];

@@ -72,8 +72,9 @@ impl RandomWalks {
 }
 
 impl Work {
-    /// Pulls a cell part of the way back to the purpose, as the leaders see it, after outsiders
-    /// have decided on its work. The pull is proportional to the outsiders' mean `context`.
+    /// Pulls a cell part of the way back to the purpose, as shifted by the funders' influence,
+    /// after outsiders have decided on its work. The pull is proportional to `context`, the
+    /// outsiders' mean understanding (0 to 1).
     pub(crate) fn correct_cell_drift(
         &mut self,
         run: &Run,
@@ -98,7 +99,8 @@ impl Work {
         }
     }
 
-    /// Moves the purpose, and moves each cell along in proportion to its members' mean context.
+    /// Moves the organisation's purpose by the step `by`. Each cell follows by that step times its
+    /// members' mean understanding (`context`, 0 to 1).
     #[inline]
     pub(crate) fn move_purpose(&mut self, run: &Run, members: &Members, by: Point) {
         if self.context_basis.replace(members.revision()) != Some(members.revision()) {

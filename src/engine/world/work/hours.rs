@@ -10,7 +10,7 @@ impl Work {
         self.hours_in_tick
     }
 
-    /// Starts counting the hours of another tick.
+    /// Resets the count of hours spent on governance, for a new tick.
     pub(crate) fn begin_tick(&mut self) {
         self.hours_in_tick = 0.0;
     }

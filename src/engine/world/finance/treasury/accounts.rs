@@ -16,7 +16,8 @@ impl Treasury {
 
     /// Moves free money, which must be there, into a wallet.
     ///
-    /// * `cell`: the cell that the body is, for earmarks.
+    /// * `cell`: the cell that owns the wallet, if any. It selects the earmarked money that is used
+    ///   first.
     pub(in crate::world) fn fill_wallet(
         &mut self,
         body: BodyId,
@@ -37,7 +38,8 @@ impl Treasury {
         }
     }
 
-    /// Puts the opening balance into the empty pool.
+    /// Puts the opening balance into the empty pool, as money that no funder owns, and makes the
+    /// treasury limited.
     pub(in crate::world) fn open_with(&mut self, balance: Money) {
         self.expect_money();
         self.paid_in = balance;
@@ -75,7 +77,8 @@ impl Treasury {
         self.spent + self.diverted + self.costs_paid
     }
 
-    /// Adds regular income or dues to the free pool, crediting the funders who have not left.
+    /// Adds regular income or dues to the free pool, and credits the pool's remaining funders in
+    /// proportion to what they have paid in.
     pub(in crate::world) fn receive_income(&mut self, amount: Money) {
         self.paid_in += amount;
         self.credit_remaining_funders(amount);
@@ -121,7 +124,8 @@ impl Treasury {
         self.credit_remaining_funders(budget + wallet);
     }
 
-    /// Adds recovered stolen money to an account: a wallet, or for `None` the free pool.
+    /// Adds recovered stolen money to an account: a wallet, or for `None` the free pool. Does
+    /// nothing in an unlimited treasury.
     pub(in crate::world) fn recover(&mut self, amount: Money, account: Option<BodyId>) {
         if self.is_limited() {
             self.recovered += amount;
@@ -129,7 +133,8 @@ impl Treasury {
         }
     }
 
-    /// Moves committed money back to an account: a wallet, or for `None` the free pool.
+    /// Moves committed money back to an account: a wallet, or for `None` the free pool. Does
+    /// nothing in an unlimited treasury.
     pub(in crate::world) fn release_commitment(&mut self, amount: Money, account: Option<BodyId>) {
         if self.is_limited() {
             self.committed -= amount;
@@ -144,12 +149,14 @@ impl Treasury {
         }
     }
 
-    /// Pays for an audit from the free money; `false` if there is not enough.
+    /// Pays for an audit from the free pool; `false` if that holds too little. An unlimited
+    /// treasury books nothing and returns `true`.
     pub(in crate::world) fn try_pay_for_audit(&mut self, fee: Money) -> bool {
         self.take_fee(fee).map(|paid| self.audit_fees += paid).is_some()
     }
 
-    /// Pays for a training course from the free money; `false` if there is not enough.
+    /// Pays for a training course from the free pool; `false` if that holds too little. An
+    /// unlimited treasury books nothing and returns `true`.
     pub(in crate::world) fn try_pay_for_training(&mut self, fee: Money) -> bool {
         self.take_fee(fee).map(|paid| self.training_fees += paid).is_some()
     }

@@ -16,7 +16,8 @@ impl Treasury {
         self.wallet_outlays.get(body.idx()).copied().unwrap_or_default()
     }
 
-    /// Adds to a wallet, and returns the shares that this buys.
+    /// Adds `amount` to a body's wallet, and returns the new shares. Earlier shares are cancelled
+    /// if the wallet was empty, and scaled down if they could overflow.
     pub(super) fn buy_wallet_shares(&mut self, body: BodyId, amount: Money) -> u128 {
         let at = body.idx();
         let balance = self.wallet_of(body);
@@ -61,7 +62,7 @@ impl Treasury {
         }
     }
 
-    /// Returns a funder's share of the wallet into which it pays.
+    /// Returns the money that a funder's shares in the wallet of `body` are worth.
     #[inline(never)]
     pub(super) fn wallet_claim(&self, funder: usize, body: BodyId) -> Money {
         let all = self.wallet_shares.get(body.idx()).copied().unwrap_or(0);
