@@ -10,7 +10,8 @@ pub(crate) const PLACES: u32 = 18;
 /// The largest single amount, which leaves room for sums: 10^18 votes.
 const MAX: u128 = 10_u128.pow(36);
 
-/// Units in a [`Weight`], which is a millionth of a vote.
+/// The number of an amount's smallest units in one unit of [`Weight`], which is a millionth of a
+/// vote.
 pub(crate) const PER_WEIGHT: u128 = 10_u128.pow(PLACES - 6);
 
 /// A number of votes with 18 decimals. It is written, in JSON too, as a string of all its digits.
@@ -30,13 +31,15 @@ impl Amount {
         Amount(((votes * 1e6).round() as u128).saturating_mul(PER_WEIGHT))
     }
 
-    /// Rounds down to the engine's unit.
+    /// Converts to the engine's `Weight`, rounding down to a millionth of a vote and saturating at
+    /// the largest weight.
     pub(crate) fn to_weight(self) -> Weight {
         Weight(u64::try_from(self.0 / PER_WEIGHT).unwrap_or(u64::MAX))
     }
 
-    /// Reads digits with an optional point and exponent, in units of `10^-decimals` votes. Further
-    /// decimals are cut off.
+    /// Parses digits with an optional point and exponent, in units of `10^-decimals` votes.
+    /// Anything below 18 decimals of a vote is cut off. Returns `None` if the text is malformed,
+    /// negative or above 10^18 votes.
     pub(crate) fn parse(text: &str, decimals: u32) -> Option<Amount> {
         let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));

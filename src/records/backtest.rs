@@ -57,9 +57,9 @@ pub struct Backtest {
 /// A mean score over the held-out decisions; lower is better.
 #[derive(Clone, Debug, Serialize)]
 pub struct Score {
-    /// `ballots` and `weight` are continuous ranked probability scores, of the logarithm of one
-    /// more than the number of ballots and of the weight cast over its fitted mean. `quorum_met`
-    /// and `passed` are Brier scores.
+    /// The name of the score. `ballots` and `weight` are continuous ranked probability scores, of
+    /// the logarithm of one more than the number of ballots and of the weight cast over its fitted
+    /// mean. `quorum_met` and `passed` are Brier scores.
     pub name: &'static str,
     /// The score of the fitted scenario, with the drift.
     pub model: f64,
@@ -94,7 +94,8 @@ pub struct Coverage {
     pub last_20: f64,
 }
 
-/// How one forecast did on one decision: the four scores, then the two coverages.
+/// How one forecast did on one decision: the four scores in the order of `SCORES`, then how far the
+/// 80 % intervals cover the ballots and the weight cast.
 type Marks = [f64; 6];
 
 /// Fits a scenario to the first two thirds of a record, and scores its forecasts of the rest.
@@ -165,8 +166,9 @@ fn mark(forecast: &Forecast, tallies: &[Tally], observed: &Observed, mean_weight
     [ballots, weight / mean_weight, met, passed, covered[0], covered[1]]
 }
 
-/// Scores the model's forecast of each later decision, simulated under that decision's quorum and
-/// spread. Decisions with equal terms and spread share their simulations.
+/// Scores the model's forecast of each `later` decision, simulated under that decision's voting
+/// terms and the spread that `drift` has reached by then. Decisions with equal terms and spread
+/// share their simulations.
 fn mark_model(model: &Model, drift: &Drift, later: &[Observed], mean_weight: f64) -> Vec<Marks> {
     let spread_at = |ahead: usize| drift.spread_at(ahead, model.estimates.decisions);
     let mut keys = Vec::new();
@@ -203,7 +205,8 @@ fn mean(marks: &[Marks], at: usize) -> f64 {
     marks.iter().map(|marks| marks[at]).sum::<f64>() / marks.len() as f64
 }
 
-/// Draws positions of decisions in consecutive blocks, which wrap around at the end.
+/// Draws `RESAMPLES` circular block-bootstrap samples, each with `n` indices of decisions in blocks
+/// of `BLOCK` consecutive ones.
 fn block_resamples(n: usize, seed: u64) -> Vec<Vec<usize>> {
     let mut stream =
         RandomSource::new(seed, 0).stream(Purpose::Resample, Key::of("backtest"), Key::NONE, 0);

@@ -8,7 +8,7 @@ use std::fmt;
 /// One voter's last ballot on a proposal.
 #[derive(Clone, Debug)]
 pub(crate) struct Ballot {
-    /// The position in the record's list of voters.
+    /// The voter's index in the record's list of voters.
     pub voter: u32,
     pub choice: Choice,
     /// The ballot's voting weight; `None` in a record without weights, where each ballot is one
@@ -43,7 +43,7 @@ const ANSWER_WORDS: [&str; 3] = ["yes", "no", "abstain"];
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Choice {
     Answer(Answer),
-    /// Encrypted or missing, and written as an empty cell.
+    /// The choice is encrypted or missing. It is written as an empty cell.
     Unknown,
     /// The options that get the whole weight each: `3`, `1+2`.
     Approved(Vec<u32>),
@@ -55,7 +55,7 @@ pub(crate) enum Choice {
     Split(Vec<(u32, f64)>),
     /// Each option gets its points times the weight: `1:9 2:5`.
     Points(Vec<(u32, f64)>),
-    /// Cast, but counted for no option: `invalid`.
+    /// The ballot was cast, but counts for no option: `invalid`.
     Invalid,
     /// The weight is divided among the answers in proportion to these amounts, by [`Answer`]:
     /// `yes=60 no=40`.
@@ -64,7 +64,7 @@ pub(crate) enum Choice {
 
 impl Choice {
     /// Makes a ranking of options, the best first. `shares_rank` says whether the option at a
-    /// position, from 1, has the same rank as the one before it.
+    /// zero-based index has the same rank as the one before it; it is never asked about index 0.
     pub(crate) fn ranking(options: Vec<u32>, shares_rank: impl Fn(usize) -> bool) -> Choice {
         if !(1..options.len()).any(&shares_rank) {
             return Choice::Ranked(options);
@@ -98,7 +98,8 @@ impl Choice {
         matches!(self, Choice::EqualRanks(_))
     }
 
-    /// Reads a choice among options as [`fmt::Display`] writes it.
+    /// Parses a choice among options as [`fmt::Display`] writes it, such as `1+2`, `3>1~2`, `1=3
+    /// 2=1` or `1:9 2:5`. Returns `None` if the text is malformed.
     pub(crate) fn parse_options(text: &str) -> Option<Choice> {
         let option = |text: &str| text.trim().parse::<u32>().ok().filter(|option| *option > 0);
         if let Some(sign) = text.chars().find(|sign| "=:".contains(*sign)) {
@@ -124,7 +125,8 @@ impl Choice {
         }
     }
 
-    /// Returns the numbers of the options that this choice names; empty for a yes-or-no answer.
+    /// Returns the numbers, from 1, of the options that this choice names; empty for a yes-or-no,
+    /// unknown or invalid choice.
     pub(crate) fn options(&self) -> Vec<u32> {
         match self {
             Choice::Answer(_) | Choice::Unknown | Choice::Invalid | Choice::Divided(_) => {
@@ -138,7 +140,8 @@ impl Choice {
         }
     }
 
-    /// Reads a divided choice as [`fmt::Display`] writes it.
+    /// Parses a choice that is divided among answers, such as `yes=60 no=40`, as [`fmt::Display`]
+    /// writes it. Returns `None` if the text is malformed or all parts are zero.
     pub(crate) fn parse_divided(text: &str) -> Option<Choice> {
         let mut parts = [Amount::ZERO; 3];
         for part in text.split_whitespace() {
@@ -162,8 +165,9 @@ impl Choice {
         }
     }
 
-    /// Returns the part of a weight that each [`Answer`] gets. The parts are exact if the weight is
-    /// the sum of the choice's amounts.
+    /// Returns the part of `weight` that each [`Answer`] gets; all are zero unless this is a
+    /// yes-or-no choice. A divided choice is exact if `weight` is the sum of its amounts. Otherwise
+    /// the remainder from rounding goes to the choice's `answer`.
     pub(crate) fn divide(&self, weight: Amount) -> [Amount; 3] {
         let mut parts = [Amount::ZERO; 3];
         if let Choice::Divided(amounts) = self {

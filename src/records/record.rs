@@ -59,13 +59,13 @@ pub(crate) struct Proposal {
     pub ballots: Vec<Ballot>,
     /// Whether the proposal chooses among options, rather than between yes and no.
     pub is_poll: bool,
-    /// Whether one of its ballots gives a rank to several options.
+    /// Whether any ballot on the proposal gives several options the same rank.
     pub has_equal_ranks: bool,
     /// How the source counts the proposal, if it is a poll.
     pub poll: PollTerms,
     /// The score that the source states for each option, by the poll's own method.
     pub stated_scores: Vec<Option<Amount>>,
-    /// The options that the source says won.
+    /// The numbers, from 1, of the options that the source says won.
     pub stated_winners: Vec<u32>,
     /// Whether the source says that no option won. Only an import knows that.
     pub states_no_winner: bool,
@@ -109,7 +109,8 @@ impl Proposal {
         self.ballots.iter().filter(|ballot| ballot.choice == Choice::Invalid).count()
     }
 
-    /// Returns the labels of the given options, numbered from 1, joined by vertical bars.
+    /// Returns the labels of the given options, numbered from 1, joined by vertical bars. An option
+    /// without a label appears as its number.
     pub(crate) fn labels(&self, options: &[u32]) -> String {
         let label = |option: &u32| {
             self.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string())
@@ -155,8 +156,9 @@ pub struct LeftOut {
 }
 
 impl Record {
-    /// Returns the decided proposals, with or without those whose ballots do not add up, and counts
-    /// the others.
+    /// Returns the proposals that are neither open, cancelled nor unsupported, and counts the
+    /// others by reason. Proposals whose ballots do not add up to the stated totals are kept only
+    /// if `with_incomplete` is set.
     pub(crate) fn decided(&self, with_incomplete: bool) -> (Vec<&Proposal>, LeftOut) {
         let count = |outcome| {
             self.proposals.iter().filter(|proposal| proposal.outcome == Some(outcome)).count()
@@ -180,7 +182,8 @@ impl Record {
         )
     }
 
-    /// Refuses rules that name something which the record lacks.
+    /// Checks `rules` against this record. Fails if they name a kind of proposal, or rely on stated
+    /// quorums, that the record lacks.
     pub(crate) fn check(&self, rules: &Rules) -> Result<(), folkmoot_model::scenario::Problems> {
         let kinds = self.proposals.iter().map(|proposal| proposal.kind.as_str()).collect();
         rules.check(&kinds, self.proposals.iter().any(|proposal| proposal.quorum.is_some()))

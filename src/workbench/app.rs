@@ -84,7 +84,8 @@ impl<H: Host> App<H> {
         App { host, state: Mutex::default() }
     }
 
-    /// Answers `POST /api/ACTION`.
+    /// Carries out the page's request `POST /api/ACTION`, such as `open` or `edit`, with a JSON
+    /// `body`, and returns the JSON answer. Setting `stop` interrupts an action that simulates.
     pub fn post(&self, action: &str, body: &[u8], stop: &AtomicBool) -> Result<Value, Rejection> {
         match action {
             "open" => self.open(parse(body)?),
@@ -159,8 +160,9 @@ impl<H: Host> App<H> {
         }
     }
 
-    /// Replaces the session with the one that `open` creates from the current revision number.
-    /// Answers with `notice` and the new revision.
+    /// Replaces the session with the one that `open` creates from the current revision number,
+    /// resets the selection and publishes the editor's view. Answers with `notice` and the new
+    /// revision.
     pub fn start<E>(
         &self,
         notice: &str,

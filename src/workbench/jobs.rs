@@ -55,13 +55,14 @@ pub fn snapshot(side: &Side) -> String {
     portable(&side.text, &side.scenario.resolved)
 }
 
-/// Returns the attacker's goal in a stress test: money if there is any to take, otherwise harm.
+/// Returns the attacker's goal in a stress test: money if the scenario has a limited treasury to
+/// steal from, otherwise harm.
 pub fn goal(scenario: &Scenario) -> Goal {
     if SearchOptions::usual(scenario).check(scenario).is_ok() { Goal::Money } else { Goal::Harm }
 }
 
-/// Returns the file name and the text of each rule set in the brief: the baseline, the named
-/// proposals, and the draft if it differs from all of them.
+/// Returns the file name and the text of each rule set in the brief: the baseline, the saved
+/// amendments that still apply to it, and the draft if it differs from all of them.
 pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection> {
     let pair = session.valid_pair()?;
     let [baseline, draft] = pair.sides.clone();
@@ -97,7 +98,7 @@ pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection
 
 /// Chooses titles for the baseline and the draft. Tries their own titles, then the one value in
 /// which they differ, then the draft's title with "now" and "proposed". Takes the first pair that
-/// is distinct and short enough.
+/// is distinct and short enough, or else "Current rules" and "Proposed rules".
 fn brief_titles(pair: &Pair) -> [String; 2] {
     let by_value = match &editor::changes(pair)[..] {
         [only] => {

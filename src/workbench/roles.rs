@@ -103,8 +103,9 @@ pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     usual_steps(scenario).rev().max_by(|one, other| money(one).total_cmp(&money(other)))
 }
 
-/// Returns the last step whose body is not elected, consists mostly of funders, and represents most
-/// of the funding.
+/// Returns the last of the `usual_steps` whose body is not elected, consists mostly of funders, and
+/// represents most of the funding. The dues of a group of `MANY_MEMBERS` or more do not count as
+/// funding.
 pub fn funders_step(scenario: &Scenario) -> Option<Step<'_>> {
     let funding = |group: &Group| {
         if group.count < MANY_MEMBERS { paid_by(scenario, group) } else { pledged(group) }
@@ -171,8 +172,8 @@ pub fn with_verb(scenario: &Scenario, key: &str, [singular, plural]: [&str; 2]) 
     format!("{name} {}", if is_plural(&name) && !is_one { plural } else { singular })
 }
 
-/// Describes a change that only makes whole groups join or leave on a fixed day, such as `the lead
-/// funder leaves after one year`. Returns `None` for any other change.
+/// Describes a change that only makes whole groups join, leave or give notice on a fixed day after
+/// the start, such as `the lead funder leaves after one year`. Returns `None` for any other change.
 pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
     let is_certain = change.when.is_empty() && change.chance.is_none() && change.proposed.is_none();
     let is_plain = is_certain && !change.never && change.edits.is_empty() && change.at.0 > 0;
@@ -225,7 +226,8 @@ fn describe_changed_steps(row: &authority::Row) -> String {
     }
 }
 
-/// Describes the route of a row under one rule set. Avoids arrows, which on a slide mean "becomes".
+/// Describes the route of an authority table's row under the rule set with index `set`. Joins the
+/// steps with "then", because an arrow on a slide means "becomes".
 pub(crate) fn way_aloud(row: &authority::Row, set: usize) -> String {
     let cells: Vec<&str> = row.ways[set].iter().map(|cell| cell.text.as_str()).collect();
     cells.join("; then ")

@@ -84,7 +84,8 @@ fn suggest(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt
     Ok(())
 }
 
-/// Computes the brief. If there is only one rule set, the brief is its meeting view.
+/// Computes the brief that compares the session's rule sets, and returns its summary (`output`) and
+/// its `html`. For a single rule set, the page is a static meeting view.
 fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejection> {
     let files = brief_files(session)?;
     if let [(_, only)] = &files[..] {

@@ -34,10 +34,11 @@ use std::sync::atomic::AtomicBool;
 /// A stop flag that is never set: the page terminates a worker instead.
 static NEVER: AtomicBool = AtomicBool::new(false);
 
-/// The memory per run up to which a meeting from a link opens without asking the user first.
+/// The memory per run, in bytes, up to which a meeting from a link opens without asking the user
+/// first.
 const MODEST_BYTES: f64 = 5e6;
 
-/// Hands a message to the page.
+/// A function that sends a message, given as its topic and JSON data, to the page.
 pub type Publish = fn(&str, &Value);
 
 #[derive(Deserialize)]
@@ -53,8 +54,8 @@ enum Request {
         name: String,
         content: String,
     },
-    /// Returns the question to ask before running a meeting of unknown origin, or null if none is
-    /// needed.
+    /// Asks for the question with which the user must confirm opening a large meeting of unknown
+    /// origin. The answer is null for a small meeting.
     Question(Setup),
     /// Asks for a job's initial status message, and the `Setup` of the meeting that the job works
     /// on.

@@ -65,7 +65,7 @@ pub fn transfer(text: &str, from: &Tree, to: &Tree) -> Result<String, Problems> 
 /// has removed.
 ///
 /// # Errors
-/// When the text is not TOML.
+/// When the text is not TOML, or a difference cannot be written into it.
 pub fn rewrite(name: &str, text: &str, mut target: Tree) -> Result<String, Problems> {
     let mut current = Tree::parse(name, text)?;
     let mut text = text.to_owned();
@@ -82,8 +82,9 @@ pub fn rewrite(name: &str, text: &str, mut target: Tree) -> Result<String, Probl
         .into())
 }
 
-/// Removes the entries of `without` and `names` whose subject is gone, as loading a scenario with
-/// `--set` does.
+/// Removes from `after` the entries of `without` and `names` whose subject only `before` has, as
+/// loading a scenario with `--set` does. An entry of `without` also goes if its subject has `never
+/// = true`.
 fn drop_dangling_references(before: &Tree, after: &mut Tree) {
     let is_off = |path: &str| {
         after.at(&format!("{path}.never")).is_some_and(|never| never.plain() == "true")

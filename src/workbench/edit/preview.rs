@@ -10,7 +10,8 @@ use serde::Serialize;
 pub struct Preview {
     /// Removed lines with their old numbers, and added lines with their new ones.
     pub lines: Vec<ChangedLine>,
-    /// The comments, and the keys `title`, `summary` and `question`, that mention a replaced value.
+    /// The comments, and the keys `title`, `summary` and `question`, that mention a replaced value
+    /// that starts with a digit.
     pub mentions: Vec<Mention>,
 }
 

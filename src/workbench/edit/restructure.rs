@@ -79,8 +79,8 @@ fn value_span(text: &str, difference: &Difference) -> Option<(std::ops::Range<us
     ))
 }
 
-/// Converts a `Tree` to a `toml_edit` item. A table gets its own header line if `has_header` is
-/// set, and is inline otherwise.
+/// Converts a `Tree` to a `toml_edit` item. A table is inline unless `has_header` is set. It then
+/// gets a header line, or, if it holds only tables, each of them does.
 fn item(new: &Tree, has_header: bool) -> Option<Item> {
     let (Tree::Table(entries), true) = (new, has_header) else {
         return in_lines(new).parse().ok().map(Item::Value);

@@ -32,7 +32,7 @@ pub fn refuse_page(path: &Path) -> Result<(), Problems> {
         .into())
 }
 
-/// A scenario file as it was read.
+/// A scenario file's text and raw bytes, as last read or written.
 pub struct TextFile {
     pub text: String,
     path: PathBuf,

@@ -7,8 +7,8 @@ use toml::de::{DeTable, DeValue};
 /// A TOML value. Equality ignores spelling and the order of keys.
 #[derive(Clone, Debug)]
 pub enum Tree {
-    /// A scalar value. `plain` is the content of a string, or the digits of a number; `toml` is the
-    /// author's spelling.
+    /// A scalar value. `plain` is the content of a string without quotes, or the text of a number,
+    /// boolean or date; `toml` is the author's spelling.
     Leaf {
         plain: String,
         toml: String,
@@ -106,7 +106,8 @@ impl Tree {
         self.put_at(&split_path(path).map(|(_, word)| word).collect::<Vec<_>>(), value);
     }
 
-    /// Sets the key at `path` to the TOML value `toml`, creating any missing parent tables.
+    /// Sets the key at `path` to the TOML value `toml`. A parent that is missing or is not a table
+    /// becomes a new table. Panics if `toml` is not a TOML value.
     pub(crate) fn set(&mut self, path: &str, toml: &str) {
         let value =
             Tree::parse("", &format!("it = {toml}")).ok().and_then(|it| it.child("it").cloned());

@@ -1,4 +1,5 @@
-//! Corrects who sits in a body, how it decides, and when. Each is a fact, so it changes both sides.
+//! Corrects who sits in a body, how it decides, and when. Each is a fact, so a correction changes
+//! both the baseline and the draft.
 //!
 //! The page never sends `set_rule` or `move_step`. They stay because they are released operations.
 
@@ -108,7 +109,7 @@ pub(super) fn seat(
 }
 
 /// Returns the index of a body's step in the main route, and the index of the previous
-/// (`is_earlier`) or next step that the map shows.
+/// (`is_earlier`) or next step that the map shows. Returns `None` if either step is missing.
 pub(super) fn places_to_swap(
     scenario: &Scenario,
     body: &str,

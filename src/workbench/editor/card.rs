@@ -36,8 +36,8 @@ struct BodyCard {
     can_move: [bool; 2],
 }
 
-/// Builds the card of the part at `path`. It shows the facts, which are the baseline's values,
-/// unless only the draft has the part.
+/// Builds the card of the funder, body or team at `path`, or `None` if there is none. The card
+/// shows the baseline's values, unless only the draft has the part.
 pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
     let side = pair.sides.iter().find(|side| side.authored.at(path).is_some())?;
     let facts = Pair { sides: [side.clone(), side.clone()], ..pair.clone() };

@@ -37,8 +37,8 @@ pub fn changes(pair: &Pair) -> Vec<Change> {
     found.filter(matters).map(|found| describe(&found, pair)).collect()
 }
 
-/// Returns a difference in a route's list of stages, followed by the differences inside the stages
-/// that both sides have.
+/// Returns the difference `route`. If it is one between lists of named elements, such as stages,
+/// the differences inside the elements that both lists have follow it.
 fn with_changes_of_stages(route: Difference) -> Vec<Difference> {
     let stages = route.old.and_then(Tree::elements).unwrap_or_default().iter();
     let kept = stages.filter_map(|old| Some((old.name()?, old, route.new?.child(old.name()?)?)));
@@ -108,8 +108,8 @@ fn describe_route(old: &[Tree], new: &[Tree], scenario: &Scenario) -> String {
     if parts.is_empty() { "steps in another order".to_owned() } else { parts.join(", ") }
 }
 
-/// Returns the label of a key with the stage, group or table that it belongs to:
-/// `Time to object (review)`.
+/// Returns the label of a key with the stage, group or table that it belongs to: `Time to object
+/// (review)`. A top-level key, or a common key outside any named part, gets its label alone.
 fn full_label(path: &str, scenario: &Scenario) -> String {
     let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     let Some(term) = term_at(path) else {
@@ -125,8 +125,9 @@ fn full_label(path: &str, scenario: &Scenario) -> String {
     }
 }
 
-/// Returns the command that gives the numbers of the page, without `--replicates`; `None` if
-/// `--set` cannot express the changes.
+/// Returns the `compare` command that gives the numbers of the page, without `--replicates`, or a
+/// `run` command if the draft has no changes. Returns `None` if edits on the command line cannot
+/// reproduce the rules from the saved file.
 pub(crate) fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
     let saved = &session.file.text;
     let [baseline, draft] = &pair.sides;
@@ -162,7 +163,8 @@ pub(crate) fn compare_command(session: &Session, pair: &Pair) -> Option<String> 
         .then_some(line.0)
 }
 
-/// Expresses differences as `--set` edits. A key is removed by setting the table around it.
+/// Expresses the differences from `old` to `new` as `--set` edits. A single stage or a top-level
+/// key is removed with `NONE`, and a nested key by setting the table around it.
 fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
     let mut edits: Vec<Edit> = Vec::new();
     for found in differences(old, new) {

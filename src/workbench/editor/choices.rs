@@ -27,7 +27,8 @@ pub struct Choice {
     /// The what-if's whole sentence: `texts` with the labels of the current values filled in.
     pub label: String,
     pub is_event: bool,
-    /// Whether the page shows the lever table instead of this what-if.
+    /// Whether the page replaces this what-if with the lever table, which compares several values
+    /// of one rule.
     pub is_lever: bool,
     pub is_chosen: bool,
     pub fields: Vec<Field>,
@@ -71,7 +72,7 @@ fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
     baseline.offers.get_or_init(|| WHAT_IFS.iter().filter_map(offer).collect())
 }
 
-/// Returns the field values with which the draft contains an offered proposal, or `None` if the
+/// Returns the field values with which the draft contains the amendment `offer`, or `None` if the
 /// draft does not contain it.
 fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<String>> {
     if offer.what_if.id == LIMIT {
@@ -126,7 +127,7 @@ pub(crate) fn settings(session: &Session, pair: &Pair) -> Settings {
     settings
 }
 
-/// Returns whether the draft differs from the baseline in more than the chosen proposals.
+/// Returns whether the draft differs from the baseline in more than the what-ifs in `settings`.
 pub(crate) fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
     let [baseline, draft] = &pair.sides;
     let chosen = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
@@ -278,8 +279,8 @@ pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Reject
     })
 }
 
-/// Returns the draft's text with a proposal applied, or taken back if `values` is `None`. Another
-/// proposal that conflicts with it is taken back.
+/// Returns the draft's text with the amendment `offer` applied, or taken back if `values` is
+/// `None`. If applying it fails, tries again with one other offered amendment taken back.
 fn propose(
     session: &Session,
     pair: &Pair,
@@ -347,7 +348,9 @@ fn taken_back(text: &str, offer: &Offer, baseline: &Side) -> Result<String, Prob
     rewrite("", &text, tree)
 }
 
-/// Puts a step of the baseline back into its route, behind the step that it followed there.
+/// Puts the baseline's step at `path` back into its route in `tree`: behind the step that it
+/// followed, or last if that step is gone. Returns `None` and changes nothing if the step was the
+/// first of its route, or the route is missing.
 fn restore_step(tree: &mut Tree, path: &str, baseline: &Tree) -> Option<()> {
     let route_path = route_path(split_path(path).nth(1)?.1);
     let step = baseline.at(path)?;

@@ -70,7 +70,8 @@ pub(crate) fn is_circumstance(path: &str) -> bool {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Scope {
     All,
-    /// Shows only those keys of a group or a cell whose default is an assumption.
+    /// Shows only those keys of a group or a cell whose default is not a mere convention. A
+    /// top-level table shows all its keys.
     Assumptions,
 }
 
@@ -80,7 +81,7 @@ pub(crate) enum Widget {
     /// A text field, for a quantity, a name or TOML.
     #[default]
     Field,
-    /// A field with a slider over `choices`.
+    /// A text field with a slider whose positions are the control's `choices`.
     Slider,
     /// A field for a count, between buttons that lower and raise it.
     Stepper,
@@ -111,7 +112,8 @@ pub(crate) struct Control {
     widget: Widget,
     /// The draft's value as display text; empty if the key has no value.
     pub text: String,
-    /// The baseline's value as display text, if it has one that differs from the draft's.
+    /// The baseline's value as display text, if it has one that differs from the draft's. Always
+    /// `None` for a switch that turns a whole table on or off.
     baseline: Option<String>,
     pub choices: Vec<Choice>,
     pub is_common: bool,
@@ -126,8 +128,8 @@ pub(crate) struct Control {
 pub(crate) struct Form<'p> {
     pair: &'p Pair,
     scenario: &'p Scenario,
-    /// The draft as written, while it is invalid. The controls then show its values instead of the
-    /// last valid ones.
+    /// The draft as written, while it is TOML but not a valid scenario. The controls then show its
+    /// edited values instead of the last valid ones.
     invalid: Option<Tree>,
 }
 
@@ -147,7 +149,8 @@ impl<'p> Form<'p> {
         edited.unwrap_or_else(|| draft.resolved.at(path))
     }
 
-    /// Returns the controls of a section, with the few common ones first.
+    /// Returns the controls for the scenario table at `path`, or for the general settings if `path`
+    /// is empty. The common controls, at most `MAX_COMMON`, come first.
     pub(crate) fn controls(&self, path: &str, scope: Scope) -> Vec<Control> {
         let mut controls = Vec::new();
         match (path, term_at(path), Term::at(&parent_pattern(path))) {
@@ -178,8 +181,8 @@ impl<'p> Form<'p> {
         controls
     }
 
-    /// Returns whether `path` is a key of a group that the author has not set and that would have
-    /// no effect in this scenario. Such a key gets no control.
+    /// Returns whether `path` is a key of a group that the author has not set and that, by
+    /// `IDLE_WITHOUT`, would have no effect in this scenario. Such a key gets no control.
     fn is_idle(&self, path: &str) -> bool {
         let draft = &self.pair.sides[1];
         let words = split_path(path).collect::<Vec<_>>();
@@ -194,8 +197,8 @@ impl<'p> Form<'p> {
         draft.authored.at(path).is_none() && needed.is_some_and(is_missing)
     }
 
-    /// Adds the controls for the keys of a table. For a stage, the controls of its mechanism come
-    /// first, and unused mechanisms get none.
+    /// Adds the controls for the keys of a table, except routes and lists of members. For a stage,
+    /// the controls of its mechanism come first, and unused mechanisms get none.
     fn add_settings(
         &self,
         term: &'static Term,
@@ -224,7 +227,8 @@ impl<'p> Form<'p> {
             .for_each(|it| self.add(it, &join(path, &it.name), prefix, controls));
     }
 
-    /// Adds the control of one key, and those of the keys below it.
+    /// Adds the controls for the key at `path` and for the keys below it. A table may have no
+    /// control of its own. `prefix` names the parent key in labels.
     fn add(&self, term: &'static Term, path: &str, prefix: &str, controls: &mut Vec<Control>) {
         let value = self.value(path);
         let is_list = form(term).starts_with('[');
@@ -431,7 +435,8 @@ impl<'p> Form<'p> {
     }
 
     /// Returns the positions of a slider or stepper in ascending order: the catalogue's suggested
-    /// values and the values of both sides.
+    /// values and the values of the baseline and the draft. For the start of a change, also
+    /// suggests 30 and 90 days, and no time from the horizon on.
     fn stops(&self, term: &Term, path: &str) -> Vec<Choice> {
         let own = [self.pair.sides[0].resolved.at(path), self.value(path)]
             .into_iter()
@@ -464,7 +469,8 @@ impl<'p> Form<'p> {
     }
 }
 
-/// Returns the path of the list or table of which `path` is an entry, in the form of the catalogue.
+/// Returns `path` without its last word, and with `_` for each dot inside a name, for a lookup in
+/// the catalogue of keys.
 fn parent_pattern(path: &str) -> String {
     let mut words: Vec<_> = split_path(path).map(|(_, word)| word.replace('.', "_")).collect();
     words.pop();

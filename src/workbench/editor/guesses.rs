@@ -22,8 +22,8 @@ pub struct Guess {
     path: Option<String>,
 }
 
-/// Lists the guessed values of a rule set. `has_written` says that the form of six questions wrote
-/// the scenario, so that the template's unasked values count as guesses too.
+/// Lists the guessed values of a rule set. `has_written` says that the start page's form of six
+/// questions wrote the scenario, so that the template's unasked values count as guesses too.
 pub(super) fn guesses(side: &Side, has_written: bool) -> Vec<Guess> {
     let scenario = &side.scenario;
     let meeting = usual_steps(scenario).filter(|(stage, _)| stage.at_meeting);

@@ -24,8 +24,8 @@ const MAX_OTHER_ROWS: usize = 4;
 pub struct Map {
     pub heading: &'static str,
     pub funders: Row,
-    /// The stages of the main route, with the last stage first. Leaves out the stages in which a
-    /// team decides alone up to some cost.
+    /// The stages of the route for the kind of decision in `main_kind`, with the last stage first.
+    /// Leaves out the stages in which a team decides alone up to some cost.
     pub steps: Vec<Step>,
     pub teams: Row,
     /// Sentences that say who decides the kinds of decision that the map does not draw, one per row
@@ -57,8 +57,8 @@ pub struct Part {
 #[derive(Serialize)]
 pub struct Step {
     pub part: Part,
-    /// The number of the body's seats, and how many of them are new in the draft. Both are 0 if
-    /// there are too many seats to draw as dots.
+    /// The number of the body's seats, and how many of them are new in the draft. Both are 0 if the
+    /// step has no named body, or too many seats to draw as dots.
     dots: [u32; 2],
     seats: String,
     /// Which requests come to this step, in words.
@@ -198,7 +198,8 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
 }
 
 /// Describes a stage's rule as the table of who decides what does. Adds the terms of the body's
-/// meetings if the stage waits for one, and who elects the body.
+/// meetings if the stage waits for one, and who elects the body. `set` is the index of `scenario`
+/// among the rule sets of `table`.
 fn describe_step(scenario: &Scenario, stage: &Stage, table: &AuthorityTable, set: usize) -> String {
     let mut parts = vec![describe_rule(scenario, stage)];
     let Some(body) = body_of(scenario, stage) else { return parts.concat() };

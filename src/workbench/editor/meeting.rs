@@ -24,7 +24,7 @@ pub struct Meeting {
     /// The chosen what-ifs as sentences, for the printout.
     pub ticked: Vec<String>,
     pub settings: Settings,
-    /// All that the draft changes, in words.
+    /// Each change of the draft that can affect a simulation, in words.
     pub changes: Vec<String>,
     /// Whether the draft has changes that no chosen what-if accounts for.
     pub has_other_changes: bool,
@@ -77,8 +77,9 @@ fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
     format!("The amendment: {}", rows.join(" "))
 }
 
-/// Saves the draft as a named amendment, replacing any of that name. Fails if the draft changes
-/// nothing, or `MAX_NAMED_PROPOSALS` others are saved already.
+/// Saves the draft as a named amendment, replacing any of that name. Fails if the name or summary
+/// is unfit, the draft is invalid or changes nothing, or `MAX_NAMED_PROPOSALS` others are saved
+/// already.
 pub(crate) fn keep(session: &mut Session, name: &str, summary: &str) -> Result<(), Rejection> {
     let name = checked_name(name, "Name")?.to_owned();
     let summary = visible(summary.trim()).into_owned();

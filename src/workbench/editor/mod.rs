@@ -186,7 +186,8 @@ pub fn fingerprint(pair: &Pair) -> [String; 2] {
     pair.scenarios().map(|scenario| sha256(scenario.resolved.as_bytes()))
 }
 
-/// Returns the section to show initially: the stage that has the last word on most of the money.
+/// Returns the section to show initially: the stage that has the last word on most of the money, or
+/// else the first kind of decision.
 fn first_section(scenario: &Scenario) -> Section {
     let path = scenario.last_word().map(|(source, stage)| {
         let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
@@ -209,7 +210,8 @@ fn kinds(scenario: &Scenario) -> Value {
     }).collect()
 }
 
-/// Describes which requests a stage applies to. Returns an empty string if it applies to all.
+/// Describes a stage's cost limits, and whether it takes only escalated requests. Returns an empty
+/// string if it has neither condition.
 fn condition(stage: &Stage, currency: &str) -> String {
     let limits = [
         ("above", stage.guard.cost_above.filter(|cost| cost.0 > 0)),

@@ -18,13 +18,15 @@ use folkmoot_study::command_line::Edit;
 #[derive(serde::Deserialize)]
 #[serde(rename_all = "snake_case", tag = "op")]
 pub enum Operation {
-    /// Sets a key to what the user has typed; an empty value removes it.
+    /// Sets a key of the draft to what the user has typed; an empty value removes the key. A key
+    /// that describes circumstances rather than rules changes in the baseline too, if that stays
+    /// valid.
     Set {
         path: String,
         value: String,
     },
-    /// Sets a key in both the baseline and the draft, to correct a fact. It is refused if either
-    /// would become invalid.
+    /// Sets a key in both the baseline and the draft, to correct a fact. A draft that proposes
+    /// another value keeps that value. The edit is refused if either rule set would become invalid.
     SetFact {
         path: String,
         value: String,
@@ -61,7 +63,8 @@ pub enum Operation {
         is_earlier: bool,
     },
     /// Edits the tables "Who is there?" and "Who decides what?": in the draft if `is_proposed`, and
-    /// otherwise in both rule sets.
+    /// otherwise in both rule sets. An edit of a circumstance, such as turnout, ignores
+    /// `is_proposed`.
     Tables {
         #[serde(default)]
         is_proposed: bool,
@@ -229,7 +232,8 @@ impl Operation {
     }
 }
 
-/// Appends a stage to a route, and returns its name.
+/// Appends a stage with the mechanism `key` and example settings to the draft's route for `kind`,
+/// and returns the stage's name.
 fn add_stage(session: &mut Session, kind: &str, key: &str) -> Result<String, Rejection> {
     let term = mechanism(key).filter(|_| MECHANISMS.contains(&key));
     let term = term.ok_or_else(|| Rejection::invalid("There is no such kind of step."))?;
@@ -283,7 +287,8 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
 }
 
 /// Corrects a key in the baseline and the draft. A side stays as it is if it lacks the part that
-/// holds the key, or proposes another value.
+/// holds the key, or proposes another value. A corrected attendance is also marked as known, unless
+/// it has a range.
 fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Rejection> {
     let term = term_at(path)
         .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;

@@ -1,4 +1,5 @@
-//! Adds, renames and removes the parts on the map. Each corrects a fact, so it changes both sides.
+//! Adds, renames and removes the funders, bodies and teams on the map. Each edit corrects a fact,
+//! so it changes both the baseline and the draft.
 
 use crate::edit::{Tree, amount_as_toml, apply, join, kind_path, quoted, read_amount, rewrite};
 use crate::rejection::Rejection;
@@ -122,8 +123,9 @@ pub(crate) fn add(
     correct(session, "It cannot be added.", &|side| apply("", &side.text, &edits))
 }
 
-/// Returns the edits that copy the part `model` to `key` without the `dropped` keys, and add the
-/// copy to every list that names the original.
+/// Returns the edits that copy the entry `model` of `table` to `key` without the `dropped` keys,
+/// and add the copy to each of the `name_lists` that names the original. Returns `None` if there is
+/// no such entry.
 fn copy(side: &Side, table: &str, [model, key]: [&str; 2], dropped: &[&str]) -> Option<Vec<Edit>> {
     let mut copy = side.authored.at(&join(table, model))?.clone();
     dropped.iter().for_each(|key| copy.put(key, None));
@@ -136,7 +138,8 @@ fn copy(side: &Side, table: &str, [model, key]: [&str; 2], dropped: &[&str]) -> 
     Some([(join(table, key), copy.inline())].into_iter().chain(entries).collect())
 }
 
-/// Returns the paths of the lists that name groups or bodies.
+/// Returns the paths of each group's and cell's `seats`, each kind's `brought_by`, and
+/// `constituents`, whether or not they are set. These lists name groups or bodies.
 pub(super) fn name_lists(tree: &Tree) -> Vec<String> {
     let places = [("people", "seats"), ("cells", "seats"), ("decisions", "brought_by")];
     let paths = places.into_iter().flat_map(|(table, key)| {
@@ -163,8 +166,9 @@ fn new_team(side: &Side, key: &str) -> Option<Vec<Edit>> {
     copy(side, "cells", [&side.scenario.cells.last()?.name, key], &["later"])
 }
 
-/// Returns the edits that add a council of five members, who meet every month and vote on what the
-/// last stage of the main route has passed.
+/// Returns the edits that add a council of five members who meet every month, and append its vote
+/// to the main route, with the `cost_above` of the stage before. Returns `None` if there is no main
+/// route.
 fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
     let kind = main_kind(scenario)?;
     let name = quoted(key);

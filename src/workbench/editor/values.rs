@@ -26,8 +26,8 @@ pub(crate) fn form(term: &Term) -> &str {
     inner.unwrap_or(first)
 }
 
-/// Returns whether a table can be written as a length of time alone, which stands for its one
-/// required key, or as a share alone.
+/// Returns whether a key whose value is a table also has a short form: a length of time, which
+/// stands for the table's one required key, or a share.
 pub(crate) fn has_short_form(term: &Term) -> bool {
     !term.settings.is_empty() && ["TIME", "SHARE"].contains(&form(term))
 }
@@ -41,8 +41,8 @@ fn is_money(term: &Term) -> bool {
     form(term) == "NUMBER" && owner.filter(|_| has_unit).unwrap_or(term).is_money
 }
 
-/// Returns the names of the bodies, groups, cells, kinds or stages that are valid values of a key.
-/// The list is empty if the key takes free text.
+/// Returns the names of the bodies, groups, cells, kinds or stages to offer as values of a key,
+/// with special words such as `own_cell`. The list is empty for any other key.
 pub(crate) fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String> {
     let bodies = scenario.bodies.iter().map(|body| body.name.clone());
     let with_bodies = |words: &[&str]| {

@@ -172,7 +172,7 @@ impl Cache {
 
     /// Returns what funders, staff and other sides of a dispute can approve, stop or withdraw under
     /// each rule set. `depth` decides whether figures from runs and from staged disputes are
-    /// included.
+    /// included. They use at most `n` runs, capped at `TRIALS_BEFORE_CHECK`.
     pub(super) fn rights(
         &self,
         sets: &[&Scenario],
@@ -220,7 +220,8 @@ impl Cache {
     }
 
     /// Measures, over `n` runs of the first rule set, the rates that users can check against their
-    /// records, such as the share of requests that pass.
+    /// records, such as the share of requests that pass. If the stated facts do not fit the rules,
+    /// the result has a message instead of rates.
     pub(super) fn habits(
         &self,
         pair: [&Scenario; 2],

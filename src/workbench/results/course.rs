@@ -20,19 +20,23 @@ pub(crate) const N_DATES: u32 = 104;
 /// The money and the counts of one run that the meeting view needs, beyond the trial's metrics.
 #[derive(Default)]
 pub(crate) struct Course {
-    /// The metric `money_spent`, less the spending on dishonest requests; `None` if the run failed.
+    /// The metric `money_spent`, less the spending on dishonest requests, in major units; `None` if
+    /// the run has no value for that metric.
     pub spent: Option<f64>,
-    /// All money paid on dishonest requests, whether stolen or spent.
+    /// The money stolen through, or spent on the completed work of, dishonest requests that were
+    /// decided after the warm-up.
     pub dishonest: Money,
     /// The part of `dishonest` that was not stolen, and that `money_spent` includes.
     spent_on_cover: Money,
-    /// The money that leaving members took with them: the metric `money_withdrawn`.
+    /// The money that leaving members took with them, in major units: the metric `money_withdrawn`.
     pub withdrawn: Option<f64>,
-    /// The metric `money_committed` at the end of the run.
+    /// The money promised but not yet spent at the end of the run, in major units: the metric
+    /// `money_committed`.
     pub promised: Option<f64>,
-    /// The metric `money_uncommitted` at the end of the run.
+    /// The money still free at the end of the run, in major units: the metric `money_uncommitted`.
     pub left: Option<f64>,
-    /// The number of honest requests that were carried out.
+    /// The number of honest requests, other than motions, that were carried out, including those of
+    /// the warm-up.
     pub n_funded: u32,
     pub n_harmful: u32,
     /// The uncommitted money after each tick of [`charted_ticks`], in major units. Empty after the
@@ -94,7 +98,8 @@ impl Course {
     }
 }
 
-/// Runs a range of replicates, and returns their trials and courses; `None` if `stop` was set.
+/// Runs a range of replicates, and returns their metrics and each run's `Course` (its money and
+/// counts); `None` if `stop` was set.
 pub(crate) fn run_trials(
     scenario: &Scenario,
     replicates: Range<u64>,

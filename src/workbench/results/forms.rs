@@ -42,7 +42,7 @@ fn blank(sets: &[&Scenario]) -> ComparisonForm {
 
 impl FormMaker<'_> {
     /// Builds the full comparison form, with a column for the baseline and, if it differs, one for
-    /// the draft.
+    /// the draft. If events are chosen, the figures without them stand beside those with them.
     pub(crate) fn of_draft(self, task: &Staged) -> Result<ComparisonForm, Halt> {
         let sets = task.rule_sets();
         let mut form = blank(&sets);

@@ -16,8 +16,9 @@ use folkmoot_study::export::brief::alerts::describe_alerts;
 use folkmoot_study::export::brief::numbers::{describe_shortfall_period, duration_words};
 use serde_json::{Value, json};
 
-/// The criteria that the results table shows if they have a value. Other criteria are added when
-/// the rule sets differ in them.
+/// The criteria that the results table shows if they have a value; theft must be above zero, and
+/// the shortfall needs funders. Other criteria are added when the rule sets differ in them, or
+/// money or quorums often fail.
 const USUAL_ROWS: [Criterion; 6] = [
     Criterion::Power,
     Criterion::Shortfall,
@@ -157,8 +158,8 @@ pub(crate) fn assumption(scenario: &Scenario) -> String {
     )
 }
 
-/// Builds one criterion's row of the results table. The scale of the bars comes from the first
-/// look, so that it stays fixed while trials arrive.
+/// Builds one criterion's row of the results table. Except for shares, the scale of the bars comes
+/// from `first_look`, the first 25 trials, so that it stays fixed while more arrive.
 fn table_row(
     row: Criterion,
     [trials, first_look]: [&Trials; 2],
@@ -250,8 +251,8 @@ fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
         .collect()
 }
 
-/// Returns, for each group, the money given, formal power, decisions swung and influence on
-/// direction, under the baseline and the draft.
+/// Returns each group's shares of the money given, formal power, decisions swung and influence on
+/// direction, under the baseline and the draft. Leaves out groups with no share in any.
 fn power_rows(balances: &[PowerBalance; 2]) -> Value {
     let all = || balances.iter().rev().flat_map(|balance| &balance.groups);
     let shares =

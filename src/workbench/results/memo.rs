@@ -24,8 +24,8 @@ pub(super) fn key_of(scenarios: &[&Scenario]) -> String {
 }
 
 impl<T: Default> Memo<T> {
-    /// Creates a cache that evicts its oldest results once their sizes add up to more than
-    /// `capacity`.
+    /// Creates a cache that evicts its least recently used results once their sizes add up to more
+    /// than `capacity`. The entry being asked for is not counted, and one other always stays.
     pub(super) fn new(capacity: usize, size_of: fn(&T) -> usize, pause: Pause) -> Memo<T> {
         Memo { slots: Mutex::default(), capacity, size_of, pause }
     }

@@ -52,7 +52,8 @@ use serde_json::{Value, json};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// The reason why a task ended early: an error, or `None` if a newer task has replaced it.
+/// The reason why computing results ended early: an error, or `None` if the stop flag was set, as
+/// by a newer edit.
 pub type Halt = Option<Error>;
 
 /// Receives a result: its topic, and the message for the page.
@@ -86,8 +87,8 @@ pub(crate) enum Depth {
 pub(crate) enum Step {
     First,
     Look(usize),
-    /// Brings each row of the lever table up to `n_runs` runs. `n_looked` is the number of runs
-    /// that the main comparison has reached.
+    /// Brings each row of the lever table, which compares values of one rule, up to `n_runs` runs.
+    /// `n_looked` is the number of runs that the main comparison has reached.
     Lever {
         n_runs: usize,
         n_looked: usize,
@@ -130,7 +131,8 @@ impl Runner {
         self.cache.threads
     }
 
-    /// Publishes the results of a task, the quickest first, until `stop` is set.
+    /// Computes and publishes all results for the rule sets of `task`, the quickest first. Ends
+    /// early if `stop` is set or a step fails.
     pub fn run(&self, task: &Staged, stop: &AtomicBool, publish: Publish) {
         let mut next = Some(Step::First);
         while let Some(step) = next {
@@ -138,7 +140,9 @@ impl Runner {
         }
     }
 
-    /// Publishes the results of one step of a task, and returns the next step, if there is one.
+    /// Computes and publishes the results of one step, and returns the next step. Returns `None`
+    /// after the last step, an interruption or an error, which is published under the topic
+    /// `failure`.
     pub(crate) fn advance(
         &self,
         task: &Staged,
@@ -275,8 +279,8 @@ impl Runner {
         })
     }
 
-    /// Returns the table of the chosen lever, with `n_runs` runs for each row; `None` without a
-    /// lever.
+    /// Returns the table that compares values of the chosen lever (one adjustable rule), with
+    /// `n_runs` runs for each row; `None` if there is no lever.
     pub fn lever(
         &self,
         task: &Staged,
@@ -316,7 +320,7 @@ impl Runner {
     }
 
     /// Runs the baseline and the draft under other plausible assumptions, and caches the runs for
-    /// later verdicts.
+    /// later verdicts. Does nothing if the two rule sets are equal.
     pub fn check(&self, task: &Staged, stop: &AtomicBool) -> Result<(), Halt> {
         self.cache.check(task.pair.scenarios(), stop)
     }

@@ -16,8 +16,9 @@ use folkmoot_study::command_line::Edit;
 use folkmoot_study::export::brief::numbers::duration_words;
 use folkmoot_study::rights::leaving_edit;
 
-/// Returns the edits by which a tenth of each large paying group gives notice, a quarter of the way
-/// through the run.
+/// Returns the edits by which a tenth of each paying group of `MANY_MEMBERS` or more gives notice,
+/// a quarter of the way through the run. Returns `None` if there is no such group, or the scenario
+/// has this event already.
 pub(super) fn members_leave(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
     let scenario = &side.scenario;
     let groups = scenario.groups.iter().filter(|it| gives_money(it) && it.count >= MANY_MEMBERS);
@@ -41,8 +42,9 @@ pub(super) fn funder_field(Side { scenario, .. }: &Side, label: &'static str) ->
     Field { label, options: named.collect(), usual }
 }
 
-/// Returns whether the event "gives notice" applies to only one member of a group. That is so where
-/// members pay dues, since each decides for itself.
+/// Returns whether the event "gives notice" applies to only one member of the group `key`. That is
+/// so for a group of several members who pay dues and pledge nothing, since each decides for
+/// itself.
 pub(crate) fn leaves_alone(scenario: &Scenario, key: &str) -> bool {
     payers(scenario).any(|group| group.name == key && group.count > 1 && pledged(group) <= 0.0)
 }
@@ -143,7 +145,8 @@ pub(super) fn half_stay_away(
 }
 
 /// Describes how the terms of exit hold back a funder who wants to leave, or its money. `values`
-/// holds the funder's key and the day of the notice.
+/// holds the funder's key and the day of the notice. Returns `None` if the funder can leave with a
+/// refund on that day, or `values` is invalid.
 pub(crate) fn describe_exit_terms(scenario: &Scenario, values: &[String]) -> Option<String> {
     let [funder, days] = values else { return None };
     let exit = &scenario.organisation.exit;
@@ -168,8 +171,8 @@ pub(crate) fn describe_exit_terms(scenario: &Scenario, values: &[String]) -> Opt
     })
 }
 
-/// Returns the menu of groups that can stay away. It lists only groups that share a deciding body
-/// with others, since an empty body decides nothing.
+/// Returns the menu of groups that can stay away. It lists only groups that share a body on the
+/// main route with other groups, since an empty body decides nothing.
 pub(super) fn absent_field(Side { scenario, .. }: &Side) -> Vec<Field> {
     let bodies = usual_steps(scenario).map(|(_, body)| body).filter(|body| body.groups.len() > 1);
     let option = |group: &Group| [group.name.clone(), capital(&scenario.called(&group.name))];

@@ -98,8 +98,8 @@ pub struct Session {
     pub conflict: Option<String>,
     /// The texts of the baseline and the draft.
     pub texts: [String; 2],
-    /// A counter that rises with every change of `texts`, and continues when another file is
-    /// opened.
+    /// A counter that rises whenever the results become stale, as with each change of `texts`. It
+    /// continues when another file is opened.
     pub revision: u64,
     /// The rule sets of the last valid revision.
     pub pair: Option<Pair>,
@@ -177,15 +177,17 @@ impl Session {
     }
 
     /// Returns the texts from before the latest consecutive edits of the control `key`, or the
-    /// current texts if the last edit was of another control. An edit that starts from them leaves
-    /// no trace of the values in between, such as a limit that moved along.
+    /// current texts if `key` is `None` or the last edit was of another control. An edit that
+    /// starts from them leaves no trace of the values in between, such as a limit that moved along.
     pub(crate) fn before_edits_of(&self, key: Option<&str>) -> &[String; 2] {
         let is_repeated = key.is_some() && key == self.last_key.as_deref();
         self.history.back().filter(|_| is_repeated).unwrap_or(&self.texts)
     }
 
-    /// Replaces the texts of the baseline and the draft, and reloads them. Consecutive changes with
-    /// the same `key` form one step of Undo.
+    /// Replaces the texts of the baseline and the draft, and parses them again. Does nothing if
+    /// they are unchanged. Consecutive changes with the same control `key` form one step of Undo;
+    /// with `None`, each change is its own step. An edit that reverses a control's last edit
+    /// restores the earlier texts, with their comments.
     pub fn change(&mut self, texts: [String; 2], key: Option<String>) {
         if texts == self.texts {
             return;
@@ -344,7 +346,8 @@ impl Session {
         )
     }
 
-    /// Returns the file as it is on disk now, unless it has gone or leads out of the folder.
+    /// Reads the scenario file from disk again. Returns `None` if it is missing, unreadable or
+    /// outside the opened folder.
     fn read_again(&self) -> Option<TextFile> {
         (opened_folder::contains(&self.path) && self.path.is_file())
             .then(|| TextFile::read(&self.path).ok())?
@@ -366,8 +369,8 @@ impl Session {
         std::mem::replace(&mut self.conflict, conflict) != self.conflict
     }
 
-    /// Replaces the draft with the file on disk, and the baseline too unless another was pinned.
-    /// This can be undone.
+    /// Replaces the draft with the file on disk, and the baseline too if that equals the file as
+    /// last read or written. This can be undone. Does nothing if the file cannot be read.
     pub fn reload(&mut self) {
         let Some(file) = self.read_again() else { return };
         let baseline = if self.texts[0] == self.file.text { &file.text } else { &self.texts[0] };

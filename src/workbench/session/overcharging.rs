@@ -72,7 +72,7 @@ pub(crate) fn monthly_theft(share_kept: &str) -> String {
 }
 
 /// Returns the edits that add an adversary with `n_seats` insiders from `group`, whose plan is the
-/// move `theft`.
+/// move `theft` in decisions of `kind`. The edits also define capture as a loss of over 10 %.
 pub(crate) fn edits(group: &str, n_seats: u32, kind: &str, theft: &str) -> Vec<Edit> {
     let insiders = format!("{{ group = {}, seats = {n_seats} }}", quoted(group));
     vec![

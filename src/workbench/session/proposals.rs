@@ -19,7 +19,8 @@ pub(super) fn step_path(scenario: &Scenario, (stage, _): Step) -> Option<String>
     Some(stage_path(&main_kind(scenario)?.name, &stage.name))
 }
 
-/// Returns the path and the amount of the cost limit up to which a team decides alone.
+/// Returns the path and the amount, in major units, of the cost limit up to which a team decides
+/// alone on the main route; `None` if there is no such limit.
 pub(crate) fn own_limit(scenario: &Scenario) -> Option<(String, f64)> {
     let kind = main_kind(scenario)?;
     let stage = kind.route.iter().find(|stage| stage.decider == Decider::OwnCell)?;
@@ -58,7 +59,8 @@ pub(super) fn team_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
 }
 
 /// Returns the edits that add a community representative to the committee. Returns `None` unless
-/// votes count by seat and the seats are few and neither elected nor drawn.
+/// votes count by seat, the body has at most 50 members who are neither elected nor drawn, and
+/// there is no such representative yet.
 pub(super) fn community_seat(
     Side { scenario, resolved, .. }: &Side,
     _: &[String],
@@ -109,7 +111,8 @@ pub(super) fn votes_follow_money(
     Some(edits)
 }
 
-/// Returns whether the funders who vote give different sums.
+/// Returns whether the members of the funders' body may pay different sums: the groups' means
+/// differ, or a group has random or individually listed pledges. False if there is no such body.
 pub(super) fn has_unequal_funders(Side { scenario, .. }: &Side) -> bool {
     let Some((_, body)) = funders_step(scenario) else { return false };
     let each: Vec<_> =
@@ -124,7 +127,8 @@ pub(super) fn meet_twice(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
     halve_interval(side, committee(&side.scenario).filter(|(stage, _)| stage.at_meeting)?.1)
 }
 
-/// Returns the body on the main route whose meetings are rarest, unless that is the committee.
+/// Returns the body whose meetings are rarest among those that decide at meetings on the main
+/// route. Returns `None` if there is none, or it is the `committee`.
 pub(super) fn slowest_body(Side { scenario, .. }: &Side) -> Option<&Body> {
     let meeting = usual_steps(scenario).filter(|(stage, _)| stage.at_meeting);
     let (_, body) = meeting.max_by_key(|(_, body)| body.meets.as_ref().map(|it| it.every))?;
@@ -143,7 +147,8 @@ fn halve_interval(Side { scenario, resolved, .. }: &Side, body: &Body) -> Option
 }
 
 /// Returns the edit that gives the committee a facilitator. One of its own members takes the role,
-/// so no knowledge is added.
+/// so no knowledge is added. Returns `None` unless the committee decides at meetings, has more than
+/// two members and has no facilitator yet.
 pub(super) fn facilitator(Side { scenario, .. }: &Side, _: &[String]) -> Option<Vec<Edit>> {
     let (stage, body) = committee(scenario)?;
     let group = quoted(&groups_of(scenario, body).next()?.name);
@@ -241,8 +246,9 @@ pub(super) fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
 /// Picks the body on the main route whose quorum the what-if changes. Returns the body, the
 /// quorum's path, and its value as a share of the seats (0 if unset).
 ///
-/// Only bodies of more than two seats count. Meetings are preferred to ballots, then a quorum
-/// stated as a share, then any stated quorum, then the later step.
+/// Only bodies of more than two seats count, and a ballot only if it states a quorum. Meetings are
+/// preferred to ballots, then a quorum stated as a share, then any stated quorum, then the later
+/// step.
 pub(super) fn quorum_of(side: &Side) -> Option<(&Body, String, f64)> {
     let mut candidates = Vec::new();
     for step @ (stage, body) in usual_steps(&side.scenario).rev() {
@@ -312,8 +318,9 @@ pub(crate) fn vote_rule(body: &Body) -> String {
     format!("vote = {{ body = {}{period} }}", quoted(&body.name))
 }
 
-/// Returns the edits that replace a stage's mechanism with the TOML in `rule`. They drop the keys
-/// that suit only the old mechanism, and the stages that become unreachable.
+/// Returns the edits that replace the mechanism of a stage on the main route with the TOML in
+/// `rule`. The stage keeps only its `name`, `when`, `recuse` and `on_pass`. Stages that become
+/// unreachable are removed.
 pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Edit>> {
     const KEPT_KEYS: [&str; 3] = ["when", "recuse", "on_pass"];
     let path = step_path(&side.scenario, step)?;

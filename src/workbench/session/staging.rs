@@ -38,8 +38,9 @@ impl NamedProposal {
     }
 }
 
-/// Returns the paths of the steps that a proposal removes, in routes where it adds none and where
-/// the corrected baseline still has the same steps.
+/// Returns the paths of the steps that the amendment from `from` to `to` removes. Covers only
+/// routes where it adds no step and keeps at least one, and where the `corrected` baseline has the
+/// same steps as `from`.
 fn removed_steps(from: &Tree, to: &Tree, corrected: &Tree) -> Vec<String> {
     fn names(route: Option<&Tree>) -> Option<Vec<&str>> {
         route?.elements()?.iter().map(Tree::name).collect()
@@ -62,8 +63,9 @@ fn removed_steps(from: &Tree, to: &Tree, corrected: &Tree) -> Vec<String> {
     paths
 }
 
-/// The rule sets to run, with the chosen events applied. An event is measured from the reference to
-/// the baseline, and a proposal from the baseline to the draft.
+/// The rule sets to run, with the chosen events applied. A scenario's own adversary is left out
+/// where possible, unless an attack is among the events. An event is measured from `reference` to
+/// the baseline, and an amendment from the baseline to the draft.
 #[derive(Clone)]
 pub struct Staged {
     pub pair: Pair,

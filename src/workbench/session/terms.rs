@@ -33,8 +33,9 @@ fn other_lengths(label: &'static str, now: f64, swept: [u32; 4], longest: u32) -
     choice(label, others.map(|days| [(); 2].map(|()| with_noun(days, "day"))).collect())
 }
 
-/// Returns the last vote that all requests reach after another body has approved them. Returns
-/// `None` if teams have a limit, because a lever moves that limit instead.
+/// Returns the last vote on the main route that requests of any cost reach after an earlier step
+/// has approved them. Advice counts as neither. Returns `None` if there is no such vote, or if
+/// teams have a limit, which the lever table varies instead.
 pub(super) fn delegating_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     if own_limit(scenario).is_some() {
         return None;
@@ -69,7 +70,8 @@ pub(super) fn delegation(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     Some(vec![(path, amount_as_toml(read_amount(values.first()?, "")?))])
 }
 
-/// Returns the first body that has a spending limit, with the limit's path and amount.
+/// Returns the first body that has a spending limit, with the limit's path and its amount in major
+/// units. A limit per period is preferred to a limit per request.
 pub(super) fn body_limit_of(side: &Side) -> Option<(&Body, String, f64)> {
     for body in &side.scenario.bodies {
         for key in ["amount", "request"] {
@@ -115,7 +117,8 @@ pub(super) fn has_funders(side: &Side) -> bool {
     has_pledges(side) || !are_all_payers_members(&side.scenario)
 }
 
-/// Returns whether any group has pledged money, and so could get a refund. Dues are never refunded.
+/// Returns whether any group other than a team has pledged money, and so could get a refund. Dues
+/// are never refunded.
 pub(super) fn has_pledges(side: &Side) -> bool {
     funders(&side.scenario).next().is_some()
 }

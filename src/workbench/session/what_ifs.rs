@@ -1,6 +1,8 @@
-//! The table of what-ifs. Each is a label, and a function from a rule set to `--set` edits.
+//! The table of what-ifs, the ready-made changes that the user can tick. Each is a label, and a
+//! function from a rule set to `--set` edits.
 //!
-//! A proposal edits the draft. An event applies on top of both sides, and is never saved.
+//! A proposal edits the draft. An event applies on top of both the baseline and the draft, and is
+//! never written into the scenario file.
 
 pub(crate) use super::proposals::{
     limit_option, moves_other_steps, objection_rule, own_limit, replace_rule, usual_objections,
@@ -25,8 +27,8 @@ pub struct WhatIf {
     /// Computes the scenario edits from the value of each field; `None` if the what-if does not
     /// apply.
     pub edits: fn(&Side, &[String]) -> Option<Vec<Edit>>,
-    /// Tests whether the what-if can affect a rule set. If not, it is not listed, but a line of
-    /// settings may still choose it.
+    /// Tests whether the what-if can affect a rule set. If not, the page lists it only while it is
+    /// chosen, as stored `Settings` may still do.
     pub has_effect: fn(&Side) -> bool,
     /// Describes an event as the clause after "If" in a headline; `None` for a change of the rules.
     pub clause: Option<fn(&Side, &[String]) -> String>,

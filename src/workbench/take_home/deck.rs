@@ -104,8 +104,9 @@ impl Presenter {
         Ok(topics)
     }
 
-    /// Computes the slide at index `at` from `n` runs. An index beyond the deck gives the last
-    /// slide.
+    /// Computes the slide at index `at` from up to `n` runs. An index beyond the deck gives the
+    /// last slide. With `has_verdicts`, a slide that shows verdicts is also run under other
+    /// assumptions.
     pub fn slide(
         &mut self,
         at: usize,
@@ -131,7 +132,8 @@ impl Presenter {
         Ok(Slide { outline, awaits_verdicts, ..slide })
     }
 
-    /// Returns the slide that the page asks for.
+    /// Computes the slide that the page asks for, from `TRIALS_BEFORE_CHECK` runs. A quick request
+    /// skips the runs that verdicts need.
     pub(crate) fn answer(
         &mut self,
         request: SlideRequest,

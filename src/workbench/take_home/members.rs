@@ -13,8 +13,9 @@ const MAX_LISTED_MEMBERS: usize = 20_000;
 /// The most bytes to which the lists of members in one scenario text may unpack.
 const MAX_LIST_BYTES: usize = 100_000_000;
 
-/// Replaces each list of members in a scenario text with the result of `replace`. A list stays if
-/// that is `None`.
+/// Replaces each group's inline `members` value in a scenario text with the result of `replace`,
+/// which gets the value and its text. A value stays if the result is `None`. Invalid TOML is
+/// returned unchanged.
 fn replace_lists(text: &str, replace: &mut dyn FnMut(&Item, &str) -> Option<String>) -> String {
     let Ok(document) = Document::parse(text) else { return text.to_owned() };
     let people = document.get("people").and_then(Item::as_table_like);
@@ -41,8 +42,8 @@ fn spliced(text: &str, mut replacements: Vec<(Range<usize>, String)>) -> String 
     result + &text[end..]
 }
 
-/// Moves a scenario text's lists of members into `tables`, and returns the text with each list
-/// replaced by its index there.
+/// Moves a scenario text's inline lists of members into `tables`, where equal lists share an entry.
+/// Returns the text with each list replaced by its index there.
 pub(super) fn without_lists(text: &str, tables: &mut Vec<String>) -> String {
     replace_lists(text, &mut |_, list| {
         let at = tables.iter().position(|known| known == list).unwrap_or_else(|| {

@@ -214,8 +214,8 @@ impl Page {
     }
 }
 
-/// Returns a meeting's title, and the data that every page embeds: the packed setup and the metrics
-/// of the first run.
+/// Returns a meeting's title, and the data that every saved meeting embeds: the packed setup and
+/// the metrics of the draft's first run.
 fn title_and_data(setup: &Setup) -> Result<(String, Value), Rejection> {
     let session = setup.session("rules.toml", 0)?;
     let title = title_of(&session.valid_pair()?.sides[0].scenario).unwrap_or(UNTITLED).to_owned();

@@ -221,7 +221,8 @@ impl Setup {
         format!("It is opened without the event {}, which does not fit its rules.", list(&lost))
     }
 
-    /// Loads this meeting's texts, proposals and events into a session.
+    /// Loads this meeting's texts, amendments, answers, lever and events into a session, dropping
+    /// events that do not fit. Fails if a text is invalid or `notice` rejects the meeting.
     pub(crate) fn put_into(&self, session: &mut Session) -> Result<(), Rejection> {
         self.notice()?;
         // A session would put the draft in the place of an invalid baseline.

@@ -16,7 +16,8 @@ use std::sync::atomic::AtomicBool;
 pub struct State {
     pub meeting: Meeting,
     pub summary: Summary,
-    /// The lever table; `None` if the rules have no lever, and outside a saved page.
+    /// The table that compares values of one rule; `None` if no rule can be varied, and outside a
+    /// saved page.
     pub lever: Option<LeverTable>,
     pub requests: Option<RequestPicture>,
 }
@@ -94,8 +95,9 @@ impl Presenter {
         Ok(State { lever: self.runner.lever(self.session.staged()?, n_runs, stop)?, ..state })
     }
 
-    /// Adds to `table` an alternative for each other value of its assumption. The table must belong
-    /// to the state that was computed last.
+    /// Adds to the lever table an alternative table for each other value of its assumption that
+    /// fits the rules, from at most `N_FIRST_RUNS` runs. `table` must belong to the state that was
+    /// computed last. The session keeps the last value until it is reset.
     pub(super) fn add_alternatives(
         &mut self,
         table: &mut LeverTable,

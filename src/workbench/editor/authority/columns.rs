@@ -20,8 +20,9 @@ pub(super) fn is_body(row: &Row) -> bool {
     }
 }
 
-/// Returns the names of the bodies' columns, with the `preferred` names first. A team gets a column
-/// only if a stage names the team.
+/// Returns the names of the bodies' columns, with the `preferred` names first. Includes `OWN_TEAM`
+/// if there are teams or a cell uses it. A team gets a column of its own only if a stage names the
+/// team.
 pub(super) fn listed(tables: &Tables, preferred: &[String]) -> Vec<String> {
     let is_used = |name: &str| tables.words_of(name).next().is_some();
     let is_team = |row: &Row| row.path.starts_with("cells.");

@@ -74,8 +74,9 @@ impl TableEdit {
         }
     }
 
-    /// Returns the value in `tables` that this edit would replace, as text for comparison; `None`
-    /// if the edit replaces no single value.
+    /// Returns a text that stands for what this edit would replace in `tables`, to compare two rule
+    /// sets. For a limit, the text says only whether the cells on its two sides differ. Returns
+    /// `None` if the edit replaces no single value, or its row or band is missing.
     pub(super) fn target(&self, tables: &Tables) -> Option<String> {
         let band = |path: &str, above: Option<u64>| {
             let kind = tables.kinds.iter().find(|kind| kind.row.path == path)?;
@@ -217,8 +218,9 @@ impl Tables {
         }
     }
 
-    /// Replaces the name `old` of a group or body with `new` in all cells and column headings that
-    /// refer to it.
+    /// Replaces the name `old` of a group or body with `new` in the column headings, in the fields
+    /// `From`, `By` and `AskedBy`, and in the name of its removal decision. The caller renames the
+    /// row itself.
     pub(super) fn rename(&mut self, old: &str, new: &str) {
         for at in 0..self.people.len() {
             let sources = self.people_in(self.people[at].get(Field::From)).unwrap_or_default();
@@ -431,8 +433,8 @@ pub(super) fn read_value(
     }
 }
 
-/// Parses a body's cell; `None` if it is empty. `known` is the cell's present word, which is kept
-/// for "see Details" and supplies an omitted objection window.
+/// Parses a cell in a body's column of "Who decides what?"; `None` if it is empty. `known` is the
+/// cell's present rule, which is kept for "see Details" and supplies an omitted objection window.
 pub(super) fn read_cell(
     [row, column]: [&str; 2],
     typed: &str,

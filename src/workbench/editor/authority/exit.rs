@@ -1,4 +1,4 @@
-//! The terms of exit in words: the notice that a member gives, and what it gets back.
+//! The terms of exit in words: the notice that a member gives, and the refund that the member gets.
 
 use super::values::{read_time, without_guess};
 use std::fmt;

@@ -14,7 +14,8 @@ impl Faults {
         result.map_err(|Rejection(_, message)| self.0.push((row.to_owned(), message))).ok()
     }
 
-    /// Records the error of `result`, unless the row already has an error that may have caused it.
+    /// Records the error of `result`, unless `row` already has any error, which may have caused
+    /// this one.
     pub(super) fn note_if_first(&mut self, row: &str, result: Result<(), Rejection>) {
         if self.0.iter().all(|(own, _)| own != row) {
             self.note(row, result);

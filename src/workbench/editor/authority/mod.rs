@@ -67,9 +67,9 @@ decision\tasked by\ta year\ttypically\tBoard\tMembers
 Purchase\tBoard\tabout 24\t300\tmajority
 ";
 
-/// The tables as they were last edited. They keep what a scenario cannot hold yet: the terms of a
-/// ballot in which nothing is decided, a band that is like its neighbour, and the order of empty
-/// columns.
+/// The tables as they were last edited. They keep what a scenario cannot hold yet: the ballot terms
+/// of a body that votes in no stage, a cost band with the same cells as its neighbour, and the
+/// order of empty columns.
 #[derive(Default)]
 pub(super) struct Unwritten {
     tables: Tables,
@@ -90,7 +90,7 @@ pub(crate) fn scenario_text(pasted: &str) -> Result<String, Rejection> {
 
 /// Applies an edit of the tables. A proposed edit changes only the draft. Any other edit, or an
 /// edit of a circumstance, corrects the present rules, and with them the draft and the kept
-/// proposals.
+/// proposals. A row that only the draft has is always edited there.
 pub(super) fn apply(
     session: &mut Session,
     unwritten: &mut Unwritten,
@@ -163,8 +163,8 @@ impl Editor<'_> {
     }
 
     /// Returns whether the scenario may be regenerated from the tables: it says nothing beyond
-    /// them, and nothing refers to its keys. A regenerated text does not depend on the order of the
-    /// edits.
+    /// them, there is no amendment or event that could refer to its keys, and the edit renames no
+    /// motion. A regenerated text does not depend on the order of the edits.
     fn may_start_afresh(&self, [baseline, draft]: &[Arc<Side>; 2], tables: &Tables) -> bool {
         // Written anew under another name, a motion would become an ordinary request.
         let renames_motion = matches!(self.edit, TableEdit::SetRow { row, field: Field::Decision, .. }
@@ -179,7 +179,8 @@ impl Editor<'_> {
     }
 
     /// Returns an amendment's scenario text after the same correction as was made to the `present`
-    /// tables. A value that the amendment changes is left alone.
+    /// tables. A value that the amendment changes is left alone. Fails if the correction pastes
+    /// whole tables.
     fn follow(&self, present: &Tables, proposal: &Side) -> Result<String, Rejection> {
         if matches!(self.edit, TableEdit::PasteTables { .. }) {
             return Err(Rejection::invalid(
@@ -194,7 +195,8 @@ impl Editor<'_> {
         written(self.session, proposal, &old, &edited(&old, self.edit)?)
     }
 
-    /// Returns the kept proposals, rebased on the corrected `baseline` text.
+    /// Returns the saved amendments with this edit applied, rebased on the corrected `baseline`
+    /// text. An amendment that no longer loads stays as it is.
     fn kept_proposals(&self, baseline: &str) -> Result<Vec<NamedProposal>, Rejection> {
         let mut all = self.session.named.clone();
         for proposal in &mut all {
@@ -234,8 +236,9 @@ fn edited(old: &Tables, edit: &TableEdit) -> Result<Tables, Rejection> {
     Ok(tables)
 }
 
-/// Returns a side's scenario text with the `old` tables changed to `new`. Checks that the text is
-/// valid, and that each band reads back with as many cells as were wanted.
+/// Returns a side's scenario text with the `old` tables changed to `new`. Fails if the text is
+/// invalid, or if a cost band of a kind that has requests reads back with another number of cells
+/// than in `new`.
 fn written(
     session: &Session,
     side: &Side,

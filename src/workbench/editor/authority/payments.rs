@@ -4,7 +4,8 @@ use super::values::{ONCE, Sum, in_lower_case, read_count, read_time};
 use folkmoot_base::format::with_noun;
 use folkmoot_base::units::Money;
 
-/// The most parts of a pledge, which keeps the total of the largest sums within an integer.
+/// The most instalments of a pledge. The limit keeps the total of the largest sums within an
+/// integer.
 const MAX_PARTS: u64 = 10_000;
 
 #[derive(Default)]

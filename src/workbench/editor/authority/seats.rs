@@ -41,8 +41,9 @@ impl Tables {
             && askers.any(|askers| askers.iter().any(|asker| asker.name() == row.name()))
     }
 
-    /// Returns the path of the group whose turnout is that of a body's ballots: the body's own
-    /// group, or else the one group without a vote of its own that fills all seats.
+    /// Returns the path of the group whose `turnout` applies to a body's ballots. If the body is
+    /// not elected and is chosen from a single row that is a mere group, that is the group.
+    /// Otherwise it is the body's own group, if any.
     pub(super) fn voters_of(&self, row: &Row) -> Option<String> {
         match self.sources_of(row)[..] {
             [only] if row.get(Field::By).is_empty() && only.path.starts_with("people.") => {
@@ -64,7 +65,7 @@ impl Tables {
     }
 
     /// Sets the number of seats of the row at index `at` to the number of people that it is chosen
-    /// from.
+    /// from. Does nothing if that number is unknown.
     pub(super) fn seat_all(&mut self, at: usize) {
         if let Some(n) = self.n_candidates(&self.people[at]) {
             self.people[at].set(Field::People, format::count(n));

@@ -58,8 +58,9 @@ pub(super) fn read_seats_of(text: &str) -> Option<String> {
     Some(format!("{}/{}", read_count(some)?, read_count(all.trim_start_matches("the "))?))
 }
 
-/// Formats a share as a percentage, or as a fraction such as `2/3` if it is a recurring decimal, as
-/// spreadsheets produce. Rounded up to 66.67 %, two thirds would need five of six votes.
+/// Formats a share as a percentage, or as a fraction such as `2/3` if it is a recurring decimal
+/// with a denominator up to twelve, as spreadsheets produce. Rounded up to 66.67 %, two thirds
+/// would need five of six votes.
 fn decimal_as_toml(value: f64) -> String {
     let is_near = |n_parts: f64| (value - (value * n_parts).round() / n_parts).abs() < MAX_ROUNDING;
     match RECURRING.into_iter().map(f64::from).find(|below| is_near(*below)) {

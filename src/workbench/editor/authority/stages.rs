@@ -38,8 +38,8 @@ pub(super) fn body_of(stage: &Tree) -> Option<&str> {
 }
 
 /// Returns, for each stage, the key of the body whose column shows the stage. The entry is `None`
-/// if the stage has no body, is only entered by escalation, or follows a stage of the same body for
-/// the same costs.
+/// if the stage has no body, is only entered by escalation, or overlaps in costs with an earlier
+/// stage in the same column.
 pub(super) fn columns_of(route: &[Tree]) -> Vec<Option<&str>> {
     let mut columns: Vec<Option<&str>> = Vec::new();
     for stage in route {

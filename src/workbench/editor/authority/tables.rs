@@ -12,7 +12,8 @@ use std::collections::BTreeMap;
 /// The name of the column for stages that the asking team decides itself.
 pub(super) const OWN_TEAM: &str = "Own team";
 
-/// A fixed column of the tables, as opposed to a body's column, or a line above the tables.
+/// A named value of the two tables: either a fixed column (any but a body's column), or a line
+/// above the tables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Field {
@@ -163,8 +164,8 @@ impl Row {
         refusal(self.name(), field.heading(), expected, self.get(field))
     }
 
-    /// Returns an error that sends the user to Details, for a value that is too complex to change
-    /// in a cell.
+    /// Returns an error that sends the user to the Details view, for a value that is too complex to
+    /// change in a cell.
     pub(super) fn needs_details(&self, field: Field, reason: &str) -> Rejection {
         let place = place(self.name(), field.heading());
         Rejection::invalid(format!("{place}: {reason}. Change it under Details."))

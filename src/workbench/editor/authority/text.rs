@@ -63,8 +63,9 @@ fn as_cell(text: &str) -> String {
     }
 }
 
-/// Parses pasted tables. A row keeps the identity of the row with its name in `old`. An absent
-/// column counts as empty, except that aims and yearly counts are kept.
+/// Parses pasted tables. A row keeps the scenario path of the row with its name in `old`. An absent
+/// column counts as empty, except that aims and yearly counts are kept. A wrong layout, heading or
+/// name fails at once; errors in other cells are collected in the result's `faults`.
 pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
     let sheet = Sheet::read(text)?;
     let mut tables =
@@ -91,7 +92,8 @@ pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
     Ok(tables)
 }
 
-/// Says which rows and columns of pasted tables are skipped; `None` if all are read.
+/// Returns a sentence that names the remarks and totals that are skipped in pasted tables; `None`
+/// if there are none, or the text cannot be read.
 pub(crate) fn describe_left_out(text: &str) -> Option<String> {
     let left_out = Sheet::read(text).ok()?.left_out;
     (!left_out.is_empty()).then(|| format!("Left out: {}.", joined(&left_out, "and")))
@@ -169,8 +171,8 @@ impl Sheet {
         Ok(sheet)
     }
 
-    /// Infers the currency from the first currency sign in a cell with a digit. Returns `None` if
-    /// there is no such sign, or the sheet has a line for the currency.
+    /// Infers the currency from the first currency sign in a cell with a digit, outside the first
+    /// column. Returns `None` if there is no such sign, or the sheet has a line for the currency.
     fn currency_sign(&self) -> Option<char> {
         let rows = self.people.rows.iter().chain(&self.decisions.rows);
         let cells = rows.flat_map(|row| &row[1..]).chain(self.general.iter().map(|(_, it)| it));
@@ -280,7 +282,7 @@ impl Grid {
     }
 }
 
-/// One pasted row.
+/// The cells of one pasted row, with the meaning of each column.
 struct Line<'g> {
     columns: &'g [Column],
     cells: &'g [String],

@@ -184,7 +184,7 @@ pub(super) struct Meetings {
     pub every: Option<String>,
     pub months: Vec<String>,
     pub when_called: bool,
-    /// How many members can call a special meeting, if the bylaws state it.
+    /// The number or share of members needed to call a special meeting, if the bylaws state it.
     pub called_by: Option<Quorum>,
     pub notice: Option<String>,
 }

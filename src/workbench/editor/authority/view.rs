@@ -39,7 +39,7 @@ struct Value {
     heading: String,
     text: String,
     is_guess: bool,
-    /// The value under the present rules, if the proposal has another.
+    /// The value under the present rules, if the proposed rules are shown and have another.
     now: Option<String>,
     allowed: String,
     /// The values that the field's menu offers.
@@ -91,8 +91,8 @@ struct Cell {
     /// The description and path of the cell's stage, if its rule is too complex to edit in the
     /// tables.
     fixed: Option<FixedStage>,
-    /// The position of the cell's stage on the route, from 1; `None` if the stages run from left to
-    /// right.
+    /// The position of the cell's stage among the filled cells of its row, in route order and
+    /// from 1. `None` if the cell is empty, or the stages run from left to right.
     place: Option<usize>,
 }
 

@@ -243,8 +243,8 @@ impl Word {
         }
     }
 
-    /// Copies the objection window from the `earlier` word, if this word is an objection rule that
-    /// names no window.
+    /// Copies the objection window from the cell's `earlier` rule, if this is an objection rule
+    /// that names no window. A window of `USUAL_PERIOD` becomes `None`.
     pub(super) fn with_window_of(mut self, earlier: Option<&Word>) -> Word {
         if let Rule::Object(_, window) = &mut self.rule {
             if let (None, Some(Rule::Object(_, kept))) = (&window, earlier.map(|word| &word.rule)) {

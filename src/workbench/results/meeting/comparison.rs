@@ -54,8 +54,9 @@ impl<'s> Comparison<'s> {
         }
     }
 
-    /// Rewrites each finding's label to name the rows, the body or the people that it is about,
-    /// since an audience does not read small print.
+    /// Relabels findings to name the requests, the body or the people that they are about, since an
+    /// audience does not read small print. The finding on quorums also takes its levels from the
+    /// body that misses its quorum most often.
     pub(crate) fn for_the_room(mut self) -> Self {
         let rows = Selection::name_scope(self.scenarios[0]);
         self.findings =
@@ -140,7 +141,7 @@ impl<'s> Comparison<'s> {
         Some((mean(&values)?, t_interval(&values, 0.95).map_or(0.0, |it| it.half_width())))
     }
 
-    /// Returns whether honest requests ask for money at all.
+    /// Returns whether honest requests ask for money at all under the first rule set.
     pub(crate) fn is_about_spending(&self) -> bool {
         self.trials.power_balance(0, self.scenarios[0]).is_about_spending
     }
@@ -170,8 +171,8 @@ impl<'s> Comparison<'s> {
         Some(RunOut { month: mean(side, MONEY_RUNS_OUT_MONTH)?, share_of_runs })
     }
 
-    /// Returns when the money runs out on one side, if that is a month sooner or clearly more often
-    /// than on the other.
+    /// Returns when the money runs out under rule set `side`, if that is at least a month sooner or
+    /// clearly more often than under the other rule set.
     pub(crate) fn sooner_run_out(&self, side: usize) -> Option<RunOut> {
         let own = self.run_out(side)?;
         let other = 1 - side;

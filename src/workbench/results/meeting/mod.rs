@@ -64,7 +64,8 @@ pub struct Summary {
     /// The number of runs that failed, under the baseline and the draft together.
     #[serde(skip)]
     pub n_failed: u64,
-    /// Whether every difference has been run under other assumptions.
+    /// Whether the baseline and the draft have been run under other plausible assumptions. Also
+    /// true if they are equal.
     pub is_checked: bool,
     pub title: String,
     pub form: ComparisonForm,

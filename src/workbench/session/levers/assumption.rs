@@ -60,7 +60,7 @@ impl Assumption {
     }
 
     /// Describes the assumption's range of values in a rule set; `None` if the rule set lacks the
-    /// body or its meetings.
+    /// body or its meetings, or if the assumption is attention and no member ever reads.
     pub(crate) fn describe(&self, scenario: &Scenario) -> Option<String> {
         let body = self.body_in(scenario)?;
         let mut values = Vec::new();

@@ -26,7 +26,8 @@ pub(crate) struct Lever<'s> {
     /// The dotted path of the scenario key that holds the rule's value. For a cost limit, other
     /// stages' limits at the same boundary move with it.
     pub path: String,
-    /// The step of the draft that the rule is about; `None` for a term of exit.
+    /// The stage and body of the draft that the rule is about; `None` for a term of exit, and for a
+    /// team's limit at which no stage begins.
     pub step: Option<Step<'s>>,
     /// The value under the present rules; `None` if they have no such rule.
     pub present: Option<LeverValue>,
@@ -36,7 +37,8 @@ pub(crate) struct Lever<'s> {
 }
 
 impl<'s> Lever<'s> {
-    /// Returns the levers of a baseline and its draft, in the order of the menu.
+    /// Returns the draft's adjustable rules, in the order of the menu. Each has its value in the
+    /// baseline too, if the baseline has that rule.
     pub(crate) fn all_of([baseline, draft]: &'s [Arc<Side>; 2]) -> Vec<Lever<'s>> {
         let shared: Vec<_> = LeverRule::ALL
             .into_iter()
@@ -141,7 +143,9 @@ impl<'s> Lever<'s> {
         edits
     }
 
-    /// Returns `text` with the lever's value spelled as in the baseline, which may leave it out.
+    /// Returns `text` with the lever's value spelled as in the baseline, which may leave it out; a
+    /// refund keeps its spelling. Drops tables that were added only for the value, and returns the
+    /// baseline's own text if nothing else differs.
     fn in_present_spelling(&self, text: &str) -> Result<String, Problems> {
         let present = &self.baseline.authored;
         let mut tree = Tree::parse("", text)?;

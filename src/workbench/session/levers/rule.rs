@@ -152,7 +152,8 @@ impl LeverRule {
         }
     }
 
-    /// Returns the value that a rule set has at the rule's path.
+    /// Returns this rule's value in a rule set. A limit is read at `path`, and is 0 if unset.
+    /// Returns `None` for an objection window or a quorum that the rule set lacks.
     pub(super) fn value(self, side: &Side, path: &str) -> Option<LeverValue> {
         let scenario = &side.scenario;
         let exit = &scenario.organisation.exit;
@@ -173,7 +174,7 @@ impl LeverRule {
         })
     }
 
-    /// Returns the values that the rule's what-if offers.
+    /// Returns the values to offer for this rule, taken from the menu of the what-if that sets it.
     pub(super) fn options(self, side: &Side) -> Vec<LeverValue> {
         let read = |text: &str| match self {
             LeverRule::Window | LeverRule::Notice => {

@@ -68,7 +68,8 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Returns the paths of the tables that say who brings requests or motions of a kind.
+    /// Returns the paths of the `proposals` streams, removal motions and dismissal motion that
+    /// belong to a kind of decision. The work of teams is not included.
     fn sources_of(&self, kind: &Row) -> Vec<String> {
         let removals = self.paths_in("bodies").into_iter().map(|body| body + ".removal");
         let all =
@@ -132,7 +133,8 @@ impl Writer<'_> {
     }
 
     /// Scales a kind's arrival rates to the typed number of requests a year, and states that number
-    /// as a fact unless it is a guess.
+    /// as a fact. A guess is stated, and marked as a guess, only if the kind has other facts. Fails
+    /// for motions and for requests on fixed dates.
     fn write_count(&mut self, kind: &Kind, change: &Change) -> Result<(), Rejection> {
         let row = &change.new;
         if kind.streams.is_empty() {

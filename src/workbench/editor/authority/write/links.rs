@@ -38,7 +38,8 @@ struct Route<'t> {
 }
 
 impl<'t> Route<'t> {
-    /// Finds a stage that is only entered by escalation, and to which nothing leads any longer.
+    /// Returns the index of a stage that is only entered by escalation, and that was reachable in
+    /// the `old` route but no longer is.
     fn lost_appeal(self, old: Route) -> Option<usize> {
         let is_lost = |name: &str| old.leads_to(name) && !self.leads_to(name);
         self.stages
@@ -53,8 +54,9 @@ impl<'t> Route<'t> {
             || is_beyond_a_limit(self.scenario, name)
     }
 
-    /// Returns a copy of the stage at `at` with `same_meeting` updated: set if the stage now
-    /// follows a meeting on the same day, and removed if it no longer does.
+    /// Returns a copy of the stage at `at` with `same_meeting` updated. The key is set if the stage
+    /// newly follows a meeting on the same day, unless a value is stated already, and removed if
+    /// the stage no longer follows one.
     fn with_same_meeting(self, at: usize, old: Route) -> Tree {
         let mut stage = self.stages[at].clone();
         let origin = old.stages.iter().position(|it| it.name() == stage.name());
@@ -73,7 +75,8 @@ impl<'t> Route<'t> {
         stage
     }
 
-    /// Returns whether some request comes to a stage straight from a meeting on the same dates.
+    /// Returns whether some request comes to the stage at `at` straight from a stage whose body
+    /// meets on the same dates. False for a stage with `at_a_time`, `one_per` or `only`.
     fn follows_on_same_day(self, at: usize) -> bool {
         let stage = &self.stages[at];
         let Some(meets) = self.dated_meetings(stage) else { return false };

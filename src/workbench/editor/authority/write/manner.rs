@@ -189,8 +189,9 @@ impl Writer<'_> {
         }
     }
 
-    /// Writes a body's attendance at meetings, or its turnout in ballots. A share that the user has
-    /// stated is marked as known.
+    /// Writes a body's attendance at meetings, or its turnout in ballots, with a default from
+    /// `TAKING_PART` if the cell is empty. A stated share that is no guess is marked as known.
+    /// Fails if a share is stated and the scenario has no key for it.
     fn write_taking_part(
         &mut self,
         change: &Change,
@@ -252,8 +253,9 @@ fn refuse_terms(change: &Change) -> Result<(), Rejection> {
     Ok(())
 }
 
-/// Writes a body's voting period, quorum and proxies into a new vote stage. With `None`, the asking
-/// team votes, with the default period.
+/// Writes a body's voting period, quorum and proxies into a new vote stage. A body that holds
+/// meetings gets only its proxies there. If `body` is `None`, the asking team votes, with the
+/// default period.
 pub(super) fn write_all_terms(stage: &mut Tree, body: Option<&Row>) {
     match body {
         Some(row) => write_terms(stage, row, &TERMS),

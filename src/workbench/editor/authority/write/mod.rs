@@ -86,7 +86,8 @@ pub(super) fn complete(tables: &mut Tables) -> Result<(), Rejection> {
     Ok(())
 }
 
-/// Refuses a filled cell in the column of a row that has no vote.
+/// Refuses a row that has no vote if the first filled cell of its column holds a rule other than
+/// "see Details".
 fn check_vote(tables: &Tables, row: &Row) -> Result<(), Rejection> {
     match tables.words_of(row.name()).next() {
         Some(word) if !is_body(row) && !word.is_fixed() => {
@@ -97,7 +98,8 @@ fn check_vote(tables: &Tables, row: &Row) -> Result<(), Rejection> {
     }
 }
 
-/// Refuses a quorum or a cell that needs more people than a body has.
+/// Refuses a quorum, or a number of signatures or objections, that exceeds a body's people. Skips a
+/// row that the scenario has already and that has members from other rows.
 fn check_numbers(tables: &Tables, row: &Row) -> Result<(), Rejection> {
     // Others may sit beside the people of a row, unless those are all its own.
     if !row.path.is_empty() && !row.get(Field::From).is_empty() {

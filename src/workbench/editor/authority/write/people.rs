@@ -259,7 +259,8 @@ impl Writer<'_> {
     }
 
     /// Replaces the groups that may hold a body's seats with the groups of the rows named under
-    /// "chosen from".
+    /// "chosen from", and updates the body's `among`. Removes the body's own group if that sits
+    /// nowhere else. Fails if no row is named, or the body's row has payments.
     fn write_candidates(&mut self, change: &mut Change) -> Result<(), Rejection> {
         let row = &change.new;
         let sources: Vec<String> =

@@ -138,8 +138,9 @@ impl Writer<'_> {
         stage
     }
 
-    /// Sets `limit.beyond` for each body whose limit has changed or has lost its target. Requests
-    /// over the limit go to the first later approving stage that all of the body's routes share.
+    /// Sets `limit.beyond` for each body whose spending limit has lost its target, or has changed
+    /// and has no target. Requests over the limit go to the first later approving stage that all of
+    /// the body's routes share. Without such a stage, the key is removed.
     pub(super) fn link_limits(&mut self) {
         for row in self.new.people.clone() {
             let path = format!("{}.limit.beyond", row.path);
@@ -189,8 +190,9 @@ fn can_approve(stage: &Tree) -> bool {
         && Word::of_stage(stage).rule != Rule::Advises
 }
 
-/// Groups a column's adjacent equal cells, each group to become one stage. `own` holds the indices
-/// of the column's stages in the `old` route.
+/// Groups a column's adjacent equal cells, each group to become one stage. Equal cells that come
+/// from different old stages stay apart. `own` holds the indices of the column's stages in the
+/// `old` route.
 fn runs<'k>(kind: &'k Kind, column: &str, old: &[Tree], own: &[usize]) -> Vec<Run<'k>> {
     let mut runs: Vec<Run> = Vec::new();
     for (at, band) in kind.bands.iter().enumerate() {

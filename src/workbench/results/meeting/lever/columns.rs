@@ -17,7 +17,7 @@ pub(crate) struct LeverColumn {
 }
 
 pub(super) enum Measure {
-    /// The share of the money requested on which the body with this name decides.
+    /// The share of all requested money that must pass the body with this name.
     DecidedBy(String),
     /// The fewest members whose absence makes a body miss its quorum.
     Absentees {
@@ -74,8 +74,9 @@ impl LeverColumn {
         columns
     }
 
-    /// Returns the column that shows the power of the lever's body; `None` without a body, or
-    /// without money to decide on.
+    /// Returns the column on the body whose rule is varied: for a quorum, the fewest absentees who
+    /// can stop the body, and otherwise the share of the money that must pass it. Returns `None`
+    /// without a body, or if that share is wanted and no request costs money.
     fn of_body(lever: &Lever, draft: &Scenario) -> Option<LeverColumn> {
         let (_, body) = lever.step?;
         let name = name_of_body(lever, draft);

@@ -39,8 +39,8 @@ pub struct LeverTable {
     /// The number of runs behind each row so far; 0 while the figures are pending.
     n_runs: usize,
     pub(crate) footnote: String,
-    /// This table under each other value of the assumption. Filled only for a page without the
-    /// engine.
+    /// This table under each other value of `assumption`. Filled only for a saved page without the
+    /// simulation engine.
     pub(crate) alternatives: Vec<LeverTable>,
 }
 
@@ -74,8 +74,8 @@ pub(crate) struct LeverPlan {
 }
 
 impl LeverPlan {
-    /// Lays out the table of a task's chosen lever, without the events; `None` if the rules have no
-    /// lever.
+    /// Lays out the table that compares values of the rule that `task` has chosen as its lever,
+    /// ignoring any events. Returns `None` if there is no rule to vary.
     pub(crate) fn of(task: &Staged) -> Option<LeverPlan> {
         let sides = task.calm.as_ref().unwrap_or(&task.pair.sides);
         let [baseline, draft] = sides.each_ref().map(|side| &side.scenario);

@@ -74,7 +74,8 @@ impl LeverRuns {
         !lacks_waits && known.disputes.contains_key(&DisputeKey::new(columns, n_runs))
     }
 
-    /// Returns the figure of each column under one rule set.
+    /// Returns the figure of each of the lever table's `columns` under one rule set, simulating the
+    /// runs that are not cached. A figure is `None` if it is undefined.
     pub(super) fn figures(
         &self,
         scenario: &Scenario,

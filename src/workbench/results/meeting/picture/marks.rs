@@ -28,7 +28,8 @@ pub(super) struct Mark {
     sentence: String,
     /// For each body at which the request waits, the index of its column and the day of arrival.
     steps: Vec<(usize, f64)>,
-    /// The day of the first objection.
+    /// The day of the first objection, counted from the start of the run; `None` if nobody
+    /// objected.
     objected: Option<f64>,
     decided: Option<f64>,
     end: End,
@@ -44,7 +45,7 @@ pub(super) struct Level {
     size: f64,
 }
 
-/// Returns the month of a day, from 1.
+/// Returns the month of the run, counted from 1, that contains `day`, counted from 0.
 pub(super) fn month_of(day: f64) -> f64 {
     (day / DAYS_PER_CALENDAR_MONTH).floor() + 1.0
 }

@@ -73,7 +73,8 @@ struct Line {
 
 #[derive(Serialize)]
 pub struct BodyBox {
-    /// Whether any request goes to this body under this rule set.
+    /// Whether this body lies on a shown route or handles any of the selected requests under this
+    /// rule set.
     pub is_used: bool,
     rule: String,
     pub part: String,
@@ -96,8 +97,8 @@ struct Spread {
 }
 
 impl RequestPicture {
-    /// Returns the picture of the present rules, and of the amendment if there is one; `None`
-    /// without the logs.
+    /// Builds the picture of where one typical run's requests go, under the present rules and under
+    /// any amendment. Returns `None` if the requests have not been logged.
     pub(crate) fn of_proposal(found: &Comparison) -> Option<RequestPicture> {
         let names = PROPOSAL_SIDES;
         let logs = found.logs.as_ref()?;

@@ -131,8 +131,8 @@ impl ShownRun<'_> {
         times
     }
 
-    /// Returns the notices and exits of paying members, with their days. Skips large groups, of
-    /// which some members always leave.
+    /// Returns the notices, retracted notices and exits of paying members, with their days. Skips
+    /// groups of `MANY_MEMBERS` or more, of which some members always leave.
     fn incidents_of_funders(&self) -> impl Iterator<Item = (f64, Incident)> {
         let is_of_funder = |incident: &Incident| match *incident {
             Incident::Meeting { .. } => false,

@@ -1,4 +1,4 @@
-//! The key `figures`: four means, each with the id of its metric.
+//! Builds the JSON key `figures`: up to four means over the runs, each with an id.
 
 use super::Look;
 use crate::results::course::Course;
@@ -12,7 +12,7 @@ use serde::Serialize;
 
 #[derive(Serialize)]
 pub struct Figure {
-    /// The id of the figure's metric.
+    /// The id of the figure's metric, or `accepted` for the number of requests accepted.
     id: &'static str,
     pub label: String,
     pub values: Vec<String>,
@@ -20,11 +20,12 @@ pub struct Figure {
     pub n_letters: usize,
     means: Vec<Option<f64>>,
     pub note: String,
-    /// The verdict on the difference that the amendment makes to this figure.
+    /// The verdict on the difference that the amendment makes to this figure; `None` without an
+    /// amendment, and for the money spent or the requests accepted.
     pub verdict: Option<String>,
 }
 
-/// The criteria that are always among the key figures if they have a value.
+/// The criteria that are always among the key figures if they have a value under the draft.
 const USUAL_FIGURES: [Criterion; 2] = [Criterion::Autonomy, Criterion::WaitByMoney];
 
 impl Figure {

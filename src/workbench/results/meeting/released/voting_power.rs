@@ -23,7 +23,8 @@ pub struct Row {
     /// The share of voting power under each rule set.
     pub say: Vec<Share>,
     /// A phrase on these members' veto under the present rules, such as `can stop every request`.
-    /// `None` if they have no veto, or at least half of the voting power.
+    /// `None` if they have no veto or at least half of the voting power, or if power is shown by
+    /// body.
     pub can: Option<String>,
     /// A row for each of the groups that this row sums, if there are several.
     groups: Vec<Row>,
@@ -143,7 +144,9 @@ fn row_of_holder(holder: &Holder, n_sides: usize) -> Row {
     }
 }
 
-/// Describes the cost above which `groups` together can stop every request; `None` if they cannot.
+/// Describes the cost above which `groups` together can stop every request on the main route, with
+/// the seats that they hold in `world`. Returns `None` if no compulsory stage gives them a final
+/// veto.
 fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Option<String> {
     let source = scenario.dearest_source()?;
     let route = &main_kind(scenario)?.route;
@@ -200,8 +203,8 @@ pub struct StackSegment {
     pub colour: usize,
 }
 
-/// Returns stacked bars of who pays, who has the voting power now, and who would have it under the
-/// amendment.
+/// Returns stacked bars of who pays, who has the voting power now and, if `n_sides` is 2, who would
+/// have it under the amendment. Leaves out empty bars.
 pub(crate) fn stacks(look: &Look, n_sides: usize) -> Vec<Stack> {
     let found = &look.proposal;
     let power = look
