@@ -68,8 +68,9 @@ fn prose(line: &str) -> Option<(&'static str, &str)> {
     }
 }
 
-/// Returns whether `text` contains `value` other than as part of a longer word or number. Ignores
-/// thousands separators and a space before `%`.
+/// Returns whether `text` contains `value` with no letter or digit on either side and no `.` before
+/// it, so `5` is found in `5.2` but not in `15` or `2.5`. Ignores commas, underscores, and spaces
+/// between thousands or before `%` in `text`.
 fn has_value(text: &str, value: &str) -> bool {
     let words = folkmoot_base::format::words(text)
         .into_iter()

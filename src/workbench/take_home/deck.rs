@@ -16,7 +16,8 @@ use std::sync::atomic::AtomicBool;
 /// The number of runs behind the sample result on the start page.
 const N_SAMPLE_RUNS: usize = 25;
 
-/// The body of `POST /api/slide`.
+/// A request for the slide at index `at` of the deck: the body of `POST /api/slide`. With
+/// `is_quick`, the runs that verdicts need are skipped.
 #[derive(Clone, Copy, serde::Deserialize)]
 pub(crate) struct SlideRequest {
     at: usize,
