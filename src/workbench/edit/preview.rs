@@ -68,17 +68,20 @@ fn prose(line: &str) -> Option<(&'static str, &str)> {
     }
 }
 
-/// Returns whether `text` contains `value` with no letter or digit on either side and no `.` before
-/// it, so `5` is found in `5.2` but not in `15` or `2.5`. Ignores commas, underscores, and spaces
-/// between thousands or before `%` in `text`.
+/// Returns whether `text` contains `value` on its own, so `5` is not found in `15`, `2.5` or `5.2`.
+/// Ignores commas, underscores, and spaces between thousands or before `%` in `text`.
 fn has_value(text: &str, value: &str) -> bool {
     let words = folkmoot_base::format::words(text)
         .into_iter()
         .map(|word| word.replace([' ', '_', ','], ""));
     let text = words.collect::<Vec<String>>().join(" ");
     let is_whole = |(at, _): (usize, &str)| {
+        let after = &text[at + value.len()..];
+        let decimals = after.strip_prefix('.').unwrap_or_default();
+
         !text[..at].ends_with(|c: char| c.is_alphanumeric() || c == '.')
-            && !text[at + value.len()..].starts_with(char::is_alphanumeric)
+            && !after.starts_with(char::is_alphanumeric)
+            && !decimals.trim_start_matches('0').starts_with(char::is_numeric)
     };
     text.match_indices(value).any(is_whole)
 }
@@ -86,6 +89,12 @@ fn has_value(text: &str, value: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_value_is_not_found_in_another_number() {
+        let found = ["15", "2.5", "5.2", "5.02", "5.00", "It is 5."].map(|it| has_value(it, "5"));
+        assert_eq!(found, [false, false, false, false, true, true]);
+    }
 
     #[test]
     fn an_old_value_is_found_where_people_would_mean_it() {
