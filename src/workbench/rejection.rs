@@ -22,6 +22,11 @@ pub enum Cause {
 pub struct Rejection(pub Cause, pub String);
 
 impl Rejection {
+    /// Returns the rejection of a request whose work was stopped before its end.
+    pub(crate) fn interrupted() -> Rejection {
+        Rejection(Cause::Failed, "It was interrupted.".to_owned())
+    }
+
     pub fn invalid(message: impl Into<String>) -> Rejection {
         Rejection(Cause::Invalid, message.into())
     }
@@ -59,7 +64,7 @@ impl From<Error> for Rejection {
 /// `None` stands for work that was interrupted.
 impl From<Option<Error>> for Rejection {
     fn from(error: Option<Error>) -> Rejection {
-        error.map_or(Rejection(Cause::Failed, "It was interrupted.".to_owned()), Rejection::from)
+        error.map_or_else(Rejection::interrupted, Rejection::from)
     }
 }
 
