@@ -32,6 +32,7 @@ pub(super) struct Run<'s> {
     /// The number of members times the number of open proposals, summed over the ticks so far.
     pub n_pairs: u64,
     /// Whether the dependence on funders is measured at every reporting date, or only at the last.
+    /// Where leaders defer to funders, it is measured in every tick regardless.
     pub tracks_dependency: bool,
 }
 
