@@ -11,7 +11,7 @@ pub struct Preview {
     /// Removed lines with their old numbers, and added lines with their new ones.
     pub lines: Vec<ChangedLine>,
     /// The comments, and the keys `title`, `summary` and `question`, that mention a replaced value
-    /// that starts with a digit.
+    /// that starts with a digit. A value of one or two bytes counts only in a changed line.
     pub mentions: Vec<Mention>,
 }
 

@@ -77,7 +77,7 @@ pub enum Operation {
         values: Option<Vec<String>>,
     },
     /// Shows the table that compares values of the rule `id`. If `value` is given, the draft takes
-    /// that value.
+    /// that value; the value `present_rules` resets the whole draft to the baseline.
     Lever {
         id: String,
         value: Option<String>,

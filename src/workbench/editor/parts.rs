@@ -62,7 +62,7 @@ pub(crate) fn free_key(name: &str, noun: &str, is_taken: &dyn Fn(&str) -> bool) 
 }
 
 /// Applies `edit` to the baseline and the draft, or to neither if one would become invalid. The
-/// error message starts with `refusal`.
+/// error message starts with `refusal`, unless the rules were invalid before the edit.
 pub(crate) fn correct(
     session: &mut Session,
     refusal: &str,

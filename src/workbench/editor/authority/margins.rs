@@ -37,7 +37,8 @@ fn total_label(row: &[String]) -> Option<&String> {
     (texts.next().is_none() && is_total_label(label)).then_some(label)
 }
 
-/// Returns whether a cell is `name`, or a list that contains `name`.
+/// Returns whether `name` is one of the parts of a cell split at `,`, `;`, `&`, `+` and ` and `,
+/// ignoring case. A name that contains one of these separators never matches.
 fn lists(cell: &str, name: &str) -> bool {
     let mut parts = cell.split([',', ';', '&', '+']).flat_map(|part| part.split(" and "));
     parts.any(|part| is_same_name(part.trim(), name))
