@@ -194,8 +194,8 @@ impl<H: Host> App<H> {
         Ok(answer)
     }
 
-    /// Checks whether the open scenario has changed on disk, and if so publishes the editor's view
-    /// again.
+    /// Checks whether the open scenario or one of its member tables has changed on disk, and if so
+    /// updates the session and publishes the editor's view again.
     pub fn check_file(&self) {
         let mut state = self.state();
         if state.session.as_mut().is_some_and(Session::check_file) {

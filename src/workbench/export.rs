@@ -26,7 +26,7 @@ pub enum Format {
 pub const USUAL_EXTENT: Extent =
     Extent { n_runs: TRIALS_BEFORE_CHECK, has_verdicts: true, is_interactive: true };
 
-/// A copy of all that a download needs, so that edits need not wait for it.
+/// A copy of the session's rule sets and meeting, so that edits need not wait for a download.
 pub struct Snapshot {
     pub pair: Pair,
     with_events: Pair,

@@ -96,9 +96,10 @@ pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection
     Ok(files)
 }
 
-/// Chooses titles for the baseline and the draft. Tries their own titles, then the one value in
-/// which they differ, then the draft's title with "now" and "proposed". Takes the first pair that
-/// is distinct and short enough, or else "Current rules" and "Proposed rules".
+/// Chooses titles for the baseline and the draft. Tries their own titles, then the value in which
+/// they differ if there is only one, then the draft's title with "now" and "proposed". Takes the
+/// first pair that is distinct, not empty and short enough, or else "Current rules" and "Proposed
+/// rules".
 fn brief_titles(pair: &Pair) -> [String; 2] {
     let by_value = match &editor::changes(pair)[..] {
         [only] => {

@@ -7,8 +7,8 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::time::SystemTime;
 
-/// Returns whether a path stays inside the opened folder when symbolic links are followed. The path
-/// need not exist, so the answer reveals nothing about files outside.
+/// Returns whether each step of a path stays inside the opened folder when symbolic links are
+/// followed. The path need not exist, so the answer reveals nothing about files outside.
 pub fn contains(path: &Path) -> bool {
     let Ok(root) = Path::new(".").canonicalize() else { return false };
     let mut reached = root.clone();
@@ -41,7 +41,8 @@ pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
     groups.filter_map(|(group, keys)| Some((group, keys.at("table")?.plain()))).map(check).collect()
 }
 
-/// The modification time and size of each of a list of files; `None` for a missing file.
+/// The modification time and the size in bytes of each of a list of files; `None` where they cannot
+/// be read, as for a missing file.
 pub type Stamps = Vec<Option<(SystemTime, u64)>>;
 
 pub fn stamps<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Stamps {

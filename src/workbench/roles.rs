@@ -17,11 +17,11 @@ pub type Step<'s> = (&'s Stage, &'s Body);
 /// would.
 pub(crate) const MANY_MEMBERS: u32 = 20;
 
-/// The title of a new scenario that is made from pasted authority tables.
+/// The placeholder title of a scenario that the user has not named.
 pub(crate) const UNTITLED: &str = "Our rules";
 
-/// Returns the title of a scenario, or the name of its organisation if the title is empty or the
-/// default. Returns `None` if that text is empty.
+/// Returns the title of a scenario. The name of its organisation, if stated, replaces a title that
+/// is empty or `UNTITLED`. Returns `None` if the result is empty.
 pub(crate) fn title_of(scenario: &Scenario) -> Option<&str> {
     let title = match scenario.names.get("organisation") {
         Some(name) if scenario.title.is_empty() || scenario.title == UNTITLED => name,
@@ -74,7 +74,8 @@ pub fn groups_of<'s>(scenario: &'s Scenario, body: &'s Body) -> impl Iterator<It
     body.groups.iter().map(|id| &scenario.groups[id.idx()])
 }
 
-/// Returns the kind of decision of the proposal stream that asks for the most money.
+/// Returns the kind of decision of the proposal stream with the highest rate of ideas times mean
+/// cost. Ignores streams of motions, and returns `None` if there is no other.
 pub fn main_kind(scenario: &Scenario) -> Option<&Kind> {
     Some(&scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()])
 }
@@ -90,8 +91,8 @@ pub(crate) fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item 
     usual.filter_map(|stage| Some((stage, body_of(scenario, stage)?)))
 }
 
-/// Returns the stage among `usual_steps` that most money passes through, with its body. The earlier
-/// stage wins a tie.
+/// Returns the stage among `usual_steps` whose cost limits admit the most money of
+/// `Scenario::dearest_source`, with its body. The earlier stage wins a tie.
 pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     let cost = &scenario.sources[scenario.dearest_source()?.idx()].cost;
     let costs: Vec<_> = (0..100).map(|at| cost.quantile((f64::from(at) + 0.5) / 100.0)).collect();
@@ -160,7 +161,8 @@ pub fn with_article(name: &str) -> String {
     if name.to_lowercase().starts_with("the ") { name.to_owned() } else { format!("the {name}") }
 }
 
-/// Returns whether a name is plural. `Congress` and `campus` are not, despite their final `s`.
+/// Guesses from a final `s` whether a name is plural. A name that ends in `ss`, `us` or `is`, such
+/// as `Congress` or `campus`, counts as singular.
 pub fn is_plural(name: &str) -> bool {
     text::is_plural(name) && !["ss", "us", "is"].iter().any(|end| name.ends_with(end))
 }

@@ -1,5 +1,5 @@
-//! Runs background jobs in a web worker, like the corresponding commands with their defaults but
-//! without files.
+//! Runs background jobs in a web worker, on one thread and without files: the brief, and the
+//! searches for attacks, tactics and better rules.
 
 use super::{NEVER, Publish};
 use crate::export::USUAL_EXTENT;

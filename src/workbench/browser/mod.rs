@@ -34,8 +34,8 @@ use std::sync::atomic::AtomicBool;
 /// A stop flag that is never set: the page terminates a worker instead.
 static NEVER: AtomicBool = AtomicBool::new(false);
 
-/// The memory per run, in bytes, up to which a meeting from a link opens without asking the user
-/// first.
+/// The estimated memory for a run of the proposed rules, in bytes, up to which a meeting from a
+/// link opens without asking the user first.
 const MODEST_BYTES: f64 = 5e6;
 
 /// A function that sends a message, given as its topic and JSON data, to the page.

@@ -61,8 +61,8 @@ pub fn transfer(text: &str, from: &Tree, to: &Tree) -> Result<String, Problems> 
     rewrite("", &text, tree)
 }
 
-/// Changes a text until it has the content of `target`, less any reference to a part that `target`
-/// has removed.
+/// Changes a TOML text until it has the content of `target`, less the entries of `without` and
+/// `names` that `drop_dangling_references` removes. Other references to a removed part stay.
 ///
 /// # Errors
 /// When the text is not TOML, or a difference cannot be written into it.

@@ -57,8 +57,9 @@ impl Preview {
     }
 }
 
-/// Finds the prose in a line of TOML: a title, summary, question or comment. Returns a label such
-/// as `the comment`, and the text.
+/// Finds the prose in a line of TOML: the whole line if it sets `title`, `summary` or `question`,
+/// and otherwise what follows the first `#`, even inside a string. Returns a label such as `the
+/// comment`, and the text.
 fn prose(line: &str) -> Option<(&'static str, &str)> {
     match line.split_once('=').map(|(key, _)| key.trim()) {
         Some("title") => Some(("the title", line)),

@@ -6,8 +6,9 @@ use toml_edit::{
     Array, ArrayOfTables, Decor, Document, DocumentMut, InlineTable, Item, RawString, Table, Value,
 };
 
-/// Edits the text to have the new value of a difference. Returns `None` if the path of the
-/// difference is not in the text.
+/// Edits the text towards the new value of a difference. In a list, elements are only added,
+/// removed and reordered, so differences inside them can remain. Returns `None` if the edit cannot
+/// be made, as when the text lacks the parent of the path.
 pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<String> {
     let lists =
         difference.old.and_then(Tree::elements).zip(difference.new.and_then(Tree::elements));

@@ -1,4 +1,5 @@
-//! A user's text file, which is written back in the encoding and with the permissions that it had.
+//! A user's text file, which is written back with the permissions that it had, and in its encoding
+//! if that can represent the new text.
 
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use folkmoot_model::input::interrupted::read_whole;
@@ -15,7 +16,8 @@ pub fn is_page(path: &Path) -> bool {
         .is_some_and(|it| it.eq_ignore_ascii_case("html") || it.eq_ignore_ascii_case("htm"))
 }
 
-/// Rejects an HTML page where a scenario is expected, with a hint on how to open the page.
+/// Rejects an existing file with the extension `html` or `htm` where a scenario is expected, with a
+/// hint on how to open the page.
 pub fn refuse_page(path: &Path) -> Result<(), Problems> {
     if !is_page(path) || !path.is_file() {
         return Ok(());
@@ -43,7 +45,7 @@ impl TextFile {
     /// Reads the scenario file at `path`, keeping both its text and its raw bytes.
     ///
     /// # Errors
-    /// When the file is missing, too large or not text.
+    /// When the file cannot be read, is too large, is not text or is named as an HTML page.
     pub fn read(path: &Path) -> Result<TextFile, Problems> {
         refuse_page(path)?;
         let read = || {
@@ -63,7 +65,7 @@ impl TextFile {
         TextFile { text: text.to_owned(), path: PathBuf::new(), bytes: Vec::new() }
     }
 
-    /// Returns the bytes that were read or last written.
+    /// Returns the bytes that were read or last written; empty for a file that is only in memory.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }

@@ -4,7 +4,8 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Document, Node, Problems, split_path};
 use toml::de::{DeTable, DeValue};
 
-/// A TOML value. Equality ignores spelling and the order of keys.
+/// A TOML value. Equality ignores the style of quotes, `_` in numbers and the order of keys, but
+/// `1` differs from `1.0`.
 #[derive(Clone, Debug)]
 pub enum Tree {
     /// A scalar value. `plain` is the content of a string without quotes, or the text of a number,
@@ -150,7 +151,8 @@ impl Tree {
         }
     }
 
-    /// Writes the value as TOML on one line.
+    /// Writes the value as inline TOML. Scalars keep their spelling, so a multi-line string keeps
+    /// its line breaks.
     pub fn inline(&self) -> String {
         let entry = |(key, value): &(String, Tree)| {
             format!("{} = {}", toml_edit::Key::new(key), value.inline())
@@ -216,7 +218,8 @@ pub(crate) fn key_of(path: &str) -> &str {
 /// A place where two trees differ: in a leaf, in a key that only one has, or in the elements of a
 /// list.
 pub struct Difference<'t> {
-    /// The path from the root. Each step is a key, or the name and index of a list element.
+    /// The path from the root. Each step is a key, or the name and index of a list element. An
+    /// unnamed element has its index as its name.
     pub steps: Vec<(String, Option<usize>)>,
     pub old: Option<&'t Tree>,
     pub new: Option<&'t Tree>,
@@ -269,8 +272,9 @@ fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>
     }
 }
 
-/// Matches each element of `new` to the index of an element of `old`. Prefers an equal element,
-/// then one with the same name, then the one at the same index if the lists are equally long.
+/// Matches each element of `new` to the index of an element of `old`, or to `None`, using no index
+/// twice. Prefers an equal element, then one with the same name, then the one at the same index if
+/// the lists are equally long.
 pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
     let mut origins = vec![None; new.len()];
     let mut is_free = vec![true; old.len()];

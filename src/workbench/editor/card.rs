@@ -29,15 +29,17 @@ pub(crate) struct Card {
 struct BodyCard {
     /// The key and the display name of each group, and whether the group sits in this body.
     seats: Vec<(String, String, bool)>,
-    /// The ways of deciding on offer, with their labels; empty if the body has no step on the map.
+    /// The ways of deciding on offer, with their labels; empty unless the body decides a stage of
+    /// the main route that needs no escalation.
     rules: &'static [(BodyRule, &'static str)],
     rule: Option<BodyRule>,
-    /// Whether the body's step can move earlier, and whether it can move later.
+    /// Whether the map has a step before the body's step to swap it with, and whether it has one
+    /// after.
     can_move: [bool; 2],
 }
 
-/// Builds the card of the funder, body or team at `path`, or `None` if there is none. The card
-/// shows the baseline's values, unless only the draft has the part.
+/// Builds the card of the group, body or team at `path`, or `None` if there is none. The card shows
+/// the baseline's values, unless only the draft has the part.
 pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
     let side = pair.sides.iter().find(|side| side.authored.at(path).is_some())?;
     let facts = Pair { sides: [side.clone(), side.clone()], ..pair.clone() };

@@ -23,8 +23,8 @@ pub struct Change {
     pub text: String,
 }
 
-/// Describes each difference between the baseline and the draft, apart from those in
-/// `DESCRIPTIVE_KEYS` and those that resolve to the same value.
+/// Describes each difference between the keys written in the baseline and the draft, apart from
+/// those in `DESCRIPTIVE_KEYS` and those that resolve to the same value.
 pub fn changes(pair: &Pair) -> Vec<Change> {
     let [baseline, draft] = &pair.sides;
     let matters = |found: &Difference| {
@@ -109,7 +109,8 @@ fn describe_route(old: &[Tree], new: &[Tree], scenario: &Scenario) -> String {
 }
 
 /// Returns the label of a key with the stage, group or table that it belongs to: `Time to object
-/// (review)`. A top-level key, or a common key outside any named part, gets its label alone.
+/// (review)`. A top-level key, or a common key outside any named part, gets its label alone. A path
+/// that the catalogue of keys lacks gets the display name of its last word.
 fn full_label(path: &str, scenario: &Scenario) -> String {
     let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     let Some(term) = term_at(path) else {
@@ -126,8 +127,8 @@ fn full_label(path: &str, scenario: &Scenario) -> String {
 }
 
 /// Returns the `compare` command that gives the numbers of the page, without `--replicates`, or a
-/// `run` command if the draft has no changes. Returns `None` if edits on the command line cannot
-/// reproduce the rules from the saved file.
+/// `run` command if the draft needs no edit but of the seed. Returns `None` if the edits from
+/// `as_edits` do not reproduce the rules from the saved file.
 pub(crate) fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
     let saved = &session.file.text;
     let [baseline, draft] = &pair.sides;
@@ -164,7 +165,8 @@ pub(crate) fn compare_command(session: &Session, pair: &Pair) -> Option<String> 
 }
 
 /// Expresses the differences from `old` to `new` as `--set` edits. A single stage or a top-level
-/// key is removed with `NONE`, and a nested key by setting the table around it.
+/// key is removed with `NONE`, and a nested key by setting the table around it. The removal of
+/// `without` or of an entry of `names` gets no edit.
 fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
     let mut edits: Vec<Edit> = Vec::new();
     for found in differences(old, new) {

@@ -72,8 +72,9 @@ fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
     baseline.offers.get_or_init(|| WHAT_IFS.iter().filter_map(offer).collect())
 }
 
-/// Returns the field values with which the draft contains the amendment `offer`, or `None` if the
-/// draft does not contain it.
+/// Returns the field values with which the draft appears to contain the amendment `offer`, or
+/// `None` if there are none. Most amendments with one field are recognised by their first edit
+/// alone.
 fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<String>> {
     if offer.what_if.id == LIMIT {
         let [value, _] = limit_option(&draft.scenario, own_limit(&draft.scenario)?.1);
@@ -127,7 +128,8 @@ pub(crate) fn settings(session: &Session, pair: &Pair) -> Settings {
     settings
 }
 
-/// Returns whether the draft differs from the baseline in more than the what-ifs in `settings`.
+/// Returns whether the draft differs from the baseline at a path that the what-ifs in `settings` do
+/// not edit, or departs from the values that a chosen `FUNDERS_OBJECT` writes.
 pub(crate) fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
     let [baseline, draft] = &pair.sides;
     let chosen = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
@@ -267,8 +269,8 @@ pub(crate) fn choose(
     }
 }
 
-/// Turns on exactly the what-ifs in `wanted`, as one undo step. Changes nothing if any of them
-/// fails.
+/// Turns off the what-ifs that are not in `wanted` and turns on those that are, as one undo step.
+/// An amendment can displace another that conflicts with it. Changes nothing if any step fails.
 pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Rejection> {
     let before = settings(session, session.valid_pair()?);
     let dropped = before.keys().filter(|id| !wanted.contains_key(*id)).map(|id| (id, None));
@@ -280,7 +282,8 @@ pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Reject
 }
 
 /// Returns the draft's text with the amendment `offer` applied, or taken back if `values` is
-/// `None`. If applying it fails, tries again with one other offered amendment taken back.
+/// `None`. If applying it fails, tries again with each offered amendment taken back in turn, unless
+/// `offer` is one of the `EXIT_TERMS`.
 fn propose(
     session: &Session,
     pair: &Pair,
@@ -336,7 +339,8 @@ fn with_exit_term(
     apply("", &text, &edits)
 }
 
-/// Undoes the what-if `offer` in a scenario text, restoring the baseline's values and stages.
+/// Undoes the what-if `offer` in a scenario text: restores the baseline's values, and the removed
+/// stages that `restore_step` can put back.
 fn taken_back(text: &str, offer: &Offer, baseline: &Side) -> Result<String, Problems> {
     let text = transfer(text, &offer.edited, &baseline.authored)?;
     let mut tree = Tree::parse("", &text)?;

@@ -24,8 +24,8 @@ pub(crate) const ASSUMED_TABLES: [(&str, &str); 10] = [
     ("space", "direction of the work"),
 ];
 
-/// Keys of groups, cells and streams that an organisation chooses. Their other keys describe the
-/// world.
+/// Keys of groups, cells and streams that an organisation chooses. Their other keys count as
+/// circumstances, except the amount and interval of a group's dues.
 const CHOSEN_KEYS: [&str; 11] = [
     "count", "members", "seats", "budget", "limit", "wallet", "meets", "kind", "body", "pays",
     "earmark",
@@ -33,7 +33,8 @@ const CHOSEN_KEYS: [&str; 11] = [
 
 const GENERAL_KEYS: [&str; 6] = ["title", "summary", "question", "currency", "horizon", "seed"];
 
-/// Keys of a group that matter only if the resolved scenario contains one of the listed texts.
+/// Keys of a group that get no control unless the author has set them or the resolved scenario
+/// contains one of the listed texts.
 const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
     ("alone", &["alone = true"]),
     ("decimals", &["\nmembers = ["]),
@@ -105,12 +106,13 @@ pub(crate) struct Control {
     pub path: String,
     pub label: String,
     help: String,
-    /// The help text of the chosen option, if the key has named options.
+    /// The help text of the chosen option, if the key has named options other than distributions.
     option: Option<String>,
     /// The catalogue's description of the key's default value and of the evidence for it.
     default: &'static str,
     widget: Widget,
-    /// The draft's value as display text; empty if the key has no value.
+    /// The draft's value as display text, or `on` for a table that is switched on; empty if the key
+    /// has no value.
     pub text: String,
     /// The baseline's value as display text, if it has one that differs from the draft's. Always
     /// `None` for a switch that turns a whole table on or off.
@@ -197,8 +199,9 @@ impl<'p> Form<'p> {
         draft.authored.at(path).is_none() && needed.is_some_and(is_missing)
     }
 
-    /// Adds the controls for the keys of a table, except routes and lists of members. For a stage,
-    /// the controls of its mechanism come first, and unused mechanisms get none.
+    /// Adds the controls for the keys of a table, except `route`, `columns`, and a group's
+    /// `members` and `repeats`. For a stage, the controls of its mechanism come first, and unused
+    /// mechanisms get none.
     fn add_settings(
         &self,
         term: &'static Term,

@@ -20,8 +20,9 @@ const YEARS_OF_RARE_EVENTS: f64 = 10.0;
 /// estimate, which the authority tables show, is used.
 const MAX_GAP_OF_ESTIMATE: f64 = 0.15;
 
-/// Writes a typed rate to `facts.KIND.PATH` in the baseline and the draft, and fits the assumptions
-/// to it. Returns sentences that describe the fit.
+/// Writes a typed rate to `facts.KIND.PATH` in the baseline and the draft, and fits the baseline's
+/// assumptions to the facts. The draft takes each fitted value unless it differs from the baseline
+/// in that key. Returns sentences that describe the fit.
 pub(crate) fn state_fact(
     session: &mut Session,
     [kind, path]: [&str; 2],
@@ -93,7 +94,8 @@ fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
     })
 }
 
-/// Returns a side's scenario text with `value` stated as the fact for `rate`.
+/// Returns a side's scenario text with `value`, a share from 0 to 1 or a count per year, rounded
+/// and stated as the fact for `rate`.
 ///
 /// Every fact needs the number of requests beside it. Until that is stated, a guess stands in.
 fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {

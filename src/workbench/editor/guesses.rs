@@ -1,5 +1,4 @@
-//! Lists the guessed values that can move a headline result. The map shows them until the user
-//! corrects them.
+//! Lists guesses that can move a headline result, which the map shows for the user to check.
 
 use crate::edit::{Tree, join};
 use crate::roles::{funders, is_known, usual_steps, with_article};
@@ -18,12 +17,14 @@ const TEMPLATE: &str = include_str!("../start/template.toml");
 #[derive(Serialize)]
 pub struct Guess {
     pub text: String,
-    /// The path of the part of the map at which the user can correct the guess.
+    /// The path of the part of the map at which the user can correct the guess; `None` if the guess
+    /// links to no part.
     path: Option<String>,
 }
 
-/// Lists the guessed values of a rule set. `has_written` says that the start page's form of six
-/// questions wrote the scenario, so that the template's unasked values count as guesses too.
+/// Lists a rule set's guesses about meetings, the time to sign, the wait for advice and funders
+/// leaving. `has_written` says that the start page's form of six questions wrote the scenario, so
+/// that the template's interval and quorum for the funders' meetings count as guesses too.
 pub(super) fn guesses(side: &Side, has_written: bool) -> Vec<Guess> {
     let scenario = &side.scenario;
     let meeting = usual_steps(scenario).filter(|(stage, _)| stage.at_meeting);

@@ -91,7 +91,7 @@ fn with_value(value: &str, side: &Side, paths: &[String]) -> Result<String, Prob
 }
 
 /// Returns a side's scenario text with the keys at `paths`, and their ranges, reset to their values
-/// in the saved `file`.
+/// in the saved `file`, or removed if the file lacks them. A key that the side lacks is not added.
 fn with_values_of(file: &Tree, side: &Side, paths: &[String]) -> Result<String, Problems> {
     let mut tree = side.authored.clone();
     for path in paths.iter().flat_map(|path| [path.clone(), join("ranges", path)]) {
@@ -105,8 +105,9 @@ fn with_values_of(file: &Tree, side: &Side, paths: &[String]) -> Result<String, 
     rewrite("", &side.text, tree)
 }
 
-/// Returns the value and the label of the menu option that restores the saved file's assumption;
-/// `None` if the assumption is unchanged or the menu already has it.
+/// Returns the value and the label of the menu option that restores the saved file's assumption for
+/// the lever shown. Returns `None` if there is no such assumption, or it is unchanged, cannot be
+/// restored or is already in the menu.
 pub(super) fn assumption_in_file(session: &Session, pair: &Pair) -> Option<[String; 2]> {
     let levers = Lever::all_of(&pair.sides);
     let assumption = Lever::chosen(&levers, session.lever.as_deref())?.assumption()?;

@@ -45,27 +45,31 @@ pub struct Row {
 
 #[derive(Serialize)]
 pub struct Part {
-    /// The path of the part's table in the scenario; `None` if it has no table of its own.
+    /// The path of the part's group, body or cell in the scenario; `None` for a step that no named
+    /// body decides.
     path: Option<String>,
     pub name: String,
     pub detail: String,
-    /// The length of a funder's bar: its pledge as a share of the largest pledge. `None` for other
-    /// parts.
+    /// The length of a funder's bar: the sum of the group's pledges as a share of the largest such
+    /// sum. `None` for a group that only pays dues, and for bodies and teams.
     bar: Option<f64>,
 }
 
 #[derive(Serialize)]
 pub struct Step {
     pub part: Part,
-    /// The number of the body's seats, and how many of them are new in the draft. Both are 0 if the
-    /// step has no named body, or too many seats to draw as dots.
+    /// The number of the body's seats, and how many more that is than the step has in the baseline,
+    /// at least 0. Both are 0 if the step has no named body, or too many seats to draw as dots.
     dots: [u32; 2],
     seats: String,
-    /// Which requests come to this step, in words.
+    /// The label of the arrow into this step, such as `every request` or `then, if escalated`. Of
+    /// the stage's conditions, it gives only cost limits and escalation.
     pub condition: String,
-    /// Which requests come to this step in the baseline, if that differs.
+    /// The step's conditions of cost and escalation in the baseline, in words; `None` if they are
+    /// unchanged or the step is new.
     earlier_condition: Option<String>,
-    /// The step's decision rule in the baseline, if it differs from the draft's.
+    /// The description of the step's rule, meetings and electors in the baseline; `None` if it is
+    /// unchanged or the step is new.
     earlier_rule: Option<String>,
 }
 
@@ -77,8 +81,9 @@ impl Row {
     }
 }
 
-/// Builds the map of the draft, with its differences from the baseline. `has_written` says that the
-/// form of six questions wrote the scenario.
+/// Builds the map of the draft. Its steps show how they differ from the baseline, and its guesses
+/// are the baseline's. `has_written` says that the start page's form of six questions wrote the
+/// scenario.
 pub(crate) fn map(pair: &Pair, has_written: bool) -> Map {
     let table = AuthorityTable::of(&pair.scenarios());
     let scenario = &pair.sides[1].scenario;

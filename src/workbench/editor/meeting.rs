@@ -28,8 +28,8 @@ pub struct Meeting {
     pub changes: Vec<String>,
     /// Whether the draft has changes that no chosen what-if accounts for.
     pub has_other_changes: bool,
-    /// The whole amendment in words, taken from the table of who decides what where a row changes.
-    /// Empty unless `has_other_changes` is set.
+    /// The amendment in words: the differences in the table of who decides what, or `changes` if
+    /// that table shows none. Empty unless `has_other_changes` is set.
     pub proposal: String,
     /// The name of each saved amendment, and whether that amendment equals the current draft.
     named: Vec<(String, bool)>,

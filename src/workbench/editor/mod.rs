@@ -60,8 +60,8 @@ use folkmoot_study::runs::sha256;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-/// The scenario tables whose entries the author names, with their headings. They come first in the
-/// tab for people and money.
+/// The scenario tables whose named entries each get a section in the tab for people and money, with
+/// their headings. They come first in that tab.
 const NAMED_SECTIONS: [(&str, &str); 5] = [
     ("people", "Groups"),
     ("cells", "Teams"),
@@ -186,8 +186,8 @@ pub fn fingerprint(pair: &Pair) -> [String; 2] {
     pair.scenarios().map(|scenario| sha256(scenario.resolved.as_bytes()))
 }
 
-/// Returns the section to show initially: the stage that has the last word on most of the money, or
-/// else the first kind of decision.
+/// Returns the section to show initially: the stage of `Scenario::last_word`, which decides last on
+/// the stream that asks for most money, or else the first kind of decision.
 fn first_section(scenario: &Scenario) -> Section {
     let path = scenario.last_word().map(|(source, stage)| {
         let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
@@ -210,8 +210,8 @@ fn kinds(scenario: &Scenario) -> Value {
     }).collect()
 }
 
-/// Describes a stage's cost limits, and whether it takes only escalated requests. Returns an empty
-/// string if it has neither condition.
+/// Describes a stage's cost limits, and whether it takes only escalated requests. A lower limit of
+/// zero is left out. Returns an empty string if there is nothing to say.
 fn condition(stage: &Stage, currency: &str) -> String {
     let limits = [
         ("above", stage.guard.cost_above.filter(|cost| cost.0 > 0)),

@@ -25,8 +25,9 @@ pub enum Operation {
         path: String,
         value: String,
     },
-    /// Sets a key in both the baseline and the draft, to correct a fact. A draft that proposes
-    /// another value keeps that value. The edit is refused if either rule set would become invalid.
+    /// Sets a key in both the baseline and the draft, to correct a fact. If the baseline has a
+    /// value and the draft proposes another, the draft keeps its own. The edit is refused if either
+    /// rule set would become invalid.
     SetFact {
         path: String,
         value: String,
@@ -46,7 +47,8 @@ pub enum Operation {
     RemovePart {
         path: String,
     },
-    /// Sets the decision rule of a body in both rule sets.
+    /// Sets the decision rule of a body's first stage on the main route that needs no escalation,
+    /// in each rule set that has such a stage.
     SetRule {
         path: String,
         rule: BodyRule,
@@ -57,7 +59,8 @@ pub enum Operation {
         group: String,
         sits: bool,
     },
-    /// Moves a body's stage one place earlier or later on the main route, in both rule sets.
+    /// Swaps a body's stage with the previous or next step that the map shows, in each rule set
+    /// that has both.
     MoveBody {
         path: String,
         is_earlier: bool,
@@ -87,7 +90,8 @@ pub enum Operation {
         id: String,
         value: String,
     },
-    /// Turns on the what-ifs in `settings`, and turns off all others.
+    /// Turns on the what-ifs in `settings`, and turns off all others. An amendment can displace
+    /// another that conflicts with it.
     Settings {
         settings: Settings,
     },
@@ -109,12 +113,13 @@ pub enum Operation {
     ForgetProposal {
         name: String,
     },
-    /// Gives a key of the draft the value that it has in the baseline.
+    /// Gives a key of the draft the value written in the baseline, or removes the key if the
+    /// baseline does not set it.
     Revert {
         path: String,
     },
-    /// Gives a key of the baseline the value that it has in the draft, because that corrects a fact
-    /// and proposes nothing.
+    /// Gives a key of the baseline the value written in the draft, because that corrects a fact and
+    /// proposes nothing. Removes the key if the draft does not set it.
     Correct {
         path: String,
     },
@@ -122,7 +127,7 @@ pub enum Operation {
     Text {
         text: String,
     },
-    /// Appends a stage with this mechanism to the route of a kind of decision.
+    /// Appends a stage with this mechanism to the draft's route for a kind of decision.
     AddStep {
         kind: String,
         mechanism: String,
@@ -138,7 +143,8 @@ pub enum Operation {
         index: usize,
     },
     Undo,
-    /// Discards the draft and loads the file from disk again.
+    /// Replaces the draft with the file on disk, and the baseline too if that equals the file as
+    /// last read or written. Does nothing if the file cannot be read.
     Reload,
 }
 
@@ -252,8 +258,9 @@ fn add_stage(session: &mut Session, kind: &str, key: &str) -> Result<String, Rej
         .to_owned())
 }
 
-/// Returns the texts of the baseline and the draft after a key of the draft is set. A circumstance,
-/// as opposed to a rule, also changes in the baseline if the baseline stays valid.
+/// Returns the texts of the baseline and the draft after a key of the draft is set, or removed if
+/// `typed` is blank. A table that is switched on again gets its earlier settings, if any. A
+/// circumstance, as opposed to a rule, also changes in the baseline if the baseline stays valid.
 fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Rejection> {
     let draft = &session
         .pair
@@ -286,9 +293,10 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
     Ok([baseline, edit(old_draft)?])
 }
 
-/// Corrects a key in the baseline and the draft. A side stays as it is if it lacks the part that
-/// holds the key, or proposes another value. A corrected attendance is also marked as known, unless
-/// it has a range.
+/// Corrects a key in the baseline and the draft, or removes it if `typed` is blank. A side stays as
+/// it is if it lacks the part that holds the key, already has the typed quantity, or departs from a
+/// value that the baseline has. A changed attendance is also marked as known, unless `ranges` has
+/// an entry for that path.
 fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Rejection> {
     let term = term_at(path)
         .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
@@ -324,7 +332,7 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
 }
 
 /// Returns a scenario text in which the value at `path` is marked `known` under `[ranges]`, unless
-/// it already has a range.
+/// that table has an entry for exactly this path.
 pub(super) fn marked_as_known(text: &str, path: &str) -> Result<String, Problems> {
     let mut tree = Tree::parse("", text)?;
     if tree.at(&join("ranges", path)).is_none() {
@@ -333,8 +341,9 @@ pub(super) fn marked_as_known(text: &str, path: &str) -> Result<String, Problems
     rewrite("", text, tree)
 }
 
-/// Copies the value at `path` from side `from` (0 is the baseline, 1 the draft) to the other side.
-/// Fails if the baseline would become invalid.
+/// Copies the value written at `path` from side `from` (0 is the baseline, 1 the draft) to the
+/// other side, or removes the key there if side `from` does not set it. Fails if the baseline would
+/// become invalid.
 fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Rejection> {
     let source = session
         .pair
@@ -410,7 +419,8 @@ fn change_route(
     Ok(())
 }
 
-/// Removes a stage, and every escalation to it.
+/// Removes the stage at `index`, and each `on_pass`, `on_block` and `on_lapse` that escalates to
+/// it.
 pub(super) fn remove_stage(route: &mut Vec<Tree>, index: usize) {
     let removed = route.remove(index);
     for stage in route {

@@ -72,8 +72,8 @@ pub(crate) fn correct(
 }
 
 /// Applies `edit` to the baseline and the draft as they were before the latest consecutive edits of
-/// the control `key`. Changes neither if one would become invalid. See
-/// [`Session::before_edits_of`].
+/// the control `key`, or as they are if `key` is `None`. Changes neither if one would become
+/// invalid. See [`Session::before_edits_of`].
 pub(crate) fn correct_control(
     session: &mut Session,
     key: Option<String>,

@@ -6,7 +6,8 @@ use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Document, Node, Problem, Severity, entries};
 use serde_json::{Value, json};
 
-/// Lists problems, each with its line and dotted path in the draft, if it has a place there.
+/// Returns `problems` as JSON for the page. A problem that has a place in `text`, the draft, gets
+/// its line, counted from 1, and the dotted path of the entry there, if one is found.
 pub fn problems(problems: &[Problem], text: &str) -> Value {
     let document = Document::parse("", text).ok();
     problems.iter().map(|problem| {
@@ -44,8 +45,8 @@ fn path_at(path: String, key: std::ops::Range<usize>, node: &Node, at: usize) ->
 }
 
 /// Rewords the warning about a drafting flaw, with display names in place of keys. Returns `None`
-/// if the problem is no drafting flaw, or quotes a key that is not the name of a group, body or
-/// other part.
+/// if the problem is no drafting flaw, `text` does not parse, or the warning has anything in
+/// backticks other than the name of a group, body or other part.
 fn in_plain_words(problem: &Problem, text: &str) -> Option<String> {
     let tree = problem.flaw.and_then(|_| Tree::parse("", text).ok())?;
     let is_counted = problem.flaw == Some(Flaw::ShortWindow);
@@ -63,8 +64,8 @@ fn in_plain_words(problem: &Problem, text: &str) -> Option<String> {
     Some(capital(&finding.split('`').enumerate().map(piece).collect::<Option<String>>()?) + ".")
 }
 
-/// Returns the label and value of a button that lengthens a window that is too short; `None` for
-/// any other problem.
+/// Returns the label and value of a button that lengthens a window that is too short. Returns
+/// `None` for any other problem, or if the problem's hint suggests no length.
 fn window_fix(problem: &Problem) -> Option<Value> {
     let hint = problem.hint.as_ref().filter(|_| problem.flaw == Some(Flaw::ShortWindow))?;
     let length = hint.strip_prefix("write `")?.split('"').nth(1)?;

@@ -67,7 +67,8 @@ pub(crate) fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String>
     }
 }
 
-/// Returns a plausible value of a key, as TOML.
+/// Returns a starting value for a key, as TOML. The value need not be valid: a text with no names
+/// to choose from is empty.
 pub(crate) fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
     // An election that leaves its ballot unsaid is warned of.
     let required =
@@ -154,8 +155,8 @@ pub(crate) fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
     }
 }
 
-/// Rewrites a typed number as TOML, with `_` between thousands; `None` if it is no finite number.
-/// Commas count as thousands separators only if `has_few_decimals` is set.
+/// Rewrites a typed number for TOML, with `_` between thousands unless it has a sign; `None` if it
+/// is no finite number. Commas count as thousands separators only if `has_few_decimals` is set.
 fn plain_number(text: &str, has_few_decimals: bool) -> Option<String> {
     let is_thousands = text.split('.').next()?.split(',').skip(1).all(|group| group.len() == 3);
     let digits = if has_few_decimals && is_thousands {

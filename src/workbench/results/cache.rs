@@ -1,6 +1,5 @@
-//! Makes the runs behind every result, and caches the runs of recent rule sets. An undo therefore
-//! runs nothing, a further edit of the same rows reruns only the draft, and a slide runs only what
-//! the meeting view has not.
+//! Makes the runs that compare rule sets, and caches the runs of recent rule sets. An undo, a
+//! further edit and a slide reuse the runs that are still cached.
 
 use super::course::{Course, N_CHARTED_RUNS, N_DATES, run_trials};
 use super::findings::LOOKS;
@@ -25,11 +24,12 @@ use std::sync::atomic::AtomicBool;
 
 const MAX_TRIAL_BYTES: usize = 64_000_000;
 
-/// The most logged requests that the cache keeps. Each takes about 1 kB.
+/// The number of logged requests above which the cache evicts old logs. Each request takes about 1
+/// kB.
 const MAX_LOGGED_REQUESTS: usize = 40_000;
 
-/// The most pairs of rule sets whose results are cached: enough for a presentation with three
-/// amendments and every event.
+/// The number of cached pairs of rule sets above which old results are evicted: enough for a
+/// presentation with three amendments and every event.
 const MAX_PAIRS: usize = 16;
 
 /// Trials are run in batches of at most this many, which is all that a cancellation loses.
@@ -197,8 +197,8 @@ impl Cache {
         self.rights.get(&format!("{key} {n_watched} {n_disputes}"), stop, &stage)
     }
 
-    /// Returns the cached runs of two rule sets under other plausible assumptions; `None` until
-    /// `check` has made them.
+    /// Returns the runs of two rule sets under other plausible assumptions, which `check` makes;
+    /// `None` if they are not cached or another thread holds them.
     pub(super) fn worlds(&self, pair: [&Scenario; 2]) -> Option<Arc<Worlds>> {
         self.worlds.peek(&key_of(&pair), Option::clone)?
     }

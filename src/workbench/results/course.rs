@@ -14,7 +14,7 @@ use std::sync::atomic::AtomicBool;
 
 /// The number of runs in which the money left is recorded for the chart.
 pub(crate) const N_CHARTED_RUNS: usize = 200;
-/// The approximate number of days in a run on which the money left is recorded.
+/// The approximate number of ticks at which the money left is recorded in a long run.
 pub(crate) const N_DATES: u32 = 104;
 
 /// The money and the counts of one run that the meeting view needs, beyond the trial's metrics.
@@ -46,8 +46,8 @@ pub(crate) struct Course {
     pub missed_quorum: Vec<Option<f64>>,
 }
 
-/// Returns the ticks, counted from 1, at which the money left is recorded for the chart: about
-/// `N_DATES` evenly spaced ticks, including the first and the last.
+/// Returns the ticks, counted from 1, at which the money left is recorded for the chart: at most
+/// `N_DATES` evenly spaced ticks from the first, and then the last tick.
 pub(crate) fn charted_ticks(scenario: &Scenario) -> Vec<u32> {
     let last = scenario.horizon.0;
     (1..last).step_by(last.div_ceil(N_DATES).max(1) as usize).chain([last]).collect()
@@ -78,8 +78,9 @@ impl Course {
             .collect();
     }
 
-    /// Sums what was paid on dishonest requests after the warm-up. A thief keeps only part of a
-    /// request; the rest is spent on work that nobody wanted.
+    /// Sums into `dishonest` the theft and the cost of completed work of dishonest requests decided
+    /// after the warm-up. A thief keeps only part of a request; the rest is spent on work that
+    /// nobody wanted.
     fn add_up_dishonest_requests(&mut self, scenario: &Scenario, world: &World) {
         let table = world.proposals();
         for at in (0..table.count()).filter(|at| table.diverted()[*at] > Money(0)) {

@@ -35,7 +35,7 @@ pub(super) fn title_of(task: &Staged) -> String {
     }
 }
 
-/// Returns an empty comparison form with an unnamed column for each rule set.
+/// Returns a comparison form with a column for each rule set, but no sections.
 fn blank(sets: &[&Scenario]) -> ComparisonForm {
     ComparisonForm::of_columns(sets, &vec![String::new(); sets.len()])
 }

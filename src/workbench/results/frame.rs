@@ -110,8 +110,8 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
     })
 }
 
-/// Moves the headline down a line to make room for any alerts: that the money runs out, or that
-/// meetings hardly ever reach their quorum.
+/// Returns the headline and its subtitle. Any alerts, such as that the money runs out, become the
+/// headline, and `main` then moves to the start of the subtitle.
 fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> [String; 2] {
     let scenarios = pair.scenarios();
     let names = ["the baseline", "the draft"].map(str::to_owned);
@@ -125,7 +125,8 @@ fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> 
 }
 
 /// Returns the headline of the results and its subtitle. They list the differences between the rule
-/// sets, or name the group with most voting power if the draft changes nothing.
+/// sets, or say that none is clear yet. If the draft changes nothing, they name the group with most
+/// voting power, if there is one.
 fn headline(pair: &Pair, trials: &Trials, findings: &Findings) -> [String; 2] {
     if pair.is_unchanged() {
         let balance = trials.power_balance(1, &pair.sides[1].scenario);
@@ -270,8 +271,9 @@ fn power_rows(balances: &[PowerBalance; 2]) -> Value {
     }).collect()
 }
 
-/// Returns the timeline of the scenarios' declared changes as JSON. For each change and rule set,
-/// it has the median and the range of the starting day, as shares of the horizon.
+/// Returns the timeline of the scenarios' declared changes as JSON. For each change and each rule
+/// set in which it begins, it has the 5th, 50th and 95th percentile of the starting day, as shares
+/// of the longer horizon.
 fn timeline(trials: &Trials, scenarios: [&Scenario; 2]) -> Value {
     let timelines = [0, 1].map(|set| trials.timeline(set, scenarios[set]));
     let horizon = scenarios

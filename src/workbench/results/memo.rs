@@ -1,5 +1,5 @@
 //! A least-recently-used cache that threads share. A thread that asks for a result in progress
-//! waits for it, so that nothing is computed twice.
+//! waits for that result instead of computing it too.
 
 use super::Halt;
 use folkmoot_model::scenario::Scenario;
@@ -76,7 +76,8 @@ impl<T: Default> Memo<T> {
 }
 
 impl<T: Clone> Memo<Option<T>> {
-    /// Returns the cached result for `key`, computing it first if necessary.
+    /// Returns the cached result for `key`, computing it first if necessary. Fails with `None` if
+    /// `stop` is set, even if the result is cached.
     pub(super) fn get(
         &self,
         key: &str,

@@ -103,7 +103,8 @@ impl Step {
         self.is_long() && !matches!(self, Step::Check(_))
     }
 
-    /// Returns whether this step takes so long that a newer task should not wait for it.
+    /// Returns whether this step is a slow one: the check under other assumptions, the search for
+    /// tipping points, or a comparison of more than `TRIALS_BEFORE_CHECK` runs.
     pub(crate) fn is_long(self) -> bool {
         !matches!(self, Step::First | Step::Lever { .. } | Step::Look(..=TRIALS_BEFORE_CHECK))
     }
@@ -230,7 +231,8 @@ impl Runner {
         }))
     }
 
-    /// Publishes the lever table with its cached figures, or with pending cells if there are none.
+    /// Publishes the lever table, which compares values of one rule, without making a run. Its
+    /// cells are pending unless the first or the final figures of all rows are cached.
     fn publish_lever(
         &self,
         task: &Staged,
@@ -279,7 +281,7 @@ impl Runner {
         })
     }
 
-    /// Returns the table that compares values of the chosen lever (one adjustable rule), with
+    /// Returns the table that compares values of the chosen lever (one adjustable rule), with up to
     /// `n_runs` runs for each row; `None` if there is no lever.
     pub fn lever(
         &self,

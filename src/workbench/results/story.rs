@@ -93,8 +93,8 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     json!({ "subjects": subjects, "first": first })
 }
 
-/// Returns whether a request passes through a stage that the other rule set lacks, or has with
-/// other settings.
+/// Returns whether a request has finished a stage of its initial route under `own` that the `other`
+/// rule set lacks, or has with other settings.
 fn reaches_changed_stage(request: &Request, own: &Scenario, other: &Scenario) -> bool {
     let kind = &own.kinds[own.sources[request.fate.source.idx()].kind.idx()];
     let has = |stage: &Stage| {

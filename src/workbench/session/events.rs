@@ -68,8 +68,8 @@ pub(super) fn describe_notice(Side { scenario, .. }: &Side, values: &[String]) -
     format!("{who} notice after {}", duration_words(values[1].parse().unwrap_or_default()))
 }
 
-/// Returns whether any kind of decision spends money, or a paying group sits in a body on the main
-/// route.
+/// Returns whether any kind of decision spends money, or a paying group sits in a body that decides
+/// on the main route without an escalation.
 pub(super) fn funders_matter(Side { scenario, .. }: &Side) -> bool {
     let mut seated = usual_steps(scenario).flat_map(|(_, body)| groups_of(scenario, body));
     scenario.kinds.iter().any(|kind| kind.pays_out) || seated.any(gives_money)
@@ -105,8 +105,9 @@ pub(super) fn funder_pays_half(side: &Side, values: &[String]) -> Option<Vec<Edi
     is_uniform.then(|| vec![(path, amount_as_toml(sum / 2.0))])
 }
 
-/// Returns edits of one key in every entry of a table, for each table and key in `places`. `edit`
-/// maps an entry's name and old value to the new value, if any. `None` if there are no edits.
+/// Returns edits of one key in each entry of a table that has the key, for each table and key in
+/// `places`. `edit` maps an entry's name and old value to the new value, if any. `None` if there
+/// are no edits.
 fn edit_each(
     resolved: &Tree,
     places: &[(&str, &str)],
@@ -145,8 +146,8 @@ pub(super) fn half_stay_away(
 }
 
 /// Describes how the terms of exit hold back a funder who wants to leave, or its money. `values`
-/// holds the funder's key and the day of the notice. Returns `None` if the funder can leave with a
-/// refund on that day, or `values` is invalid.
+/// holds the funder's key and the day of the notice. Returns `None` if the terms allow a refund and
+/// any lock-up has ended by that day, or `values` is invalid.
 pub(crate) fn describe_exit_terms(scenario: &Scenario, values: &[String]) -> Option<String> {
     let [funder, days] = values else { return None };
     let exit = &scenario.organisation.exit;
@@ -171,8 +172,8 @@ pub(crate) fn describe_exit_terms(scenario: &Scenario, values: &[String]) -> Opt
     })
 }
 
-/// Returns the menu of groups that can stay away. It lists only groups that share a body on the
-/// main route with other groups, since an empty body decides nothing.
+/// Returns the menu of groups that can stay away. It lists only groups that share a body of the
+/// `usual_steps` with other groups, since an empty body decides nothing.
 pub(super) fn absent_field(Side { scenario, .. }: &Side) -> Vec<Field> {
     let bodies = usual_steps(scenario).map(|(_, body)| body).filter(|body| body.groups.len() > 1);
     let option = |group: &Group| [group.name.clone(), capital(&scenario.called(&group.name))];

@@ -58,7 +58,8 @@ pub struct Side {
     pub shared_defaults: Vec<Edit>,
     /// The what-ifs that apply to this rule set, computed on first use.
     pub(crate) offers: OnceLock<Vec<Offer>>,
-    /// The most damaging plan of overcharging against this rule set, computed on first use.
+    /// The plan of overcharging that steals most in a few pilot runs of this rule set, computed on
+    /// first use.
     worst_plan: OnceLock<Option<overcharging::Plan>>,
     /// The seed that this side's text states. A baseline's `scenario` uses the draft's seed
     /// instead.
@@ -94,7 +95,8 @@ pub struct Session {
     pub path: PathBuf,
     /// The file as it was last read or written.
     pub file: TextFile,
-    /// The hash of the file on disk, while it differs from `file` and the draft has unsaved edits.
+    /// The hash of the file on disk, if the last check found that it differs from `file` while the
+    /// draft had unsaved edits.
     pub conflict: Option<String>,
     /// The texts of the baseline and the draft.
     pub texts: [String; 2],
@@ -186,8 +188,8 @@ impl Session {
 
     /// Replaces the texts of the baseline and the draft, and parses them again. Does nothing if
     /// they are unchanged. Consecutive changes with the same control `key` form one step of Undo;
-    /// with `None`, each change is its own step. An edit that reverses a control's last edit
-    /// restores the earlier texts, with their comments.
+    /// with `None`, each change is its own step. Except in the text editor, an edit that reverses a
+    /// control's last step restores the earlier texts, with their comments.
     pub fn change(&mut self, texts: [String; 2], key: Option<String>) {
         if texts == self.texts {
             return;
@@ -257,7 +259,7 @@ impl Session {
         }
     }
 
-    /// Returns the value at `path` in the most recent earlier draft that had one.
+    /// Returns the value at `path` in the most recent draft of the undo history that has one.
     pub fn earlier_value(&self, path: &str) -> Option<Tree> {
         self.history
             .iter()
@@ -380,7 +382,8 @@ impl Session {
 
     /// Writes the draft to the file if `confirmed` is the `receipt` of an earlier preview, and
     /// neither the file nor the draft has changed since. Otherwise writes nothing, and returns a
-    /// preview of the changes with a new receipt.
+    /// preview of the changes with a new receipt. Fails if the draft is invalid, or the file lies
+    /// outside the opened folder or cannot be written.
     pub fn save(&mut self, confirmed: Option<&str>) -> Result<Value, Rejection> {
         self.valid_pair()?;
         if !opened_folder::contains(&self.path) {

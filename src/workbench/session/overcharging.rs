@@ -24,8 +24,9 @@ pub(crate) struct Plan {
     pub edits: Vec<Edit>,
 }
 
-/// Lists the plans by which one member of the committee, of a team or of the proposers can
-/// overcharge: a request each month, or one each week just below a limit. The plans use the kind of
+/// Lists a few plans by which one member overcharges: a request each month, or one each week just
+/// below one of the first two cost limits. The member is from the committee's first group without a
+/// pledge, or from the first team (the proposers if there is no team). The plans use the kind of
 /// decision on which most money is asked.
 pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
     let Some(kind) = main_kind(scenario) else { return Vec::new() };

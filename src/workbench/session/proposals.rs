@@ -19,8 +19,8 @@ pub(super) fn step_path(scenario: &Scenario, (stage, _): Step) -> Option<String>
     Some(stage_path(&main_kind(scenario)?.name, &stage.name))
 }
 
-/// Returns the path and the amount, in major units, of the cost limit up to which a team decides
-/// alone on the main route; `None` if there is no such limit.
+/// Returns the path and the amount, in major units, of the upper cost limit of the first stage on
+/// the main route that the proposer's own team decides; `None` if there is no such limit.
 pub(crate) fn own_limit(scenario: &Scenario) -> Option<(String, f64)> {
     let kind = main_kind(scenario)?;
     let stage = kind.route.iter().find(|stage| stage.decider == Decider::OwnCell)?;
@@ -127,8 +127,8 @@ pub(super) fn meet_twice(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
     halve_interval(side, committee(&side.scenario).filter(|(stage, _)| stage.at_meeting)?.1)
 }
 
-/// Returns the body whose meetings are rarest among those that decide at meetings on the main
-/// route. Returns `None` if there is none, or it is the `committee`.
+/// Returns the body whose meetings are rarest among the `usual_steps` that are decided at meetings.
+/// Returns `None` if there is none, or it is the `committee`.
 pub(super) fn slowest_body(Side { scenario, .. }: &Side) -> Option<&Body> {
     let meeting = usual_steps(scenario).filter(|(stage, _)| stage.at_meeting);
     let (_, body) = meeting.max_by_key(|(_, body)| body.meets.as_ref().map(|it| it.every))?;
@@ -156,8 +156,8 @@ pub(super) fn facilitator(Side { scenario, .. }: &Side, _: &[String]) -> Option<
         .then(|| vec![(join("bodies", &body.name) + ".facilitator", group)])
 }
 
-/// Returns the last step of the main route that applies only above some cost. Skips a step whose
-/// lower limit is the previous step's upper limit, such as a team's.
+/// Returns the last of the main route's `usual_steps` that applies only above a positive cost.
+/// Skips a step whose lower limit is the previous step's upper limit, such as a team's.
 pub(super) fn upper_step(side: &Side) -> Option<Step<'_>> {
     let is_own = |step| adjoining_limit(&upper_path(&side.scenario, step)?, &side.authored);
     usual_steps(&side.scenario)
@@ -169,7 +169,8 @@ fn upper_path(scenario: &Scenario, step: Step) -> Option<String> {
 }
 
 /// Returns a menu of new values for the cost above which requests reach `step`: a quarter, half,
-/// twice and four times the present limit. Empty if there is no such limit.
+/// twice and four times the present limit, rounded to whole major units. Empty if there is no such
+/// limit.
 pub(super) fn limit_field_of(side: &Side, step: Option<Step>) -> Vec<Field> {
     let field = |now: f64| {
         let options =
@@ -188,8 +189,8 @@ pub(super) fn upper_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     Some(vec![(upper_path(&side.scenario, upper_step(side)?)?, amount)])
 }
 
-/// Returns the last step of the main route that applies only above some cost. Skips advisory steps,
-/// and steps that begin at the limit up to which teams decide alone.
+/// Returns the last of the main route's `usual_steps` that applies only above a positive cost.
+/// Skips advisory steps, and steps that begin at the limit up to which teams decide alone.
 pub(super) fn row_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     let of_teams = own_limit(scenario).map(|(_, sum)| sum);
     usual_steps(scenario).rfind(|(stage, _)| {
@@ -290,8 +291,8 @@ pub(super) fn funders_only_object(side: &Side, _: &[String]) -> Option<Vec<Edit>
     replace_rule(side, step, &objection_rule(&side.scenario, step.1))
 }
 
-/// Returns whether the funders' body is small enough for an objection rule. Among many funders, two
-/// objections would stop nearly everything.
+/// Returns whether there is a funders' body with fewer than `MANY_MEMBERS` seats, which suits an
+/// objection rule. Among many funders, two objections would stop nearly everything.
 pub(super) fn has_few_funders(Side { scenario, .. }: &Side) -> bool {
     funders_step(scenario).is_some_and(|(_, body)| body.seats(&scenario.groups) < MANY_MEMBERS)
 }
@@ -319,8 +320,8 @@ pub(crate) fn vote_rule(body: &Body) -> String {
 }
 
 /// Returns the edits that replace the mechanism of a stage on the main route with the TOML in
-/// `rule`. The stage keeps only its `name`, `when`, `recuse` and `on_pass`. Stages that become
-/// unreachable are removed.
+/// `rule`. The stage keeps only its `name`, `when`, `recuse` and `on_pass`. Escalation-only stages
+/// to which nothing then leads are removed. Returns `None` if the side's text lacks the stage.
 pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Edit>> {
     const KEPT_KEYS: [&str; 3] = ["when", "recuse", "on_pass"];
     let path = step_path(&side.scenario, step)?;
@@ -338,7 +339,8 @@ pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Ed
     Some(edits)
 }
 
-/// Returns the stages that no request reaches once a block or a lapse at `replaced` ends the route.
+/// Returns the escalation-only stages to which no remaining stage leads, once a block or a lapse at
+/// `replaced` ends the route.
 fn stranded_stages<'r>(route: &'r [Stage], replaced: &Stage) -> Vec<&'r Stage> {
     let mut exits = Vec::new();
     let mut stranded = Vec::new();

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// An amendment kept under a name. Only its difference from its baseline counts, so it follows
-/// later corrections of facts.
+/// later corrections of the keys that it does not change.
 #[derive(Clone, Deserialize, Serialize)]
 pub struct NamedProposal {
     pub name: String,

@@ -33,9 +33,9 @@ fn other_lengths(label: &'static str, now: f64, swept: [u32; 4], longest: u32) -
     choice(label, others.map(|days| [(); 2].map(|()| with_noun(days, "day"))).collect())
 }
 
-/// Returns the last vote on the main route that requests of any cost reach after an earlier step
-/// has approved them. Advice counts as neither. Returns `None` if there is no such vote, or if
-/// teams have a limit, which the lever table varies instead.
+/// Returns the last vote among the `usual_steps` that has no cost limit and follows another step
+/// without one. Advisory steps do not count. Returns `None` if there is no such vote, or if teams
+/// have a limit, which the lever table varies instead.
 pub(super) fn delegating_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     if own_limit(scenario).is_some() {
         return None;
@@ -70,8 +70,9 @@ pub(super) fn delegation(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     Some(vec![(path, amount_as_toml(read_amount(values.first()?, "")?))])
 }
 
-/// Returns the first body that has a spending limit, with the limit's path and its amount in major
-/// units. A limit per period is preferred to a limit per request.
+/// Returns the first body whose spending limit under `[bodies]` is written as a number, with the
+/// limit's path and its amount in major units. A body's limit per period is preferred to its limit
+/// per request.
 pub(super) fn body_limit_of(side: &Side) -> Option<(&Body, String, f64)> {
     for body in &side.scenario.bodies {
         for key in ["amount", "request"] {

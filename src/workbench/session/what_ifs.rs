@@ -27,8 +27,8 @@ pub struct WhatIf {
     /// Computes the scenario edits from the value of each field; `None` if the what-if does not
     /// apply.
     pub edits: fn(&Side, &[String]) -> Option<Vec<Edit>>,
-    /// Tests whether the what-if can affect a rule set. If not, the page lists it only while it is
-    /// chosen, as stored `Settings` may still do.
+    /// Tests whether the what-if is worth offering for a rule set. If not, the page lists it only
+    /// while it is chosen, as stored `Settings` may still do.
     pub has_effect: fn(&Side) -> bool,
     /// Describes an event as the clause after "If" in a headline; `None` for a change of the rules.
     pub clause: Option<fn(&Side, &[String]) -> String>,
@@ -75,7 +75,7 @@ pub const OVERCHARGING: &str = "overcharging";
 /// table as TOML.
 pub const ATTACK: &str = "attack";
 /// The id of the event that includes the scenario's own adversary, who is otherwise left out of the
-/// runs.
+/// runs if the rules are valid without one.
 pub const ASSUMED_ATTACK: &str = "assumed_attack";
 
 type Edits = fn(&Side, &[String]) -> Option<Vec<Edit>>;

@@ -124,8 +124,9 @@ fn tranches(answers: &Answers) -> Result<String, Rejection> {
     })
 }
 
-/// Returns the TOML lines of a team's table. The day rate is raised if necessary, so that the team
-/// can do the work that it asks for.
+/// Returns the TOML lines of a team's table, with an equal share of the requests. The day rate is
+/// raised if a month of requests at the median cost exceeds `USUAL_CAPACITY`. Fails if an answer is
+/// out of range, such as a cost above `money`, the sum of all pledges.
 fn team_settings(answers: &Answers, n_teams: usize, money: f64) -> Result<String, Rejection> {
     /// The cost of the work that five members do in a month at the default day rate, with time to
     /// spare.

@@ -107,7 +107,7 @@ impl Presenter {
 
     /// Computes the slide at index `at` from up to `n` runs. An index beyond the deck gives the
     /// last slide. With `has_verdicts`, a slide that shows verdicts is also run under other
-    /// assumptions.
+    /// assumptions; without, a lever table gets at most `N_FIRST_RUNS` runs.
     pub fn slide(
         &mut self,
         at: usize,
@@ -133,8 +133,8 @@ impl Presenter {
         Ok(Slide { outline, awaits_verdicts, ..slide })
     }
 
-    /// Computes the slide that the page asks for, from `TRIALS_BEFORE_CHECK` runs. A quick request
-    /// skips the runs that verdicts need.
+    /// Computes the slide that the page asks for, from up to `TRIALS_BEFORE_CHECK` runs. A quick
+    /// request skips the runs that verdicts need.
     pub(crate) fn answer(
         &mut self,
         request: SlideRequest,
@@ -146,8 +146,8 @@ impl Presenter {
         self.slide(request.at, TRIALS_BEFORE_CHECK, true, stop)
     }
 
-    /// Loads `draft`, the `named` amendments and `events` into the session beside the present
-    /// rules, and returns the rule sets to simulate.
+    /// Loads `draft`, the `named` amendments and the `events` that fit into the session beside the
+    /// present rules, and returns the rule sets to simulate.
     fn stage(
         &mut self,
         draft: &str,

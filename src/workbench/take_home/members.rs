@@ -13,9 +13,9 @@ const MAX_LISTED_MEMBERS: usize = 20_000;
 /// The most bytes to which the lists of members in one scenario text may unpack.
 const MAX_LIST_BYTES: usize = 100_000_000;
 
-/// Replaces each group's inline `members` value in a scenario text with the result of `replace`,
-/// which gets the value and its text. A value stays if the result is `None`. Invalid TOML is
-/// returned unchanged.
+/// Replaces each inline `members` value under `[people]` in a scenario text with the result of
+/// `replace`, which gets the value and its text. A value stays if the result is `None`. Invalid
+/// TOML is returned unchanged.
 fn replace_lists(text: &str, replace: &mut dyn FnMut(&Item, &str) -> Option<String>) -> String {
     let Ok(document) = Document::parse(text) else { return text.to_owned() };
     let people = document.get("people").and_then(Item::as_table_like);
@@ -65,8 +65,8 @@ pub(super) fn with_lists(text: &str, tables: &[String]) -> String {
     })
 }
 
-/// Returns a scenario text in which the names of listed members are replaced by `member 1`, `member
-/// 2` and so on.
+/// Returns a scenario text in which each `name` in a list of members under `[people]` is replaced
+/// by `member N`, counted from 1 across all groups. Invalid TOML is returned unchanged.
 pub(super) fn without_names(text: &str) -> String {
     let Ok(document) = Document::parse(text) else { return text.to_owned() };
     let people = document.get("people").and_then(Item::as_table_like);

@@ -1,5 +1,6 @@
 //! Saves a meeting: `Setup` holds it as one value, and `Page` as an HTML file. If the build has the
-//! engine as WebAssembly, that file is the whole workbench; otherwise it has stored results.
+//! engine as WebAssembly, an interactive page runs simulations itself; otherwise it has only stored
+//! results.
 //!
 //! Start with `setup`, then `page`. `states` computes the stored results, and `members` packs the
 //! lists of members. `deck` puts a presentation in order; the slides on a comparison are in

@@ -272,9 +272,10 @@ fn unpacked(element: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// Lists the other choices of what-ifs whose results a page without the engine stores, fewer than
-/// `MAX_STORED_STATES`. These are each value of the lever with each combination of the chosen
-/// what-ifs (if few enough), each what-if toggled alone, and each event for each group.
+/// Lists the other choices of what-ifs whose results a page without the engine stores, cut off
+/// below `MAX_STORED_STATES`. These are each value of the lever with each combination of the chosen
+/// what-ifs (if few enough), each what-if toggled alone, and each event for each group in its menu.
+/// Other levers are toggled only if they are chosen.
 fn other_settings(
     Meeting { what_ifs, settings, .. }: &Meeting,
     lever: Option<LeverRule>,

@@ -2,8 +2,8 @@
 //! message to a worker.
 //!
 //! # Why
-//! A setup is made to be sent to others. So it holds no comment, and nothing that was removed or
-//! replaced.
+//! A setup is made to be sent to others. So one that is made from a session holds no comment, and
+//! no undo history.
 
 use super::members::{with_lists, without_lists, without_names};
 use crate::edit::{Difference, Tree, differences, without_comments};
@@ -22,8 +22,8 @@ use serde_json::{Value, json};
 /// links use it.
 const PLAIN_FORMAT: u32 = 1;
 
-/// The version number of the meeting format that stores each list of members only once. Saved pages
-/// and the browser's storage use it.
+/// The version number of the meeting format that stores each inline list of members only once.
+/// Saved pages and the browser's storage use it.
 const PACKED_FORMAT: u32 = 2;
 
 #[derive(Clone, Deserialize, Serialize)]
@@ -151,8 +151,8 @@ impl Setup {
         Ok(setup)
     }
 
-    /// Serialises the meeting for a page or the browser's storage, with each list of members stored
-    /// once.
+    /// Serialises the meeting for a page or the browser's storage, with each inline list of members
+    /// stored once.
     pub fn packed(&self) -> Value {
         let Setup { texts, events, named, lever, answers, format: _, model_version } = self.clone();
         let mut tables = Vec::new();
@@ -181,8 +181,8 @@ impl Setup {
         self.texts.iter_mut().chain(kept).for_each(|text| *text = without_names(text));
     }
 
-    /// Returns a notice if the meeting was saved with another version of the model, and otherwise
-    /// an empty text. Rejects a later format, and too many kept amendments.
+    /// Returns a notice if the meeting was saved with another or an unknown version of the model,
+    /// and otherwise an empty text. Rejects a later format, and too many kept amendments.
     pub fn notice(&self) -> Result<String, Rejection> {
         if let Some(format) = self.format.filter(|format| *format > PACKED_FORMAT) {
             return Err(Rejection::invalid(format!(
@@ -222,7 +222,8 @@ impl Setup {
     }
 
     /// Loads this meeting's texts, amendments, answers, lever and events into a session, dropping
-    /// events that do not fit. Fails if a text is invalid or `notice` rejects the meeting.
+    /// events that do not fit. Fails if the baseline or the draft is invalid, or `notice` rejects
+    /// the meeting. An invalid draft stays in the session.
     pub(crate) fn put_into(&self, session: &mut Session) -> Result<(), Rejection> {
         self.notice()?;
         // A session would put the draft in the place of an invalid baseline.

@@ -26,7 +26,8 @@ pub struct State {
 pub struct Presenter {
     pub(super) runner: Runner,
     pub(super) session: Session,
-    /// The meeting as it was opened.
+    /// The meeting that `reset` restores: the one that was opened, without the events that do not
+    /// fit. Saving a page may also set its lever.
     pub(super) setup: Setup,
 }
 
@@ -43,8 +44,8 @@ impl Presenter {
         Ok(Presenter { runner, session, setup })
     }
 
-    /// Restores the session to the meeting as it was opened, so that no result depends on what was
-    /// computed before.
+    /// Restores the session's texts, amendments, lever and events from `setup`, so that the next
+    /// state does not inherit the choices of the last. Cached runs stay.
     pub(super) fn reset(&mut self) {
         self.session.named.clone_from(&self.setup.named);
         self.session.lever.clone_from(&self.setup.lever);

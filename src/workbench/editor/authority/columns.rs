@@ -20,9 +20,9 @@ pub(super) fn is_body(row: &Row) -> bool {
     }
 }
 
-/// Returns the names of the bodies' columns, with the `preferred` names first. Includes `OWN_TEAM`
-/// if there are teams or a cell uses it. A team gets a column of its own only if a stage names the
-/// team.
+/// Returns the names of the bodies' columns, starting with those in `preferred`, in its order.
+/// Includes `OWN_TEAM` if there are teams or a cell uses it. A team gets a column of its own only
+/// if a cell of that column is filled.
 pub(super) fn listed(tables: &Tables, preferred: &[String]) -> Vec<String> {
     let is_used = |name: &str| tables.words_of(name).next().is_some();
     let is_team = |row: &Row| row.path.starts_with("cells.");
@@ -38,8 +38,8 @@ pub(super) fn listed(tables: &Tables, preferred: &[String]) -> Vec<String> {
     distinct(preferred.iter().filter(|name| names.contains(name)).chain(&names).cloned())
 }
 
-/// Returns the column names in the order in which the routes visit their bodies. Columns that no
-/// route orders keep their present order.
+/// Returns the column names, each after the columns that a request visits before it on some route.
+/// The present order breaks ties, and decides where routes contradict each other.
 pub(super) fn in_order_of_routes(tables: &Tables, scenario: &Tree) -> Vec<String> {
     let mut successions = Vec::new();
     for kind in &tables.kinds {

@@ -183,7 +183,8 @@ impl Tables {
     }
 
     /// Rejects proposed tables that differ from `old` in a circumstance, such as the workload. The
-    /// comparison would credit the amendment with that difference.
+    /// comparison would credit the amendment with that difference. Skips new rows, the names of
+    /// rows, and the turnout of a body whose cell "decides" has changed too.
     pub(super) fn refuse_other_circumstances(&self, old: &Tables) -> Result<(), Rejection> {
         let kinds = self.kinds.iter().map(|kind| &kind.row);
         let rows = self.people.iter().chain(kinds).filter(|row| !row.path.is_empty());
@@ -289,7 +290,8 @@ impl Tables {
     }
 
     /// Moves the boundary between two cost bands from `old` to the typed sum. The growing band
-    /// absorbs any band that the boundary passes.
+    /// absorbs any band that the boundary passes. Neighbouring bands with equal cells are merged,
+    /// except at the new boundary.
     pub(super) fn set_limit(
         &mut self,
         path: &str,
@@ -376,7 +378,8 @@ fn clear_dependants(new: &mut Row, old: &Row, field: Field) {
     }
 }
 
-/// Returns the standard spelling of what was typed into a field of a row.
+/// Returns the standard spelling of what was typed into a field of a row, or an error that says
+/// what the field accepts. A text that repeats the present value is accepted unchecked.
 pub(super) fn read_value(
     tables: &Tables,
     row: &Row,

@@ -17,7 +17,8 @@ pub(super) struct Notice {
 }
 
 impl Notice {
-    /// Reads `6 months`, `none` or `1 year, payments stay due`, in lower case.
+    /// Parses a notice in lower case, such as `6 months`, `none` or `1 year, payments stay due`. An
+    /// empty text means the default period.
     pub(super) fn read(text: &str) -> Option<Notice> {
         let before_clause = text.strip_suffix(STAY_DUE);
         let length = match before_clause.unwrap_or(text).trim_end_matches([',', ';', ' ']) {
@@ -58,7 +59,8 @@ impl Refund {
         Refund { key: "deposit", words: "all that it paid" },
     ];
 
-    /// Reads the words or the key of a refund, in lower case.
+    /// Parses the words or the key of a refund, in lower case. An empty text, `no` and `none` mean
+    /// that nothing is refunded.
     pub(super) fn read(text: &str) -> Option<Refund> {
         if ["", "no", "none"].contains(&text) {
             return Some(Refund::NOTHING);

@@ -13,8 +13,8 @@ use folkmoot_model::table::is_total_label;
 const REMARKS: [&str; 7] =
     ["remark", "note", "comment", "description", "source", "article", "clause"];
 
-/// Removes the columns of remarks and the rows of totals from both pasted tables. Returns a phrase
-/// that names each removed column or row.
+/// Empties the columns of remarks and removes the rows of totals in both pasted tables. Returns the
+/// phrases that name those columns and rows, without repeats.
 pub(super) fn strip(people: &mut Grid, decisions: &mut Grid) -> Vec<String> {
     let mut left_out = people.strip_remarks(&[]);
     left_out.extend(decisions.strip_remarks(&people.names()));
@@ -50,8 +50,8 @@ impl Grid {
         self.rows.iter().filter_map(|row| row.get(column?).cloned()).collect()
     }
 
-    /// Empties each column with a heading in `REMARKS`, unless one of the `bodies` has that name.
-    /// Returns a phrase that names each emptied column.
+    /// Empties each column with a heading in `REMARKS`, unless one of the `bodies` has that name,
+    /// and drops the rows that are then empty. Returns a phrase that names each emptied column.
     fn strip_remarks(&mut self, bodies: &[String]) -> Vec<String> {
         let mut left_out = Vec::new();
         for (at, heading) in self.headings.iter_mut().enumerate() {

@@ -89,8 +89,8 @@ pub(crate) fn scenario_text(pasted: &str) -> Result<String, Rejection> {
 }
 
 /// Applies an edit of the tables. A proposed edit changes only the draft. Any other edit, or an
-/// edit of a circumstance, corrects the present rules, and with them the draft and the kept
-/// proposals. A row that only the draft has is always edited there.
+/// edit of a circumstance, corrects the present rules, and also the draft and the kept proposals
+/// unless they have amended that value. A row that only the draft has is always edited there.
 pub(super) fn apply(
     session: &mut Session,
     unwritten: &mut Unwritten,
@@ -140,8 +140,8 @@ pub(super) fn apply(
     Ok(())
 }
 
-/// Builds one table of who decides what for the baseline, the draft and the kept proposals, so that
-/// all of them share the same cost bands.
+/// Builds one table of who decides what for the baseline, the draft and the kept proposals that
+/// still load, so that all of them share the same cost bands.
 fn common_table(session: &Session, sides: &[Arc<Side>; 2]) -> AuthorityTable {
     let kept = session.named.iter().filter_map(|proposal| session.named_sides(proposal));
     let all: Vec<Arc<Side>> = sides.iter().cloned().chain(kept.map(|[_, side]| side)).collect();
@@ -179,8 +179,8 @@ impl Editor<'_> {
     }
 
     /// Returns an amendment's scenario text after the same correction as was made to the `present`
-    /// tables. A value that the amendment changes is left alone. Fails if the correction pastes
-    /// whole tables.
+    /// tables. The text is unchanged if the amendment lacks the row or has changed the edited
+    /// value. Fails if the correction pastes whole tables, or cannot be applied to the amendment.
     fn follow(&self, present: &Tables, proposal: &Side) -> Result<String, Rejection> {
         if matches!(self.edit, TableEdit::PasteTables { .. }) {
             return Err(Rejection::invalid(
@@ -195,8 +195,9 @@ impl Editor<'_> {
         written(self.session, proposal, &old, &edited(&old, self.edit)?)
     }
 
-    /// Returns the saved amendments with this edit applied, rebased on the corrected `baseline`
-    /// text. An amendment that no longer loads stays as it is.
+    /// Returns the saved amendments, rebased on the corrected `baseline` text, with this edit
+    /// applied unless they have changed the edited value. An amendment that no longer loads stays
+    /// as it is. Fails if the edit cannot be applied to an amendment.
     fn kept_proposals(&self, baseline: &str) -> Result<Vec<NamedProposal>, Rejection> {
         let mut all = self.session.named.clone();
         for proposal in &mut all {

@@ -20,8 +20,8 @@ use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Body, Group, Pays, Source, number};
 use folkmoot_model::story::authority;
 
-/// The share of ideas that members submit, with the default merit. Members withhold the ideas that
-/// they judge bad.
+/// The approximate share of ideas that members submit, with the default merit. Members withhold the
+/// ideas that they judge bad.
 pub(super) const SUBMITTED_SHARE: f64 = 0.7;
 
 /// The text of a cell whose value is too complex for the tables to show.
@@ -107,7 +107,7 @@ impl Reader<'_> {
     }
 
     /// Adds the rows of "Who is there?", with names only: one for each body, and one for each group
-    /// that does not share a body's row.
+    /// that the author declared and that does not share a body's row.
     fn list_people(&mut self) {
         let scenario = &self.side.scenario;
         let is_cell = |key: &str| scenario.cells.iter().any(|cell| cell.name == key);
@@ -194,7 +194,8 @@ impl Reader<'_> {
         row
     }
 
-    /// Returns whether a body does nothing but bring the requests of one group.
+    /// Returns whether a body exists only to bring the requests of one group: its table has a
+    /// single key, and no decision, body, team or change names the body.
     fn only_asks(&self, body: &Body) -> bool {
         let Side { scenario, authored, .. } = self.side;
         let is_named_in =
@@ -374,7 +375,8 @@ impl Reader<'_> {
     }
 
     /// Fills in a kind of decision's streams, requests a year and median cost from its `sources`,
-    /// ignoring motions.
+    /// ignoring motions. A count under the scenario's `facts` replaces the estimate of requests.
+    /// Differing medians are shown as "see Details".
     fn read_requests(&self, kind: &mut Kind, sources: &[&Source]) {
         let requests: Vec<&Source> = sources.iter().copied().filter(|it| !it.is_motion).collect();
         if requests.is_empty() {

@@ -31,8 +31,9 @@ impl Tables {
             && n_seats == self.n_candidates(row)
     }
 
-    /// Returns whether a group with members of its own brings requests. A scenario takes requests
-    /// only from a body, so the group needs one even if it has no vote.
+    /// Returns whether a row that is no team, and is not chosen from other rows, is named under
+    /// "asked by". A scenario takes requests only from a body, so such a group needs one even if it
+    /// has no vote.
     pub(super) fn is_applicant(&self, row: &Row) -> bool {
         let mut askers =
             self.kinds.iter().filter_map(|it| self.people_in(it.row.get(Field::AskedBy)));

@@ -52,7 +52,8 @@ pub(super) fn share_in_words(toml: &str) -> String {
     }
 }
 
-/// Reads `4 of 6` or `four of six`, and returns the fraction as a scenario writes it.
+/// Converts a count of seats, such as `4 of 6` or `four of six`, to a fraction such as `4/6`.
+/// Returns `None` for any other text.
 pub(super) fn read_seats_of(text: &str) -> Option<String> {
     let (some, all) = text.split_once(" of ")?;
     Some(format!("{}/{}", read_count(some)?, read_count(all.trim_start_matches("the "))?))

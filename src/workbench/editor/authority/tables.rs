@@ -128,10 +128,11 @@ impl Field {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Row {
-    /// The path of the row's table in the scenario; empty until the row is written.
+    /// The path of the row's table in the scenario. Empty for a row that is not written yet, and
+    /// for the general values above the tables.
     pub path: String,
-    /// The path of the group that holds this row's own members; `None` if they all come from other
-    /// rows.
+    /// The path of the group that holds this row's own members. `None` if they all come from other
+    /// rows, the row is not written yet, or it is no row of "Who is there?".
     pub group: Option<String>,
     values: BTreeMap<Field, String>,
 }
@@ -232,7 +233,8 @@ impl Kind {
 pub(super) struct Tables {
     pub general: Row,
     pub people: Vec<Row>,
-    /// The names of the bodies, in the order in which a request meets them.
+    /// The names of the bodies' columns in "Who decides what?", from left to right. A request
+    /// usually visits the bodies in this order.
     pub columns: Vec<String>,
     pub kinds: Vec<Kind>,
     /// The errors found in the tables so far. Writing the tables adds any further errors, and then
@@ -278,8 +280,8 @@ impl Tables {
         Some(rows)
     }
 
-    /// Returns the rows from which the members of `row` are chosen, or else the row that elects
-    /// them.
+    /// Returns the rows named in the cell "chosen from" of `row`, or in "elected by" if the former
+    /// is empty. Returns no rows if the cell is not a list of known names, as with `also Staff`.
     pub(super) fn sources_of(&self, row: &Row) -> Vec<&Row> {
         let field = if row.get(Field::From).is_empty() { Field::By } else { Field::From };
         self.people_in(row.get(field)).unwrap_or_default()

@@ -64,8 +64,8 @@ fn as_cell(text: &str) -> String {
 }
 
 /// Parses pasted tables. A row keeps the scenario path of the row with its name in `old`. An absent
-/// column counts as empty, except that aims and yearly counts are kept. A wrong layout, heading or
-/// name fails at once; errors in other cells are collected in the result's `faults`.
+/// column counts as empty, except that aims and yearly counts are kept. A wrong layout, column
+/// heading or row name fails at once; errors in other cells are collected in the result's `faults`.
 pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
     let sheet = Sheet::read(text)?;
     let mut tables =
@@ -171,8 +171,9 @@ impl Sheet {
         Ok(sheet)
     }
 
-    /// Infers the currency from the first currency sign in a cell with a digit, outside the first
-    /// column. Returns `None` if there is no such sign, or the sheet has a line for the currency.
+    /// Infers the currency from the first of the `CURRENCY_SIGNS` found in a cell with a digit,
+    /// outside the first column. Returns `None` if there is no such sign, or the sheet has a line
+    /// for the currency.
     fn currency_sign(&self) -> Option<char> {
         let rows = self.people.rows.iter().chain(&self.decisions.rows);
         let cells = rows.flat_map(|row| &row[1..]).chain(self.general.iter().map(|(_, it)| it));
@@ -185,7 +186,8 @@ impl Sheet {
     }
 }
 
-/// Returns whether a line inside a table states the general `field`, and is not a row of the table.
+/// Guesses whether a line inside a table, which starts with the heading of the general `field`,
+/// states that field and is not a row of the table. `filled` holds the line's non-empty cells.
 fn is_line_of(field: Field, filled: &[&String]) -> bool {
     if Field::OF_EXIT.contains(&field) {
         // A decision may be called `Refund`.
@@ -194,8 +196,8 @@ fn is_line_of(field: Field, filled: &[&String]) -> bool {
     filled.len() <= 2
 }
 
-/// Returns whether the only cell of the first line is a title, and not a row that has lost its
-/// tabs.
+/// Guesses whether the only cell of the first line is a title. A cell that starts with `name` or a
+/// heading of `Field::GENERAL` is taken for a row that has lost its tabs.
 fn is_title(cell: &str) -> bool {
     !Field::GENERAL.iter().chain(&[Field::Name]).any(|field| cell.starts_with(field.heading()))
 }
@@ -256,8 +258,8 @@ enum Column {
 }
 
 impl Grid {
-    /// Matches each heading to one of `fields` or else one of `bodies`. Fails on an unknown or
-    /// repeated heading.
+    /// Matches each heading to one of `fields` or else one of `bodies`, using each at most once. An
+    /// empty heading gives a blank column. Fails if any other heading is left without a match.
     fn columns(&self, fields: &[Field], bodies: &[String]) -> Result<Vec<Column>, Rejection> {
         let mut columns = Vec::new();
         for heading in &self.headings {
@@ -441,8 +443,9 @@ fn read_kind(
     Ok(kind)
 }
 
-/// Parses the "above" cell of a pasted row: the cost above which its band begins, or `None` for the
-/// lowest band. Fails if the cell is no amount, or `kind` has that band already.
+/// Parses the "above" cell of a pasted row: the cost above which its band begins. Returns `None`
+/// for an empty cell, or for zero if `kind` has no band yet. Fails if a filled cell is no amount,
+/// or `kind` has that band already.
 fn read_limit(tables: &Tables, kind: &Kind, line: &Line) -> Result<Option<Money>, Rejection> {
     let typed = line.get(Field::Above).unwrap_or_default();
     let refused = |expected: &str| refusal(kind.row.name(), "above", expected, typed);

@@ -39,7 +39,8 @@ const PERIODS: [(&str, [&str; 2], Option<&str>); 5] = [
     ("1 year", ["year", "yearly"], Some("year")),
 ];
 
-/// Trims a typed cell and collapses its whitespace. A cell with only a dash becomes empty.
+/// Trims a typed cell and collapses its whitespace. A cell with only a dash, with or without `$`,
+/// `€` or `£`, becomes empty.
 pub(super) fn tidy(typed: &str) -> String {
     let text = typed.split_whitespace().collect::<Vec<_>>().join(" ");
     // The accounting format writes zero as a dash after the sign of the currency.
@@ -61,7 +62,8 @@ pub(super) fn read_count(text: &str) -> Option<u32> {
     is_count.then_some(number as u32)
 }
 
-/// Reads `3 months`, `two years`, `a year` or `month`, and returns it as a scenario writes it.
+/// Parses a length of time in lower case, such as `3 months`, `two years`, `a year` or `month`.
+/// Returns the length as a scenario writes it, such as `2 years`.
 pub(super) fn read_time(text: &str) -> Option<String> {
     let text = text.strip_prefix("a ").unwrap_or(text);
     if let Some((time, ..)) = PERIODS.iter().find(|(_, words, _)| words.contains(&text)) {
@@ -348,8 +350,8 @@ pub(super) fn read_yearly(text: &str) -> Option<f64> {
     read_amount(text, "").filter(|n| (0.1..=20_000.0).contains(n))
 }
 
-/// Returns the standard spelling of a typed value, for fields other than names; `None` if it cannot
-/// be parsed.
+/// Returns the standard spelling of a typed value; `None` if `field` does not accept the value.
+/// Names and the currency are not checked here.
 pub(super) fn spelled(field: Field, typed: &str, currency: &str) -> Option<String> {
     let text = in_lower_case(typed);
     if text.is_empty()

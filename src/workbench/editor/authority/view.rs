@@ -59,7 +59,7 @@ struct Person {
 #[derive(Serialize)]
 struct Decision {
     path: String,
-    /// The name of the kind of decision, followed by the band's range of costs.
+    /// The name of the kind of decision, followed by the band's range of costs if it has limits.
     label: String,
     /// The cost above which the band begins, in hundredths of the currency; `None` for the first
     /// band.
@@ -67,8 +67,8 @@ struct Decision {
     limit: String,
     costs: String,
     can_split: bool,
-    /// Whether a cell can exclude the proposer. False for a motion, in which the accused never
-    /// votes anyway.
+    /// Whether a cell can exclude the proposer. False for a kind with no stream of requests, such
+    /// as a motion, in which the accused never votes anyway.
     can_recuse: bool,
     /// The fields of the kind of decision, which all of its bands share.
     values: Vec<Value>,
@@ -92,7 +92,7 @@ struct Cell {
     /// tables.
     fixed: Option<FixedStage>,
     /// The position of the cell's stage among the filled cells of its row, in route order and
-    /// from 1. `None` if the cell is empty, or the stages run from left to right.
+    /// from 1. `None` if the cell is empty, or the row's stages run from left to right.
     place: Option<usize>,
 }
 
@@ -140,6 +140,7 @@ struct Viewer<'v> {
 }
 
 /// Returns the present rules' value `now`, for display, if it differs from the shown value `own`.
+/// An empty `now` is returned as the word "none".
 fn differing(now: &str, own: &str) -> Option<String> {
     let shown = if now.is_empty() { "none" } else { now };
     (now != own).then(|| shown.to_owned())

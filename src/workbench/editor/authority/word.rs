@@ -13,7 +13,7 @@ pub(super) const ALLOWED_WORDS: &str = "\u{2018}one signs\u{2019}, \u{2018}two s
     \u{2018}two thirds of all\u{2019}, \u{2018}all agree\u{2019}, \
     \u{2018}two can object\u{2019}, \u{2018}advises\u{2019}, \u{2018}decides alone\u{2019} or nothing";
 
-/// The objection windows that a cell's menu offers.
+/// The objection windows that the menu offers for a cell that already holds an objection rule.
 const WINDOWS: [&str; 4] = ["3 days", USUAL_PERIOD, "14 days", "30 days"];
 
 pub(super) const RECUSAL: &str = "not one\u{2019}s own request";
@@ -31,12 +31,13 @@ pub(super) enum Rule {
     Majority,
     Share(Threshold),
     AllAgree,
-    /// This many objections stop a request. The second value is the objection window, unless that
-    /// is the default.
+    /// This many objections stop a request. The second value is the objection window that the cell
+    /// states, if any, such as `14 days`.
     Object(u32, Option<String>),
     Advises,
     Alone,
-    /// The stage with this name has a rule that no word of the tables can express.
+    /// A rule that no word of the tables can express, shown as "see Details". Holds the stage's
+    /// name, or an empty string if the rule was parsed from typed text.
     Other(String),
 }
 

@@ -22,8 +22,8 @@ pub(crate) struct Comparison<'s> {
     pub trials: Trials,
     pub courses: [Vec<Arc<Course>>; 2],
     pub findings: Findings,
-    /// The logged requests of each rule set; `None` in interim results, which do not wait for the
-    /// logs.
+    /// The logged requests of each rule set; `None` if the comparison was made without them, as for
+    /// interim results.
     pub logs: Option<[Arc<Log>; 2]>,
 }
 
@@ -56,7 +56,7 @@ impl<'s> Comparison<'s> {
 
     /// Relabels findings to name the requests, the body or the people that they are about, since an
     /// audience does not read small print. The finding on quorums also takes its levels from the
-    /// body that misses its quorum most often.
+    /// body that misses its quorum most often under the worse rule set.
     pub(crate) fn for_the_room(mut self) -> Self {
         let rows = Selection::name_scope(self.scenarios[0]);
         self.findings =
@@ -152,7 +152,7 @@ impl<'s> Comparison<'s> {
     }
 
     /// Formats the mean sum per run paid on dishonest requests under rule set `side`; `None` if it
-    /// is zero.
+    /// is zero or no run measures spending.
     pub(crate) fn dishonest_text(&self, side: usize) -> Option<String> {
         let (mean, half) = self.estimate(side, |it| it.spent.and(Some(it.dishonest.major())))?;
         (mean > 0.0).then(|| money(&self.scenarios[side].currency, mean, half))
@@ -171,8 +171,8 @@ impl<'s> Comparison<'s> {
         Some(RunOut { month: mean(side, MONEY_RUNS_OUT_MONTH)?, share_of_runs })
     }
 
-    /// Returns when the money runs out under rule set `side`, if that is at least a month sooner or
-    /// clearly more often than under the other rule set.
+    /// Returns when the money runs out under rule set `side`, if that is not rare, and is at least
+    /// a month sooner or clearly more often than under the other rule set.
     pub(crate) fn sooner_run_out(&self, side: usize) -> Option<RunOut> {
         let own = self.run_out(side)?;
         let other = 1 - side;

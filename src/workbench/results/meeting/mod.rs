@@ -52,7 +52,8 @@ pub(crate) struct Look<'t> {
     pub event: Option<Comparison<'t>>,
     /// Who can approve, stop or withdraw what, under the baseline and the draft.
     pub rights: Rights,
-    /// The assumed rates shown under "Check against your records:"; empty in interim results.
+    /// The assumed rates shown under "Check against your records:". Empty unless this value comes
+    /// from `Runner::last_look`.
     pub habits: Rates,
 }
 
@@ -72,8 +73,8 @@ pub struct Summary {
     /// The comparison form's summary section for the baseline and the named amendments; `None` if
     /// no amendment is named.
     pub kept: Option<ComparisonForm>,
-    /// Three texts: the form in plain sentences, an empty string, and a note on where many requests
-    /// are never answered.
+    /// Three texts: a summary of the comparison form, an empty string, and a note on where many
+    /// requests are never answered.
     pub headline: [String; 3],
     pub figures: Vec<figures::Figure>,
     pub say: Vec<voting_power::Row>,

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 #[derive(Serialize)]
 pub struct Chart {
-    /// A sentence that gives the median money left at the start and at the end.
+    /// A sentence that gives the median money left at the start and at the end, under the draft.
     pub description: String,
     /// A sentence on the mean amounts spent, promised and left at the end of a run.
     pub caption: Option<String>,
@@ -54,7 +54,7 @@ fn percentiles(scenario: &Scenario, courses: &[Arc<Course>]) -> Vec<Point> {
     charted_ticks(scenario).into_iter().enumerate().filter_map(point).collect()
 }
 
-/// Returns the spacing of an axis: the smallest of `steps`, times a power of ten, that reaches
+/// Returns the spacing of an axis: the first of `steps`, times 1, 10, 100 and so on, that reaches
 /// `most` within four steps.
 fn round_step(most: f64, steps: &[f64]) -> f64 {
     let powers = std::iter::successors(Some(1.0), |power| Some(10.0 * power));
@@ -62,7 +62,8 @@ fn round_step(most: f64, steps: &[f64]) -> f64 {
     all.find(|step| 4.0 * step >= most).expect("steps grow without end")
 }
 
-/// Builds the chart of the money left over time; `None` if there never is any money.
+/// Builds the chart of the money left over time; `None` if the draft has no figures, or no 95th
+/// percentile is ever above zero.
 pub(crate) fn chart(look: &Look) -> Option<Chart> {
     let found = &look.proposal;
     let last = look.n_sides() - 1;

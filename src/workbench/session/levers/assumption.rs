@@ -95,8 +95,8 @@ impl Assumption {
         }
     }
 
-    /// Returns each value that can be chosen, with its label. There are none where a list gives
-    /// members their own reading rates, since no key of their group overrides those.
+    /// Returns each value that can be chosen, with its label. For attention, there are none where a
+    /// list gives members their own reading rates, since no key of their group overrides those.
     pub(crate) fn options(&self, scenario: &Scenario) -> Vec<[String; 2]> {
         let label = |value: f64| self.describe_range(value, value);
         if self.input != Input::Attention {

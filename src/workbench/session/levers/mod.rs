@@ -1,9 +1,9 @@
 //! The levers: rules with one value, such as a limit or the time to object, that a meeting
 //! negotiates.
 //!
-//! Choosing a lever's value changes the draft. The offered values lie around the present rule's
-//! value, so that they stay the same while the meeting tries them. If only the draft has the rule,
-//! they lie around the draft's value.
+//! Choosing a lever's value changes the draft. The offered values follow from the present rules, so
+//! that they stay the same while the meeting tries them. If only the draft has the rule, they
+//! follow from the draft.
 
 mod assumption;
 mod rule;
@@ -23,13 +23,13 @@ use std::sync::Arc;
 /// One rule of a draft, with the values that it can be given.
 pub(crate) struct Lever<'s> {
     pub rule: LeverRule,
-    /// The dotted path of the scenario key that holds the rule's value. For a cost limit, other
-    /// stages' limits at the same boundary move with it.
+    /// The dotted path of the scenario key that holds the rule's value. For the limit of a row or a
+    /// team, other stages' limits at the same boundary may move with it.
     pub path: String,
     /// The stage and body of the draft that the rule is about; `None` for a term of exit, and for a
     /// team's limit at which no stage begins.
     pub step: Option<Step<'s>>,
-    /// The value under the present rules; `None` if they have no such rule.
+    /// The value under the present rules; `None` if they do not have this rule at the same place.
     pub present: Option<LeverValue>,
     pub proposed: LeverValue,
     baseline: &'s Side,
@@ -38,7 +38,7 @@ pub(crate) struct Lever<'s> {
 
 impl<'s> Lever<'s> {
     /// Returns the draft's adjustable rules, in the order of the menu. Each has its value in the
-    /// baseline too, if the baseline has that rule.
+    /// baseline too, if the baseline has that rule at the same place.
     pub(crate) fn all_of([baseline, draft]: &'s [Arc<Side>; 2]) -> Vec<Lever<'s>> {
         let shared: Vec<_> = LeverRule::ALL
             .into_iter()
@@ -67,7 +67,8 @@ impl<'s> Lever<'s> {
     }
 
     /// Builds the lever for `rule` with its values in `baseline` and `draft`; `None` unless both
-    /// have that rule at the same place.
+    /// have that rule at the same place. For a step's cost limit, the draft needs only the step,
+    /// and a missing limit counts as 0.
     fn found_in(baseline: &'s Side, rule: LeverRule, draft: &'s Side) -> Option<Lever<'s>> {
         let path = rule.path(baseline)?;
         let mut step = None;
@@ -95,8 +96,8 @@ impl<'s> Lever<'s> {
         }
     }
 
-    /// Returns the rule set on whose value the offered values are centred: the baseline, or the
-    /// draft if only it has the rule.
+    /// Returns the rule set from which the offered values are derived: the baseline, or the draft
+    /// if only the draft has the rule.
     fn origin(&self) -> &'s Side {
         if self.present.is_some() { self.baseline } else { self.draft }
     }
@@ -167,8 +168,8 @@ impl<'s> Lever<'s> {
         if tree == *present { Ok(self.baseline.text.clone()) } else { rewrite("", text, tree) }
     }
 
-    /// Returns the assumption on how often members read, vote or attend in the lever's step, if the
-    /// step depends on one.
+    /// Returns the assumption on how often members read, vote or attend in the lever's step; `None`
+    /// without a step, or if the step has neither a meeting nor a deadline.
     pub(crate) fn assumption(&self) -> Option<Assumption> {
         Assumption::of(&self.draft.scenario, self.step?)
     }

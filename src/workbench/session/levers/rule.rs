@@ -106,7 +106,7 @@ impl LeverRule {
     }
 
     /// Returns the dotted path of the scenario key that holds this rule's value; `None` if the rule
-    /// set has no such rule.
+    /// is not offered as a lever for this rule set, such as a refund where nobody pledges.
     pub(super) fn path(self, side: &Side) -> Option<String> {
         let applies = match self {
             LeverRule::Notice | LeverRule::Refund => (self.what_if().has_effect)(side),

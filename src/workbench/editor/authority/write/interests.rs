@@ -126,8 +126,8 @@ impl Writer<'_> {
         self.state_that_payments_stop();
     }
 
-    /// Writes `exit.tranches_stay_due = false` if the scenario has tranches and a notice period but
-    /// leaves that key open, which would cause a warning.
+    /// Writes `exit.tranches_stay_due = false` if a group under `people` pays in tranches and the
+    /// scenario states a notice period, but leaves that key open, which would cause a warning.
     fn state_that_payments_stop(&mut self) {
         let has = |path: &str| self.tree.at(path).is_some();
         let has_parts =

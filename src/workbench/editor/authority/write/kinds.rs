@@ -133,8 +133,9 @@ impl Writer<'_> {
     }
 
     /// Scales a kind's arrival rates to the typed number of requests a year, and states that number
-    /// as a fact. A guess is stated, and marked as a guess, only if the kind has other facts. Fails
-    /// for motions and for requests on fixed dates.
+    /// under `facts`. A guess is stated, and marked as a guess, only if the kind has facts besides
+    /// its count; otherwise the kind's facts are removed. Fails for motions, for requests on fixed
+    /// dates, and if there is no rate to scale.
     fn write_count(&mut self, kind: &Kind, change: &Change) -> Result<(), Rejection> {
         let row = &change.new;
         if kind.streams.is_empty() {

@@ -11,8 +11,9 @@ use folkmoot_base::units::Money;
 const SAME_MEETING: &str = "same_meeting";
 
 impl Writer<'_> {
-    /// Removes the appeal stages that the edit has made unreachable, and updates `same_meeting` on
-    /// every route. `before` is the scenario before the edit.
+    /// Removes the appeal stages to which, after the edit, no stage or spending limit sends
+    /// requests any more, and updates `same_meeting` on every route. `before` is the scenario
+    /// before the edit.
     pub(super) fn link_stages(&mut self, before: &Tree) {
         for kind in self.paths_in("decisions") {
             let old = Route { scenario: before, stages: route_of(before, &kind) };
@@ -38,8 +39,8 @@ struct Route<'t> {
 }
 
 impl<'t> Route<'t> {
-    /// Returns the index of a stage that is only entered by escalation, and that was reachable in
-    /// the `old` route but no longer is.
+    /// Returns the index of the first stage that is only entered by escalation, and to which a
+    /// stage or a spending limit sent requests in the `old` route but none does now.
     fn lost_appeal(self, old: Route) -> Option<usize> {
         let is_lost = |name: &str| old.leads_to(name) && !self.leads_to(name);
         self.stages
@@ -47,7 +48,8 @@ impl<'t> Route<'t> {
             .position(|stage| stage.child("only").is_some() && stage.name().is_some_and(is_lost))
     }
 
-    /// Returns whether the ending of a stage, or some limit, sends requests to the named stage.
+    /// Returns whether an `on_*` key of a stage of this route, or a spending limit anywhere in the
+    /// scenario, names the stage `name` as its target.
     fn leads_to(self, name: &str) -> bool {
         let mut keys = self.stages.iter().flat_map(Tree::entries);
         keys.any(|(key, next)| key.starts_with("on_") && mentions(next, name))
@@ -55,8 +57,8 @@ impl<'t> Route<'t> {
     }
 
     /// Returns a copy of the stage at `at` with `same_meeting` updated. The key is set if the stage
-    /// newly follows a meeting on the same day, unless a value is stated already, and removed if
-    /// the stage no longer follows one.
+    /// newly follows a meeting on the same day, unless a value is stated already. The key is
+    /// removed if the stage follows no such meeting, and either did in the `old` route or is new.
     fn with_same_meeting(self, at: usize, old: Route) -> Tree {
         let mut stage = self.stages[at].clone();
         let origin = old.stages.iter().position(|it| it.name() == stage.name());
@@ -75,8 +77,9 @@ impl<'t> Route<'t> {
         stage
     }
 
-    /// Returns whether some request comes to the stage at `at` straight from a stage whose body
-    /// meets on the same dates. False for a stage with `at_a_time`, `one_per` or `only`.
+    /// Returns whether some request comes to the stage at `at` straight from another stage, both
+    /// being decided at meetings with equal `months` and `day`. False if the meetings name no
+    /// months, or the stage has `at_a_time`, `one_per` or `only`.
     fn follows_on_same_day(self, at: usize) -> bool {
         let stage = &self.stages[at];
         let Some(meets) = self.dated_meetings(stage) else { return false };
@@ -92,8 +95,9 @@ impl<'t> Route<'t> {
             .any(has_same_dates)
     }
 
-    /// Returns the stages that directly precede the stage at `at` for some cost, or that refer to
-    /// it the requests beyond their limit.
+    /// Returns the earlier stages that directly precede the stage at `at` for some cost, or whose
+    /// body refers to it the requests beyond a spending limit. Skips stages that are only entered
+    /// by escalation. A stage may be listed more than once.
     fn stages_before(self, at: usize) -> Vec<&'t Tree> {
         let stage = &self.stages[at];
         let earlier = self.stages[..at].iter().filter(|it| it.child("only").is_none());

@@ -156,8 +156,9 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Returns the paths of the groups whose members can give proxies in `body`: the groups, other
-    /// than teams, all of whose members sit in it.
+    /// Returns the paths of the groups whose members can give proxies in `body`: its own group and,
+    /// unless it is elected or drawn by lot, the own groups of the rows that it is chosen from.
+    /// Teams are left out.
     fn groups_with_proxies(&self, body: &Row) -> Vec<String> {
         let mut rows = vec![body];
         if self.tree.at(&format!("{}.drawn", body.path)).is_none() && body.get(Field::By).is_empty()
@@ -189,9 +190,10 @@ impl Writer<'_> {
         }
     }
 
-    /// Writes a body's attendance at meetings, or its turnout in ballots, with a default from
-    /// `TAKING_PART` if the cell is empty. A stated share that is no guess is marked as known.
-    /// Fails if a share is stated and the scenario has no key for it.
+    /// Writes a body's attendance at meetings, or its turnout in ballots. An empty cell gives a
+    /// default from `TAKING_PART`, but overwrites another row's turnout only if the cell was just
+    /// cleared. A stated share that is no guess is marked as known. If the scenario has no key for
+    /// the share, writes nothing, and fails if one is stated.
     fn write_taking_part(
         &mut self,
         change: &Change,
@@ -228,8 +230,9 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Writes the `changed` fields of a body's row (period, quorum, proxies) into every stage in
-    /// which the body votes.
+    /// Updates the period, quorum and proxies of every `vote` stage of a body, for the `changed`
+    /// fields of its row. The period and quorum are written only for a ballot; otherwise they are
+    /// at most removed.
     fn change_votes(&mut self, row: &Row, changed: &[Field]) {
         for kind in self.paths_in("decisions") {
             let mut route = route_of(&self.tree, &kind).to_vec();

@@ -1,4 +1,5 @@
-//! Writes into a scenario what differs between two versions of its tables, and nothing else.
+//! Writes into a scenario what differs between two versions of its tables, and what follows from
+//! that.
 //!
 //! `complete` first fills in the values that follow from others. `write`, the function to read
 //! first, then parses the scenario into a tree, gives new rows their keys, edits the tree and
@@ -12,8 +13,8 @@
 //! - `links` repairs the links between stages, which no cell shows.
 //!
 //! Keys that the edit does not concern stay as they are, so an amendment contains only what was
-//! proposed. Errors are collected by row and reported together. The result may still be an invalid
-//! scenario, so the caller must load it.
+//! proposed. Most errors are collected by row and reported together. The result may still be an
+//! invalid scenario, so the caller must load it.
 
 mod interests;
 mod kinds;
@@ -42,8 +43,9 @@ horizon  = "3 years"
 seed     = 7
 "#;
 
-/// Edits a scenario text whose tables are `old` so that they become `new`. The result is not
-/// checked, and may be an invalid scenario.
+/// Returns the scenario `text`, whose tables are `old`, edited to have the tables `new`. Fails if
+/// `new` has faults or a change cannot be written. The result is not checked, and may be an invalid
+/// scenario.
 pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Rejection> {
     let before = Tree::parse("", text)?;
     let mut writer = Writer { tree: before.clone(), old, new: new.clone() };

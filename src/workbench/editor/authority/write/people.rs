@@ -58,8 +58,9 @@ impl Writer<'_> {
         self.write_limit(change)
     }
 
-    /// Returns the indices of the first table's rows in column order. A row for which `must_follow`
-    /// holds comes after the rows that it is chosen from. Fails on a cycle.
+    /// Returns the indices of the rows of "Who is there?" in the order of their columns, then the
+    /// rows without a column. However, a row for which `must_follow` holds comes after the rows
+    /// that it is chosen from. Fails on a cycle of such rows.
     fn order_of_people(&self, must_follow: &dyn Fn(&Row) -> bool) -> Result<Vec<usize>, Rejection> {
         let rows = &self.new.people;
         let mut rest: Vec<usize> = (0..rows.len()).collect();
@@ -82,8 +83,9 @@ impl Writer<'_> {
         Ok(order)
     }
 
-    /// Adds a body to the scenario if the row now decides or brings requests, and removes the body
-    /// if the row no longer does either.
+    /// Adds a body to the scenario if the row now decides or brings requests, or removes the body
+    /// if the row no longer does either, and updates the row's path. Fails if the new body's key is
+    /// taken, or the body to remove is a team or has no members of its own.
     fn write_body(&mut self, change: &mut Change) -> Result<(), Rejection> {
         let key = key_of(&change.new.path).to_owned();
         let body = join("bodies", &key);

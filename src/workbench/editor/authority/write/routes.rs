@@ -1,5 +1,5 @@
 //! Turns the table cells of a kind of decision into its route. In each body's column, equal cells
-//! in adjacent cost bands become one stage.
+//! in adjacent cost bands become one stage, unless they were separate stages before.
 
 use super::manner::write_all_terms;
 use super::{USUAL_PERIOD, Writer, as_toml};
@@ -24,7 +24,7 @@ const LASTING_KEYS: [&str; 6] = ["name", "when", "recuse", "on_pass", "on_block"
 struct Run<'k> {
     word: &'k Word,
     costs: Costs,
-    /// The index of the old stage whose name, keys and comments the new stage keeps.
+    /// The index of the old stage from which the new stage is copied; `None` if there is none.
     origin: Option<usize>,
 }
 
@@ -101,7 +101,8 @@ impl Writer<'_> {
         !self.old.columns.iter().filter(is_used).eq(self.new.columns.iter().filter(is_used))
     }
 
-    /// Names a stage after its body, with a number if the route has that name already.
+    /// Names a stage after its body, with a number if that name is in `taken`, and adds the name to
+    /// `taken`. A numbered name without a display name gets `column` as its display name.
     fn name_stage(&mut self, stage: &mut Tree, column: &str, taken: &mut Vec<String>) {
         let key =
             if column == OWN_TEAM { "own_team".to_owned() } else { self.key_of_column(column) };
@@ -169,8 +170,8 @@ impl Writer<'_> {
         }
     }
 
-    /// Returns, for each route on which a body decides, the names of the later stages that can
-    /// approve.
+    /// Returns, for each route on which a body has a stage, the names of the approving stages after
+    /// the body's last stage.
     fn stages_after(&self, body: &str) -> Vec<Vec<String>> {
         let after = |kind: &String| {
             let route = route_of(&self.tree, kind);
@@ -231,8 +232,8 @@ fn sort_by_column(route: &mut [Placed]) {
     }
 }
 
-/// Inserts a stage into a route after the stages of its own and earlier columns, but before any
-/// stage of a later column whose costs overlap with its own.
+/// Inserts a stage into a route after the last stage of its own or an earlier column. If a stage of
+/// a later column with overlapping costs comes sooner, inserts before that stage instead.
 fn insert(route: &mut Vec<Placed>, new: Placed) {
     let costs = Costs::of_stage(&new.stage);
     let follows =

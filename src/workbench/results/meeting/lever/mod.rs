@@ -24,8 +24,8 @@ use std::sync::atomic::AtomicBool;
 #[derive(Serialize)]
 pub struct LeverTable {
     pub(crate) id: &'static str,
-    /// A hash of the rows' rule sets. Tables with the same key have the same figures, though their
-    /// chosen row may differ.
+    /// A hash of the rows' rule sets. It does not cover the chosen row, the columns or the number
+    /// of runs.
     key: String,
     pub(crate) question: String,
     /// The id and the question of each rule that the user can choose to vary.
@@ -36,7 +36,8 @@ pub struct LeverTable {
     pub(crate) columns: Vec<LeverColumn>,
     pub(crate) rows: Vec<LeverRow>,
     pub(crate) assumption: Option<AssumptionMenu>,
-    /// The number of runs behind each row so far; 0 while the figures are pending.
+    /// The number of runs behind each row's mean wait so far; other columns may use fewer. It is 0
+    /// while the figures are pending.
     n_runs: usize,
     pub(crate) footnote: String,
     /// This table under each other value of `assumption`. Filled only for a saved page without the
@@ -111,8 +112,8 @@ impl LeverPlan {
         self.scenarios.iter().all(|it| runs.is_known(it, &self.table.columns, n_runs))
     }
 
-    /// Returns the table with figures from `n_runs` runs for each row. With 0, the cells are marked
-    /// as pending.
+    /// Returns the table with figures from up to `n_runs` runs for each row. With 0, the cells are
+    /// marked as pending.
     pub(crate) fn fill_in(
         self,
         runs: &LeverRuns,

@@ -1,6 +1,6 @@
 //! Makes and keeps the runs behind the rows of lever tables.
 //!
-//! No figure of a row depends on what it is compared with, so a click on a row runs nothing here.
+//! Runs are cached by the row's rule set, so choosing another row of a table reuses them.
 
 use super::columns::{LeverColumn, Measure};
 use crate::results::Halt;
@@ -17,8 +17,8 @@ use std::sync::atomic::AtomicBool;
 /// The number of runs behind a row's first figures. Only the mean wait gets more runs later.
 pub(crate) const N_FIRST_RUNS: usize = 20;
 
-/// The most rows that are cached: enough for every lever under every assumption. A row takes about
-/// 4 kB.
+/// The number of cached rows above which old rows are evicted: enough for every lever under every
+/// assumption. A row takes about 4 kB.
 const MAX_ROWS: usize = 256;
 
 pub(crate) struct LeverRuns {
@@ -59,7 +59,8 @@ impl LeverRuns {
         LeverRuns { rows: Memo::new(MAX_ROWS, |_| 1, pause), threads }
     }
 
-    /// Returns whether [`LeverRuns::figures`] would need no further run.
+    /// Returns whether the cache has all the runs that [`LeverRuns::figures`] needs. Returns
+    /// `false` while another thread holds the row.
     pub(super) fn is_known(
         &self,
         scenario: &Scenario,

@@ -143,8 +143,9 @@ impl<'r> ShownRun<'r> {
         if self.most_money() > 0.0 { self.levels(&self.log.money_left, most) } else { Vec::new() }
     }
 
-    /// Returns the running total paid on the shown requests, by day of decision. Grants to budgets
-    /// are left out, since that money counts where it is spent.
+    /// Returns the running total of the cost of the shown requests that were paid, by day of
+    /// decision. Grants to budgets and refills of wallets are left out, since that money counts
+    /// where it is spent.
     pub(super) fn paid(&self) -> Vec<Level> {
         let spends = |request: &Request| {
             let source = &self.scenario.sources[request.fate.source.idx()];

@@ -42,7 +42,8 @@ pub struct RequestPicture {
     /// The index of the run whose requests are drawn.
     replicate: usize,
     n_days: f64,
-    /// The label for requests that pass: `paid`, or `accepted` if they move no money.
+    /// The label for requests that pass: `paid`, or `accepted` if none of the selected requests
+    /// moves money.
     paid_label: &'static str,
     moments: Vec<Moment>,
 }
@@ -79,11 +80,14 @@ pub struct BodyBox {
     rule: String,
     pub part: String,
     part_days: f64,
-    /// A note on how often the body misses its quorum; empty if that is rare.
+    /// A note on how often the body misses its quorum. Empty if that is rare, no shown request
+    /// waits for the body's meetings, or the column merges several bodies.
     quorum: String,
-    /// The first and last day of each period in which the body's latest meeting had no quorum.
+    /// The periods from a meeting without a quorum until the next meeting with one, or the end of
+    /// the run, in days. Empty if no shown request waits for the body's meetings, or the column
+    /// merges several bodies.
     without_quorum: Vec<[f64; 2]>,
-    /// The number of requests that the body has rejected by the end of the shown run.
+    /// The number of selected requests that the body has rejected by the end of the shown run.
     pub n_rejected: usize,
     pub n_unanswered: usize,
 }
@@ -188,7 +192,8 @@ pub(super) fn describe_wait(found: &Comparison, waits: &Waits) -> String {
     }
 }
 
-/// Returns a sentence for each rule set on where many requests lapse unanswered; empty if few do.
+/// Returns a sentence for each rule set under which many requests lapse unanswered, saying where
+/// they lapse; empty if there is no such rule set.
 pub(super) fn describe_lapses(waits: &Waits, names: &[&str]) -> String {
     let mut sentences = Vec::new();
     for (side, name) in names.iter().enumerate().take(waits.sides.len()) {

@@ -21,7 +21,8 @@ pub(super) struct Moment {
 pub(super) struct Exit {
     day: f64,
     text: String,
-    /// The total refunded so far, as a fraction of the largest sum in the picture.
+    /// The total refunded to these funders so far, as a fraction of the most money left on any day
+    /// in the picture.
     size: f64,
 }
 

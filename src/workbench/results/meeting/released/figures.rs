@@ -43,8 +43,8 @@ impl Figure {
 
 impl Look<'_> {
     /// Returns up to four key figures: the money spent (or the requests accepted), the teams'
-    /// autonomy, the wait and any theft. Other criteria replace those that have no value under
-    /// these rules.
+    /// autonomy, the wait and any theft. Other criteria replace those that have no value under the
+    /// draft.
     pub(crate) fn figures(&self) -> Vec<Figure> {
         let found = &self.proposal;
         let theft = found.scenarios[1].organisation.adversary.is_some().then_some(Criterion::Taken);

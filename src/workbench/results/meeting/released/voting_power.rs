@@ -22,9 +22,9 @@ pub struct Row {
     pub money: Share,
     /// The share of voting power under each rule set.
     pub say: Vec<Share>,
-    /// A phrase on these members' veto under the present rules, such as `can stop every request`.
-    /// `None` if they have no veto or at least half of the voting power, or if power is shown by
-    /// body.
+    /// A phrase on these members' veto on the main route of the present rules, such as `can stop
+    /// every request`. `None` if they have no veto, if they hold half or more of the voting power,
+    /// or if power is shown by body.
     pub can: Option<String>,
     /// A row for each of the groups that this row sums, if there are several.
     groups: Vec<Row>,
@@ -145,8 +145,8 @@ fn row_of_holder(holder: &Holder, n_sides: usize) -> Row {
 }
 
 /// Describes the cost above which `groups` together can stop every request on the main route, with
-/// the seats that they hold in `world`. Returns `None` if no compulsory stage gives them a final
-/// veto.
+/// the seats that they hold in `world`. Only compulsory stages of a named body count, with no upper
+/// cost limit and with a block that is final. Returns `None` if the groups can block no such stage.
 fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Option<String> {
     let source = scenario.dearest_source()?;
     let route = &main_kind(scenario)?.route;

@@ -1,4 +1,4 @@
-//! The slides of a presentation. Each has a fixed title and some sections of the form.
+//! The slides of a presentation. Most show some sections of the comparison form.
 
 mod rules;
 
