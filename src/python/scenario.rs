@@ -7,6 +7,7 @@ use folkmoot::experiment::robustness::Ranges;
 use folkmoot::metrics::{Columns, Unit};
 use folkmoot::runs::Identity;
 use folkmoot::scenario::{self, Problem, Problems, nearest_or_all, portable, split_path};
+use folkmoot_parser::diagnostics::error_messages::did_you_mean;
 use folkmoot_workbench::edit::{TextFile, Tree};
 use pyo3::prelude::*;
 use pyo3::types::PyType;
@@ -92,7 +93,7 @@ impl Scenario {
     fn shipped(py: Python, name: &str) -> PyResult<Scenario> {
         let Some(text) = shipped_text(name) else {
             let names: Vec<_> = shipped().filter(|it| it.1 == "scenario").map(|it| it.0).collect();
-            let near = nearest_or_all(name, &names).filter(|hint| hint.ends_with('?'));
+            let near = did_you_mean(name, &names);
             let hint = near.unwrap_or_else(|| "`folkmoot.shipped()` has the names".to_owned());
             let message = format!("expected a file or a shipped scenario, found `{name}`");
             return Err(from_problems(Problem::of_file("load", message).hint(hint).into()));

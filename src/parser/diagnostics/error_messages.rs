@@ -4,63 +4,113 @@ use super::bylaw_wording;
 use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form, without_unit};
 use folkmoot_base::format::joined;
 
-/// Rewords a deserialiser's error message, and returns it with a hint if there is one. Folkmoot's
-/// own messages carry their hint on the last line.
-pub fn reworded(message: &str) -> (String, Option<String>) {
-    for (theirs, ours) in
-        [("unknown field ", "unknown key "), ("unknown variant ", "unknown word ")]
-    {
-        if let Some(rest) = message.strip_prefix(theirs) {
+/// A deserialiser's error in Folkmoot's words, with the facts that a better hint depends on.
+pub(crate) struct Reworded {
+    pub(crate) kind: ErrorKind,
+    pub(crate) message: String,
+    /// A hint that says exactly what to write.
+    pub(crate) fix: Option<String>,
+    /// A more general hint, for an error without a `fix`.
+    pub(crate) advice: Option<String>,
+}
+
+/// The kinds of deserialiser errors that need a treatment of their own.
+#[derive(PartialEq, Eq)]
+pub(crate) enum ErrorKind {
+    /// A table lacks the named key.
+    MissingKey(String),
+    /// A word is not among those that its key allows.
+    UnknownWord,
+    /// A table stands in place of the value that `expected` describes.
+    UnexpectedTable {
+        expected: String,
+    },
+    Other,
+}
+
+/// Rewords a deserialiser's error message. Folkmoot's own messages carry their hint on the last
+/// line, because serde passes on nothing but text.
+pub(crate) fn reworded(original: &str) -> Reworded {
+    for (theirs, ours, kind) in [
+        ("unknown field ", "unknown key ", ErrorKind::Other),
+        ("unknown variant ", "unknown word ", ErrorKind::UnknownWord),
+    ] {
+        if let Some(rest) = original.strip_prefix(theirs) {
             // The name may hold commas of its own; what may stand there does not.
             let (found, expected) = rest
                 .rsplit_once("`, expected ")
                 .or(rest.rsplit_once("`, there "))
                 .unwrap_or((rest, ""));
             let found = found.trim_matches('`');
-            return (
-                format!("{ours}`{found}`"),
-                nearest_or_all(found, &backticked_words(expected)),
-            );
+            let words = backticked_words(expected);
+            return Reworded {
+                kind,
+                message: format!("{ours}`{found}`"),
+                fix: did_you_mean(found, &words),
+                advice: expected_one_of(&words),
+            };
         }
     }
 
     // What people wrote may have lines too; the hint is the last.
-    if let Some((message, hint)) = message.rsplit_once('\n') {
-        return (message.to_owned(), Some(hint.to_owned()));
+    if let Some((message, hint)) = original.rsplit_once('\n') {
+        let fix = Some(hint.to_owned());
+        return Reworded { kind: ErrorKind::Other, message: message.to_owned(), fix, advice: None };
     }
-    if let Some(field) = message.strip_prefix("missing field ") {
-        return (format!("missing key {field}"), None);
+    if let Some(field) = original.strip_prefix("missing field ") {
+        let kind = ErrorKind::MissingKey(field.trim_matches('`').to_owned());
+        return Reworded { kind, message: format!("missing key {field}"), fix: None, advice: None };
     }
 
     for theirs in ["invalid type: ", "invalid value: ", "invalid length "] {
         if let Some((found, expected)) =
-            message.strip_prefix(theirs).and_then(|rest| rest.rsplit_once(", expected "))
+            original.strip_prefix(theirs).and_then(|rest| rest.rsplit_once(", expected "))
         {
-            let quoted = found.strip_prefix("string \"").and_then(|text| text.strip_suffix('"'));
-            let wants_number =
-                ["number", "amount", "u8", "u32", "u64"].iter().any(|word| expected.contains(word));
-            let number = quoted.filter(|_| wants_number);
-            let hint = number.and_then(|text| match text.parse::<f64>() {
-                Ok(number) if number.is_finite() && !has_two_meanings(text) => {
-                    Some(format!("remove the quotes: `{text}`"))
-                }
-                _ => unambiguous_form(text).or_else(|| without_unit(text)),
-            });
-            let hint = hint
-                .or_else(|| flag_or_list_hint(quoted?, expected))
-                .or_else(|| braces_hint(found, expected).map(str::to_owned));
-
-            return (
-                format!(
-                    "expected {}, found {}",
-                    simplify_expected_text(expected),
-                    simplify_found_text(found)
-                ),
-                hint,
-            );
+            return reword_invalid_value(found, expected);
         }
     }
 
+    let (message, advice) = reword_fixed_message(original);
+    Reworded { kind: ErrorKind::Other, message, fix: None, advice }
+}
+
+/// The words with which serde describes a table that it has found.
+const SERDE_TABLES: [&str; 3] = ["map", "newtype variant", "struct variant"];
+
+/// Rewords the error about a value of the wrong type or size. Both arguments are in serde's words.
+fn reword_invalid_value(found: &str, expected: &str) -> Reworded {
+    let quoted = found.strip_prefix("string \"").and_then(|text| text.strip_suffix('"'));
+    let wants_number =
+        ["number", "amount", "u8", "u32", "u64"].iter().any(|word| expected.contains(word));
+
+    let mut fix = None;
+    let mut advice = braces_hint(found, expected).map(str::to_owned);
+    if let Some(text) = quoted {
+        if wants_number {
+            if text.parse().is_ok_and(f64::is_finite) && !has_two_meanings(text) {
+                advice = Some(format!("remove the quotes: `{text}`"));
+            } else {
+                fix = unambiguous_form(text).or_else(|| without_unit(text));
+            }
+        } else if expected == "a boolean" {
+            fix = bylaw_wording::flag(text).map(|flag| format!("write `{flag}`"));
+        } else if expected == "a sequence" {
+            advice = Some(format!("a list has brackets: `[\"{text}\"]`"));
+        }
+    }
+
+    let expected = simplify_expected_text(expected);
+    let message = format!("expected {expected}, found {}", simplify_found_text(found));
+    let kind = if SERDE_TABLES.contains(&found) {
+        ErrorKind::UnexpectedTable { expected }
+    } else {
+        ErrorKind::Other
+    };
+    Reworded { kind, message, fix, advice }
+}
+
+/// Rewords a message that has no variable parts, and returns it with a hint if there is one.
+fn reword_fixed_message(message: &str) -> (String, Option<String>) {
     match message {
         "wanted string or table" => {
             let hint =
@@ -83,14 +133,18 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
 /// Returns a hint for an unknown word: "did you mean" with the similar `words`, or else a list of
 /// them all. Returns `None` if `words` is empty.
 pub fn nearest_or_all(found: &str, words: &[&str]) -> Option<String> {
-    if words.is_empty() {
-        return None;
-    }
+    did_you_mean(found, words).or_else(|| expected_one_of(words))
+}
+
+/// Returns a hint that suggests the `words` similar to an unknown word; `None` if none is similar.
+pub fn did_you_mean(found: &str, words: &[&str]) -> Option<String> {
     let similar = similar(found, words);
-    if similar.is_empty() {
-        return Some(format!("expected {}", list(words)));
-    }
-    Some(format!("did you mean {}?", list(&similar)))
+    (!similar.is_empty()).then(|| format!("did you mean {}?", list(&similar)))
+}
+
+/// Returns a hint that lists all allowed words; `None` if there are none.
+fn expected_one_of(words: &[&str]) -> Option<String> {
+    (!words.is_empty()).then(|| format!("expected {}", list(words)))
 }
 
 /// Returns the nearest of the words, or else those that contain what was found.
@@ -132,15 +186,6 @@ fn backticked_words(text: &str) -> Vec<&str> {
     text.split('`').skip(1).step_by(2).collect()
 }
 
-/// Says how a text is written as the switch or the list that was expected.
-fn flag_or_list_hint(text: &str, expected: &str) -> Option<String> {
-    match expected {
-        "a boolean" => Some(format!("write `{}`", bylaw_wording::flag(text)?)),
-        "a sequence" => Some(format!("a list has brackets: `[\"{text}\"]`")),
-        _ => None,
-    }
-}
-
 /// Returns a hint on how to write a table, if a table was expected and something else was found.
 fn braces_hint(found: &str, expected: &str) -> Option<&'static str> {
     match (found, expected) {
@@ -173,7 +218,7 @@ fn simplify_found_text(found: &str) -> String {
             }
         }
         (None, None) => match found {
-            "map" | "newtype variant" | "struct variant" => "a table".into(),
+            _ if SERDE_TABLES.contains(&found) => "a table".into(),
             "sequence" => "an array".into(),
             "unit" | "unit variant" => "a word".into(),
             other => other.to_owned(),
@@ -241,7 +286,9 @@ mod tests {
         ];
 
         for (theirs, message, hint) in rows {
-            assert_eq!(reworded(theirs), (message.to_owned(), hint.map(str::to_owned)), "{theirs}");
+            let ours = reworded(theirs);
+            assert_eq!(ours.message, message, "{theirs}");
+            assert_eq!(ours.fix.or(ours.advice).as_deref(), hint, "{theirs}");
         }
     }
 }

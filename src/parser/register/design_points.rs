@@ -8,7 +8,7 @@ use crate::ambiguous_numbers::is_counted;
 use crate::diagnostics::error_messages;
 use crate::parameters::catalogue::CATALOGUE;
 use crate::problem::{Problem, Problems, Severity};
-use crate::syntax::ambiguity::find_ambiguity_in_text;
+use crate::syntax::ambiguity::{Ambiguity, find_ambiguity_in_text};
 use crate::table::Figure;
 use std::ops::Range;
 use std::path::Path;
@@ -170,7 +170,7 @@ impl Register {
             .iter()
             .find(|(_, words)| words.split(' ').any(|word| word.eq_ignore_ascii_case(&cell)));
 
-        if let Some((message, hint)) = find_ambiguity_in_text("", &cell) {
+        if let Some(Ambiguity { message, hint, .. }) = find_ambiguity_in_text("", &cell) {
             self.add_problem(
                 Some("doubt"),
                 Severity::Warning,

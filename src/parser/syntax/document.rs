@@ -10,7 +10,7 @@
 
 use super::scenario_errors::with_key_in_mind;
 use crate::deserializer::from_node;
-use crate::diagnostics::error_messages;
+use crate::diagnostics::error_messages::{self, ErrorKind, Reworded};
 use crate::diagnostics::key_examples::{example, way_out, whole_words};
 use crate::diagnostics::syntax_hints::{SyntaxHint, syntax_hint};
 use crate::file::MECHANISMS;
@@ -131,30 +131,23 @@ impl<'t> Document<'t> {
     }
 
     pub(crate) fn reword(&self, original: &str, span: Option<Range<usize>>) -> Problem {
-        let (message, hint) = error_messages::reworded(original);
+        let Reworded { kind, message, fix, advice } = error_messages::reworded(original);
         let way = span.as_ref().map_or_else(Vec::new, |span| way_to(&self.root, span));
         let mut path: Vec<String> = way.into_iter().map(|(key, _)| key).collect();
-        path.extend(
-            message.strip_prefix("missing key ").map(|key| key.trim_matches('`').to_owned()),
-        );
+        if let ErrorKind::MissingKey(key) = &kind {
+            path.push(key.clone());
+        }
         let path: Vec<&str> = path.iter().map(String::as_str).collect();
 
-        // Unless the hint is a definite fix, prefer an example for this key. It says more than the
-        // general form of a value, or a list of words of which some take a value.
-        let sure = |hint: &String| {
-            ["did you", "leave", "write `"].iter().any(|start| hint.starts_with(start))
-                || original.contains('\n')
-        };
         let is_word = |example: &String| {
-            message.starts_with("unknown word")
+            kind == ErrorKind::UnknownWord
                 && example.split_once(" = ").is_some_and(|(_, value)| value.starts_with('"'))
         };
 
         let shown = example(&path)
             .filter(|example| !is_word(example))
             .map(|example| format!("for example `{example}`"));
-        let words =
-            if message.starts_with("unknown word") { whole_words(&path) } else { Vec::new() };
+        let words = if kind == ErrorKind::UnknownWord { whole_words(&path) } else { Vec::new() };
         let shown = shown.map(|shown| {
             if words.is_empty() {
                 shown
@@ -163,20 +156,20 @@ impl<'t> Document<'t> {
             }
         });
 
-        let hint = if hint.as_ref().is_some_and(sure) {
-            hint
-        } else {
-            shown.or(hint).or_else(|| way_out(&path))
-        };
+        // Without a definite fix, prefer an example for this key. It says more than the general
+        // form of a value, or a list of words of which some take a value. An unknown name that
+        // spans lines keeps its list.
+        let general = if original.contains('\n') { advice.or(shown) } else { shown.or(advice) };
+        let hint = fix.or(general).or_else(|| way_out(&path));
 
         let mut problem = Problem { hint, ..self.problem(span, message) };
         // TOML has dates, which its deserialiser presents as tables.
         let begins =
             problem.span.as_ref().and_then(|span| problem.text.get(span.start..)?.chars().next());
         if begins.is_some_and(|first| first.is_ascii_digit())
-            && problem.message.ends_with("found a table")
+            && let ErrorKind::UnexpectedTable { expected } = kind
         {
-            problem.message = problem.message.replace("found a table", "found a date");
+            problem.message = format!("expected {expected}, found a date");
         }
         problem
     }

@@ -2,7 +2,6 @@
 //! reports all its errors.
 
 use crate::deserializer::from_node;
-use crate::diagnostics::error_messages;
 use crate::diagnostics::error_messages::nearest;
 use crate::diagnostics::key_examples::example;
 use crate::file::{ByName, DecisionFile, ScenarioFile, StageFile};
@@ -319,7 +318,7 @@ impl<'d, 't> SectionReader<'d, 't> {
 
             let at = error.span.as_ref().unwrap_or(&span);
             let problem = scenario_errors::reworded(self.document, &error.message, at);
-            self.add_problem(self.with_missing_key_hint(problem));
+            self.add_problem(problem);
 
             let around = error.span.filter(|error| *error != span);
             let (key, _) = around
@@ -338,18 +337,6 @@ impl<'d, 't> SectionReader<'d, 't> {
             removed.push(key);
         }
         None
-    }
-
-    /// Adds a hint that lists the bodies and cells, if the problem is a missing `body` key.
-    fn with_missing_key_hint(&self, problem: Problem) -> Problem {
-        if problem.message != "missing key `body`" {
-            return problem;
-        }
-        let mut bodies = self.document.names("bodies");
-        bodies.extend(self.document.names("cells"));
-        bodies.push("own_cell".into());
-        let bodies: Vec<&str> = bodies.iter().map(String::as_str).collect();
-        problem.hint(format!("specify who decides: {}", error_messages::list(&bodies)))
     }
 }
 

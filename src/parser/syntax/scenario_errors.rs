@@ -4,6 +4,7 @@
 use super::counts::fact_hint;
 use super::document::{Document, Node, child, entries};
 use crate::diagnostics::bylaw_wording;
+use crate::diagnostics::error_messages;
 use crate::diagnostics::key_examples::way_out;
 use crate::diagnostics::key_places::UnknownKey;
 use crate::diagnostics::shape::Shape;
@@ -26,6 +27,9 @@ pub(super) fn reworded(document: &Document, original: &str, span: &Range<usize>)
         if let Some(problem) = list_for_table(document, &path[..=at], node) {
             return problem;
         }
+    }
+    if original == "missing field `body`" {
+        return problem.hint(missing_body_hint(document));
     }
     let (Some((name, table)), Some((_, node))) = (path.split_last(), way.last()) else {
         return problem;
@@ -50,6 +54,15 @@ pub(super) fn reworded(document: &Document, original: &str, span: &Range<usize>)
         value_hint(&path, value).or_else(|| form_hint(&path))
     };
     Problem { hint: hint.or(problem.hint), ..problem }
+}
+
+/// Returns the hint for a missing `body` key, which lists the bodies and cells.
+fn missing_body_hint(document: &Document) -> String {
+    let mut bodies = document.names("bodies");
+    bodies.extend(document.names("cells"));
+    bodies.push("own_cell".into());
+    let bodies: Vec<&str> = bodies.iter().map(String::as_str).collect();
+    format!("specify who decides: {}", error_messages::list(&bodies))
 }
 
 /// Returns the problem of fixed costs that are listed one by one, as accounts do.
