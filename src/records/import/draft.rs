@@ -240,13 +240,9 @@ impl Draft {
 
     /// Adds a ballot like [`Draft::add`], when only the place of its row in the current table is at
     /// hand.
-    pub(crate) fn add_at(&mut self, place: &dyn Fn() -> String, cast: Cast) {
-        let number = place()
-            .rsplit(|c: char| !c.is_ascii_digit())
-            .next()
-            .and_then(|digits| digits.parse().ok());
-        let position = self.sources.position(number.unwrap_or(0), place);
-        self.add_from(position, place, cast);
+    pub(crate) fn add_at(&mut self, place_prefix: &str, row_number: usize, cast: Cast) {
+        let position = self.sources.position(row_number, &|| place_prefix.to_owned());
+        self.add_from(position, &|| format!("{place_prefix}{row_number}"), cast);
     }
 
     fn add_from(
@@ -267,7 +263,7 @@ impl Draft {
     }
 
     pub(crate) fn position_of(&mut self, row: &Row) -> u32 {
-        self.sources.position(row.number(), &|| row.place())
+        self.sources.position(row.number(), &|| row.place_prefix())
     }
 
     /// Returns the position of a voter, who is added if new. Names that differ only in case are the

@@ -55,7 +55,7 @@ use crate::{invalid, settings};
 use draft::Draft;
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::input::{Limit, decode, is_workbook};
-use folkmoot_model::scenario::{Problem, Problems, Severity, nearest_or_all};
+use folkmoot_model::scenario::{Problem, Problems, Severity, did_you_mean};
 use mapping::Mapping;
 use spreadsheet::{listed, mapped_headings};
 use std::path::{Path, PathBuf};
@@ -473,7 +473,7 @@ fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
         .max_by_key(|headings| headings.iter().filter(|heading| !is_missing(heading)).count());
     match closest.and_then(|headings| headings.into_iter().find(is_missing)) {
         Some(missing) => {
-            let hint = nearest_or_all(missing, &columns).filter(|hint| hint.starts_with("did you"));
+            let hint = did_you_mean(missing, &columns);
             Problem::of_file(file, format!("expected the column `{missing}` of the mapping, found {found}"))
                 .hint(hint.or_else(|| table?.nested_hint()).unwrap_or("correct the mapping, or leave out this file".to_owned()))
         }

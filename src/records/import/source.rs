@@ -52,12 +52,12 @@ impl Sources {
         self.tables.last_mut().expect("a table begins before its rows")
     }
 
-    /// Returns the position of a row of the current table. `place` names the row, and ends in its
-    /// number.
-    pub(crate) fn position(&mut self, number: usize, place: &dyn Fn() -> String) -> u32 {
+    /// Returns the position of a row of the current table. `prefix` gives the part of the row's
+    /// place that comes before its number.
+    pub(crate) fn position(&mut self, number: usize, prefix: &dyn Fn() -> String) -> u32 {
         let table = self.current();
         if table.place.is_empty() {
-            place().trim_end_matches(|c: char| c.is_ascii_digit()).clone_into(&mut table.place);
+            table.place = prefix();
         }
         let position = table.start.saturating_add(number as u32);
         self.end = self.end.max(position);

@@ -141,9 +141,14 @@ impl Row<'_> {
 
     /// Names the file and the row.
     pub(crate) fn place(&self) -> String {
+        format!("{}{}", self.place_prefix(), self.number)
+    }
+
+    /// Returns the part of the row's place that comes before its number, such as `votes.csv:`.
+    pub(crate) fn place_prefix(&self) -> String {
         match self.table.body {
-            Body::Delimited(_) => format!("{}:{}", self.table.file, self.number),
-            Body::Json(_) => format!("{}, entry {}", self.table.file, self.number),
+            Body::Delimited(_) => format!("{}:", self.table.file),
+            Body::Json(_) => format!("{}, entry ", self.table.file),
         }
     }
 

@@ -35,7 +35,7 @@ pub(crate) fn add_poll(
     }
 
     let mut entries = Vec::new();
-    let position = draft.sources.position(1, &|| format!("{file}:1"));
+    let position = draft.sources.position(1, &|| format!("{file}:"));
     for Pile { choice, n_ballots, weight } in piles {
         let mark = if choice.options().is_empty() {
             Mark::Known(Known::Invalid)

@@ -325,7 +325,8 @@ impl Group<'_> {
 
         let stance = Stance {
             voter: self.text(row, "participant_id").to_owned(),
-            place: row.place(),
+            place_prefix: row.place_prefix(),
+            row_number: row.number(),
             time: row.moment(self.field("cast_at"))?,
             weight: row.amount(self.field("weight"), 0)?.unwrap_or(Amount::ONE),
             is_cast: matches!(id, BallotId::Secret(_)) || is_cast,

@@ -78,7 +78,9 @@ struct PollOption {
 /// A voter's ballot, which exists from the invitation on.
 struct Stance {
     voter: String,
-    place: String,
+    /// The part of the ballot's place that comes before `row_number` in a message.
+    place_prefix: String,
+    row_number: usize,
     time: Option<Moment>,
     weight: Amount,
     is_cast: bool,
@@ -220,7 +222,8 @@ impl Poll {
             let mark = stance.mark(scores, answers.as_deref());
             let weight = is_weighted.then_some(stance.weight);
             draft.add_at(
-                &|| stance.place.clone(),
+                &stance.place_prefix,
+                stance.row_number,
                 Cast { proposal: &id, voter: &stance.voter, mark, weight, time: stance.time },
             );
         }

@@ -82,7 +82,8 @@ pub(crate) fn read_poll(
             } else {
                 row.code(voter).to_owned()
             },
-            place: row.place(),
+            place_prefix: row.place_prefix(),
+            row_number: row.number(),
             time: row.moment(time)?,
             weight: row.amount(weight, 0)?.unwrap_or(Amount::ONE),
             is_cast: !scores.is_empty(),
