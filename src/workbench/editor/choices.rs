@@ -186,14 +186,12 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
         let body = (what_if.body)(&pair.sides[0])
             .map(|it| capital(&scenario.called(&it.name)))
             .unwrap_or_default();
-        let text = |text: &str| match (is_many, text) {
-            (true, " gives notice after " | " pays half" | " stays away") => {
-                text.replacen("s ", " ", 1)
-            }
-            _ => text.replace("BODY", &body),
+        let template = match what_if.plural_label {
+            Some(plural) if is_many => plural,
+            _ => what_if.label,
         };
 
-        let texts: Vec<_> = what_if.label.split("{}").map(text).collect();
+        let texts: Vec<_> = template.split("{}").map(|text| text.replace("BODY", &body)).collect();
         let gap = if what_if.id == LIMIT { " " } else { "" };
         let label =
             texts.iter().flat_map(|text| [text.as_str(), gap, labels.next().unwrap_or_default()]);

@@ -20,6 +20,8 @@ pub struct WhatIf {
     pub id: &'static str,
     /// The template of the label. Each `{}` stands for a field, and `BODY` for the name of `body`.
     pub label: &'static str,
+    /// The template that replaces `label` if the first field names several people.
+    pub(crate) plural_label: Option<&'static str>,
     pub body: fn(&Side) -> Option<&Body>,
     pub fields: fn(&Side) -> Vec<Field>,
     /// Computes the scenario edits from the value of each field; `None` if the what-if does not
@@ -82,6 +84,7 @@ const fn proposal(id: &'static str, label: &'static str, edits: Edits) -> WhatIf
     WhatIf {
         id,
         label,
+        plural_label: None,
         body: |side| Some(committee(&side.scenario)?.1),
         fields: |_| Vec::new(),
         edits,
@@ -156,6 +159,7 @@ pub static WHAT_IFS: [WhatIf; 25] = [
         fields: events::notice_fields,
         clause: Some(events::describe_notice),
         has_effect: |side| events::funders_matter(side) && !are_all_payers_members(&side.scenario),
+        plural_label: Some("{} give notice after {}"),
         ..proposal(NOTICE, "{} gives notice after {}", events::funder_leaves)
     },
     WhatIf {
@@ -168,6 +172,7 @@ pub static WHAT_IFS: [WhatIf; 25] = [
             with_verb(&side.scenario, &values[0], ["pays half", "pay half"])
         }),
         has_effect: events::funders_matter,
+        plural_label: Some("{} pay half"),
         ..proposal("funder_pays_half", "{} pays half", events::funder_pays_half)
     },
     WhatIf {
@@ -175,6 +180,7 @@ pub static WHAT_IFS: [WhatIf; 25] = [
         clause: Some(|side, values| {
             with_verb(&side.scenario, &values[0], ["stays away", "stay away"])
         }),
+        plural_label: Some("{} stay away"),
         ..proposal("group_stays_away", "{} stays away", events::group_stays_away)
     },
     WhatIf {
