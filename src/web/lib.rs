@@ -2,6 +2,9 @@
 //!
 //! The page writes a request as JSON into [`buffer`], runs [`call`], and reads the answer from the
 //! same buffer. The one import, `page.publish`, takes the messages in between.
+//!
+//! Start with [`call`], which hands each request to `folkmoot_workbench::browser::Worker`, where
+//! all the work is done.
 
 use folkmoot_workbench::browser::Worker;
 use std::cell::RefCell;
