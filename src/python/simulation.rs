@@ -81,7 +81,6 @@ fn load(request: &Request, poll: &dyn Fn() -> PyResult<()>) -> PyResult<Vec<Opti
 #[pyfunction]
 pub(crate) fn simulate(
     py: Python,
-
     request: Request,
     hooks: Option<Hooks>,
     progress: Py<PyAny>,
