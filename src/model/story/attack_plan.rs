@@ -121,10 +121,12 @@ pub fn describe_insiders(scenario: &Scenario) -> Option<String> {
         Some(Pick::Richest) => ", picked for the largest pledges and holdings",
         Some(Pick::First) => ", picked in seat order",
     };
-    let succession = adversary.office.map_or("", |office| if office.successors {
-"; when the office changes hands, the former holder stops taking part and the adversary buys the successor"
-} else {
-"; when the office changes hands, the first holder remains an insider and the successor is honest"
-});
+    let succession = adversary.office.map_or("", |office| {
+        if office.successors {
+            "; when the office changes hands, the former holder stops taking part and the adversary buys the successor"
+        } else {
+            "; when the office changes hands, the first holder remains an insider and the successor is honest"
+        }
+    });
     Some(plan_in_words(scenario)?.0 + choice + succession)
 }

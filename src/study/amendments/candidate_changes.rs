@@ -162,7 +162,6 @@ fn support_quorums(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
 /// its kind.
 fn draft_for_each_kind(
     scenario: &Scenario,
-
     draft: impl Fn(&Kind) -> Vec<Amendment>,
 ) -> Vec<Amendment> {
     let labelled = |kind: &Kind| {
@@ -388,7 +387,7 @@ fn numbers(
 
         let others = match scope {
             AmendmentScope::DeepCuts => Vec::from_iter(deep_cut(scenario, found)),
-            _ => [knob.others, neighbours(found, scope)].concat(),
+            AmendmentScope::BothWays => [knob.others, neighbours(found)].concat(),
         };
         for other in others {
             let label = key_label(&knob.path[below.len()..]);
@@ -399,12 +398,12 @@ fn numbers(
     all
 }
 
-/// Returns the count in `found` plus one and, for `BothWays`, minus one if that stays positive. The
-/// list is empty if `found` is not a count.
-fn neighbours(found: &str, scope: AmendmentScope) -> Vec<String> {
+/// Returns the count in `found` plus one and, if that stays positive, minus one. The list is empty
+/// if `found` is not a count.
+fn neighbours(found: &str) -> Vec<String> {
     let Ok(count) = found.parse::<u8>() else { return Vec::new() };
     let mut others = vec![(u32::from(count) + 1).to_string()];
-    if count > 1 && scope == AmendmentScope::BothWays {
+    if count > 1 {
         others.push((count - 1).to_string());
     }
     others

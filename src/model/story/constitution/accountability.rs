@@ -32,8 +32,10 @@ impl TextRenderer<'_> {
         let costs = organisation.treasury.costs.map(|costs| {
             let amount = self.fmt_money(costs.amount);
             let every = costs.interval().after_every();
-            Prose::of(format!("fixed costs of {amount} are paid at the start and every {every}, before any request"))
-                .and("what cannot be paid is owed, and is paid from the next money")
+            Prose::of(format!(
+                "fixed costs of {amount} are paid at the start and every {every}, before any request"
+            ))
+            .and("what cannot be paid is owed, and is paid from the next money")
         });
 
         let reserve = organisation.treasury.reserve.map(|reserve| {
@@ -126,7 +128,9 @@ impl TextRenderer<'_> {
             .filter_map(|source| source.refills);
 
         let instalments = kind.instalments.filter(|terms| terms.count > 1).map(|terms| {
-            let above = terms.cost_above.map_or_else(String::new, |least| format!(" above {}", self.fmt_money(least)));
+            let above = terms
+                .cost_above
+                .map_or_else(String::new, |least| format!(" above {}", self.fmt_money(least)));
             let parts = counted(terms.count, "equal instalment");
             Prose::of(format!(
                 "an accepted request{above} is paid in {parts}, the first at once and then one every {}",
@@ -134,14 +138,22 @@ impl TextRenderer<'_> {
             ))
             .and_if(
                 terms.checked.num > 0,
-                format!("a check before each later instalment finds {} of outright thefts", exact_part(terms.checked)),
+                format!(
+                    "a check before each later instalment finds {} of outright thefts",
+                    exact_part(terms.checked)
+                ),
             )
             .and_if(
                 self.scenario.limits().any(|limit| limit.period().is_some()),
                 "its whole cost counts towards a spending limit on the day on which it is committed",
             )
-            .and_any(terms.reviewed_by.map(|body| format!("before each later instalment the members of {}, other than the proposer, judge it again, without waiting for a meeting, and the rest is cancelled if most oppose it", self.the_body(body))))
-.and("if a theft from it is discovered, the remaining instalments are cancelled")
+            .and_any(terms.reviewed_by.map(|body| {
+                format!(
+                    "before each later instalment the members of {}, other than the proposer, judge it again, without waiting for a meeting, and the rest is cancelled if most oppose it",
+                    self.the_body(body)
+                )
+            }))
+            .and("if a theft from it is discovered, the remaining instalments are cancelled")
         });
 
         Prose::default()
@@ -174,10 +186,16 @@ impl TextRenderer<'_> {
             stage.mechanism.asks() == Asks::Objection && stage.decider == Decider::Body(id)
         });
         let approval = body.limit.map(|limit| {
-            Prose::of(format!("unless another body approves a request later, {name} may approve {}", self.limit_text(limit)))
-                .and_if(limit.beyond.is_some(), "what exceeds this is referred to a higher body")
-.and("this limits what is committed, and also covers a request that goes on although the body has not passed it")
-                .and_if(can_object, "it does not cover one that another body has approved, and that this one may only object to")
+            Prose::of(format!(
+                "unless another body approves a request later, {name} may approve {}",
+                self.limit_text(limit)
+            ))
+            .and_if(limit.beyond.is_some(), "what exceeds this is referred to a higher body")
+            .and("this limits what is committed, and also covers a request that goes on although the body has not passed it")
+            .and_if(
+                can_object,
+                "it does not cover one that another body has approved, and that this one may only object to",
+            )
         });
 
         Prose::default()
@@ -210,15 +228,23 @@ impl TextRenderer<'_> {
     pub(super) fn appointment_clause(&self, id: BodyId) -> Prose {
         let body = &self.scenario.bodies[id.idx()];
         let removal = body.removal.map(|source| {
-            let cause = if body.complaints.is_some() { "caught stealing or is complained of" } else { "caught stealing" };
+            let cause = if body.complaints.is_some() {
+                "caught stealing or is complained of"
+            } else {
+                "caught stealing"
+            };
             let bar = body.eligibility.removal_bars_for.map_or_else(String::new, |time| {
-                let then = if body.elected.is_some() { "may stand again" } else { "has the seat back" };
+                let then =
+                    if body.elected.is_some() { "may stand again" } else { "has the seat back" };
                 format!(" for {}, and then {then}", self.fmt_time(time))
             });
-            Prose::of(format!("if one of its members is {cause}, {}", self.motion_text(source, "remove")))
-                .and_any(body.complaints.map(complaints_text))
-                .and(format!("that member has no say on the motion and, once removed, stays in the organisation but cannot return to this body{bar}"))
-                .then(self.time_to_ruling(source))
+            Prose::of(format!(
+                "if one of its members is {cause}, {}",
+                self.motion_text(source, "remove")
+            ))
+            .and_any(body.complaints.map(complaints_text))
+            .and(format!("that member has no say on the motion and, once removed, stays in the organisation but cannot return to this body{bar}"))
+            .then(self.time_to_ruling(source))
         });
         Prose::default()
             .then(body.confirmation.map(|source| self.confirmation_clause(source)))
@@ -279,7 +305,9 @@ impl TextRenderer<'_> {
             "a dismissed member leaves, with open requests void and unpaid instalments cancelled";
         match sanctions.dismiss {
             None => opening.then(suspension).and("nobody is dismissed"),
-            Some(Dismissal::AtOnce) => opening.and("the accused is dismissed on the same day, without a hearing").and(dismissal),
+            Some(Dismissal::AtOnce) => opening
+                .and("the accused is dismissed on the same day, without a hearing")
+                .and(dismissal),
             Some(Dismissal::Proposed(source)) => opening
                 .then(suspension)
                 .and(self.motion_text(source, "dismiss"))
@@ -301,8 +329,13 @@ impl TextRenderer<'_> {
         let beginning = match proposed {
             None => Prose::of(format!("the accused is suspended at once, {until} {longest}")),
             Some(source) => Prose::of(self.motion_text(source, "suspend"))
-                .and(format!("nobody with an open case has a say on it; if it passes, the accused is suspended from the next day, {until} {longest}"))
-                .and_if(sanctions.dismiss.is_none(), "if it fails or is not decided, the accused is cleared"),
+                .and(format!(
+                    "nobody with an open case has a say on it; if it passes, the accused is suspended from the next day, {until} {longest}"
+                ))
+                .and_if(
+                    sanctions.dismiss.is_none(),
+                    "if it fails or is not decided, the accused is cleared",
+                ),
         };
 
         let cap = at_most.map(|most| {

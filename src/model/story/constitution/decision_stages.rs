@@ -14,9 +14,10 @@ impl TextRenderer<'_> {
     /// Returns the chapter of the rules that hold for every kind of decision.
     pub(super) fn general_rules_chapter(&self) -> Chapter {
         let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);
-        let steps = Prose::of("a request takes the steps that apply to it in order, and is accepted once it passes them all")
-            .and("unless a step says otherwise, each member has one vote, and a request that does not pass ends there")
-            .and("what is accepted is paid from the uncommitted money, which is all that is not yet spent or promised");
+        let steps =
+            Prose::of("a request takes the steps that apply to it in order, and is accepted once it passes them all")
+                .and("unless a step says otherwise, each member has one vote, and a request that does not pass ends there")
+                .and("what is accepted is paid from the uncommitted money, which is all that is not yet spent or promised");
         let objects =
             stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent));
         let judges = Prose::of(
@@ -66,7 +67,10 @@ impl TextRenderer<'_> {
 
         Prose::default()
             .and_if(on_the_day, format!("{which} is decided by those who have a seat on the day"))
-            .and_if(on_the_day, "a new member has a say in what is still open, and what a former member said lapses")
+            .and_if(
+                on_the_day,
+                "a new member has a say in what is still open, and what a former member said lapses",
+            )
             .and_if(
                 has_record_date,
                 format!("in {others}, those have a say who were members when it began, and a ballot once cast stays"),
@@ -185,12 +189,21 @@ impl TextRenderer<'_> {
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
             .then(self.conditions_clause(kind, at, stage))
-            .and_any(
-                stage.lapses_after.map(|limit| format!("a request that is still open after {} lapses", self.fmt_time(limit))),
-            )
+            .and_any(stage.lapses_after.map(|limit| {
+                format!("a request that is still open after {} lapses", self.fmt_time(limit))
+            }))
             .then(self.describe_next_step(Ending::Pass, passes, stage.on_pass))
-            .and_any(stage.beyond.map(|higher| format!("if the request passes but exceeds their limit, it is referred to step {}, whatever it costs", higher.idx() + 1)))
-.then(self.describe_next_step(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
+            .and_any(stage.beyond.map(|higher| {
+                format!(
+                    "if the request passes but exceeds their limit, it is referred to step {}, whatever it costs",
+                    higher.idx() + 1
+                )
+            }))
+            .then(self.describe_next_step(
+                Ending::Block,
+                rule.outcome(Ending::Block),
+                stage.on_block,
+            ))
             .then(self.describe_next_step(Ending::Lapse, "it lapses", stage.on_lapse))
             .then(self.queue_clause(stage))
     }

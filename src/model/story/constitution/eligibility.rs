@@ -31,9 +31,15 @@ impl TextRenderer<'_> {
                 self.the_body(by)
             )
         };
-        let depleted = body.elected.and_then(|elected| elected.co_opted_by.and(elected.by_election_below)).map(|share| {
-            format!("while less than {} of the seats are held, the electors vote in a by-election instead", exact_part(share))
-        });
+        let depleted = body
+            .elected
+            .and_then(|elected| elected.co_opted_by.and(elected.by_election_below))
+            .map(|share| {
+                format!(
+                    "while less than {} of the seats are held, the electors vote in a by-election instead",
+                    exact_part(share)
+                )
+            });
 
         let across_offices = |TermLimit { terms, returns_after }| {
             Prose::of("terms in any of those bodies count together, and one that lies within another counts once")
@@ -53,12 +59,21 @@ impl TextRenderer<'_> {
             .and_if(!rules.among.is_empty(), among)
             .then(rules.term_limit.map(across_offices))
             .and_any(rules.incompatible.as_ref().map(limit))
-            .and_any(rules.incompatible.as_ref().and_then(|limit| limit.cooling_off).map(cooling_off))
-            .and_any(rules.incompatible.as_ref().and_then(|limit| limit.after_leaving).map(|time| {
-                format!("for a seat in this body only, one in the others still counts for {time} after a member leaves it")
-            }))
-.and_any(rules.deputy.map(|deputy| {
-                format!("while nobody can act in it, or where all must stand aside, its powers pass to {}", self.the_body(deputy))
+            .and_any(
+                rules.incompatible.as_ref().and_then(|limit| limit.cooling_off).map(cooling_off),
+            )
+            .and_any(rules.incompatible.as_ref().and_then(|limit| limit.after_leaving).map(
+                |time| {
+                    format!(
+                        "for a seat in this body only, one in the others still counts for {time} after a member leaves it"
+                    )
+                },
+            ))
+            .and_any(rules.deputy.map(|deputy| {
+                format!(
+                    "while nobody can act in it, or where all must stand aside, its powers pass to {}",
+                    self.the_body(deputy)
+                )
             }))
             .then(rules.inactive.map(|rule| inactivity_clause(rule, body.meets.is_some())))
     }
@@ -121,17 +136,19 @@ fn inactivity_clause(rule: Inactivity, has_meetings: bool) -> Prose {
     };
     Prose::default()
         .and_any(in_arrears.map(overdue))
-        .and_any(after.map(|after| format!("a member who has taken no part for {after} becomes inactive at the next absence")))
-        .and_any(asks.map(|rate| format!("each member asks to become inactive {}", frequency(rate.per_day()))))
+        .and_any(after.map(|after| {
+            format!("a member who has taken no part for {after} becomes inactive at the next absence")
+        }))
+        .and_any(asks.map(|rate| {
+            format!("each member asks to become inactive {}", frequency(rate.per_day()))
+        }))
         .and("an inactive member can neither vote nor propose in this body, and does not count towards its quorum")
         .and("seats in other bodies, and the right to stand for them, are lost only where they require a seat in this one")
         .and_if(
             has_meetings && rule.covers_absence(),
             format!("attending a meeting makes a member active again from the next day{unless_overdue}"),
         )
-        .and_any(
-            returns
-                .filter(|_| rule.covers_absence())
-                .map(|rate| format!("an inactive member asks to become active again {}", frequency(rate.per_day()))),
-        )
+        .and_any(returns.filter(|_| rule.covers_absence()).map(|rate| {
+            format!("an inactive member asks to become active again {}", frequency(rate.per_day()))
+        }))
 }

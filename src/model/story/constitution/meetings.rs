@@ -73,7 +73,7 @@ impl TextRenderer<'_> {
 
         Prose::default()
             .and_any(proxies)
-.and_if(rules.counts_vacancies, "a vacant seat counts as an absent member")
+            .and_if(rules.counts_vacancies, "a vacant seat counts as an absent member")
             .and_any(meets.slots.map(slots))
             .and_if(rules.notice > Ticks(0) && meets.are_regular(), notice)
             .and_any(rules.special.as_ref().map(|special| self.special_meetings(special, who)))

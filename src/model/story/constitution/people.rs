@@ -168,11 +168,18 @@ impl TextRenderer<'_> {
             (false, false) => format!("the {name} consists of {}", list(&groups)),
         };
 
-        let budget = scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(|budget| {
-            Prose::of(format!("its budget is topped up to {} every {}", self.fmt_money(budget.amount), budget.interval().after_every()))
-                .and("what it decides alone is paid from that budget if it fits, and otherwise from the uncommitted money")
-                .and("the budget is therefore no limit on spending")
-        });
+        let budget =
+            scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(
+                |budget| {
+                    Prose::of(format!(
+                        "its budget is topped up to {} every {}",
+                        self.fmt_money(budget.amount),
+                        budget.interval().after_every()
+                    ))
+                    .and("what it decides alone is paid from that budget if it fits, and otherwise from the uncommitted money")
+                    .and("the budget is therefore no limit on spending")
+                },
+            );
 
         let attendees = if body.elected.is_some() { "those in office" } else { "the members" };
         Prose::of(seats)

@@ -41,18 +41,22 @@ impl TextRenderer<'_> {
         Prose::default()
             .and_any(chair.map(|chair| format!("the casting vote belongs to the {chair}")))
             .and_any(deputy.map(stands_in))
-            .and_any(
-                stage
-                    .optional
-                    .map(|share| format!("this step is optional: {share} of requests are taken to it, and the others skip it")),
-            )
+            .and_any(stage.optional.map(|share| {
+                format!("this step is optional: {share} of requests are taken to it, and the others skip it")
+            }))
             .and_any(stage.own_quorum().map(meeting_quorum_text))
             .and_if(stage.is_at_same_meeting, same_meeting_text(route, at))
             .and_if(stage.is_skipped_if_urgent, "an emergency skips this step")
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
-            .and_if(!recused.is_empty(), format!("no member of {} has a say", joined(&recused, "or")))
-            .and_if(counts_recused, "those who stand aside still count as present for the quorum of the meeting")
+            .and_if(
+                !recused.is_empty(),
+                format!("no member of {} has a say", joined(&recused, "or")),
+            )
+            .and_if(
+                counts_recused,
+                "those who stand aside still count as present for the quorum of the meeting",
+            )
             .then(self.objection_clause(kind, stage))
     }
 
