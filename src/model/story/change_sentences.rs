@@ -46,7 +46,7 @@ impl Scene<'_> {
     }
 
     /// Returns a group's cell, if it has formed today.
-    fn cell_opened(&self, group: GroupId) -> Option<CellId> {
+    pub(super) fn cell_opened(&self, group: GroupId) -> Option<CellId> {
         let cell =
             self.names.scenario.cells.iter().position(|cell| cell.group == group).map(CellId::at);
         cell.filter(|cell| self.world.events().contains(&Event::CellOpened(*cell)))

@@ -238,10 +238,8 @@ impl Minutes {
                 }
                 event => scene.sentence(&moment(event, parties)),
             };
-            let is_ours = alike.len() > 1
-                && matches!(alike[0], Event::Joined(_) | Event::Left(_, Reason::Planned, _))
-                || text.starts_with("cell ");
-            sentences.push(if sentences.is_empty() && is_ours { capital(&text) } else { text });
+            let is_capitalised = sentences.is_empty() && takes_capital(scene, alike);
+            sentences.push(if is_capitalised { capital(&text) } else { text });
         }
 
         // A group that has gone gets no successors.
@@ -312,6 +310,19 @@ fn is_movement(event: &Event) -> bool {
             | Event::MoneyLost(_)
             | Event::Left(_, Reason::Planned | Reason::Turnover, _)
     )
+}
+
+/// Returns whether the sentence on like movements is capitalised at the start of a line, because it
+/// begins with a count of members or the word `cell`.
+fn takes_capital(scene: &Scene, alike: &[Event]) -> bool {
+    match alike[0] {
+        Event::Joined(party) => {
+            alike.len() > 1 || scene.cell_opened(scene.group_of(party)).is_some()
+        }
+        Event::Left(_, Reason::Planned, _) => alike.len() > 1,
+        Event::Transferred(..) | Event::CellClosed(_) => true,
+        _ => false,
+    }
 }
 
 /// Returns whether a change begins or is proposed today.

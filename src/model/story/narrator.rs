@@ -76,7 +76,7 @@ impl<'s> Narrator<'s> {
                     .find(|strand| strand.about.is_some() && strand.about == self.chosen);
                 let own = chosen
                     .and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal))
-                    .map(capitalise_line);
+                    .map(Narration::into_line);
                 let motions = strands
                     .iter()
                     .filter(|strand| strand.about.is_some_and(|p| self.follows_from_chosen(p)));
@@ -194,17 +194,31 @@ fn last_tick(world: &World) -> Tick {
 /// Narrates a group of events in one brief line, in which the end of a stage sums up what happened
 /// inside the stage.
 fn summarise_event_group(scene: &Scene, strand: &EventGroup) -> Option<String> {
-    let text = narrate(scene, strand, DetailLevel::Run)?;
+    let narration = narrate(scene, strand, DetailLevel::Run)?;
     let named = strand.moments.iter().any(|moment| matches!(moment.event, Event::Submitted(_)));
     match strand.about {
         Some(proposal) if !named => {
-            Some(format!("{}: {text}", scene.names.proposal(scene.world, proposal)))
+            Some(format!("{}: {}", scene.names.proposal(scene.world, proposal), narration.text))
         }
-        _ => Some(capitalise_line(text)),
+        _ => Some(narration.into_line()),
     }
 }
 
-fn narrate(scene: &Scene, strand: &EventGroup, story: DetailLevel) -> Option<String> {
+/// The sentences about a group of events, joined by semicolons.
+struct Narration {
+    text: String,
+    /// Whether the first word is capitalised when it begins a line.
+    takes_capital: bool,
+}
+
+impl Narration {
+    /// Returns the text as a line of its own.
+    fn into_line(self) -> String {
+        if self.takes_capital { capital(&self.text) } else { self.text }
+    }
+}
+
+fn narrate(scene: &Scene, strand: &EventGroup, story: DetailLevel) -> Option<Narration> {
     // A check that finds nothing is left to the proposal's own story.
     let is_discovered =
         strand.moments.iter().any(|moment| matches!(moment.event, Event::Discovered(_)));
@@ -212,28 +226,34 @@ fn narrate(scene: &Scene, strand: &EventGroup, story: DetailLevel) -> Option<Str
         min_detail_level(moment) <= story
             || is_discovered && matches!(moment.event, Event::Checked(_))
     };
-    let sentences =
-        strand.moments.iter().filter(is_significant).map(|moment| scene.sentence(moment));
-    let sentences: Vec<String> = sentences.collect();
-    (!sentences.is_empty()).then(|| sentences.join("; ") + ".")
+    let moments: Vec<&Moment> = strand.moments.iter().filter(is_significant).collect();
+    let first = moments.first()?;
+
+    let sentences: Vec<String> = moments.iter().map(|moment| scene.sentence(moment)).collect();
+    Some(Narration {
+        text: sentences.join("; ") + ".",
+        takes_capital: takes_capital(scene, first.event),
+    })
 }
 
-/// Capitalises a line that begins with one of the narrator's own words. A line that begins with a
-/// name from the scenario stays as it is.
-fn capitalise_line(line: String) -> String {
-    let ideas = line.split(' ').nth(1).is_some_and(|word| word.starts_with("idea"));
-    let ours = ideas
-        || [
-            "cell ",
-            "the adversary",
-            "the organisation",
-            "the accounts",
-            "the motion",
-            "the election",
-        ]
-        .iter()
-        .any(|start| line.starts_with(start));
-    if ours { capital(&line) } else { line }
+/// Returns whether an event's sentence is capitalised at the start of a line. A sentence that
+/// begins with a name from the scenario never is.
+fn takes_capital(scene: &Scene, event: Event) -> bool {
+    match event {
+        Event::Submitted(proposal) => !scene.submission_begins_with_name(proposal),
+        Event::Decided(proposal, _) => scene.motion_aim(proposal).is_some(),
+        Event::KeptBack(_)
+        | Event::Completed(..)
+        | Event::Bought(_)
+        | Event::Borrowed(_)
+        | Event::Sold(_)
+        | Event::Recruited(..)
+        | Event::Captured(_)
+        | Event::Audited(_)
+        | Event::ElectionHeld(..)
+        | Event::ElectionPostponed(..) => true,
+        _ => false,
+    }
 }
 
 /// How detailed a narrative is, from the briefest. Each level includes the events of the levels

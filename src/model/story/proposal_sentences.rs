@@ -5,7 +5,7 @@ use super::scene::Scene;
 use super::words::{self, after};
 use crate::event::Outcome;
 use crate::scenario::Pays;
-use folkmoot_base::units::{Money, ProposalId};
+use folkmoot_base::units::{CellId, Money, ProposalId};
 
 impl Scene<'_> {
     pub(super) fn describe_submission(&self, p: ProposalId) -> String {
@@ -13,18 +13,16 @@ impl Scene<'_> {
         if let Some(aim) = self.motion_aim(p) {
             let who = self.names.party(table.proposer()[p.idx()]);
             let name = self.names.proposal(self.world, p);
-            let is_attack = table.adversary()[p.idx()] && change_of(self.world, p).is_some();
+            let is_attack = self.is_attack_on_rules(p);
             let who = if is_attack { format!("the adversary, through {who},") } else { who };
             return format!("{who} brings a motion {aim} ({name}; {})", self.motion_merit(p));
         }
 
         let source = self.names.source(self.world, p);
         let at = p.idx();
-        let who = match source.pays {
-            Pays::Work(cell) if !table.adversary()[at] && source.own_body == source.body => {
-                format!("cell {}", self.cell_name(cell))
-            }
-            _ => self.names.party(table.proposer()[at]),
+        let who = match self.proposing_cell(p) {
+            Some(cell) => format!("cell {}", self.cell_name(cell)),
+            None => self.names.party(table.proposer()[at]),
         };
 
         let what = match source.pays {
@@ -59,6 +57,28 @@ impl Scene<'_> {
             );
         }
         format!("{who} {what} ({name}, {})", self.worth(p))
+    }
+
+    /// Returns whether the sentence on a submission begins with a member's name, rather than with
+    /// a cell or the adversary.
+    pub(super) fn submission_begins_with_name(&self, p: ProposalId) -> bool {
+        if self.motion_aim(p).is_some() {
+            return !self.is_attack_on_rules(p);
+        }
+        !self.world.proposals().adversary()[p.idx()] && self.proposing_cell(p).is_none()
+    }
+
+    /// Returns whether a proposal is the adversary's motion to adopt or confirm a change.
+    fn is_attack_on_rules(&self, p: ProposalId) -> bool {
+        self.world.proposals().adversary()[p.idx()] && change_of(self.world, p).is_some()
+    }
+
+    /// Returns the cell that asks for money for its own work; `None` for any other proposal.
+    fn proposing_cell(&self, p: ProposalId) -> Option<CellId> {
+        let source = self.names.source(self.world, p);
+        let Pays::Work(cell) = source.pays else { return None };
+        let is_attack = self.world.proposals().adversary()[p.idx()];
+        (!is_attack && source.own_body == source.body).then_some(cell)
     }
 
     /// Describes the true worth of a proposal's first draft, which no member knows, as good or
