@@ -4,6 +4,7 @@ use super::axis::{Axis, Domain};
 use super::cube::{self, MAX_SOBOL_DIMENSIONS, Sample, Source};
 use super::value::Value;
 use serde::Deserialize;
+use std::ops::Range;
 
 /// How the values of several axes are combined.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -56,6 +57,28 @@ const MAX_VALUES: usize = 3_000_000;
 /// An error in a design: its message, and a hint on how to fix it.
 pub(crate) type DesignError = (String, &'static str);
 
+/// An error in a design, with the place of the axis that causes it.
+pub(crate) struct LocatedDesignError {
+    pub message: String,
+    pub hint: &'static str,
+    /// The place of the axis in the experiment's file; `None` if no single axis is at fault.
+    pub axis_span: Option<Range<usize>>,
+}
+
+impl LocatedDesignError {
+    /// Creates an error that one axis causes.
+    fn at(axis: &Axis, message: String, hint: &'static str) -> Self {
+        LocatedDesignError { message, hint, axis_span: Some(axis.span.clone()) }
+    }
+}
+
+impl From<DesignError> for LocatedDesignError {
+    fn from(error: DesignError) -> Self {
+        let (message, hint) = error;
+        LocatedDesignError { message, hint, axis_span: None }
+    }
+}
+
 impl Design {
     /// Returns whether the design draws samples. Its axes may then be distributions, and its
     /// settings may repeat.
@@ -76,6 +99,15 @@ impl Design {
     /// # Errors
     /// When the axes do not fit the design, or there are too many settings.
     pub fn settings(&self, axes: &[Axis], seed: u64) -> Result<Vec<Vec<Value>>, DesignError> {
+        self.rows(axes, seed).map_err(|error| (error.message, error.hint))
+    }
+
+    /// Returns the settings as [`Design::settings`] does, but an error locates the axis at fault.
+    pub(super) fn rows(
+        &self,
+        axes: &[Axis],
+        seed: u64,
+    ) -> Result<Vec<Vec<Value>>, LocatedDesignError> {
         if axes.is_empty() {
             return Ok(vec![Vec::new()]);
         }
@@ -93,13 +125,15 @@ impl Design {
 
         match self {
             Design::Grid => grid_points(axes),
-            Design::Zip => zipped_points(
-                &axes.iter().map(listed_values).collect::<Result<Vec<&[Value]>, DesignError>>()?,
-            ),
-            Design::Table(_) => Err((
-                "a `table` design cannot be combined with other axes".to_owned(),
-                "name the paths in its header",
-            )),
+            Design::Zip => {
+                let lists = axes.iter().map(listed_values).collect::<Result<Vec<_>, _>>()?;
+                Ok(zipped_points(&lists)?)
+            }
+            Design::Table(_) => Err(LocatedDesignError {
+                message: "a `table` design cannot be combined with other axes".to_owned(),
+                hint: "name the paths in its header",
+                axis_span: None,
+            }),
             Design::Random(_)
             | Design::LatinHypercube(_)
             | Design::Sobol(_)
@@ -139,14 +173,23 @@ impl Design {
 
 /// Returns the error for an axis whose bounds leave no room, quoting the values of the axes above
 /// it.
-fn empty_bounds_error(axis: &Axis, axes: &[Axis], above: &[Value], wrong: &str) -> DesignError {
+fn empty_bounds_error(
+    axis: &Axis,
+    axes: &[Axis],
+    above: &[Value],
+    wrong: &str,
+) -> LocatedDesignError {
     let at: Vec<String> = axes
         .iter()
         .zip(above)
         .map(|(axis, value)| format!("{} = {}", axis.path, value.text))
         .collect();
     let message = format!("{wrong} for `{}`, where {}", axis.path, at.join(", "));
-    (message, "choose ranges in which the lower bound never exceeds the upper bound")
+    LocatedDesignError::at(
+        axis,
+        message,
+        "choose ranges in which the lower bound never exceeds the upper bound",
+    )
 }
 
 fn check_design_size(n: usize, axes: &[Axis]) -> Result<usize, DesignError> {
@@ -183,7 +226,7 @@ fn check_sobol_size(n: usize, dimensions: usize) -> Result<usize, DesignError> {
 }
 
 /// Returns an axis's listed values, or an error if it is a distribution or depends on another axis.
-fn listed_values(axis: &Axis) -> Result<&[Value], DesignError> {
+fn listed_values(axis: &Axis) -> Result<&[Value], LocatedDesignError> {
     match &axis.levels {
         Domain::Listed(values) => Ok(values),
         Domain::Drawn(..) => Err(needs_sampling_error(axis)),
@@ -192,7 +235,8 @@ fn listed_values(axis: &Axis) -> Result<&[Value], DesignError> {
                 "the values of `{}` depend on another axis, but `zip` needs lists",
                 axis.path
             );
-            Err((
+            Err(LocatedDesignError::at(
+                axis,
                 message,
                 "`grid` combines every value with every other; `table` uses the rows as given",
             ))
@@ -200,13 +244,17 @@ fn listed_values(axis: &Axis) -> Result<&[Value], DesignError> {
     }
 }
 
-fn needs_sampling_error(axis: &Axis) -> DesignError {
+fn needs_sampling_error(axis: &Axis) -> LocatedDesignError {
     let message =
         format!("`{}` is drawn from a distribution, but the design does not sample", axis.path);
-    (message, "add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list")
+    LocatedDesignError::at(
+        axis,
+        message,
+        "add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list",
+    )
 }
 
-fn grid_points(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
+fn grid_points(axes: &[Axis]) -> Result<Vec<Vec<Value>>, LocatedDesignError> {
     let lengths = axes.iter().filter_map(|axis| listed_values(axis).ok()).map(<[Value]>::len);
     check_design_size(lengths.fold(1, usize::saturating_mul), axes)?;
 

@@ -200,18 +200,10 @@ pub(super) fn section_design_rows(
     section: &Section,
     seed: u64,
 ) -> Result<Vec<Vec<Value>>, Problems> {
-    section.settings(seed).map_err(|(message, hint)| {
-        // The axis that it names, else the design.
-        let named = section
-            .axes
-            .iter()
-            .find(|axis| message.contains(&format!("`{}`", axis.path)))
-            .map(|axis| axis.span.clone());
+    section.settings(seed).map_err(|error| {
         let first = || section.axes.first().map(|axis| axis.span.clone());
-        document
-            .problem(named.or_else(|| section.span.clone()).or_else(first), message)
-            .hint(hint)
-            .into()
+        let span = error.axis_span.or_else(|| section.span.clone()).or_else(first);
+        document.problem(span, error.message).hint(error.hint).into()
     })
 }
 

@@ -116,7 +116,7 @@ type DesignRows = Vec<Vec<Value>>;
 fn section_design_rows(section: &Section, seed: u64, path: &Path) -> Result<DesignRows, Error> {
     section
         .settings(seed)
-        .map_err(|(found, _)| refusal(path, found, "the design of the sweep", RERUN_HINT))
+        .map_err(|error| refusal(path, error.message, "the design of the sweep", RERUN_HINT))
 }
 
 /// Checks that `rows` are exactly every setting of the levers in every world, in order.

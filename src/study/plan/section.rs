@@ -86,11 +86,12 @@ impl Section {
     ///
     /// # Errors
     /// A message and a hint, when the design does not suit the axes or gives too many settings.
-    pub(crate) fn settings(&self, seed: u64) -> Result<Vec<Vec<Value>>, (String, &'static str)> {
-        let mut rows = self
-            .rows
-            .clone()
-            .map_or_else(|| self.design.settings(self.designed_axes(), seed), Ok)?;
+    pub(crate) fn settings(
+        &self,
+        seed: u64,
+    ) -> Result<Vec<Vec<Value>>, design::LocatedDesignError> {
+        let mut rows =
+            self.rows.clone().map_or_else(|| self.design.rows(self.designed_axes(), seed), Ok)?;
         for row in &mut rows {
             self.axes_in_cents.iter().for_each(|at| round_to_cent(&mut row[*at]));
         }
@@ -107,7 +108,7 @@ impl Section {
                 rows.len(),
                 design::MAX_SETTINGS
             );
-            return Err((found, "use fewer values, or split the experiment"));
+            return Err((found, "use fewer values, or split the experiment").into());
         }
         Ok(scenarios
             .iter()
