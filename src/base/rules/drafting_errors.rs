@@ -91,6 +91,18 @@ impl Defect {
     /// For example, `66.7%` needs seven of nine, and `2/3` needs six. `51%` is compared with a
     /// simple majority.
     pub fn of_rounding(path: &str, share: Ratio, reach: Enough, seats: u32) -> Option<Defect> {
+        Defect::of_rounding_in(path, share, reach, seats, "seats")
+    }
+
+    /// Returns the warning of [`Defect::of_rounding`], with the plural noun `unit` for the seats.
+    #[doc(hidden)]
+    pub fn of_rounding_in(
+        path: &str,
+        share: Ratio,
+        reach: Enough,
+        seats: u32,
+        unit: &str,
+    ) -> Option<Defect> {
         let (share, reach) =
             share.strictly_above().map_or((share, reach), |share| (share, Enough::Above));
         let needed = |share: Ratio| match reach {
@@ -121,7 +133,7 @@ impl Defect {
 
         let found = needed(share);
         let message =
-            format!("`{share}` asks for {found} of {seats} seats, {meant} for {expected}");
+            format!("`{share}` asks for {found} of {seats} {unit}, {meant} for {expected}");
         (found != expected).then(|| Defect::new(Flaw::RoundedThreshold, path, message, hint))
     }
 

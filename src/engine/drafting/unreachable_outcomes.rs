@@ -183,11 +183,9 @@ fn mechanism_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) 
     } else {
         "equal parts of the vote"
     };
-    let rounded = |(key, share, reach)| Defect::of_rounding(key, share, reach, parts? as u32);
-    let rounded = rule.shares().into_iter().filter_map(rounded);
-    found.extend(
-        rounded.map(|defect| Defect { message: defect.message.replace("seats", what), ..defect }),
-    );
+    let rounded =
+        |(key, share, reach)| Defect::of_rounding_in(key, share, reach, parts? as u32, what);
+    found.extend(rule.shares().into_iter().filter_map(rounded));
 
     found.into_iter().map(|defect| defect.within(&context.path(rule.key()))).collect()
 }

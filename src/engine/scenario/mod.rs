@@ -75,6 +75,8 @@ pub use timing::Timing;
 pub use versions::Versions;
 
 pub use folkmoot_parser::ambiguous_numbers::{has_two_meanings, is_thousands, unambiguous_form};
+#[doc(hidden)]
+pub use folkmoot_parser::diagnostics::error_messages::did_you_mean;
 pub use folkmoot_parser::diagnostics::error_messages::nearest_or_all;
 pub use folkmoot_parser::edits::{ChangeSet, Edits};
 #[doc(hidden)]
@@ -119,7 +121,8 @@ pub use folkmoot_parser::{report, syntax::later_keys::identifying_text};
 
 use folkmoot_parser::diagnostics::{error_messages, key_examples};
 use folkmoot_parser::file;
-pub(crate) use folkmoot_parser::settings::CaseMotion;
+#[doc(hidden)]
+pub use folkmoot_parser::settings::CaseMotion;
 use folkmoot_parser::settings::calendar;
 use folkmoot_parser::syntax::{document, read, write};
 use folkmoot_parser::versions::declared;

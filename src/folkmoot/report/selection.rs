@@ -4,7 +4,7 @@ use super::{invalid, number_format::distinct};
 use crate::error::Error;
 use crate::metrics::{Better, dispute_metric_hint};
 use crate::plan::REPORTED;
-use crate::scenario::nearest_or_all;
+use crate::scenario::did_you_mean;
 use crate::tables::{Settings, Tables};
 
 /// Returns the indices of the named metrics; `all` selects every metric.
@@ -98,7 +98,5 @@ pub(crate) fn suggest_similar(id: &str, known: &[&str], otherwise: &str) -> Stri
     if let Some(hint) = dispute_metric_hint(id) {
         return hint.to_owned();
     }
-    nearest_or_all(id, known)
-        .filter(|hint| hint.starts_with("did"))
-        .unwrap_or_else(|| otherwise.to_owned())
+    did_you_mean(id, known).unwrap_or_else(|| otherwise.to_owned())
 }

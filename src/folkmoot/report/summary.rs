@@ -102,12 +102,10 @@ fn experiment_baseline(tables: &Tables, settings: &Settings) -> Result<Option<us
 
 /// Returns the index of the one setting that matches every `PATH=VALUE` in `parts`.
 fn find_baseline(tables: &Tables, settings: &Settings, parts: &[String]) -> Result<usize, Error> {
-    let example: Vec<String> = settings
-        .words(tables, 0)
-        .split(", ")
-        .map(|part| format!("--baseline '{}'", part.replacen(" = ", "=", 1)))
-        .collect();
-    let hint = format!("for example `{}`", example.join(" "));
+    let first_setting = settings.by.iter().zip(&settings.cells[0]);
+    let example: Vec<String> =
+        first_setting.map(|(&axis, cell)| format!("{}={cell}", tables.axes[axis].short)).collect();
+    let hint = format!("for example `--baseline '{}'`", example.join("' --baseline '"));
     let wrong = |found: &str, expected: &str| invalid("--baseline", found, expected, &hint);
 
     let mut wanted: Vec<(usize, &str)> = Vec::new();

@@ -24,8 +24,8 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_model::input::read_toml;
 use folkmoot_model::metrics::{DISPUTE_METRICS, Metric};
 use folkmoot_model::scenario::{
-    Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings, entries,
-    nearest_or_all, report, unreadable,
+    Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings,
+    did_you_mean, entries, report, unreadable,
 };
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -364,8 +364,7 @@ pub(crate) fn unknown_metric_problem(
     known: &[&str],
 ) -> Problems {
     let problem = document.problem(span, format!("there is no metric `{id}`"));
-    let suggestion =
-        nearest_or_all(id, known).filter(|hint| known.len() > 1 && hint.starts_with("did"));
+    let suggestion = if known.len() > 1 { did_you_mean(id, known) } else { None };
     problem.hint(suggestion.as_deref().unwrap_or("`folkmoot metrics SCENARIO` lists them")).into()
 }
 

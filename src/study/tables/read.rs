@@ -4,7 +4,7 @@ use super::Tables;
 use crate::error::{Error, refusal};
 use csv::StringRecord;
 use folkmoot_base::text::unguarded;
-use folkmoot_model::scenario::nearest_or_all;
+use folkmoot_model::scenario::did_you_mean;
 use std::path::{Path, PathBuf};
 
 /// The most values that are held in memory at once, which take 128 MB.
@@ -95,7 +95,7 @@ fn csv_error(path: &Path, error: csv::Error) -> Error {
 /// Returns the error for a missing column, with a similar name as a hint if there is one.
 pub(crate) fn missing_column_error(path: &Path, name: &str, header: &[String]) -> Error {
     let known: Vec<&str> = header.iter().map(String::as_str).collect();
-    let near = nearest_or_all(name, &known).filter(|hint| hint.starts_with("did"));
+    let near = did_you_mean(name, &known);
     let hint = near.unwrap_or_else(|| {
         "`runs.csv` needs `point`, `replicate`, `status` and a column for each metric; see `folkmoot summarize --help`".to_owned()
     });

@@ -28,7 +28,7 @@ use folkmoot_base::stats::{
     Kind, Paired, StandardError, Summary, apart, apart_yes_no, are_yes_no, one_way, paired,
     paired_yes_no,
 };
-use folkmoot_model::scenario::{NONE, UNCHANGED, nearest_or_all, quantity, shown};
+use folkmoot_model::scenario::{NONE, UNCHANGED, did_you_mean, quantity, shown};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The sampling unit over which the mean of a setting is taken.
@@ -386,7 +386,7 @@ fn duplicate_points_error(one: &str, other: &str) -> Error {
 pub(crate) fn no_axis(place: &str, word: &str, paths: &[&str]) -> Error {
     let ends: Vec<&str> =
         paths.iter().flat_map(|path| [*path, path.rsplit('.').next().unwrap_or(path)]).collect();
-    let near = nearest_or_all(word, &ends).filter(|hint| hint.starts_with("did"));
+    let near = did_you_mean(word, &ends);
     let many = paths.iter().filter(|path| path.ends_with(&format!(".{word}"))).count() > 1;
     let (found, hint) = match (many, near) {
         (true, _) => (

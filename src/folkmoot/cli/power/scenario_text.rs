@@ -7,9 +7,9 @@ use crate::cli::reports::rights_text;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::control::ABOVE_LIMIT;
 use crate::power::{Estimate, Method};
-use crate::report::power::routes::{ElectionPower, GamePower, Player, RoutePower};
+use crate::report::power::routes::{ElectionPower, GamePower, MotionSubject, Player, RoutePower};
 use crate::report::power::{PowerReport, PowerUnderChange, stages::AtRest};
-use crate::scenario::Scenario;
+use crate::scenario::{CaseMotion, Scenario};
 use crate::story::words::{decisions, list};
 use crate::stress::bounds;
 use crate::text::{message_line, visible};
@@ -219,33 +219,36 @@ fn route_qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
         .collect()
 }
 
+/// Says what the motions of the named stream would do, if they are neither removals nor amendments.
+fn motion_aim(scenario: &Scenario, stream: &str) -> &'static str {
+    let mut confirmations = scenario.bodies.iter().filter_map(|body| body.confirmation);
+    if confirmations.any(|source| scenario.sources[source.idx()].name == stream) {
+        return "confirm an appointment";
+    }
+
+    let source = scenario.sources.iter().find(|source| source.name == stream);
+    match source.and_then(|source| source.case_motion) {
+        Some(CaseMotion::Suspension) => "suspend a member",
+        Some(CaseMotion::Reinstatement) => "reinstate a member",
+        Some(CaseMotion::Dismissal) | None => "dismiss a member",
+    }
+}
+
 fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
     let kind = scenario.called(&route.kind);
-    let is_named =
-        |stream: &str| route.motion.as_ref().is_some_and(|motion| motion.name.starts_with(stream));
-    let what = match route.motion.as_ref().map(|motion| &motion.removal_from) {
+    let what = match &route.motion {
         None => kind + &route_qualifiers(scenario, route),
-        Some(None) if route.motion.as_ref().is_some_and(|motion| motion.is_amendment) => {
+        Some(MotionSubject { removal_from: Some(body), .. }) => {
+            format!("{kind}, motion to remove a member of {}", scenario.called(body))
+        }
+        Some(motion) if motion.is_amendment => {
             let team = route
                 .team
                 .as_ref()
                 .map_or_else(String::new, |team| format!(", from {}", scenario.called(team)));
             format!("{kind}, motion to change the rules{team}")
         }
-        Some(None) if is_named("suspension") => format!("{kind}, motion to suspend a member"),
-        Some(None) if is_named("reinstatement") => format!("{kind}, motion to reinstate a member"),
-        Some(None)
-            if route
-                .motion
-                .as_ref()
-                .is_some_and(|motion| motion.name.ends_with("_appointment")) =>
-        {
-            format!("{kind}, motion to confirm an appointment")
-        }
-        Some(None) => format!("{kind}, motion to dismiss a member"),
-        Some(Some(body)) => {
-            format!("{kind}, motion to remove a member of {}", scenario.called(body))
-        }
+        Some(motion) => format!("{kind}, motion to {}", motion_aim(scenario, &motion.name)),
     };
 
     match &route.stages.iter().map(|stage| scenario.called(stage)).collect::<Vec<_>>()[..] {

@@ -12,7 +12,7 @@ use crate::stated_ranges::{Override, is_below};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::math::ln;
 use folkmoot_base::units::Ticks;
-use folkmoot_model::scenario::{Parameter, Problems, Scenario, nearest_or_all};
+use folkmoot_model::scenario::{Parameter, Problems, Scenario, did_you_mean};
 use std::collections::BTreeMap;
 
 /// In a group up to this size, all members may be insiders.
@@ -355,7 +355,7 @@ fn check_target(entry: &Override, keys: &[String]) -> Result<(), Error> {
 
     let assumed: Vec<_> =
         keys.iter().map(String::as_str).filter(|it| question_of(it).is_some()).collect();
-    let near = nearest_or_all(&entry.pattern, &assumed).filter(|hint| hint.starts_with("did"));
+    let near = did_you_mean(&entry.pattern, &assumed);
     let hint = near.as_deref().unwrap_or("`folkmoot explain --defaults` lists the assumptions");
     Err(entry.refusal(found, "the path of an assumption", hint))
 }

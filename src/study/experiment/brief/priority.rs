@@ -4,7 +4,7 @@
 use crate::error::{Error, refusal};
 use crate::quantity::criterion::Criterion;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::nearest_or_all;
+use folkmoot_model::scenario::did_you_mean;
 use serde::Serialize;
 use std::path::Path;
 
@@ -99,8 +99,7 @@ impl Priorities {
         let mut named = Vec::new();
         for word in list.split(',').map(str::trim) {
             let Some(priority) = all.iter().find(|priority| priority.name() == word) else {
-                let near = nearest_or_all(word, &all.0.map(Priority::name))
-                    .filter(|hint| hint.starts_with("did"));
+                let near = did_you_mean(word, &all.0.map(Priority::name));
                 let hint = near
                     .as_deref()
                     .unwrap_or("separate them with commas, as in `--priority safety,speed`");

@@ -26,7 +26,7 @@ use folkmoot_base::stats::sensitivity::{
 };
 use folkmoot_model::metrics::Unit;
 use folkmoot_model::metrics::dispute_metric_hint;
-use folkmoot_model::scenario::{nearest_or_all, number};
+use folkmoot_model::scenario::{did_you_mean, number};
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -245,7 +245,7 @@ fn chosen_metrics(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, E
 /// metrics are listed.
 fn metric_index(id: &str, known: &[&str], listed: &str) -> Result<usize, Error> {
     known.iter().position(|known| *known == id).ok_or_else(|| {
-        let hint = nearest_or_all(id, known).filter(|hint| hint.starts_with("did"));
+        let hint = did_you_mean(id, known);
         let hint = dispute_metric_hint(id).or(hint.as_deref()).unwrap_or(listed);
         refusal(Path::new("the command line"), format!("`{id}`"), "a metric of the sweep", hint)
     })

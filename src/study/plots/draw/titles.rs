@@ -15,8 +15,16 @@ pub(crate) fn last_mean(story: &Story, id: &str) -> Option<f64> {
 
 /// Formats a share as a whole number out of 100, or as "under 1" if it would round down to 0.
 fn format_per_hundred(share: f64) -> String {
-    let number = 100.0 * share;
-    if number > 0.0 && number < 0.5 { "under 1".to_owned() } else { with_places(number, 0) }
+    if is_under_one_per_hundred(share) {
+        "under 1".to_owned()
+    } else {
+        with_places(100.0 * share, 0)
+    }
+}
+
+/// Returns whether a share is positive, but would round down to 0 out of 100.
+fn is_under_one_per_hundred(share: f64) -> bool {
+    share > 0.0 && 100.0 * share < 0.5
 }
 
 /// Formats the mean of a metric as the screen does.
@@ -59,9 +67,12 @@ pub(crate) fn money(story: &Story) -> Option<String> {
     let of_attack =
         |id: &str| Some(last_mean(attacked, id)? / last_mean(attacked, id::MONEY_PAID_IN)?);
     let taken = of_attack(id::MONEY_DIVERTED);
-    let part = |share: f64| match format_per_hundred(share).strip_prefix("under ") {
-        Some(number) => format!("under {}", with_currency(sign, number)),
-        None => with_currency(sign, &format_per_hundred(share)),
+    let part = |share: f64| {
+        if is_under_one_per_hundred(share) {
+            format!("under {}", with_currency(sign, "1"))
+        } else {
+            with_currency(sign, &format_per_hundred(share))
+        }
     };
     let recovered = of_attack(id::MONEY_RECOVERED).unwrap_or(0.0);
     let for_good = if recovered > 0.0 { " and not recovered" } else { "" };

@@ -13,17 +13,23 @@ const MIN_THREAT: f64 = 0.05;
 
 /// Formats a change with its sign: `+11 %`.
 pub fn signed(share: f64) -> String {
-    match short(100.0 * share.abs()) {
-        zero if zero == "0" => "0 %".to_owned(),
-        size => format!("{}{size} %", if share < 0.0 { "-" } else { "+" }),
+    format!("{} %", signed_percentage(share))
+}
+
+/// Formats a change in percent without the unit: `+11`. A change that rounds to zero has no sign.
+fn signed_percentage(share: f64) -> String {
+    let size = 100.0 * share.abs();
+    // `short` keeps one decimal of a small number.
+    if 10.0 * size < 0.5 {
+        return "0".to_owned();
     }
+    format!("{}{}", if share < 0.0 { "-" } else { "+" }, short(size))
 }
 
 /// Formats a change with its interval: `+11 % (10 to 12)`.
 pub fn with_interval(change: Mean) -> String {
-    let ends = [change.low, change.high].map(|end| {
-        if change.low < 0.0 { signed(end).replace(" %", "") } else { short(100.0 * end) }
-    });
+    let ends = [change.low, change.high]
+        .map(|end| if change.low < 0.0 { signed_percentage(end) } else { short(100.0 * end) });
     let interval =
         if ends[0] == ends[1] { String::new() } else { format!(" ({})", ends.join(" to ")) };
     signed(change.mean) + &interval

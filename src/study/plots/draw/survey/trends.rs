@@ -118,6 +118,9 @@ struct Facet {
     title: String,
     x_axis_title: String,
     curve: Curve,
+    /// The percentage of the variance that the axis explains; `None` if it rounds to zero or the
+    /// design is not sampled.
+    explained_percent: Option<f64>,
 }
 
 /// Returns the page of small panels: one for each value of a second lever, or for each axis of a
@@ -148,7 +151,7 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
                 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP)
     };
     let heights = rows.iter().map(tall).collect();
-    let axes = if sampled { String::new() } else { axes_note(survey, &rows[0]) };
+    let axes = if sampled { String::new() } else { axes_note(survey) };
     let signs = if sampled { Vec::new() } else { legend(survey, LEGEND_ENTRIES) };
 
     Some(Page::with_title(&subject, signs, notes, heights, move |canvas, frames| {
@@ -166,14 +169,17 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
 }
 
 /// Returns the note that names the lever which varies between panels, and the lever on the x-axis.
-fn axes_note(survey: &Survey, parts: &[Facet]) -> String {
-    let along = parts.first().map_or("", |part| part.x_axis_title.as_str());
-    let panels = survey
-        .levers
-        .iter()
-        .find(|lever| !along.starts_with(&lever.name))
-        .map_or("", |lever| lever.name.as_str());
-    format!("; panels: {panels}; along: {along}")
+fn axes_note(survey: &Survey) -> String {
+    let Some((x, panels)) = facet_levers(survey) else { return String::new() };
+    format!("; panels: {}; along: {}", survey.levers[panels].name, axis_title(x))
+}
+
+/// Returns the lever on the x-axis, which is the one with more numeric values, and the index of the
+/// lever that varies between panels; `None` unless there are two levers.
+fn facet_levers(survey: &Survey) -> Option<(&Lever, usize)> {
+    let [one, other] = survey.levers.as_slice() else { return None };
+    let count = |lever: &Lever| lever.numbers.as_ref().map_or(0, |numbers| distinct(numbers).len());
+    Some(if count(other) > count(one) { (other, 0) } else { (one, 1) })
 }
 
 fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
@@ -183,24 +189,23 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
             explained_variance(&b.bins).total_cmp(&explained_variance(&a.bins))
         });
 
-        let share = |trend: &Trend| match 100.0 * explained_variance(&trend.bins) {
-            share if share < 0.5 => "nothing".to_owned(),
-            share => format!("{share:.0} %"),
-        };
         let part = |trend: &&Trend| {
             let x_axis_title = format!("{}{}", trend.axis, unit_suffix(trend.suffix));
             let dots = trend.bins.iter().map(|(at, summary)| (*at, *summary, true)).collect();
             let curve = Curve { dots, classes: trend.classes.clone(), labels: None };
-            Facet { title: format!("{x_axis_title}: {}", share(trend)), x_axis_title, curve }
+
+            let percent = 100.0 * explained_variance(&trend.bins);
+            let explained_percent = if percent < 0.5 { None } else { Some(percent) };
+            let title = match explained_percent {
+                Some(percent) => format!("{x_axis_title}: {percent:.0} %"),
+                None => format!("{x_axis_title}: nothing"),
+            };
+            Facet { title, x_axis_title, curve, explained_percent }
         };
         return Some(trends.iter().take(MAX_PANELS).map(part).collect());
     }
 
-    let [one, other] = survey.levers.as_slice() else { return None };
-    // Along the lever of more numbers, a panel for each value of the other.
-    let count = |lever: &Lever| lever.numbers.as_ref().map_or(0, |numbers| distinct(numbers).len());
-    let swapped = count(other) > count(one);
-    let (x, panels) = if swapped { (other, 0) } else { (one, 1) };
+    let (x, panels) = facet_levers(survey)?;
     let numbers = x.numbers.as_ref().filter(|numbers| distinct(numbers).len() >= 3)?;
 
     let mut values: Vec<&str> = Vec::new();
@@ -219,6 +224,7 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
         curve: response_curve(seen, x, numbers, |setting| {
             survey.settings[setting][panels] == *value
         }),
+        explained_percent: None,
     };
     Some(values.iter().map(part).collect())
 }
@@ -247,10 +253,10 @@ fn explained_variance(bins: &[(f64, Summary)]) -> f64 {
 /// variance.
 fn strongest_axis_title(seen: &Response, parts: &[Facet]) -> String {
     let name = &seen.label;
-    match parts.first().map(|part| part.title.rsplit_once(": ")) {
-        Some(Some((axis, share))) if share != "nothing" => {
+    match parts.first() {
+        Some(Facet { x_axis_title: axis, explained_percent: Some(percent), .. }) => {
             format!(
-                "\u{2018}{axis}\u{2019} explains {share} of the variance of \u{2018}{name}\u{2019}, more than any other"
+                "\u{2018}{axis}\u{2019} explains {percent:.0} % of the variance of \u{2018}{name}\u{2019}, more than any other"
             )
         }
         _ => format!("{name}: nothing that was varied explains it by itself"),
