@@ -103,6 +103,19 @@ fn a_setting_that_cannot_tell_is_warned_of() {
 }
 
 #[test]
+fn the_attendance_of_an_elected_body_is_not_said_to_have_no_effect() {
+    let sets = [
+        ("bodies.assembly.elected", "{ by = 'office', seats = 5, term = '1 year' }"),
+        ("bodies.assembly.meets.attendance", "0.5"),
+    ]
+    .map(|(path, value)| (path.to_owned(), value.to_owned()));
+
+    let (_, warnings) = Scenario::parse_with("association", &association(&[MEETING]), &sets)
+        .unwrap_or_else(|problems| panic!("{problems}"));
+    assert!(!warnings.iter().any(|found| found.message.contains("every member has a `turnout`")));
+}
+
+#[test]
 fn a_group_with_a_given_turnout_still_reads_in_stages_that_the_turnout_does_not_govern() {
     let waiting = "timelock = { delay = '30 days' }";
     let open_ended = "council = { body = 'assembly', approvals = 60 }";

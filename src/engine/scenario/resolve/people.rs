@@ -161,8 +161,10 @@ impl Resolver<'_, '_> {
 
         let has_turnout =
             |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.turnout.is_some());
+        // At the meetings of an elected body, `turnout` does not replace `attendance`.
         for body in bodies
             .iter()
+            .filter(|body| body.elected.is_none())
             .filter(|body| !body.groups.is_empty() && body.groups.iter().all(has_turnout))
         {
             let path = format!(
