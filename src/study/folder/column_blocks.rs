@@ -153,21 +153,24 @@ impl Blocks {
         blocks: Range<usize>,
         columns: &Range<usize>,
         values: &mut [Vec<f64>],
-    ) -> io::Result<()> {
+    ) -> Result<(), Error> {
+        let read_at = |start: u64, buffer: &mut [u8]| {
+            self.file.read_at(start, buffer).map_err(Error::io("read", &self.file.path))
+        };
+
         // Columns that follow each other lie side by side: one reading for their places, and one
         // for all of them.
         let mut places = vec![0; 16 * columns.len()];
         let mut bytes = Vec::new();
         for start in blocks.map(|block| self.block_offset(block)) {
-            self.file
-                .read_at(start + 8 * (1 + 2 * (columns.start + KEY_FIELDS) as u64), &mut places)?;
+            read_at(start + 8 * (1 + 2 * (columns.start + KEY_FIELDS) as u64), &mut places)?;
             let words: Vec<u64> = journal::decode_words(&places).collect();
             let (places, _) = words.as_chunks::<2>();
 
             let laid = places.iter().map(|[place, _]| *place).filter(|place| *place > 0);
             if let (Some(first), Some(last)) = (laid.clone().min(), laid.max()) {
                 bytes.resize(8 * ((last - first) as usize + self.rows_per_block), 0);
-                self.file.read_at(start + 8 * first, &mut bytes)?;
+                read_at(start + 8 * first, &mut bytes)?;
             }
 
             let mut laid = bytes.chunks_exact(8 * self.rows_per_block);
@@ -279,6 +282,18 @@ mod tests {
                 expected(column)
             );
         }
+    }
+
+    #[test]
+    fn a_failed_read_names_the_file_of_blocks() {
+        let place = tempfile::tempdir().expect("a folder can be made");
+        let file = place.path().join("blocks");
+        let mut blocks = Blocks::open(file.clone(), 2).expect("it can be made");
+        blocks.push(&encode_block(&rows(&blocks, 0), 5)).expect("there is room");
+        std::fs::write(&file, "").expect("it can be emptied");
+
+        let read = blocks.columns(0..1, &(0..1), &mut [Vec::new()]);
+        assert!(matches!(read, Err(Error::Io { path, .. }) if path == file));
     }
 
     #[test]

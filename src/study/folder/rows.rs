@@ -139,9 +139,7 @@ impl Rows {
             let group = start..columns.end.min(start + at_once);
             values.resize_with(group.len(), || Vec::with_capacity(n_rows));
             values.iter_mut().for_each(Vec::clear);
-            let read =
-                self.column_blocks.columns(0..self.column_blocks.n_blocks(), &group, &mut values);
-            read.map_err(Error::io("read", &self.journal.path))?;
+            self.column_blocks.columns(0..self.column_blocks.n_blocks(), &group, &mut values)?;
             self.read_pending_rows(&group, &mut values);
             take(&values);
         }
@@ -182,8 +180,7 @@ impl Rows {
         for block in 0..=self.column_blocks.n_blocks() {
             values.iter_mut().for_each(Vec::clear);
             if block < self.column_blocks.n_blocks() {
-                let read = self.column_blocks.columns(block..block + 1, columns, &mut values);
-                read.map_err(Error::io("read", &self.journal.path))?;
+                self.column_blocks.columns(block..block + 1, columns, &mut values)?;
             } else {
                 self.read_pending_rows(columns, &mut values);
             }
