@@ -135,13 +135,7 @@ fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], wha
     let wide = names.iter().map(|name| width_of(name, NAME)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + wide + 14.0, right: room.right - 8.0, ..room };
 
-    let ends = shown.iter().flat_map(|one| {
-        let (low, high) = one.interval.unwrap_or((one.value, one.value));
-        [low, high, one.value, one.floor.unwrap_or(0.0)]
-    });
-    let (low, high) =
-        ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
-    let scale = Scale::between(low, high, 5);
+    let scale = scale_covering(shown);
     along(canvas, frame, &scale, "", what);
     let x = |value: f64| scale.at(value, frame.left, frame.right);
     if scale.min < 0.0 {
@@ -156,11 +150,26 @@ fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], wha
     }
 }
 
+/// Returns a scale that covers 0 and every estimate, interval and noise tick.
+fn scale_covering(shown: &[Influence]) -> Scale {
+    let ends = shown.iter().flat_map(|one| {
+        let (low, high) = one.interval.unwrap_or((one.value, one.value));
+        [low, high, one.value, noise_tick(one).unwrap_or(0.0)]
+    });
+    let (low, high) =
+        ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
+    Scale::between(low, high, 5)
+}
+
+/// Returns the value at which an input's noise floor is marked, on the estimate's side of 0.
+fn noise_tick(influence: &Influence) -> Option<f64> {
+    influence.floor.map(|floor| if influence.value < 0.0 { -floor } else { floor })
+}
+
 fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -> f64) {
     let ink: Ink = if one.is_significant { TEAL } else { PALE };
-    if let Some(floor) = one.floor {
-        let side = if one.value < 0.0 { -floor } else { floor };
-        canvas.line(&[(x(side), y - 6.0), (x(side), y + 6.0)], THICK, PALE);
+    if let Some(tick) = noise_tick(one) {
+        canvas.line(&[(x(tick), y - 6.0), (x(tick), y + 6.0)], THICK, PALE);
     }
     if let Some((low, high)) = one.interval {
         canvas.line(&[(x(low), y), (x(high), y)], THICK, ink);
@@ -212,5 +221,24 @@ fn draw_spread_scatter(
             canvas.line(&leader, THIN, GREY);
         }
         canvas.text(name, (label.left, label.top + 1.0), Anchor::Left, NOTE);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_scale_covers_a_noise_tick_on_either_side() {
+        for (value, tick) in [(-0.01, -0.5), (0.0, 0.5), (0.01, 0.5)] {
+            let scale = scale_covering(&[Influence {
+                name: "quorum".to_owned(),
+                value,
+                interval: None,
+                floor: Some(0.5),
+                is_significant: false,
+            }]);
+            assert!((scale.min..=scale.max).contains(&tick), "{value}");
+        }
     }
 }
