@@ -22,7 +22,7 @@ pub fn column_names(columns: &'static [Definition]) -> impl Iterator<Item = Stri
 
 /// The unit and range of a statistic that has the unit and range of its metric.
 const SAME_AS_METRIC_TEXT: &str = "of the metric";
-const SHARE_UNIT: [&str; 2] = ["share", "0 to 1"];
+const SHARE: [&str; 2] = ["share", "0 to 1"];
 pub(crate) const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
 const TEXT_UNIT_RANGE: [&str; 2] = ["", "text"];
 const DAYS_UNIT_RANGE: [&str; 2] = ["days", "0 and up"];
@@ -192,7 +192,6 @@ pub(crate) const OF_STAGES: &[Definition] = &[
 const RULE_SET_COLUMN: Definition =
     key_column("rule_set", TEXT_UNIT_RANGE, "Name of the rule set.");
 const MONEY: [&str; 2] = ["money", "0 and up"];
-const SHARE: [&str; 2] = ["share", "0 to 1"];
 
 /// The columns of `authority.csv`, the table of who decides what. The figures are ratios of sums
 /// over the honest runs; motions have none.
@@ -334,10 +333,10 @@ pub(crate) const OF_CONTRASTS: &[Definition] = &[
     ),
     statistic("high", DELTA_UNIT_RANGE, "Upper end of the 95 % interval of the difference."),
     VARIANCE_RATIO_COLUMN,
-    statistic("p", SHARE_UNIT, "Two-sided p value for the hypothesis of no difference."),
+    statistic("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
     statistic(
         "p_holm",
-        SHARE_UNIT,
+        SHARE,
         "The p value with Holm's adjustment over all settings of the metric.",
     ),
     note_column(
@@ -400,11 +399,11 @@ pub(crate) const OF_WITHOUT: &[Definition] = &[
     statistic("high", DELTA_UNIT_RANGE, "Upper end of the 95 % interval of the difference."),
     note_column("method", "Method of the interval: `t` (Student) or `newcombe`."),
     VARIANCE_RATIO_COLUMN,
-    statistic("p", SHARE_UNIT, "Two-sided p value for the hypothesis of no difference."),
-    statistic("p_holm", SHARE_UNIT, "The p value with Holm's adjustment over all metrics."),
+    statistic("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
+    statistic("p_holm", SHARE, "The p value with Holm's adjustment over all metrics."),
     statistic(
         "best_b",
-        SHARE_UNIT,
+        SHARE,
         "Share of the paired replicates that do better with the rule than without it; a tie counts half.",
     ),
 ];
@@ -420,38 +419,34 @@ pub const OF_BOXES: &[Definition] = &[
     note_column("values", "For a categorical axis: the values in the box, separated by ` | `."),
     statistic(
         "p",
-        SHARE_UNIT,
+        SHARE,
         "Probability that an irrelevant limit would make the box as dense: a quasi-p value, or from permuting the \
              points.",
     ),
-    statistic("density_without", SHARE_UNIT, "Density of the box without this limit."),
+    statistic("density_without", SHARE, "Density of the box without this limit."),
     statistic(
         "coverage",
-        SHARE_UNIT,
+        SHARE,
         "Share of cases that are inside the box, not counting cases in earlier boxes.",
     ),
     statistic(
         "density",
-        SHARE_UNIT,
+        SHARE,
         "Share of the runs inside the box that are cases, among the searched points.",
     ),
-    statistic("mass", SHARE_UNIT, "Share of all runs that are inside the box."),
+    statistic("mass", SHARE, "Share of all runs that are inside the box."),
     statistic("runs", COUNT, "Number of runs inside the box, among the searched points."),
     statistic("cases", COUNT, "Number of cases inside the box, among the searched points."),
     statistic(
         "p_search",
-        SHARE_UNIT,
+        SHARE,
         "Probability of finding a box this distinct if the outcome depended on no axis.",
     ),
     statistic("held_runs", COUNT, "Number of runs inside the box, among the held-out points."),
-    statistic(
-        "held_density",
-        SHARE_UNIT,
-        "Share of the held-out runs inside the box that are cases.",
-    ),
-    statistic("held_low", SHARE_UNIT, "Lower end of the 95 % interval of the held-out density."),
-    statistic("held_high", SHARE_UNIT, "Upper end of the 95 % interval of the held-out density."),
-    statistic("held_coverage", SHARE_UNIT, "Coverage among the held-out points."),
+    statistic("held_density", SHARE, "Share of the held-out runs inside the box that are cases."),
+    statistic("held_low", SHARE, "Lower end of the 95 % interval of the held-out density."),
+    statistic("held_high", SHARE, "Upper end of the 95 % interval of the held-out density."),
+    statistic("held_coverage", SHARE, "Coverage among the held-out points."),
 ];
 
 /// The columns of `peeling.csv`: the peeling trajectory of each box, with a row per step.
@@ -468,17 +463,17 @@ pub const OF_PEELING: &[Definition] = &[
     ),
     statistic(
         "coverage",
-        SHARE_UNIT,
+        SHARE,
         "Share of cases that are inside the box, not counting cases in earlier boxes.",
     ),
-    statistic("density", SHARE_UNIT, "Share of the runs inside the box that are cases."),
-    statistic("mass", SHARE_UNIT, "Share of all runs that are inside the box."),
+    statistic("density", SHARE, "Share of the runs inside the box that are cases."),
+    statistic("mass", SHARE, "Share of all runs that are inside the box."),
     statistic("runs", COUNT, "Number of runs inside the box."),
     statistic("cases", COUNT, "Number of cases inside the box."),
     statistic("limits", COUNT, "Number of restricted axes."),
     statistic("taken", ["0 or 1", "0 or 1"], "Whether this step was chosen as the box."),
-    statistic("held_coverage", SHARE_UNIT, "Coverage among the held-out points."),
-    statistic("held_density", SHARE_UNIT, "Density among the held-out points."),
+    statistic("held_coverage", SHARE, "Coverage among the held-out points."),
+    statistic("held_density", SHARE, "Density among the held-out points."),
 ];
 
 /// The columns of `timing.csv`, which has a row for each start or resumption.
