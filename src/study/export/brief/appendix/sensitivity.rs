@@ -7,14 +7,21 @@ use crate::export::brief::verdict::Verdict;
 use crate::export::brief::{Alternative, Doubt};
 
 /// Fills `answers` into the condition of `switch`, and sets them against the `assumed` share.
-fn format_condition(switch: &DecisiveAssumption, answers: &str, assumed: Option<&str>) -> String {
+fn format_condition(
+    switch: &DecisiveAssumption,
+    answers: &[&AssumptionResult],
+    assumed: Option<&str>,
+) -> String {
     // The verb agrees with a single thief.
-    let when = match &switch.singular {
-        Some((at, singular)) if answers == switch.steps[*at].words => singular,
+    let when = match (&switch.singular, answers) {
+        (Some((at, singular)), [only]) if only.words == switch.steps[*at].words => singular,
         _ => &switch.when,
     };
+
+    let answers: Vec<String> =
+        answers.iter().map(|step| describe_reversing_value(switch, step)).collect();
     let assumed = assumed.map_or_else(String::new, |share| format!(" instead of {share}"));
-    when.replace("{}", &format!("{answers}{assumed}"))
+    when.replace("{}", &format!("{}{assumed}", answers.join(" or ")))
 }
 
 /// States the nearest value on each side of the assumption that reverses the recommendation.
@@ -25,14 +32,13 @@ fn reversing_condition(switch: &DecisiveAssumption, assumed_share: Option<&str>)
     let reverses = |step: &&AssumptionResult| step.best == nearest_reversal(switch).best;
     let below = switch.steps[..assumed].iter().rfind(reverses);
     let above = switch.steps[assumed..].iter().find(reverses);
-    let answers: Vec<String> =
-        below.into_iter().chain(above).map(|step| describe_reversing_value(switch, step)).collect();
-    format!("if {}", format_condition(switch, &answers.join(" or "), assumed_share))
+    let answers: Vec<_> = below.into_iter().chain(above).collect();
+    format!("if {}", format_condition(switch, &answers, assumed_share))
 }
 
 /// States the single nearest value that reverses the recommendation.
 pub(crate) fn nearest_reversing_condition(switch: &DecisiveAssumption) -> String {
-    format_condition(switch, &describe_reversing_value(switch, nearest_reversal(switch)), None)
+    format_condition(switch, &[nearest_reversal(switch)], None)
 }
 
 /// Describes a reversing value. It is marked "exactly" if a more extreme value changes the choice
@@ -115,4 +121,39 @@ fn describe_advantage(context: &Context, step: &AssumptionResult) -> String {
         |set: usize| step.value(set, row).map(|value| criteria::format_value(context, row, value));
     let values = shown(step.best).zip(shown(context.best));
     values.map_or_else(String::new, |(own, other)| format!("{}: {own}, not {other}.", row.label()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::experiment::brief::Respondent;
+
+    #[test]
+    fn exactly_one_thief_takes_a_singular_verb() {
+        let step = |words: &str, best| AssumptionResult {
+            words: words.to_owned(),
+            assumed: words == "two",
+            best,
+            means: Vec::new(),
+            n: 0,
+            loses: false,
+            decided_by: None,
+            lost_leads: Vec::new(),
+            values: Vec::new(),
+            further_values: Vec::new(),
+        };
+        let switch = DecisiveAssumption {
+            ask: String::new(),
+            when: "{} are dishonest".to_owned(),
+            asker: Respondent::Board,
+            steps: vec![step("none", 0), step("one", 1), step("two", 0)],
+            nearest: 1,
+            at_stake: 0.0,
+            assumed_share: None,
+            singular: Some((1, "{} is dishonest".to_owned())),
+        };
+
+        assert_eq!(nearest_reversing_condition(&switch), "exactly one is dishonest");
+        assert_eq!(reversing_condition(&switch, None), "if exactly one is dishonest");
+    }
 }
