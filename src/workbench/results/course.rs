@@ -38,7 +38,6 @@ pub(crate) struct Course {
     /// The number of honest requests, other than motions, that were carried out, including those of
     /// the warm-up.
     pub n_funded: u32,
-    pub n_harmful: u32,
     /// The uncommitted money after each tick of [`charted_ticks`], in major units. Empty after the
     /// first `N_CHARTED_RUNS` runs.
     pub money_left: Vec<f64>,
@@ -61,7 +60,6 @@ impl Course {
             let is_motion = scenario.sources[table.source()[id.idx()].idx()].is_motion;
             if !is_motion && table.diverted()[id.idx()] == Money(0) {
                 self.n_funded += 1;
-                self.n_harmful += u32::from(table.worth()[id.idx()] < 0.0);
             }
         }
         if ticks.get(self.money_left.len()) == Some(&world.now().0) {
