@@ -1,6 +1,6 @@
 //! What limits and wallets let one stream of requests be paid in a whole run.
 
-use crate::scenario::{Approvers, Limit, Pays, Period, Scenario, Source, SpendingControl};
+use crate::scenario::{Approvers, Limit, Period, Scenario, Source, SpendingControl};
 use folkmoot_base::units::{BodyId, Money, Tick, Ticks};
 
 /// The bounds that limits and wallets put on a stream's payments. A bound that nothing sets is
@@ -81,9 +81,7 @@ impl Totals {
         let Some(wallet) = rules.bodies[body.idx()].wallet else { return };
         self.has_wallet = true;
 
-        let gets_budgets = rules.cells.iter().any(|cell| cell.body == body)
-            && rules.sources.iter().any(|it| it.pays == Pays::Budgets && it.refills.is_none());
-        if gets_budgets || rules.is_refilled_by_decision(body) || rules.has_own_funders(body) {
+        if rules.wallet_can_exceed_amount(body) {
             return;
         }
 

@@ -338,8 +338,7 @@ fn tight_control_defect(
 
     let is_never_refilled = |body: BodyId| {
         scenario.bodies[body.idx()].wallet.is_some_and(|it| it.every.is_none())
-            && !scenario.is_refilled_by_decision(body)
-            && !scenario.has_own_funders(body)
+            && !scenario.wallet_can_exceed_amount(body)
     };
     let (most, message, hint) = match control {
         SpendingControl::Wallet(body) if is_never_refilled(body) => (

@@ -65,9 +65,7 @@ impl Scenario {
         source: &Source,
         cost: Money,
     ) -> Option<(Money, SpendingControl)> {
-        let wallet = self
-            .wallet_of(source)
-            .filter(|body| !self.is_refilled_by_decision(*body) && !self.has_own_funders(*body));
+        let wallet = self.wallet_of(source).filter(|body| !self.wallet_can_exceed_amount(*body));
         let wallet = wallet.and_then(|body| {
             Some((self.bodies[body.idx()].wallet?.amount, SpendingControl::Wallet(body)))
         });
@@ -80,6 +78,14 @@ impl Scenario {
         let by_approver: Option<Vec<_>> =
             self.possible_approvers(source, cost).into_iter().map(lowest).collect();
         by_approver?.into_iter().max_by_key(|(amount, _)| *amount)
+    }
+
+    /// Returns whether budgets, refills or its own funders can raise a body's wallet above its
+    /// `amount`.
+    pub(crate) fn wallet_can_exceed_amount(&self, body: BodyId) -> bool {
+        let gets_budgets = self.cells.iter().any(|cell| cell.body == body)
+            && self.sources.iter().any(|it| it.pays == Pays::Budgets && it.refills.is_none());
+        gets_budgets || self.is_refilled_by_decision(body) || self.has_own_funders(body)
     }
 
     /// Returns whether any proposals ask to refill a body's wallet.

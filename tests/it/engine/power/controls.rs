@@ -210,3 +210,10 @@ fn nobody_can_carry_a_payment_above_a_limit() {
         assert!(bounds.contains(words), "{case}: {bounds}");
     }
 }
+
+#[test]
+fn a_wallet_that_budgets_fill_caps_no_payment() {
+    let scenario = Scenario::load("scenarios/partnership_budgets.toml").expect("it is shipped");
+    let routes = PowerReport::new(&scenario).whole_way;
+    assert_eq!(routes.iter().find_map(|route| route.largest_payment), None);
+}
