@@ -18,6 +18,7 @@ const MAX_MARKS: usize = 400;
 
 /// Returns the requests of one replicate that is typical of the baseline, under both rule sets.
 /// Times are in years, or in fractions of the run if it is shorter than a year.
+/// If either rule set has more than `MAX_MARKS` requests, both give only every nth request.
 pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
     let replicate = rank_runs(logs)[0];
     let runs = logs.each_ref().map(|log| &log.runs[replicate].requests);

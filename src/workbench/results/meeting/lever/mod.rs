@@ -76,7 +76,8 @@ pub(crate) struct LeverPlan {
 
 impl LeverPlan {
     /// Lays out the table that compares values of the rule that `task` has chosen as its lever,
-    /// ignoring any events. Returns `None` if there is no rule to vary.
+    /// ignoring any events. Without such a choice, takes the first lever that the draft moves, or
+    /// else the first of all. Returns `None` if there is no rule to vary.
     pub(crate) fn of(task: &Staged) -> Option<LeverPlan> {
         let sides = task.calm.as_ref().unwrap_or(&task.pair.sides);
         let [baseline, draft] = sides.each_ref().map(|side| &side.scenario);
