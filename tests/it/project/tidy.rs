@@ -239,6 +239,7 @@ fn screens_and_guides_use_no_retired_term() {
         .map(PathBuf::from)
         .to_vec();
     for folder in [
+        "docs/clauses",
         "docs/guides",
         "docs/reference",
         "src/folkmoot/cli/workbench/web",

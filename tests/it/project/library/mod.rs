@@ -294,7 +294,7 @@ mod slow {
             folder.path(),
         );
         let drawn = std::fs::read_to_string(folder.path().join("swept/plots/front.svg")).unwrap();
-        expect_test::expect_file!["../../../../output/readme/governance_models.svg"]
+        expect_test::expect_file!["../../../../docs/images/governance_models.svg"]
             .assert_eq(&drawn);
     }
 }

@@ -159,7 +159,7 @@ fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
     for name in ["power", "throughput"] {
         let drawn = read(place.path(&format!("output/partnership/plots/{name}.svg")));
         assert!(drawn.len() < 300_000, "{name}.svg has {} bytes", drawn.len());
-        expect_test::expect_file![format!("../../../../output/readme/{name}.svg")]
+        expect_test::expect_file![format!("../../../../docs/images/{name}.svg")]
             .assert_eq(&drawn);
     }
 }
@@ -173,9 +173,9 @@ fn the_plots_of_verdicts_and_of_the_voting_power_are_those_of_funder_control_and
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
     assert!(place.folkmoot(&["compare", &a, &b, "--out", "out"]).status.success());
     let drawn = read(place.path("out/plots/verdicts_funder_control_partnership.svg"));
-    expect_test::expect_file!["../../../../output/readme/verdicts.svg"].assert_eq(&drawn);
+    expect_test::expect_file!["../../../../docs/images/verdicts.svg"].assert_eq(&drawn);
     let drawn = read(place.path("out/plots/power.svg"));
-    expect_test::expect_file!["../../../../output/readme/say.svg"].assert_eq(&drawn);
+    expect_test::expect_file!["../../../../docs/images/say.svg"].assert_eq(&drawn);
 }
 
 #[test]

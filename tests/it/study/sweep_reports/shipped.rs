@@ -21,9 +21,9 @@ fn each_fits_one_screen_opens_with_power_and_draws_the_plot_of_the_guide() {
         );
         assert!(text.lines().nth(2).unwrap().starts_with(opening), "{text}");
 
-        let shown = expect_file![format!("../../../../output/readme/{name}.svg")];
+        let shown = expect_file![format!("../../../../docs/images/{name}.svg")];
         shown.assert_eq(&place.read(&format!("output/{name}/plots/front.svg")));
     }
-    expect_file!["../../../../output/readme/veto_map.svg"]
+    expect_file!["../../../../docs/images/veto_map.svg"]
         .assert_eq(&place.read("output/veto/plots/levers.svg"));
 }

@@ -83,7 +83,7 @@ fn they_agree_on_every_shape() {
 
 /// Returns the charity of the guide to financial controls, without its audit.
 fn charity_without_audit() -> String {
-    let guide = include_str!("../../../../../docs/guides/financial-controls.md");
+    let guide = include_str!("../../../../../docs/clauses/financial-controls.md");
     let block = guide.split("```").find_map(|it| it.strip_prefix("toml file=charity.toml"));
     let mut charity: toml::Table = block.expect("the guide has it").parse().expect("it is TOML");
     charity.remove("audit");
