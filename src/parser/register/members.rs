@@ -20,8 +20,6 @@ pub(super) const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
 /// The hint for an invalid value in a cell that may also be left empty.
 const EMPTY_CELL_HINT: &str = "an empty cell uses the group's value";
 
-const REFUND_HINT: &str = "if it is a refund, subtract it from the payment and delete this row";
-
 /// The members read from a table, with its warnings.
 pub(crate) struct MemberList {
     pub members: Vec<MemberFile>,
@@ -166,8 +164,9 @@ fn read_cell<T>(
     let number = register.number(at, expected, EMPTY_CELL_HINT)?;
     let read = accept(&number);
     if read.is_none() {
-        let is_refund = expected == EXPECTED_PLEDGE && number.starts_with('-');
-        register.fault(at, expected, if is_refund { REFUND_HINT } else { EMPTY_CELL_HINT });
+        let is_negative = expected == EXPECTED_PLEDGE && number.starts_with('-');
+        let hint = if is_negative { register.negative_pledge_hint(at.1) } else { EMPTY_CELL_HINT };
+        register.fault(at, expected, hint);
     }
     read
 }

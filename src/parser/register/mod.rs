@@ -17,7 +17,7 @@
 //! - `layout` finds the header, and `grid` stores the cells.
 //! - `headers`, `name_columns` and `money` decide what each column is read as. `usage` says how the
 //!   caller will use the table, which affects those decisions and the hints.
-//! - `total_rows` finds rows that are sums, not members.
+//! - `total_rows` finds rows that are sums, not members, and `hxl` finds a row of tags.
 //! - `names`, `namesakes` and `repeats` handle rows that share a name.
 //! - `qualifiers` checks unread columns that change what a row means.
 //! - `numbers` reads amounts, and `errors` groups recurring faults.
@@ -28,6 +28,7 @@ mod design_points;
 mod errors;
 mod grid;
 mod headers;
+mod hxl;
 mod layout;
 pub(crate) mod members;
 mod money;
@@ -219,6 +220,7 @@ impl Register {
         let layout = if layout.is_recognised { layout } else { with_loose_header(layout) };
         let is_recognised = layout.is_recognised;
         let mut register = Register { usage, ..Register::new(layout) };
+        register.skip_tag_row();
 
         if !is_recognised && !register.names.is_empty() && chosen.columns.is_empty() {
             let message = format!(
@@ -460,7 +462,12 @@ impl Register {
 /// Looks for a header of less usual words, in a table without a known heading. Returns the layout
 /// unchanged if there is none.
 fn with_loose_header(layout: Layout) -> Layout {
-    let score = &headers::loose_score;
+    // Tags such as `#value+funding` often have more of these words than the headings above them.
+    let has_tags = layout.rows.iter().any(|row| hxl::is_tag_row(layout.grid.texts(row)));
+    let score = &|cell: &str| {
+        if has_tags && cell.starts_with('#') { 0 } else { headers::loose_score(cell) }
+    };
+
     let mut text = TableText::of_text(layout.source.text.clone(), score);
     if layout.is_workbook {
         text = TableText { separator: layout.separator, is_workbook: true, ..text };

@@ -21,6 +21,12 @@ const LEADING_HEADINGS: &str = "company firm institution entity country househol
                                 participant partner investor contributor user username login handle \
                                 proprietor";
 
+/// Words of a heading that point to the payer in a list of payments.
+const PAYER_WORDS: &str = "src source from opposite counterparty payer sender";
+
+/// Words of a heading whose cells describe a row, and so are no names.
+const DESCRIPTION_WORDS: &str = "description memo note notes comment comments remarks purpose";
+
 /// Cells that answer a question, and so are no names.
 const ANSWERS: [&str; 4] = ["yes", "no", "true", "false"];
 
@@ -137,14 +143,42 @@ impl Register {
         n_passed > 0 && 2 * n_passed >= filled.len()
     }
 
+    /// Returns the unread column that a hint should offer as the names. Of equals, the first wins.
+    pub(super) fn likeliest_name_column(&self) -> Option<usize> {
+        self.unread_text_columns(&[]).into_iter().rev().max_by_key(|at| self.name_signs(*at))
+    }
+
+    /// Returns which signs of names a column shows, the strongest sign first.
+    fn name_signs(&self, column: usize) -> [bool; 5] {
+        let heading = self.heading(column);
+        let words = heading_words(heading);
+        let has = |list: &str| words.iter().any(|word| is_in_word_list(list, word));
+
+        // The last word says what the cells are: `srcOrganizationTypes` lists no organisations.
+        let last = words.last().map_or("", String::as_str);
+        let says_names = suggests_names(last)
+            || is_usual_name_heading(last)
+            || is_in_word_list("org payer sender counterparty", last);
+
+        // An export names the organisation itself in every row.
+        let varies = (1..self.n_rows()).any(|row| self.text(row, column) != self.text(0, column));
+
+        [
+            says_names,
+            says_names && varies,
+            says_names && (has(PAYER_WORDS) || has(FUNDER_WORDS)),
+            last.ends_with("name"),
+            !has(DESCRIPTION_WORDS),
+        ]
+    }
+
     /// Warns if the members have no names although the table has columns of text.
     pub(super) fn check_unread_names(&mut self) {
-        let texts = self.unread_text_columns(&[]);
-        if texts.is_empty() || self.is_declined("name") {
+        if self.is_declined("name") {
             return;
         }
 
-        let column = texts[0];
+        let Some(column) = self.likeliest_name_column() else { return };
         let heading = self.heading(column);
         let cells: Vec<&str> = (0..self.n_rows()).map(|row| self.text(row, column)).collect();
         let mut message = "no column is read as names, so each row counts as a member".to_owned();
@@ -158,5 +192,30 @@ impl Register {
             self.usage.syntax.choice("name", &["none"])
         );
         self.add_problem(None, Severity::Warning, self.heading_location(column), message, &hint);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_warning_offers_the_likeliest_names() {
+        for (headings, offered) in [
+            ("description,accountName,oppositeAccountName", "oppositeAccountName"),
+            ("description,Opposite Account Handle,Opposite Account Name", "Opposite Account Name"),
+            ("description,destOrganization,srcOrganization", "srcOrganization"),
+            ("description,src_organization_types,src_organization", "src_organization"),
+            ("description,who,where", "who"),
+        ] {
+            let text = format!("{headings},pledge\nGift,Ada,Bo,70\nGrant,Cy,Di,20\n");
+            let mut register =
+                Register::parse(text, "m.csv", &["name", "pledge"]).expect("`pledge` is known");
+            register.check_unread_names();
+
+            let problems = register.problems();
+            let column = headings.rfind(offered).expect("the heading is in the table") + 1;
+            assert_eq!(problems[0].place(), format!("m.csv:1:{column}"), "{headings}");
+        }
     }
 }

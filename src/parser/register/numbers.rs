@@ -10,7 +10,28 @@ use crate::table::{
     is_rounded_by_spreadsheet,
 };
 
+/// Most negative pledges that are taken for refunds. More suggest a list of all transactions.
+const MAX_REFUNDS: usize = 3;
+
+const REFUND_HINT: &str = "if it is a refund, subtract it from the payment and delete this row";
+
+const TRANSACTIONS_HINT: &str = "if the table also lists fees and expenses, keep only the rows of \
+                                 contributions that were not refunded";
+
 impl Register {
+    /// Returns the hint for a negative pledge, which depends on how many the column has.
+    pub(super) fn negative_pledge_hint(&self, column: usize) -> &'static str {
+        // Searching the column for each fault that is never shown would take quadratic time.
+        if !self.faults.keeps(Some(EXPECTED_PLEDGE)) {
+            return TRANSACTIONS_HINT;
+        }
+
+        let numbers =
+            (0..self.n_rows()).filter_map(|row| self.plain_digits(self.text(row, column)));
+        let n_negative = numbers.filter(|number| number.starts_with('-')).count();
+        if n_negative > MAX_REFUNDS { TRANSACTIONS_HINT } else { REFUND_HINT }
+    }
+
     /// Returns whether a cell has no value, with a note if it says so in a word.
     pub fn is_missing(&mut self, (row, column): (usize, usize)) -> bool {
         let cell = self.text(row, column);

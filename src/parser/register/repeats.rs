@@ -13,7 +13,8 @@ impl Register {
     pub(super) fn find_repeats(&mut self, amounts: &[usize]) {
         if self.name_columns.is_empty() {
             let message = "expected names by which to find a member's rows, found none".to_owned();
-            let choice = self.usage.syntax.choice("name", &["COLUMN"]);
+            let heading = self.likeliest_name_column().map_or("COLUMN", |at| self.heading(at));
+            let choice = self.usage.syntax.choice("name", &[heading]);
             let hint = format!("choose their column with `{choice}`");
             self.report_error(self.heading_location(0), message, &hint);
         }
