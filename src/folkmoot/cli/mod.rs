@@ -59,8 +59,8 @@ use crate::folder::{BUILD, Build};
 use crate::report::{command_line, number_format};
 use crate::runs::MODEL_VERSION;
 use arguments::{
-    help, new_files::NewFiles, plot_option, result_folders, run_options, scenario, usage_errors,
-    variant,
+    help, new_files::NewFiles, plot_option, result_folders, run_options, scenario, short_help,
+    usage_errors, variant,
 };
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
@@ -81,6 +81,8 @@ Examples:
   folkmoot run partnership.toml      simulate it: who holds power, and how much gets done
   folkmoot new board_approval        a second rule set; `folkmoot new --list` shows all of them
   folkmoot compare partnership.toml board_approval.toml   both, with the same random numbers
+  folkmoot stress partnership.toml                        who could take the money, and a remedy
+  folkmoot sweep partnership.toml --vary exit             try many settings of a rule
   folkmoot sensitivity partnership.toml --rules           search for better rules";
 
 /// The note on exit codes, shown below the main help and the help of commands that simulate many
@@ -166,9 +168,14 @@ pub fn main() -> ExitCode {
 
 /// Parses the command line, and returns the command and whether `--json` was given.
 fn parse_command_line() -> Result<(Verb, bool), clap::Error> {
-    let command = help::group_commands(CommandLine::command()).version(version_text());
-    let line = command
-        .try_get_matches_from(["folkmoot".into()].into_iter().chain(embedding::arguments()))?;
+    let arguments = embedding::arguments();
+    let program = CommandLine::command().version(version_text());
+    let command = if short_help::is_wanted(&arguments) {
+        short_help::shorten(program)
+    } else {
+        help::group_commands(program)
+    };
+    let line = command.try_get_matches_from(["folkmoot".into()].into_iter().chain(arguments))?;
     line.subcommand().into_iter().for_each(|(_, args)| plot_option::record_choice(args));
     let json = line
         .subcommand()

@@ -16,6 +16,7 @@ mod power;
 mod refusals;
 mod run;
 pub mod shipped;
+mod short_help;
 #[cfg(unix)]
 mod signals;
 #[cfg(all(target_os = "linux", debug_assertions))]

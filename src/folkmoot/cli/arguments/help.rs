@@ -1,4 +1,4 @@
-//! The top-level help, which lists the commands by task.
+//! The full top-level help, which lists the commands by task.
 
 use crate::cli::trace_text::wrapped_after;
 use clap::Command;

@@ -7,6 +7,7 @@ pub(super) mod result_folders;
 pub(super) mod run_options;
 pub(super) mod scenario;
 pub(super) mod shared_habits;
+pub(super) mod short_help;
 pub(super) mod usage_errors;
 pub(super) mod variant;
 

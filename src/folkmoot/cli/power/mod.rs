@@ -36,13 +36,13 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
+  folkmoot new partnership
+  folkmoot power partnership.toml                power balance, then by route and by step
   folkmoot power --weights 5,4,3 --quota 8       8 or more votes win
   folkmoot power --weights France=4,Italy=4,Luxembourg=1 --quota '> 50%'
   folkmoot power --weights 5,4,3 --quota 8 --out power.svg
   printf 'name,weight\\nAda,5\\nBen,4\\nCy,3\\n' > shares.csv
   folkmoot power --table shares.csv --quota 2/3 --json
-  folkmoot new partnership
-  folkmoot power partnership.toml                power balance, then by route and by step
   folkmoot power partnership.toml --out power/   whole_way.csv, power.csv by step, plots
 
 A quota is a number of votes (`8`) or a share of all votes (`60%`, `2/3`). Reaching it is enough.

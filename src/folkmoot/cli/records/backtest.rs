@@ -13,6 +13,7 @@ Examples:
   folkmoot new --votes
   folkmoot import votes.csv --out record
   folkmoot backtest record
+  folkmoot backtest record --json   the scores as one JSON object
 
 It fits the first two thirds of the decisions, forecasts the rest with the engine, and scores that
 beside two baselines: resampling all fitted decisions, and resampling the last 20. It needs at least

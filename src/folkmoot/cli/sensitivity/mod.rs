@@ -21,12 +21,12 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new morris_partnership                               an experiment and partnership.toml
+  folkmoot sensitivity partnership.toml --rules                 which rule to change first
   folkmoot sensitivity morris_partnership.toml --replicates 4   sweep, then analyse
   folkmoot sensitivity output/morris_partnership                analyse a finished sweep
   folkmoot sensitivity output/morris_partnership --metrics drained_share,exits
   folkmoot sensitivity partnership.toml                         which default values matter
   folkmoot sensitivity partnership.toml --all-parameters --replicates 10   and those in the file
-  folkmoot sensitivity partnership.toml --rules                 which rule to change first
   folkmoot sensitivity partnership.toml --rules --metrics drained_share   to reduce theft
   folkmoot sensitivity partnership.toml --rules --front --keep decisions.operational.route.core
 
