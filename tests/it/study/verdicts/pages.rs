@@ -66,7 +66,7 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
 fn the_manual_has_every_wording_of_a_verdict() {
     use Remark::{EitherWay, Firm, Little, NotChecked, Possible};
 
-    let page = std::fs::read_to_string("docs/guides/verdicts.md").expect("the guide is there");
+    let page = std::fs::read_to_string("docs/guides/read-a-report.md").expect("the guide is there");
     let terms: Vec<&str> = page.lines().filter_map(|row| row.split('|').nth(1)).collect();
     for remark in [Firm, Possible, EitherWay, Little, NotChecked] {
         let wording = remark.dots().to_owned() + &remark.words("shorter");
