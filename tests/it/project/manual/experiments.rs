@@ -79,7 +79,7 @@ fn the_reference_lists_every_key_of_an_experiment() {
         )
     };
     let introduction = "Every key of an experiment file; `folkmoot rules experiment` prints the same. [Sweeps](../guides/sweeps.md) \
-                        shows how to use them, and [Size limits](limits.md) bounds the number of axes and design points.";
+                        shows how to use them, and [Size limits](environment.md#size-limits) bounds the number of axes and design points.";
     page("experiment-keys", "Experiment keys", introduction, &sections.map(section).concat());
 }
 
