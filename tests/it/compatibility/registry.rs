@@ -271,7 +271,7 @@ fn no_metric_leaves_the_range_of_its_unit() {
     let entries = fs::read_dir("scenarios")
         .expect("there are scenarios")
         .map(|entry| entry.expect("a readable entry").path());
-    for path in entries.filter(|path| path.is_file()) {
+    for path in entries.filter(|path| path.extension().is_some_and(|end| end == "toml")) {
         let scenario = Scenario::load(&path).unwrap_or_else(|problems| panic!("{problems}"));
         let mut sim = Simulation::new(&scenario, 0);
         let mut record = Recorder::new(&scenario);

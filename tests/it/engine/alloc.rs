@@ -85,7 +85,7 @@ fn assert_no_scenario_allocates(warm_ups: &[u64]) {
         .into_iter()
         .flat_map(|folder| std::fs::read_dir(folder).expect("there are scenarios"))
         .map(|entry| entry.expect("readable").path())
-        .filter(|path| path.is_file());
+        .filter(|path| path.extension().is_some_and(|end| end == "toml"));
     for path in paths.chain([crate::engine::evolution::EVERY_KEY.into()]) {
         let scenario = load(&path, &[]);
         assert!(warm_ups.iter().any(|n| stops_allocating(&scenario, *n)), "{}", path.display());

@@ -82,7 +82,7 @@ fn files(folder: &str) -> Vec<String> {
     let entries = std::fs::read_dir(root().join(folder)).expect("the folder is shipped");
     let mut paths: Vec<String> = entries
         .map(|entry| entry.expect("a readable entry"))
-        .filter(|entry| entry.path().is_file())
+        .filter(|entry| entry.path().extension().is_some_and(|end| end == "toml"))
         .map(|entry| format!("{folder}/{}", entry.file_name().display()))
         .collect();
     paths.sort();
