@@ -56,8 +56,8 @@ running out of money, does not count. Thresholds are 5 percentage points unless 
   safety     runs that end in a standstill, or without money (10 points); money lost to theft and
              audits (1 % of all money); funders who leave
   speed      the wait, weighted by amount, then that for the amended kind (1 day)
-A lead holds if it is kept in nine of ten plausible sets of assumptions, as in `folkmoot compare`.
-Only such a lead puts a rule set out.
+A lead holds if it is kept in nine of ten plausible sets of assumptions, net of reversals, as in
+`folkmoot compare`. Only such a lead puts a rule set out.
 --for researchers and --json also halve and double each assumption.
 
 With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,

@@ -10,8 +10,8 @@ use serde::Serialize;
 pub enum Remark {
     /// The difference shows in nine of ten sets of assumptions, net of reversals.
     Firm,
-    /// The difference shows in fewer than nine of ten sets of assumptions, but the opposite is
-    /// rare.
+    /// The difference shows in fewer than nine of ten sets of assumptions, net of reversals, but
+    /// the opposite is rare.
     Possible,
     /// Each rule set leads under some assumptions, or the difference could be chance.
     EitherWay,

@@ -302,7 +302,7 @@ impl Robustness {
     pub(crate) fn describe_briefly(&self) -> String {
         let [kept, reversed] = self.counts();
         if self.second_half.is_some() {
-            "in the second half".to_owned()
+            "not firm in the second half".to_owned()
         } else if reversed == 0 || self.verdict == Verdict::Holds {
             format!("{kept} of {}", self.n)
         } else {
