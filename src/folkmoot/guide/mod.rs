@@ -5,13 +5,13 @@
 pub mod writing {}
 
 /// Comparing rule sets and measuring power: see `docs/guides/compare-rule-sets.md` and
-/// `docs/guides/voting-power.md`.
+/// `docs/guides/read-a-report.md`.
 pub mod comparing {}
 
 /// Searching for attacks: see `docs/guides/stress-test.md` and `docs/reference/attacks.md`.
 pub mod stressing {}
 
-/// Running experiments: see `docs/guides/sweeps.md` and `docs/guides/clusters.md`.
+/// Running experiments: see `docs/guides/sweeps.md` and `docs/reference/sweeps.md`.
 pub mod sweeping {}
 
 /// Summaries, sensitivity analysis and scenario discovery: see `docs/guides/analyse-results.md`.
@@ -20,7 +20,7 @@ pub mod asking {}
 /// Evidence for the model, and its speed: see `docs/validation.md` and `docs/performance.md`.
 pub mod trusting {}
 
-/// Checking and explaining a rule set: see `docs/guides/check-and-explain.md`.
+/// Checking and explaining a rule set: see `docs/guides/write-a-scenario.md`.
 pub mod explaining {}
 
 /// Result tables in other tools: see also `docs/guides/analyse-results.md`.
@@ -36,8 +36,7 @@ pub mod explaining {}
 /// To drive Folkmoot from SALib or EMA Workbench, see `docs/guides/python.md`.
 pub mod other_tools {}
 
-/// Size limits, browsers, signals and file systems: see `docs/reference/limits.md` and
-/// `docs/reference/environment.md`.
+/// Size limits, browsers, signals and file systems: see `docs/reference/environment.md`.
 pub mod environment {}
 
 #[cfg(doctest)]

@@ -22,7 +22,7 @@
 //! # Other tools
 //!
 //! Tables are tidy: UTF-8, a comma between cells, a header, an empty cell for what is undefined,
-//! and `columns.csv` for what each column means. `docs/guides/analyse-results.md` links to scripts
+//! and `columns.csv` for what each column means. `docs/reference/sweeps.md` names scripts
 //! that read them in pandas, polars, DuckDB and R, and to one for EMA Workbench.
 
 mod adjustment;

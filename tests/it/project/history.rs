@@ -1,5 +1,5 @@
 //! Captures of real organisations fall as they did, and stand with a change. What does not come
-//! out: `docs/case-studies.md`.
+//! out: `docs/validation.md`.
 
 use crate::support::edited;
 use folkmoot::engine::Simulation;

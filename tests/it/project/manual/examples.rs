@@ -25,6 +25,15 @@ fn the_tutorial_and_the_guides_show_what_the_program_prints() {
     assert!(pages.iter().map(|page| check(page)).sum::<usize>() > 0);
 }
 
+/// The manual quotes figures of these transcripts without showing them. If one changes, mend the
+/// page that it names.
+#[test]
+#[ignore = "slow"]
+fn the_quoted_transcripts_show_what_the_program_prints() {
+    let pages = files(Path::new("tests/it/project/manual/transcripts"), "md");
+    assert!(pages.iter().map(|page| check(page)).sum::<usize>() > 0);
+}
+
 /// Compares a page with its examples' output, and returns the number of commands.
 fn check(page: &Path) -> usize {
     let folder = tempfile::tempdir().expect("a folder can be made");

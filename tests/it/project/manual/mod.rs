@@ -2,6 +2,7 @@
 //! `UPDATE_EXPECT=1 cargo test --locked --test it manual -- --include-ignored` rewrites the output
 //! of their examples and the generated reference.
 
+mod book;
 mod examples;
 mod experiments;
 mod reference;
@@ -106,46 +107,6 @@ fn the_table_of_the_readme_is_the_overall_block_that_its_command_prints() {
     assert_eq!(table, overall_lines(transcript));
 }
 
-/// Returns whether the target of a link exists, with the heading that it names.
-fn is_there(page: &Path, target: &str) -> bool {
-    let Some((file, anchor)) = target.split_once('#') else {
-        return page.with_file_name(target).exists();
-    };
-    let text = fs::read_to_string(if file.is_empty() {
-        page.to_owned()
-    } else {
-        page.with_file_name(file)
-    })
-    .unwrap_or_default();
-    let is_dropped = |letter: char| !letter.is_alphanumeric() && !" -_".contains(letter);
-    let mut headings =
-        text.lines().filter(|line| line.starts_with('#')).map(|line| line.replace(is_dropped, ""));
-    headings.any(|heading| heading.trim().replace(' ', "-").to_lowercase() == anchor)
-}
-
-#[test]
-fn every_link_leads_to_a_file_and_the_index_lists_every_page() {
-    let pages = files(Path::new("docs"), "md");
-    let index = read("docs/README.md");
-    let mut broken = Vec::new();
-    for page in pages
-        .iter()
-        .cloned()
-        .chain(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(PathBuf::from))
-    {
-        let text = read(&page);
-        let targets = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
-        let missing = targets.filter(|target| !target.contains("://") && !is_there(&page, target));
-        broken.extend(missing.map(|target| format!("{}: {target}", page.display())));
-    }
-    let names = pages
-        .iter()
-        .filter_map(|page| Some(page.strip_prefix("docs").ok()?.to_str()?.replace('\\', "/")));
-    broken
-        .extend(names.filter(|name| name != "README.md" && !index.contains(&format!("]({name})"))));
-    assert_eq!(broken, [""; 0]);
-}
-
 #[cfg(feature = "plots")]
 #[test]
 #[ignore = "gate"]
@@ -159,8 +120,7 @@ fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
     for name in ["power", "throughput"] {
         let drawn = read(place.path(&format!("output/partnership/plots/{name}.svg")));
         assert!(drawn.len() < 300_000, "{name}.svg has {} bytes", drawn.len());
-        expect_test::expect_file![format!("../../../../docs/images/{name}.svg")]
-            .assert_eq(&drawn);
+        expect_test::expect_file![format!("../../../../docs/images/{name}.svg")].assert_eq(&drawn);
     }
 }
 
@@ -176,6 +136,20 @@ fn the_plots_of_verdicts_and_of_the_voting_power_are_those_of_funder_control_and
     expect_test::expect_file!["../../../../docs/images/verdicts.svg"].assert_eq(&drawn);
     let drawn = read(place.path("out/plots/power.svg"));
     expect_test::expect_file!["../../../../docs/images/say.svg"].assert_eq(&drawn);
+}
+
+#[cfg(feature = "plots")]
+#[test]
+#[ignore = "slow"]
+fn the_readme_shows_the_plot_of_its_sweep() {
+    let place = crate::support::Place::new();
+    crate::support::copy(Path::new("scenarios"), &place.path("scenarios"));
+    let readme = read("README.md");
+    let arguments = readme.lines().find_map(|line| line.strip_prefix("folkmoot sweep ")).unwrap();
+
+    place.exits(&format!("sweep {arguments} --out out"), 0);
+    expect_test::expect_file!["../../../../docs/images/vary_veto.svg"]
+        .assert_eq(&place.read("out/plots/front.svg"));
 }
 
 #[test]
