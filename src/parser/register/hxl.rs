@@ -18,15 +18,20 @@ fn tag_words(cell: &str) -> Option<Vec<&str>> {
     words.iter().all(is_word).then_some(words)
 }
 
-/// Returns whether all filled cells of a row are tags. A member may be called `#MeToo`, so at least
-/// one tag must have an attribute or a usual hashtag.
+/// Returns whether most filled cells of a row are tags; a column that was added later may have
+/// none. A member may be called `#MeToo`, so one tag must have an attribute or a usual hashtag.
 pub(super) fn is_tag_row<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
+    let mut n_filled = 0;
+    let mut n_tags = 0;
     let mut is_certain = false;
+
     for cell in cells.filter(|cell| !cell.is_empty()) {
-        let Some(words) = tag_words(cell) else { return false };
+        n_filled += 1;
+        let Some(words) = tag_words(cell) else { continue };
+        n_tags += 1;
         is_certain |= words.len() > 1 || is_in_word_list(USUAL_HASHTAGS, &words[0].to_lowercase());
     }
-    is_certain
+    is_certain && 2 * n_tags > n_filled
 }
 
 impl Register {
@@ -61,6 +66,11 @@ mod tests {
             assert_eq!(problems.len(), 1, "{tags}");
             assert_eq!(problems[0].message, "skipping a row of HXL tags");
         }
+    }
+
+    #[test]
+    fn an_added_column_needs_no_tag() {
+        assert_eq!(read("name,pledge,checked\n#org,#value,yes\nAda,70,yes\n").n_rows(), 1);
     }
 
     #[test]
