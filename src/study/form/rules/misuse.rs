@@ -139,7 +139,7 @@ fn describe_thin_meeting(way: &RowWay, ring: &Ring) -> Option<String> {
                 Fewest::Impossible | Fewest::NotComputed => None,
             });
             let n = fewest.max().filter(|n| *n < ring.n_members())?;
-            Some(format!("perhaps only {} at the lowest turnout", count(n)))
+            Some(format!("perhaps fewer if others miss a meeting, but at least {}", count(n)))
         }
         _ => Some("perhaps fewer if others miss a meeting".to_owned()),
     }
