@@ -82,8 +82,8 @@ pub(crate) struct Args {
     files: Files,
     #[command(flatten)]
     sets: EditOptions,
-    /// What decides the recommendation, most important first; those omitted follow in the default
-    /// order [default: power,delivery,safety,speed]
+    /// Recommend a rule set by these priorities, most important first; those omitted follow in the
+    /// order power,delivery,safety,speed
     #[arg(long, value_name = "LIST")]
     priority: Option<String>,
     /// Write a page on which readers try what-ifs, from the present rules and up to three others

@@ -24,7 +24,7 @@ const RARE_OPTIONS: [&str; 7] =
 
 /// Commands, each with further options that its short help leaves out.
 const RARE_OPTIONS_BY_COMMAND: [(&str, &[&str]); 6] = [
-    ("compare", &["no-verdicts"]),
+    ("compare", &["assumptions"]),
     ("discover", &["alpha", "hold-out", "min-mass"]),
     ("plot", &["front", "worlds"]),
     ("power", &["columns", "names", "repeats"]),

@@ -108,7 +108,7 @@ With --json one object:
 with --tactics also tactics: {scenarios, pairs: [{a, b, findings: [{id, a, b, verdict}]}]},
 or {error: {place, found, expected, hint}}.";
 
-/// Compare rule sets: differences in the metrics, and proposals whose outcome changed
+/// Compare rule sets: what changes, who holds power, and how much gets done
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
 #[command(mut_arg("set", |set| set.help("Override the value at a dotted path in all scenarios; may be repeated")))]
