@@ -210,7 +210,7 @@ fn the_reference_lists_every_table_with_every_column() {
     let introduction = "Every table that a command writes, with its columns. Columns that end in `_low` and `_high` are the ends of a \
                         95 % interval, and an empty cell has no value. Read columns by name, because \
                         [new ones can appear](../compatibility.md#what-is-promised). \
-                        [Analyse results](../guides/analyse-results.md#the-result-folder) describes the other files of a result folder.";
+                        [Analyse a sweep](../guides/analyse-results.md#the-result-folder) describes the other files of a result folder.";
     page("result-files", "Result files", introduction, &body);
 }
 
