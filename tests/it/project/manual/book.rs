@@ -1,6 +1,7 @@
 //! The manual holds together as a book: its links lead somewhere, and its contents are complete.
 
 use super::{files, read};
+use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Returns the targets of a page's links and images, without web addresses.
