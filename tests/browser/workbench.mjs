@@ -36,21 +36,28 @@ task('a week: the page shows the numbers of the command in its footer', PARTNERS
   await bench.tickAttack()
   await bench.type(WINDOW, '7 days')
   await bench.results(1000)
-  assert.match(await page.locator('h1').innerText(), /^Under the baseline the money runs out/)
+  assert.equal(await page.locator('h1').innerText(), 'From the baseline to the draft')
   assert.match(await page.locator('.headline').innerText(), /(Money stolen|Useful work): [^→]+ → /)
   const { metrics } = JSON.parse(bench.shell(`${await page.locator('footer code').innerText()} --json`)).pairs[0]
   const numbers = async (row) => (await bench.row(row).innerText()).match(/\d([\d\s.]*\d)?/g).map((digits) => Number(digits.replace(/\s/g, '')))
-  // Figures have two significant digits. The wait earns no credit, so its row has a remark in place of the interval.
-  for (const [row, id, n] of [['money_lost', 'money_diverted', 5], ['wait_by_money_days', 'request_wait_days', 3]]) {
+  // Figures have two significant digits.
+  for (const [row, id] of [['money_lost', 'money_diverted'], ['wait_by_money_days', 'request_wait_days']]) {
     const { a, b, difference, low, high } = metrics[id]
     const expected = [a, b, Math.abs(difference), ...[low, high].map(Math.abs).sort((one, other) => one - other)]
     const shown = await numbers(row)
-    assert.ok(expected.slice(0, n).every((value, at) => Math.abs(shown[at] - value) <= value / 20), `${shown} against ${expected}`)
+    assert.ok(expected.every((value, at) => Math.abs(shown[at] - value) <= value / 20), `${shown} against ${expected}`)
   }
   await bench.click('Export')
   const lost = (await downloaded(bench, 'Trials')).split('\n').filter((line) => line.startsWith('draft,')).map((line) => Number(line.split(',')[2]))
   assert.ok(Math.abs(lost.reduce((sum, value) => sum + value) / 1000 - metrics.money_diverted.b) < 1e-6)
   assert.match(await downloaded(bench, /^Rules/), /^# Decision rules[^]*7 days/)
+})
+
+task('a day: the headline warns that thieves empty the treasury', PARTNERSHIP, async (bench, page) => {
+  await bench.tickAttack()
+  await bench.type(WINDOW, '1 day')
+  await bench.results(1000)
+  assert.match(await page.locator('h1').innerText(), /^Under the draft the money runs out/)
 })
 
 task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, async (bench, page) => {
@@ -74,7 +81,9 @@ task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, asyn
   assert.equal(seen.at(-1)[0], '14 days')
   assert.ok(seen.every(([stop, head], at) => (stop === '3 days' ? !head.includes(':') : head.includes(stop)) && seen[at][2] >= (seen[at - 1]?.[2] ?? 0)))
   while (await page.getByRole('button', { name: 'Undo' }).count()) await bench.click('Undo').then(() => bench.results(1000))
-  assert.deepEqual([...new Set(await page.locator('tbody .last').allInnerTexts())].map((text) => text.trim()), ['the same'])
+  assert.deepEqual([...new Set(await page.locator('tbody .last').allInnerTexts())].map((text) => text.trim()), ['little or no change'])
+  const levels = (column) => page.locator(`.differences td:nth-of-type(${column}) b`).allInnerTexts()
+  assert.deepEqual(await levels(2), await levels(1))
   assert.equal(await draftText(bench), PARTNERSHIP)
   await page.evaluate(() => {
     globalThis.tops = new Set()
@@ -291,7 +300,7 @@ task('jobs: a stress test shows its attacks first, and keeps them when cancelled
   await page.getByRole('button', { name: 'Watch it' }).first().waitFor(JOB_WAIT)
   await bench.click('Cancel the job')
   await page.waitForSelector('.job[data-state=cancelled]')
-  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*can take €\d+/)
+  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*take about €\d+/)
   assert.match(bench.shell('cat output/workbench/*/stress/lines.csv'), /line-1\.toml/)
   assert.match(bench.shell('cat output/workbench/*/stress/stress.html'), /<h1>Unfinished: /)
 })
