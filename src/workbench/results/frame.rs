@@ -102,7 +102,7 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
         "failures": (n_failed > 0).then(|| format!("{n_failed} runs failed and are left out; `folkmoot run` reports the cause.")),
         "headline": with_alerts(pair, trials, headline(pair, trials, findings)),
         "assumption": assumption(scenarios[1]),
-        "rows": rows.iter().map(|row| table_row(*row, [trials, &first_look], findings, scenarios[1])).collect::<Value>(),
+        "rows": rows.iter().map(|row| table_row(*row, [trials, &first_look], findings, pair)).collect::<Value>(),
         "presented": presented.iter().take(N_PRESENTED).map(|row| row.id()).collect::<Value>(),
         "narrowing": main.and_then(row_of).map(|row| narrowing(trials, row)),
         "power": { "headline": balances[1].headline(), "groups": power_rows(&balances) },
@@ -165,8 +165,10 @@ fn table_row(
     row: Criterion,
     [trials, first_look]: [&Trials; 2],
     findings: &Findings,
-    scenario: &Scenario,
+    pair: &Pair,
 ) -> Value {
+    let scenario = pair.scenarios()[1];
+
     // `mean` and `values` belong to the metric that `id` names, whatever the page shows in its
     // place.
     let stand_in = findings.get(row.finding_id()).filter(|it| it.quantity.id != row.id());
@@ -196,6 +198,13 @@ fn table_row(
     {
         let (low, high) = bounds(&own);
         cell["values"] = json!([low, own.difference, high]);
+    }
+
+    // The interval of a chance allows for rare runs that differ, but equal rules have no such runs.
+    if pair.is_unchanged()
+        && let Some(cell) = difference.as_mut()
+    {
+        cell["interval"] = json!("");
     }
     json!({ "id": row.id(), "label": capital(&quantity.label), "note": note, "sides": [side(0), side(1)], "difference": difference })
 }
