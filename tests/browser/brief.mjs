@@ -1,4 +1,4 @@
-// The page of `folkmoot brief` as people meet it: node brief.mjs PAGE FOLDER [CHROMIUM]
+// The page of `folkmoot brief` as people meet it: node brief.mjs PAGE FOLDER [CHROMIUM [SIDES]]
 //
 // No error, no request, nothing that axe-core objects to, light and dark, and on a telephone; every picture is left in FOLDER.
 import { chromium } from 'playwright-core'
@@ -7,7 +7,7 @@ import { createRequire } from 'node:module'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
-const [page, folder, executablePath = '/usr/bin/chromium'] = process.argv.slice(2)
+const [page, folder, executablePath = '/usr/bin/chromium', sides = '2'] = process.argv.slice(2)
 const address = pathToFileURL(resolve(page)).href
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const A4_HEIGHT = 1123
@@ -32,7 +32,8 @@ for (const { name, ...look } of looks) {
   if (name === 'light') {
     await tab.emulateMedia({ media: 'print' })
     const bottom = await tab.locator('footer').evaluate((footer) => footer.getBoundingClientRect().bottom)
-    if (bottom > 2 * A4_HEIGHT) fault(`${bottom - 2 * A4_HEIGHT} px taller than both sides of a sheet`)
+    const excess = bottom - Number(sides) * A4_HEIGHT
+    if (excess > 0) fault(`${excess} px taller than ${sides} sides of A4`)
     await tab.emulateMedia({ media: 'screen' })
   }
   await tab.evaluate(axe)
