@@ -73,7 +73,7 @@ The result folder contains brief.html, which is self-contained, authority.csv an
 brief.pdf and brief.png if Chrome, Chromium or Edge is installed. FOLKMOOT_BROWSER names the browser to use, or `none`;
 FOLKMOOT_BROWSER_TIMEOUT is the time limit for each browser call, in seconds [default: 30].";
 
-/// Write a one-page summary that helps funders choose between rule sets
+/// Write a short summary that helps funders choose between rule sets
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("set", |set| set.help("Override a value in every scenario by its dotted path; may be repeated")))]
