@@ -112,7 +112,7 @@ fn the_authors_summary_stands_above_the_table() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove_gets_no_tick() {
     let (json, _) = report(&[&PATRON, &["--replicates", "20", "--priority", "speed"]]);
     let steps = items(&json["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));

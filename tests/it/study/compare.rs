@@ -402,7 +402,7 @@ fn programs_read_one_object_as_the_help_says() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_folder_holds_tables_and_a_picture() {
     const N_SCOPE_FINDINGS: usize = 5;
 

@@ -249,7 +249,7 @@ fn an_event_goes_with_its_funder_and_says_what_the_exit_terms_do() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn brief_writes_the_meeting_view_of_one_rule_set_and_refuses_five() {
     let place = Place::new();
     let brief = |more: &[&str]| {

@@ -134,7 +134,7 @@ fn a_page_says_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn money_that_lasts_earns_credit_unless_the_rules_hold_work_back() {
     let tight =
         brief(&[&["--set", "people.foundation.pledge=80000"], &FUNDERS_APPROVE[..]].concat());
@@ -145,7 +145,7 @@ fn money_that_lasts_earns_credit_unless_the_rules_hold_work_back() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_rule_set_whose_meetings_hardly_ever_reach_their_quorum_is_not_called_better() {
     // Teams decide more alone, which would win on power.
     let edits = [

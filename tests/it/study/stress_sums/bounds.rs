@@ -73,7 +73,7 @@ fn bounded_lines(text: &str) -> Vec<TheftLine> {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn no_ring_takes_more_than_its_bound() {
     for seed in 0..N_RULE_SETS {
         let text = rule_set(seed, seed % 2 == 0);
@@ -85,7 +85,7 @@ fn no_ring_takes_more_than_its_bound() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn an_unwatched_ring_takes_four_fifths_of_its_bound() {
     let mut misses = Vec::new();
     for seed in 0..N_RULE_SETS {

@@ -112,7 +112,7 @@ fn a_brief_describes_the_rules_for_spending_however_large_the_unpaid_decisions_a
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_brief_of_the_three_steps_reports_what_delegating_alone_does() {
     let files = ["funder_control", "funder_approval", "partnership"]
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));

@@ -84,7 +84,7 @@ fn mark_faults(table: &Value, target: &edits::Target) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn an_edit_marks_what_it_changes_and_nothing_else() {
     let mut cases = Vec::new();
     let mut n_applied = [0; edits::ALL.len()];

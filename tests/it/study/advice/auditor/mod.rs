@@ -219,7 +219,7 @@ fn the_known_effect_is_reported_and_chosen_whatever_the_other_options() {
 
 /// Whoever changes a snapshot reads the difference as that organisation's board would.
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn each_shape_opens_as_its_snapshot_does() {
     let openings = SHAPES.iter().map(|shape| {
         let audit = Audit::new(shape, |_, _| ());
