@@ -9,7 +9,7 @@ use folkmoot_model::scenario::Scenario;
 const MAX_NAMED_GROUPS: usize = 4;
 
 /// Says what the sides of these metrics can stop under a scenario if they always take part, where
-/// that adds five points.
+/// that adds five points, and how they are assumed to take part otherwise.
 pub fn describe_full_turnout(
     scenario: &Scenario,
     ids: &[&str],
@@ -31,6 +31,7 @@ pub fn describe_full_turnout(
         if let Some(more) = power.describe_full_turnout(0) {
             sentences
                 .push(format!("Under the present rules, the {} can stop {more}.", power.side.name));
+            sentences.extend(power.side.describe_taking_part(scenario));
         }
     }
     sentences

@@ -55,3 +55,10 @@ fn the_plots_have_the_warning_too() {
         assert_has(&super::plot_lines(&place, stem).join(" "), WARNING);
     }
 }
+
+#[test]
+fn a_veto_that_slow_readers_weaken_names_their_rate_of_reading() {
+    let place = review("people.members.attention = '1 item per 200 days'");
+    let text = report(&place, "sweep e.toml");
+    assert_has(&text, "always take part. Assumed: each member reads a request every 200 days.");
+}
