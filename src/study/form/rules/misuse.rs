@@ -62,6 +62,12 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
     own.retain(|ring| ring.kind == row.kind && ring.band.contains(way.cost));
     own.retain(|ring| ring.totals.largest_cost.is_none_or(|most| most > floor));
 
+    let against_all = own.iter().copied().find(|ring| !ring.needs_silence());
+    if let Some(ring) = splitting_ring(row, rings, against_all) {
+        let who = splitting_cell(row, way, ring, &own);
+        return (who, limits_cell(way.world.scenario(), row, ring));
+    }
+
     let is_uncounted = rings.uncounted.contains(&row.kind);
     let Some(smallest) = own.first() else {
         // Only a limit shows that no ring exists, and not just that none was found.
@@ -72,7 +78,6 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
         return (FormCell::of_text("nobody"), FormCell::of_value(0.0, "nothing"));
     };
 
-    let against_all = own.iter().find(|ring| !ring.needs_silence());
     let mut who = match against_all {
         Some(ring) => FormCell::of_value(ring.n_members().into(), describe_ring(way, ring)),
         None if is_uncounted => FormCell::not_computed(),
@@ -87,6 +92,51 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
     who.note = notes.join("; ");
 
     (who, limits_cell(way.world.scenario(), row, against_all.unwrap_or(smallest)))
+}
+
+/// Returns the smallest ring that avoids a row by splitting its requests into cheaper ones, if it
+/// has fewer members than the row's own ring and the limits allow it as much.
+fn splitting_ring<'r>(row: &Row, rings: &'r Rings, own: Option<&Ring>) -> Option<&'r Ring> {
+    let floor = row.band.above?;
+    let can_split = |ring: &Ring| {
+        ring.kind == row.kind
+            && !ring.needs_silence()
+            && ring.largest_request().is_some_and(|most| Money(0) < most && most <= floor)
+    };
+    let takes_as_much = |ring: &Ring| match own {
+        Some(own) => {
+            ring.n_members() < own.n_members()
+                && ring.allowed() >= own.allowed()
+                && (own.totals.has_wallet || !ring.totals.has_wallet)
+        }
+        None => ring.totals.allowed.is_none() && !ring.totals.has_wallet,
+    };
+
+    rings.all.iter().find(|ring| can_split(ring) && takes_as_much(ring))
+}
+
+/// Returns the cell on a ring that splits the requests of a row. Its note counts `own`, the rings
+/// that can pay one whole request, the smallest first.
+fn splitting_cell(row: &Row, way: &RowWay, ring: &Ring, own: &[&Ring]) -> FormCell {
+    let cheaper = RowWay::of(way.world, &Row { band: ring.band, ..row.clone() });
+    let way = cheaper.as_ref().unwrap_or(way);
+
+    let against_all = own.iter().find(|it| !it.needs_silence());
+    let unopposed = own.first().filter(|it| it.needs_silence());
+    let mut sizes = Vec::new();
+    for whole in against_all.into_iter().chain(unopposed) {
+        let bound = if whole.payers.is_proven { "" } else { "at most " };
+        sizes.push(format!("{bound}{}{}", count(whole.n_members()), whole.describe_condition()));
+    }
+
+    let mut notes = Vec::new();
+    notes.extend(describe_thin_meeting(way, ring));
+    if !sizes.is_empty() {
+        notes.push(format!("without splitting it takes {}", sizes.join(", or ")));
+    }
+
+    let text = format!("{}, by splitting requests", describe_ring(way, ring));
+    FormCell { note: notes.join("; "), ..FormCell::of_value(ring.n_members().into(), text) }
 }
 
 /// Returns whether a limit refuses all of a stream's requests above a cost.
@@ -170,7 +220,7 @@ fn limits_cell(scenario: &Scenario, row: &Row, ring: &Ring) -> FormCell {
         }
     };
 
-    if let Some(most) = totals.largest_cost
+    if let Some(most) = ring.largest_request()
         && row.band.at_most.is_none_or(|top| most < top)
         && totals.all.iter().all(|total| most < total.amount)
     {

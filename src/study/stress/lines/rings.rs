@@ -288,6 +288,11 @@ impl Ring {
         self.totals.allowed.unwrap_or(Money(u64::MAX))
     }
 
+    /// Returns the most that one of the ring's requests may cost; `None` if nothing bounds that.
+    pub(crate) fn largest_request(&self) -> Option<Money> {
+        self.band.at_most.into_iter().chain(self.totals.largest_cost).min()
+    }
+
     /// Returns whether this ring can pay for the requests of `other`, and needs silence only if
     /// `other` does.
     pub(crate) fn can_replace(&self, other: &Ring) -> bool {

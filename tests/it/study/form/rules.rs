@@ -84,6 +84,33 @@ fn the_smallest_ring_follows_the_signatures() {
 }
 
 #[test]
+fn a_step_for_large_sums_does_not_stop_those_who_can_split_them() {
+    let route = r#"[
+        { council = { body = "board", approvals = 14 } },
+        { name = "poll", when = { cost_above = 2_000 }, vote = { body = "assembly", period = "5 days" } },
+    ]"#;
+    let lines = amended(&[], &[(ROUTE, route)]);
+
+    let ring = lines.iter().find(|line| line.id == "smallest_ring").expect("the row pays");
+    assert_eq!([ring.cells[0].value, ring.cells[1].value], [Some(14.0); 2]);
+    assert!(ring.cells[1].text.ends_with("by splitting requests"), "{}", ring.cells[1].text);
+    assert_eq!(ring.cells[1].note, "without splitting it takes 45");
+}
+
+#[test]
+fn a_total_on_small_sums_makes_the_step_for_large_ones_count() {
+    let route = r#"[
+        { when = { cost_at_most = 2_000 }, council = { body = "board", approvals = 14 } },
+        { name = "poll", when = { cost_above = 2_000 }, vote = { body = "assembly", period = "5 days" } },
+    ]"#;
+    let total = ("bodies.board.limit", r#"{ amount = 3_000, per = "quarter" }"#);
+    let lines = amended(&[], &[(ROUTE, route), total]);
+
+    let large = lines.iter().rfind(|line| line.id == "smallest_ring").expect("the row pays");
+    assert!(large.cells[1].value >= Some(31.0), "{}", large.cells[1].text);
+}
+
+#[test]
 fn a_limit_is_given_for_a_year() {
     let lines = amended(&[], &[("bodies.board.limit", r#"{ amount = 1_000, per = "quarter" }"#)]);
     let limit = lines.iter().find(|line| line.id == "limits_allow").expect("the row pays");
