@@ -13,6 +13,7 @@ use folkmoot_model::control::Total;
 use folkmoot_model::scenario::{Period, Scenario, Source};
 use folkmoot_model::story::authority::{Row, main_stages};
 use folkmoot_model::story::period_in_words;
+use std::cmp::Reverse;
 
 const DAYS_PER_YEAR: f64 = 365.0;
 
@@ -112,7 +113,8 @@ fn splitting_ring<'r>(row: &Row, rings: &'r Rings, own: Option<&Ring>) -> Option
         None => ring.totals.allowed.is_none() && !ring.totals.has_wallet,
     };
 
-    rings.all.iter().find(|ring| can_split(ring) && takes_as_much(ring))
+    let able = rings.all.iter().filter(|ring| can_split(ring) && takes_as_much(ring));
+    able.min_by_key(|ring| (ring.n_members(), Reverse(ring.largest_request())))
 }
 
 /// Returns the cell on a ring that splits the requests of a row. Its note counts `own`, the rings
