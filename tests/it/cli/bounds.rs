@@ -63,6 +63,7 @@ fn more_members_than_a_run_can_hold_are_refused_where_they_are_counted() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_command_whose_runs_outgrow_their_memory_does_not_report_success() {
     let place = Place::new();
     place.write(

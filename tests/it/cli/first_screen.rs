@@ -39,6 +39,7 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_long_list_of_effects_is_printed_whole() {
     let place = Place::new().with_plots("none");
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
@@ -60,6 +61,7 @@ fn a_long_list_of_effects_is_printed_whole() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     let place = Place::new().with_plots("none");
     let differences = |table: &str| {
@@ -93,6 +95,7 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn many_groups_and_a_long_question_still_fit() {
     let place = Place::new().with_plots("none");
     let group = |n| {

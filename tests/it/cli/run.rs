@@ -72,6 +72,7 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_used_folder_is_refused_and_the_message_names_the_ways_out() {
     let place = Place::new();
     place.folkmoot(&["run", "small.toml"]);

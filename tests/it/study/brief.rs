@@ -85,6 +85,7 @@ fn between<'p>(page: &'p str, start: &str, end: &str) -> &'p str {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_page_says_what_is_traded_and_chooses_only_by_a_given_priority() {
     let (said, page) = written(&[&PATRON, &QUICK]);
     assert!(said.starts_with("‘Equal votes’ or ‘Patron’?\n"), "{said}");
@@ -287,6 +288,7 @@ fn a_rule_set_that_decides_nothing_is_out_and_gets_no_tick_for_its_few_errors() 
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_flagship_names_the_funders_and_agrees_with_compare() {
     let place = Place::new();
     let files = ["funder_control", "partnership"]

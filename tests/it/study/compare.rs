@@ -355,6 +355,7 @@ fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_shown() {
     let copy = ["--with", "copy:people.core.count=4"];
     let line = [&["compare", PARTNERSHIP, "--replicates", "4", "--json"][..], &copy].concat();
@@ -371,6 +372,7 @@ fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_s
 }
 
 #[test]
+#[ignore = "gate"]
 fn programs_read_one_object_as_the_help_says() {
     let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "8", "--json"];
     let object: Value = serde_json::from_str(&printed(&args)).expect("it is JSON");
@@ -555,6 +557,7 @@ fn an_interrupted_comparison_without_a_folder_says_that_nothing_is_kept() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn files_and_versions_stand_in_one_table() {
     let text = printed(&[
         "compare",

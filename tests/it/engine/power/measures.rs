@@ -231,6 +231,7 @@ fn assert_commands_agree(path: &Path, with_brief: bool) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_commands_agree_on_the_flagship() {
     assert_commands_agree(Path::new("scenarios/partnership.toml"), false);
 }

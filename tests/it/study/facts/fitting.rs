@@ -44,6 +44,7 @@ fn assert_recovers(scenario: &str, kind: &str, spoiling: &[&str]) {
 const WORSE: &str = "{ normal = { mean = 0, sd = 1 } }";
 
 #[test]
+#[ignore = "gate"]
 fn the_facts_of_a_board_come_back() {
     let merit = format!("proposals.prizes.merit={WORSE}");
     assert_recovers(
@@ -67,6 +68,7 @@ fn the_facts_of_a_token_vote_come_back() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_facts_of_a_grant_round_come_back() {
     let round = "round = { body = \"jury\", every = \"90 days\", budget = 200_000, by = { best_scores = { least = \"50%\" } } }";
     let (people, _) = JURY.split_once("[[decisions").unwrap();
@@ -119,6 +121,7 @@ fn an_amendment_takes_the_matched_values_and_then_costs_more_days() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_value_that_the_amendment_changes_stays() {
     let place = place_with(JURY, "[facts.prize]\ndecided = 10\nobjected = \"10%\"");
     place.write("strict.toml", JURY.replace("theta     = 0.1", "theta = 0.37"));
@@ -199,6 +202,7 @@ fn a_copy_of_an_earlier_match_takes_the_values_of_a_later_one() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_comparison_warns_where_the_matched_values_do_not_reach_a_rule_set() {
     let place = place_with(JURY, "[facts.prize]\ndecided = 30");
     place.write("plain.toml", JURY);

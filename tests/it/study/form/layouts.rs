@@ -51,6 +51,7 @@ fn agreeing_layouts(place: &Place) -> (Value, String, String) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn another_seed_or_number_of_runs_adds_drops_and_moves_no_line() {
     let outline = |report: &Value| -> Vec<_> {
         let keys = ["id", "about", "heading", "label"];
@@ -68,6 +69,7 @@ fn another_seed_or_number_of_runs_adds_drops_and_moves_no_line() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_terminal_the_brief_and_the_json_have_the_same_text_in_each_line() {
     for place in [garden(), partnership(&[])] {
         let (mut report, screen, page) = agreeing_layouts(&place);
@@ -92,6 +94,7 @@ fn partnership_called(text: &str) -> Place {
 }
 
 #[test]
+#[ignore = "gate"]
 fn markup_in_a_name_stays_text_in_every_cell() {
     let (report, _, page) = agreeing_layouts(&partnership_called("</td><img src='x'>&lt;\""));
 

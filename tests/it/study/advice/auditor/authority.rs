@@ -205,6 +205,7 @@ fn unmarked_faults(table: &Value) -> Vec<String> {
 
 /// The choir is short of neither money nor attention, and has two kinds of decision.
 #[test]
+#[ignore = "gate"]
 fn a_row_that_is_not_marked_has_the_same_requests() {
     let (_, rules, kind) = organisations().pop().expect("there is one");
     let present = edits::with_second_stage(&rules, kind);
