@@ -239,10 +239,11 @@ fn a_comparison_reads_in_plain_words() {
                          it)
          Misuse
           Fewest who could pay themselves, against all others
-              both       7 people, such as all four of the core team and three of the stakeholders (all four
-                         of the core team if nobody objects; perhaps fewer if others miss a meeting)
+              both       4 people, such as all four of the core team, by splitting requests (perhaps fewer
+                         if others miss a meeting; without splitting it takes 7, or 4 if nobody objects)
               Operational, above €10 000
           What the limits allow them in a year      no limit                    no limit
+                                                    at most €10 000 a request   at most €10 000 a request
               Operational, above €10 000
          Leaving
           An outvoted funder can leave with a refund before the request is paid
