@@ -182,7 +182,7 @@ fn a_kind_that_does_not_fit_says_what_it_needs() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_plots_option_chooses_the_files_and_changes_no_table() {
     let place = Place::new().with_plots("all");
     let run = ["run", "small.toml", "--resume", "--out", "out"];

@@ -215,7 +215,7 @@ fn a_correction_keeps_the_proposal_and_reaches_the_kept_ones() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_form_answers_the_question_of_the_what_if() {
     let session = open("scenarios/all_honest.toml");
     let mut presenter = Presenter::new(&Setup::of(&session).unwrap(), 2).unwrap();

@@ -94,7 +94,7 @@ fn five_thousand_random_scenarios_keep_their_promises() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn shipped_scenarios_keep_their_promises() {
     let folders = [
         "history",
