@@ -66,7 +66,7 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
     let against_all = own.iter().copied().find(|ring| !ring.needs_silence());
     if let Some(ring) = splitting_ring(row, rings, against_all) {
         let who = splitting_cell(row, way, ring, &own);
-        return (who, limits_cell(way.world.scenario(), row, ring));
+        return (who, splitting_limits_cell(way.world.scenario(), row, ring, against_all));
     }
 
     let is_uncounted = rings.uncounted.contains(&row.kind);
@@ -95,26 +95,24 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
     (who, limits_cell(way.world.scenario(), row, against_all.unwrap_or(smallest)))
 }
 
-/// Returns the smallest ring that avoids a row by splitting its requests into cheaper ones, if it
-/// has fewer members than the row's own ring and the limits allow it as much.
+/// Returns the smallest ring that can take a sum of a row's size within one period of its totals,
+/// by splitting the sum into cheaper requests; `None` if it is no smaller than the row's own ring.
 fn splitting_ring<'r>(row: &Row, rings: &'r Rings, own: Option<&Ring>) -> Option<&'r Ring> {
     let floor = row.band.above?;
     let can_split = |ring: &Ring| {
         ring.kind == row.kind
             && !ring.needs_silence()
             && ring.largest_request().is_some_and(|most| Money(0) < most && most <= floor)
+            && ring.totals.all.iter().all(|total| total.amount > floor)
     };
-    let takes_as_much = |ring: &Ring| match own {
-        Some(own) => {
-            ring.n_members() < own.n_members()
-                && ring.allowed() >= own.allowed()
-                && (own.totals.has_wallet || !ring.totals.has_wallet)
-        }
-        None => ring.totals.allowed.is_none() && !ring.totals.has_wallet,
-    };
+    // The rules do not say what a refilled wallet holds, so it compares only with another one.
+    let has_open_wallet = |ring: &Ring| ring.totals.has_wallet && ring.totals.allowed.is_none();
 
-    let able = rings.all.iter().filter(|ring| can_split(ring) && takes_as_much(ring));
-    able.min_by_key(|ring| (ring.n_members(), Reverse(ring.largest_request())))
+    let mut able: Vec<&Ring> = rings.all.iter().filter(|ring| can_split(ring)).collect();
+    able.retain(|ring| own.is_none_or(|own| ring.n_members() < own.n_members()));
+    able.retain(|ring| !has_open_wallet(ring) || own.is_some_and(has_open_wallet));
+    able.into_iter()
+        .min_by_key(|ring| (ring.n_members(), Reverse((ring.allowed(), ring.largest_request()))))
 }
 
 /// Returns the cell on a ring that splits the requests of a row. Its note counts `own`, the rings
@@ -139,6 +137,24 @@ fn splitting_cell(row: &Row, way: &RowWay, ring: &Ring, own: &[&Ring]) -> FormCe
 
     let text = format!("{}, by splitting requests", describe_ring(way, ring));
     FormCell { note: notes.join("; "), ..FormCell::of_value(ring.n_members().into(), text) }
+}
+
+/// Returns the cell on the limits of a ring that splits the requests of a row. Its note has the
+/// limits of the row's own ring, if they allow more.
+fn splitting_limits_cell(
+    scenario: &Scenario,
+    row: &Row,
+    ring: &Ring,
+    own: Option<&Ring>,
+) -> FormCell {
+    let mut cell = limits_cell(scenario, row, ring);
+    if let Some(own) = own
+        && own.allowed() > ring.allowed()
+    {
+        let more = limits_cell(scenario, row, own).text;
+        cell.note += &format!("; for {} people: {more}", count(own.n_members()));
+    }
+    cell
 }
 
 /// Returns whether a limit refuses all of a stream's requests above a cost.
@@ -226,7 +242,11 @@ fn limits_cell(scenario: &Scenario, row: &Row, ring: &Ring) -> FormCell {
         && row.band.at_most.is_none_or(|top| most < top)
         && totals.all.iter().all(|total| most < total.amount)
     {
-        notes.push(format!("at most {} a request", exact(most)));
+        notes.push(if row.band.above.is_some_and(|floor| most <= floor) {
+            format!("in parts of at most {}", exact(most))
+        } else {
+            format!("at most {} a request", exact(most))
+        });
     }
     if totals.refers {
         notes.push("more needs a further step".to_owned());

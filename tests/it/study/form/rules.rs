@@ -101,16 +101,21 @@ fn a_step_for_large_sums_does_not_stop_those_who_can_split_them() {
 }
 
 #[test]
-fn a_total_on_small_sums_makes_the_step_for_large_ones_count() {
+fn a_sum_can_be_split_only_if_it_fits_the_total_on_small_sums() {
     let route = r#"[
         { when = { cost_at_most = 2_000 }, council = { body = "board", approvals = 14 } },
         { name = "poll", when = { cost_above = 2_000 }, vote = { body = "assembly", period = "5 days" } },
     ]"#;
-    let total = ("bodies.board.limit", r#"{ amount = 3_000, per = "quarter" }"#);
-    let lines = amended(&[], &[(ROUTE, route), total]);
+    for (amount, can_split) in [(2_000, false), (2_001, true)] {
+        let total = format!(r#"{{ amount = {amount}, per = "quarter" }}"#);
+        let lines = amended(&[], &[(ROUTE, route), ("bodies.board.limit", &total)]);
+        let on_large_sums = |id| &lines.iter().rfind(|line| line.id == id).expect(id).cells[1];
 
-    let large = lines.iter().rfind(|line| line.id == "smallest_ring").expect("the row pays");
-    assert!(large.cells[1].value >= Some(31.0), "{}", large.cells[1].text);
+        let who = on_large_sums("smallest_ring");
+        assert_eq!(who.value == Some(14.0), can_split, "{}", who.text);
+        let limits = on_large_sums("limits_allow");
+        assert_eq!(limits.note.ends_with("people: no limit"), can_split, "{}", limits.note);
+    }
 }
 
 #[test]
