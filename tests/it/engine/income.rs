@@ -372,7 +372,7 @@ fn a_petition_is_a_vote_and_a_rhyme_is_no_slip() {
 #[cfg(unix)]
 #[test]
 #[ignore = "slow"]
-fn a_brief_names_the_dues_and_no_funders_or_teams() {
+fn a_brief_counts_dues_as_contributions_and_names_no_funders_or_teams() {
     let place = Place::new().with_plots("none");
     let removal = "removal = { body = 'members', kind = 'policy' }";
     let text = ASSOCIATION.replace("kind = \"council\"", &format!("kind = 'council'\n{removal}"));
@@ -381,7 +381,9 @@ fn a_brief_names_the_dues_and_no_funders_or_teams() {
     let done = crate::support::shell(line, &place.path(""));
     let page = std::fs::read_to_string(place.path("page/brief.html"))
         .unwrap_or_else(|_| panic!("{}", stderr(&done)));
-    assert!(page.contains("Dues bring") && page.contains("Treasurer, proposed"), "{page}");
+    let words = page.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(words.contains("Members (100 % of contributions)"), "{page}");
+    assert!(words.contains("Treasurer: holding office"), "{page}");
     assert!(
         ["largest funder", "Funders who leave", "teams take alone", "NaN"]
             .iter()
