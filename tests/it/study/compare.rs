@@ -243,7 +243,7 @@ fn a_comparison_reads_in_plain_words() {
                          if others miss a meeting; without splitting it takes 7, or 4 if nobody objects)
               Operational, above €10 000
           What the limits allow them in a year      no limit                    no limit
-                                                    at most €10 000 a request   at most €10 000 a request
+              both       in parts of at most €10 000
               Operational, above €10 000
          Leaving
           An outvoted funder can leave with a refund before the request is paid
