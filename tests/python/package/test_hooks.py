@@ -57,7 +57,7 @@ def test_insiders_are_committed_to_their_plan(base):
         return lambda it: np.where(it["committed"] == keeps_plan, it["response"], "object")
 
     kept, abandoned = (
-        base.run(5, "drained_share", voters={"core": spoiler(keeps)})["drained_share"].mean()
+        base.run(20, "drained_share", voters={"core": spoiler(keeps)})["drained_share"].mean()
         for keeps in [True, False]
     )
     assert kept > abandoned

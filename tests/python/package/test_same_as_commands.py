@@ -147,9 +147,10 @@ def test_model(base, command):
 
 
 def test_events(base, command):
-    lines = command("trace", "partnership.toml", "--replicate=3", "--json").splitlines()
+    # Only a run with a theft or an exit has events with `money`.
+    lines = command("trace", "partnership.toml", "--replicate=7", "--json").splitlines()
     expected = pd.DataFrame(map(json.loads, lines))
-    found = base.record(3).events.to_pandas()
+    found = base.record(7).events.to_pandas()
     for name in ["day", "event", "proposal", "party", "ground", "money", "cost"]:
         pd.testing.assert_series_equal(found[name], expected[name], check_dtype=False)
 
