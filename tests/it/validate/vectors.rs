@@ -79,6 +79,8 @@ fn the_engine_lives_through_what_it_can() {
         ("queue.review_window", 1),
         ("queue.slotted_capacity", 2),
         ("quorum.poisson_binomial", 2),
+        ("stop_share.objections", 1),
+        ("stop_share.one_voter", 3),
     ];
     assert_eq!(lived, expected);
 }
