@@ -219,9 +219,18 @@ task('a tab does not overwrite what another has made of the same meeting', async
 
 task('after the slides are cancelled, the results still arrive', async (open) => {
   const page = await open(site)
-  for (const name of ['Show what happens', 'Save the meeting', 'Download with slides']) await tools(page).click(name)
-  await page.getByText(/^Slide \d of/).waitFor()
-  await tools(page).click('Cancel the slides')
+  for (const name of ['Show what happens', 'Save the meeting']) await tools(page).click(name)
+
+  // The slides can be ready before a click from outside arrives, so the page itself cancels at the first one.
+  await page.getByRole('dialog').evaluate((dialog) => {
+    const observer = new MutationObserver(() => {
+      if (!/Slide \d of/.test(dialog.textContent)) return
+      observer.disconnect()
+      Array.from(dialog.querySelectorAll('button')).find((it) => it.textContent === 'Cancel the slides').click()
+    })
+    observer.observe(dialog, { subtree: true, childList: true, characterData: true })
+  })
+  await tools(page).click('Download with slides')
   await page.getByText('It was interrupted.').waitFor()
 
   await tools(page).click('Close')
