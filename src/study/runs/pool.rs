@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::ops::Range;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Barrier, Condvar, Mutex, MutexGuard, PoisonError};
 
 /// The largest number of finished results that may wait to be delivered.
 const MAX_BUFFERED_RESULTS: u64 = 256;
@@ -132,19 +132,23 @@ pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
     worker: impl Fn() -> W + Sync,
     mut take: impl FnMut(T) -> Result<(), E>,
 ) -> Result<u64, E> {
-    if !machine::HAS_THREADS {
+    // A thread of the pool cannot both take the results and be one of the workers.
+    if !machine::HAS_THREADS || pool.threads.current_thread_index().is_some() {
         return jobs.map_while(worker()).try_fold(0, |n, answer| take(answer).map(|()| n + 1));
     }
 
     let threads = &pool.threads;
     let desk = Dispatcher::new(jobs, threads.current_num_threads(), ahead);
+    let all_started = Barrier::new(threads.current_num_threads());
     threads.in_place_scope(|scope| {
-        for _ in 0..threads.current_num_threads() {
-            scope.spawn(|_| {
-                let _leaving = WorkerExitGuard(&desk);
-                desk.run_jobs(pool, &mut worker());
-            });
-        }
+        scope.spawn_broadcast(|_, _| {
+            // A job that waits for parallel work lends its thread to what is pending. A worker
+            // that started there would fill the window, and then wait for ever for that job.
+            all_started.wait();
+
+            let _leaving = WorkerExitGuard(&desk);
+            desk.run_jobs(pool, &mut worker());
+        });
         let taken = desk.deliver_in_order(take);
         desk.update_and_notify(|state| state.is_closed = true);
         taken
@@ -280,6 +284,8 @@ fn job_position(claimed: u64, len: u64, order: Order) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::sync::mpsc;
+    use std::time::Duration;
 
     static GO: AtomicBool = AtomicBool::new(false);
 
@@ -367,6 +373,40 @@ mod tests {
             |job| if job == 10 { Err("full") } else { Ok(()) },
         );
         assert_eq!(taken, Err("full"));
+    }
+
+    /// Returns the result of some work, and fails instead of waiting for ever.
+    fn unless_it_hangs<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
+        let (sender, receiver) = mpsc::channel();
+        std::thread::spawn(move || sender.send(work()));
+        receiver.recv_timeout(Duration::from_secs(60)).expect("the work should end")
+    }
+
+    #[test]
+    fn a_job_may_do_parallel_work_while_another_thread_is_late() {
+        let n_jobs = 2 * MAX_JOBS_AHEAD;
+        let answers = unless_it_hangs(move || {
+            let pool = pool(2);
+            let (sender, is_busy) = mpsc::channel();
+            pool.threads.spawn(move || {
+                sender.send(()).expect("the test waits for this");
+                std::thread::sleep(Duration::from_millis(200));
+            });
+            is_busy.recv().expect("one thread should be busy");
+
+            // A job yields in the same way while it waits for a pool of its own.
+            pool.answers(n_jobs, || |job| rayon::yield_now().map(|_| job))
+        });
+        assert_eq!(answers, Some((0..n_jobs).collect()));
+    }
+
+    #[test]
+    fn a_thread_of_the_pool_may_ask_for_jobs() {
+        let answers = unless_it_hangs(|| {
+            let pool = pool(1);
+            pool.install(|| pool.answers(3, || Some))
+        });
+        assert_eq!(answers, Some(vec![0, 1, 2]));
     }
 
     #[test]
