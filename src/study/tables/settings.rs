@@ -19,6 +19,7 @@
 //! groups of runs.
 
 mod comparison;
+mod controls;
 
 use super::{Axis, Tables};
 use crate::error::{Error, refusal};
@@ -82,6 +83,8 @@ pub struct Settings {
     pub along: Vec<usize>,
     /// By setting: its points, by block.
     points: Vec<Vec<PointPosition>>,
+    /// By setting: its controls, once for each further block that they stand in for.
+    stand_ins: Vec<Vec<PointPosition>>,
 }
 
 /// A point's index, with the block, the world and the combination of other levers that it belongs
@@ -107,6 +110,7 @@ impl Settings {
         let listed =
             tables.about.lists_worlds && tables.keys.iter().any(|(_, replicate)| *replicate > 0);
         let mut found = Settings::sorted((&roles, by), placed, listed);
+        found.stand_ins = controls::stand_ins(tables, (&roles, by), &found.points);
 
         found.along = if found.over == Over::Draws {
             found.confounded_levers(tables, &roles)
@@ -199,6 +203,7 @@ impl Settings {
             cells,
             first,
             along: Vec::new(),
+            stand_ins: vec![Vec::new(); places.len()],
             points: places,
         }
     }
@@ -319,15 +324,15 @@ fn sampling_unit_of(over: Over, place: PointPosition) -> impl Fn(u64) -> u64 {
 /// Returns the role of an axis; `None` if it only keeps or removes a part of the scenario that
 /// contains one of the axes `by`, whose values then determine it.
 fn independent_role(tables: &Tables, by: &[usize], axis: usize) -> Option<Role> {
-    let Axis { path, role, cells, .. } = &tables.axes[axis];
-    let lies_inside = |other: &usize| {
-        tables.axes[*other]
-            .path
-            .strip_prefix(path.as_str())
-            .is_some_and(|rest| rest.starts_with('.'))
-    };
-    let is_kept = cells.iter().all(|cell| cell == NONE || cell == UNCHANGED);
-    (!is_kept || !by.iter().any(lies_inside)).then_some(*role)
+    let part = &tables.axes[axis];
+    let is_kept = part.cells.iter().all(|cell| cell == NONE || cell == UNCHANGED);
+    let contains_one = by.iter().any(|other| lies_inside(&tables.axes[*other], part));
+    (!is_kept || !contains_one).then_some(part.role)
+}
+
+/// Returns whether an axis varies a value inside the part of the scenario that `part` names.
+fn lies_inside(axis: &Axis, part: &Axis) -> bool {
+    axis.path.strip_prefix(part.path.as_str()).is_some_and(|rest| rest.starts_with('.'))
 }
 
 /// Returns whether at least half of the points share their block with a point of another setting.

@@ -717,6 +717,22 @@ fn a_part_that_is_taken_out_has_nothing_to_vary_and_stands_beside_the_others() {
 }
 
 #[test]
+fn a_control_is_paired_with_every_value_of_the_levers_inside_its_missing_part() {
+    let place = four();
+    let levers = format!(
+        "\"decisions.operational.route.review\" = [\"none\", \"unchanged\"]\n\
+         \"{WINDOW}\" = [\"1 day\", \"14 days\"]\n\"{SEATS}\" = [1, 2]\n"
+    );
+    write(&place, "replicates = 8", &levers);
+    swept(&place, "control", &[]);
+
+    let arguments = ["summarize", "control", "--by", WINDOW, "--metrics", "request_wait_days"];
+    let told = stdout(&place.folkmoot(&arguments));
+    assert!(told.contains("highest with time to object = 14 days"), "{told}");
+    assert!(!told.contains("no paired runs"), "{told}");
+}
+
+#[test]
 fn worlds_that_are_listed_are_no_sample_of_others() {
     let place = four();
     // Nobody is dishonest in one of the two: what differs between them is no luck.

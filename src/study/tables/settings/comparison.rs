@@ -73,11 +73,18 @@ impl Settings {
     /// Whether settings are compared run by run, and not as groups.
     pub fn are_paired(&self) -> bool {
         self.over != Over::Draws
-            && self
-                .points
-                .iter()
-                .skip(1)
-                .any(|other| !matched_points(&self.points[0], other).is_empty())
+            && (1..self.len()).any(|other| !self.paired_points([0, other]).is_empty())
+    }
+
+    /// Pairs the points of two settings within their blocks. If they share none, a control is
+    /// paired with each point that it stands in for.
+    fn paired_points(&self, [a, b]: [usize; 2]) -> Vec<(PointPosition, PointPosition)> {
+        let mut pairs = matched_points(&self.points[a], &self.points[b]);
+        if pairs.is_empty() {
+            pairs.extend(matched_points(&self.stand_ins[a], &self.points[b]));
+            pairs.extend(matched_points(&self.points[a], &self.stand_ins[b]));
+        }
+        pairs
     }
 
     /// Returns setting `b` minus setting `a`, paired over the runs that both have, or else as
@@ -97,7 +104,7 @@ impl Settings {
 
         // A mean over a single run is still 0 or 1.
         let are_yes_no = |a: &[f64], b: &[f64]| yes_no && are_yes_no(a) && are_yes_no(b);
-        let common = matched_points(&self.points[a], &self.points[b]);
+        let common = self.paired_points([a, b]);
         if self.over != Over::Draws && common.is_empty() && !self.have_same_other_levers([a, b]) {
             return None;
         }
