@@ -44,7 +44,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
     let n_with = |id: &str| sets.iter().filter(|set| set.metrics.contains_key(id)).count();
     let is_formal = n_with(RuleSetSummary::BALANCE) >= n_with(DECISIVE).min(2);
     let (id, up) = if is_formal {
-        (RuleSetSummary::BALANCE, "Largest share of voting power")
+        (RuleSetSummary::BALANCE, "Largest share of voting power, of one member")
     } else {
         (DECISIVE, "Decisive role of the most decisive group")
     };
