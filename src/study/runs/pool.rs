@@ -384,6 +384,8 @@ mod tests {
 
     #[test]
     fn a_job_may_do_parallel_work_while_another_thread_is_late() {
+        static IS_FREE: AtomicBool = AtomicBool::new(false);
+
         let n_jobs = 2 * MAX_JOBS_AHEAD;
         let answers = unless_it_hangs(move || {
             let pool = pool(2);
@@ -391,11 +393,17 @@ mod tests {
             pool.threads.spawn(move || {
                 sender.send(()).expect("the test waits for this");
                 std::thread::sleep(Duration::from_millis(200));
+                IS_FREE.store(true, Ordering::SeqCst);
             });
             is_busy.recv().expect("one thread should be busy");
 
-            // A job yields in the same way while it waits for a pool of its own.
-            pool.answers(n_jobs, || |job| rayon::yield_now().map(|_| job))
+            let run = |job| {
+                // A job yields in the same way while it waits for a pool of its own.
+                rayon::yield_now();
+                // No job may start before the late thread has become a worker.
+                IS_FREE.load(Ordering::SeqCst).then_some(job)
+            };
+            pool.answers(n_jobs, || run)
         });
         assert_eq!(answers, Some((0..n_jobs).collect()));
     }
