@@ -1,11 +1,10 @@
 //! Who is who in a scenario: its funders, its committee, and what to call them in a sentence.
 
 use crate::edit::Tree;
-use folkmoot_base::format;
-use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::text;
-use folkmoot_base::units::Money;
+use folkmoot_base::rules::{Stage, route};
+use folkmoot_base::units::{Money, StageId};
+use folkmoot_base::{format, text};
 use folkmoot_model::scenario::{Body, Change, Effect, Group, Kind, Scenario};
 use folkmoot_model::story::authority::{self, AuthorityTable};
 use folkmoot_study::export::brief::numbers::duration_words;
@@ -89,6 +88,13 @@ pub(crate) fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item 
     let route = main_kind(scenario).into_iter().flat_map(|kind| kind.route.iter());
     let usual = route.filter(|stage| !stage.guard.only_escalated);
     usual.filter_map(|stage| Some((stage, body_of(scenario, stage)?)))
+}
+
+/// Returns whether one of the `usual_steps` binds nobody.
+pub(crate) fn only_advises(scenario: &Scenario, stage: &Stage) -> bool {
+    let Some(kind) = main_kind(scenario) else { return false };
+    let place = kind.route.iter().position(|it| it.name == stage.name);
+    place.is_some_and(|at| route::only_advises(&kind.route, StageId::at(at)))
 }
 
 /// Returns the stage among `usual_steps` whose cost limits admit the most money of

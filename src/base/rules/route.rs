@@ -15,10 +15,15 @@
 //!
 //! [`begin`] and [`advance`] lead into an optional stage like any other; [`bypass`] says where a
 //! proposal goes that does not take it.
+//!
+//! One rule has many spellings: `accept` after a stage for small sums is the same as a lower limit
+//! on all later stages. Whoever asks where a proposal can go, which way it usually takes, or whether
+//! a stage binds anybody therefore asks `reachable`, `if_all_pass` or `is_advice`, which are built on
+//! those three functions, and does not read the fields of a stage.
 
 use super::meeting_quorum::{MeetingQuorum, QuorumTerms};
-use super::{Facts, Mechanism, Verdict};
-use crate::units::{BodyId, GroupId, Money, Ratio, StageId, Ticks};
+use super::{Asks, Facts, Mechanism, Side, Verdict};
+use crate::units::{BodyId, GroupId, Money, Ratio, StageId, Ticks, Weight};
 use serde::Serialize;
 use std::mem::discriminant;
 
@@ -288,6 +293,23 @@ impl Stage {
         self.recuses_beneficiaries || !self.recused_groups.is_empty()
     }
 
+    /// Returns whether the stage's rule can end in this way at all.
+    #[doc(hidden)]
+    pub fn can_end(&self, ending: Ending) -> bool {
+        let rule = &self.mechanism;
+        let has_ending = rule.tempo(self.at_meeting).soonest[ending as usize].is_some();
+        if ending != Ending::Lapse {
+            return has_ending;
+        }
+
+        // Ballots that ask for no turnout, and say no where none is cast, always have an answer.
+        let nobody = Facts::all_spoken(Side { seats: 1, weight: Weight::ONE });
+        let always_answers = rule.gap(&nobody).is_some()
+            && rule.hurdles(&nobody).is_empty()
+            && rule.verdict(&nobody) == Verdict::Block;
+        has_ending && !always_answers || self.lapses_after.is_some()
+    }
+
     /// How the stage ends on these facts; `None` while it is open.
     pub fn ending(&self, facts: &Facts) -> Option<Ending> {
         match self.mechanism.verdict(facts) {
@@ -319,6 +341,20 @@ pub enum Step {
     Lapsed,
     /// Left the route because its revisions were used up.
     Withdrawn,
+}
+
+impl Step {
+    /// Returns the stage that the proposal enters; `None` if it leaves the route or is revised.
+    #[doc(hidden)]
+    #[inline]
+    pub fn stage(self) -> Option<StageId> {
+        match self {
+            Step::Enter(stage) | Step::Escalate(stage) => Some(stage),
+            Step::Revise(..) | Step::Passed | Step::Rejected | Step::Lapsed | Step::Withdrawn => {
+                None
+            }
+        }
+    }
 }
 
 /// The first stage for a proposal of this cost; passed if no stage applies to it.
@@ -368,6 +404,140 @@ fn next_applicable_step(route: &Route, from: usize, cost: Money) -> Step {
     found.map_or(Step::Passed, |idx| {
         Step::Enter(StageId(u8::try_from(idx).expect("a route has at most 256 stages")))
     })
+}
+
+/// Returns the stages that a proposal of this cost can enter within all spending limits, in the
+/// order of the route.
+#[doc(hidden)]
+pub fn reachable(route: &Route, cost: Money) -> Vec<StageId> {
+    search(route, cost, &|_| None)
+}
+
+/// Returns the stages of [`reachable`], and those that decide beyond the limit of a body.
+#[doc(hidden)]
+pub fn reachable_or_referred(route: &Route, cost: Money) -> Vec<StageId> {
+    search(route, cost, &|stage| stage.beyond)
+}
+
+/// Follows every ending that a stage can have, and every `referral`.
+fn search(
+    route: &Route,
+    cost: Money,
+    referral: &dyn Fn(&Stage) -> Option<StageId>,
+) -> Vec<StageId> {
+    let mut found = Vec::new();
+    let mut open = vec![begin(route, cost)];
+    while let Some(step) = open.pop() {
+        let Some(id) = step.stage() else { continue };
+        open.extend(bypass(route, step, cost));
+        if found.contains(&id) {
+            continue;
+        }
+        found.push(id);
+
+        let stage = &route[id.idx()];
+        for ending in Ending::ALL.into_iter().filter(|ending| stage.can_end(*ending)) {
+            open.push(advance(route, id, ending, cost, u8::MAX));
+        }
+        open.extend(referral(stage).map(Step::Escalate));
+    }
+
+    found.sort_unstable();
+    found
+}
+
+/// A stage on the way of a proposal that passes every stage.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct Visit<'r> {
+    pub id: StageId,
+    pub stage: &'r Stage,
+    /// Whether only some proposals are taken to the stage.
+    pub is_optional: bool,
+}
+
+/// The stages of a proposal that passes each of them, in order. After an optional stage, the way is
+/// that of the proposals which skip it. Following it does not allocate.
+#[doc(hidden)]
+#[derive(Clone)]
+pub struct MainWay<'r> {
+    route: &'r Route,
+    cost: Money,
+    step: Step,
+}
+
+/// Returns the way of a proposal of this cost that passes every stage.
+#[doc(hidden)]
+pub fn if_all_pass(route: &Route, cost: Money) -> MainWay<'_> {
+    MainWay::starting_with(route, begin(route, cost), cost)
+}
+
+impl<'r> MainWay<'r> {
+    /// Returns the rest of the way of a proposal that takes `step`.
+    pub fn starting_with(route: &'r Route, step: Step, cost: Money) -> MainWay<'r> {
+        MainWay { route, cost, step }
+    }
+
+    /// Leaves out the optional stages.
+    pub fn required(self) -> impl Iterator<Item = Visit<'r>> + Clone {
+        self.filter(|visit| !visit.is_optional)
+    }
+
+    /// Returns the step that the proposal takes after the stages that were yielded so far.
+    pub fn next_step(&self) -> Step {
+        self.step
+    }
+}
+
+impl<'r> Iterator for MainWay<'r> {
+    type Item = Visit<'r>;
+
+    fn next(&mut self) -> Option<Visit<'r>> {
+        let id = self.step.stage()?;
+        let other_way = bypass(self.route, self.step, self.cost);
+        self.step = match other_way {
+            Some(step) => step,
+            None => advance(self.route, id, Ending::Pass, self.cost, u8::MAX),
+        };
+        Some(Visit { id, stage: &self.route[id.idx()], is_optional: other_way.is_some() })
+    }
+}
+
+/// Returns whether two steps take a proposal to the same place. An escalation to an optional stage
+/// is not the same as coming to it in order, because the proposal cannot skip it then.
+#[doc(hidden)]
+pub fn is_same_place(route: &Route, one: Step, other: Step) -> bool {
+    match (one.stage(), other.stage()) {
+        (Some(id), Some(same)) if id == same => one == other || route[id.idx()].optional.is_none(),
+        _ => one == other,
+    }
+}
+
+/// Returns whether a stage asks its members, but sends a proposal of this cost to the same place
+/// whether they pass it or block it.
+#[doc(hidden)]
+pub fn is_advice(route: &Route, stage: StageId, cost: Money) -> bool {
+    let after = |ending| advance(route, stage, ending, cost, u8::MAX);
+    route[stage.idx()].mechanism.asks() != Asks::Nothing
+        && is_same_place(route, after(Ending::Pass), after(Ending::Block))
+}
+
+/// Returns whether a stage asks its members, and their answer on a proposal of this cost matters.
+#[doc(hidden)]
+pub fn decides(route: &Route, stage: StageId, cost: Money) -> bool {
+    route[stage.idx()].mechanism.asks() != Asks::Nothing && !is_advice(route, stage, cost)
+}
+
+/// Returns whether a stage is advice at every cost to which it applies.
+#[doc(hidden)]
+pub fn only_advises(route: &Route, stage: StageId) -> bool {
+    let guard = route[stage.idx()].guard;
+    let limits = route.iter().flat_map(|it| [it.guard.cost_above, it.guard.cost_at_most]).flatten();
+
+    // A limit belongs to the costs below it, so these stand for all.
+    let costs = limits.chain([Money(u64::MAX)]);
+    let mut own = costs.filter(|cost| guard.only_escalated || guard.holds(*cost));
+    own.all(|cost| is_advice(route, stage, cost))
 }
 
 #[cfg(test)]
@@ -555,6 +725,20 @@ mod tests {
             [None, None]
         );
         check(&route, &[(0, Pass, 51, 0, Passed), (0, Block, 51, 0, Rejected)]);
+    }
+
+    #[test]
+    fn the_main_way_marks_an_optional_stage_and_goes_on_past_it() {
+        let shortcut = Stage {
+            optional: Some(Ratio::HALF),
+            ..stage("shortcut", ALWAYS, [Next::Accept, Reject, Reject])
+        };
+        let small = stage("small", at_most(50), [Next::Accept, Reject, Reject]);
+        let route = vec![shortcut, small, plain(ON_APPEAL), plain(ALWAYS)];
+
+        let way = |cost| if_all_pass(&route, Money(cost)).map(|it| (it.id.0, it.is_optional));
+        assert_eq!(Vec::from_iter(way(50)), [(0, true), (1, false)]);
+        assert_eq!(Vec::from_iter(way(51)), [(0, true), (3, false)]);
     }
 
     #[test]

@@ -11,8 +11,7 @@ use super::request::Representation;
 use crate::scenario::Scenario;
 use crate::scenario::report_scope::ReportScope;
 use crate::world::World;
-use folkmoot_base::rules::route::{self, Ending, Step};
-use folkmoot_base::rules::{Asks, Next};
+use folkmoot_base::rules::route;
 use folkmoot_base::units::{BodyId, GroupId, PartyId};
 use std::collections::BTreeMap;
 
@@ -95,28 +94,13 @@ fn add_route(used: &mut PowerByBody, case: &ProposalCase, power: &MemberPower, w
     }
 }
 
-/// Returns the bodies that decide or judge in the stages that a request can reach. Skips advisory
-/// stages, after which a request continues whether it passes or is blocked.
+/// Returns the bodies that decide or judge in the stages that a request can reach, without those
+/// that only advise.
 fn stopping_bodies(case: &ProposalCase) -> Vec<BodyId> {
     let cost = case.cost_band.cost();
     let mut bodies = Vec::new();
-    let mut visited = Vec::new();
-    let mut steps = vec![route::begin(case.route, cost)];
-
-    while let Some(step) = steps.pop() {
-        let (Step::Enter(id) | Step::Escalate(id)) = step else { continue };
-        if visited.contains(&id) {
-            continue;
-        }
-        visited.push(id);
-        steps.extend(route::bypass(case.route, step, cost));
-        steps.extend(
-            Ending::ALL.map(|ending| route::advance(case.route, id, ending, cost, u8::MAX)),
-        );
-
-        let stage = &case.route[id.idx()];
-        let is_advice = stage.on_block == Next::Continue && stage.on_pass == Next::Continue;
-        if stage.mechanism.asks() != Asks::Nothing && !is_advice {
+    for id in route::reachable(case.route, cost) {
+        if route::decides(case.route, id, cost) {
             bodies.extend(case.deciding_body(id).into_iter().chain(case.judging_body(id)));
         }
     }

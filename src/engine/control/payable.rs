@@ -63,8 +63,7 @@ impl Demand {
     /// their regular stages.
     fn is_local(&self, rules: &Scenario) -> bool {
         let source = self.source(rules);
-        let mut stages =
-            self.route(rules).iter().filter(|stage| stage.guard.holds(self.band.cost()));
+        let mut stages = route::if_all_pass(self.route(rules), self.band.cost()).map(|it| it.stage);
         source.cell().is_some()
             && stages.all(|stage| {
                 stage.decider == Decider::Nobody

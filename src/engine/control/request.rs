@@ -6,7 +6,7 @@ use super::proposal_case::ProposalCase;
 use super::stand_ins::{Place, StandIns};
 use super::without_casting_vote;
 use folkmoot_base::power::{Assembly, Participants, RequestGame, Rights, Seat, Seating};
-use folkmoot_base::rules::{GameForm, Next, Stage};
+use folkmoot_base::rules::{GameForm, Stage, route};
 use folkmoot_base::units::{BodyId, PartyId, StageId, Weight};
 use std::collections::BTreeMap;
 
@@ -242,17 +242,10 @@ impl<'c> Request<'c> {
     }
 }
 
-/// Returns the stages that a request may enter: each stage that applies at its cost, or to which
-/// any stage escalates.
+/// Returns the stages that a request can enter.
 fn stages<'c>(case: &'c ProposalCase) -> impl Iterator<Item = (StageId, &'c Stage)> {
-    let leads_to = |id, from: &Stage| {
-        [from.on_pass, from.on_block, from.on_lapse].contains(&Next::Escalate(id))
-    };
-    let may_apply = move |(id, stage): &(StageId, &Stage)| {
-        stage.guard.holds(case.cost_band.cost())
-            || case.route.iter().any(|from| leads_to(*id, from))
-    };
-    (0..).map(StageId::at).zip(case.route).filter(may_apply)
+    let ids = route::reachable(case.route, case.cost_band.cost());
+    ids.into_iter().map(|id| (id, &case.route[id.idx()]))
 }
 
 /// Returns the bodies that may propose, decide or judge a request. A body may occur several times.

@@ -5,7 +5,7 @@ use super::length;
 use crate::control::bands;
 use crate::scenario::{Among, Change, ChangeSet, Conditions, Effect, Scenario, Source};
 use folkmoot_base::format;
-use folkmoot_base::rules::{Defect, Flaw};
+use folkmoot_base::rules::{Defect, Flaw, route};
 use folkmoot_base::units::{ChangeId, GroupId, Money, Ticks};
 
 /// Reports changes that can never begin, do nothing, offer voters nothing, or are confirmed too
@@ -227,7 +227,7 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let differs = |rules: [&Scenario; 2], source: &Source| {
         let routes = rules.map(|rules| &rules.kinds[source.kind.idx()].route);
         let way = |at: usize, cost: Money| {
-            let stages = routes[at].iter().filter(move |stage| stage.guard.holds(cost));
+            let stages = route::if_all_pass(routes[at], cost).map(|visit| visit.stage);
             let asked = stages.map(|stage| (stage, stage.decider.body(source.own_body)));
             asked.filter(|(_, body)| source.cell().is_none() || *body != Some(source.own_body)).map(
                 move |(stage, body)| {

@@ -6,7 +6,7 @@ use super::{body_path, length};
 use crate::control::motion_against;
 use crate::scenario::{Audit, CaseMotion, Dismissal, Sanctions, Scenario, Source, Timing, Trigger};
 use crate::world::World;
-use folkmoot_base::rules::route::{self, Ending, Step};
+use folkmoot_base::rules::route::{self};
 use folkmoot_base::rules::{Asks, Defect, Flaw};
 use folkmoot_base::units::{GroupId, Money, SourceId};
 
@@ -302,12 +302,10 @@ fn vacant_seat_defect(context: &StageContext, sanctions: &Sanctions) -> Option<D
 fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> {
     let source = Some(&scenario.sources[id.idx()]).filter(|source| source.is_motion)?;
     let kind = &scenario.kinds[source.kind.idx()];
-    let mut step = route::begin(&kind.route, Money(0));
-    while let Step::Enter(stage) | Step::Escalate(stage) = step {
-        if kind.route[stage.idx()].mechanism.asks() != Asks::Nothing {
-            return None;
-        }
-        step = route::advance(&kind.route, stage, Ending::Pass, Money(0), u8::MAX);
+    if route::if_all_pass(&kind.route, Money(0))
+        .any(|it| it.stage.mechanism.asks() != Asks::Nothing)
+    {
+        return None;
     }
 
     let body = scenario.bodies.iter().find(|body| body.removal == Some(id));

@@ -9,7 +9,7 @@ use crate::scenario::{
     Approvers, Cell, Instalments, Kind, Pays, Scenario, Source, SpendingControl,
 };
 use folkmoot_base::format::{self, exact_money};
-use folkmoot_base::rules::{Asks, Defect, Flaw, Stage};
+use folkmoot_base::rules::{Asks, Defect, Flaw, Stage, route};
 use folkmoot_base::units::{BodyId, CellId, KindId, Money};
 
 /// A limit is too tight where it stops more than this share of the honest proposals that it applies
@@ -162,10 +162,10 @@ fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
     })?;
 
     let bypass = |source: &Source, cost: Money| {
-        let is_met = |stage: &&Stage| {
-            stage.guard.holds(cost) && stage.decider.body(source.own_body) == Some(id)
-        };
-        let mut stages = scenario.kinds[source.kind.idx()].route.iter().filter(is_met);
+        let way =
+            route::if_all_pass(&scenario.kinds[source.kind.idx()].route, cost).map(|it| it.stage);
+        let is_met = |stage: &&Stage| stage.decider.body(source.own_body) == Some(id);
+        let mut stages = way.clone().filter(is_met);
         let approver = scenario.approver(source, cost)?;
         if approver == id {
             let is_skipped =
@@ -173,10 +173,7 @@ fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
             return is_skipped.then(|| format!("skips the step of `{}`", body.name));
         }
 
-        let last_asked = scenario.kinds[source.kind.idx()]
-            .route
-            .iter()
-            .rfind(|it| it.guard.holds(cost) && it.mechanism.asks() != Asks::Nothing)?;
+        let last_asked = way.filter(|it| it.mechanism.asks() != Asks::Nothing).last()?;
         let other = &scenario.bodies[approver.idx()];
         (is_met(&last_asked)
             && last_asked.mechanism.asks() == Asks::Objection

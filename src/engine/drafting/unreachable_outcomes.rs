@@ -7,7 +7,7 @@ use crate::scenario::{Body, Source};
 use crate::world::World;
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::weight::Measure;
-use folkmoot_base::rules::{Defect, Electors, Federation, Flaw, Mechanism, Next, Verdict};
+use folkmoot_base::rules::{Defect, Electors, Federation, Flaw, Mechanism, Next, Verdict, route};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, SourceId, Weight, gcd};
 use std::cmp::Reverse;
@@ -278,8 +278,7 @@ fn futile_objection_defect(
 fn ineffective_appeal_stage<'s>(context: &StageContext<'s>) -> Option<StageContext<'s>> {
     let Next::Escalate(id) = context.stage().on_block else { return None };
     let appeal = StageContext { id, ..*context };
-    let stage = appeal.stage();
-    let is_idle = stage.on_block == Next::Continue && stage.on_pass == Next::Continue;
+    let is_idle = route::only_advises(&context.scenario.kinds[context.kind().idx()].route, id);
     (is_idle && appeal.body().is_some() && !appeal.takes_objections()).then_some(appeal)
 }
 

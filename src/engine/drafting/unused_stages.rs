@@ -7,8 +7,8 @@ use crate::scenario::{Kind, Scenario, Source};
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::route::{self, Ending, Next, Route, Stage, Step};
-use folkmoot_base::rules::{Asks, Defect, Facts, Flaw, Side, Verdict};
-use folkmoot_base::units::{KindId, Money, StageId, Weight};
+use folkmoot_base::rules::{Asks, Defect, Flaw};
+use folkmoot_base::units::{KindId, Money, StageId};
 use std::collections::VecDeque;
 
 /// A stage counts as unreachable if less than this share of ideas fall in its range of costs.
@@ -93,13 +93,13 @@ pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
     let mut ways = vec![None; route.len()];
     let mut open = VecDeque::from([(route::begin(route, cost), Way::new())]);
     while let Some((step, way)) = open.pop_front() {
-        let Some(id) = entered_stage(step).filter(|id| ways[id.idx()].is_none()) else { continue };
+        let Some(id) = step.stage().filter(|id| ways[id.idx()].is_none()) else { continue };
         open.extend(
             route::bypass(route, step, cost)
                 .map(|step| (step, [&way[..], &[(id, Next::Continue)]].concat())),
         );
 
-        for ending in Ending::ALL.into_iter().filter(|ending| can_end(&route[id.idx()], *ending)) {
+        for ending in Ending::ALL.into_iter().filter(|ending| route[id.idx()].can_end(*ending)) {
             let step = route::advance(route, id, ending, cost, 0);
             let next = if let Step::Escalate(target) = step {
                 Next::Escalate(target)
@@ -118,10 +118,6 @@ pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
         ways[id.idx()] = Some(way);
     }
     ways
-}
-
-fn entered_stage(step: Step) -> Option<StageId> {
-    if let Step::Enter(id) | Step::Escalate(id) = step { Some(id) } else { None }
 }
 
 /// Reports cost limits that have no effect, because only escalations reach the stage, and they
@@ -143,21 +139,22 @@ fn moot_cap(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Def
 /// without anybody being asked, or objections lead where silence does. A vote that advises a later
 /// deciding stage is not reported.
 fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
-    let stage = Some(&route[id.idx()])
-        .filter(|stage| stage.on_pass == Next::Continue && can_end(stage, Ending::Block))?;
+    let stage = &route[id.idx()];
+    if stage.on_pass != Next::Continue || !stage.can_end(Ending::Block) {
+        return None;
+    }
     let is_pause = |id: &StageId| {
-        route[id.idx()].mechanism.asks() == Asks::Nothing
-            && !can_end(&route[id.idx()], Ending::Block)
+        route[id.idx()].mechanism.asks() == Asks::Nothing && !route[id.idx()].can_end(Ending::Block)
     };
     let takes_objections = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);
 
     let is_idle = |band: &CostBand| {
         let [yes, no] = [Ending::Pass, Ending::Block].map(|ending| {
             let mut step = route::advance(route, id, ending, band.cost(), 0);
-            while let Some(pause) = entered_stage(step).filter(is_pause) {
+            while let Some(pause) = step.stage().filter(is_pause) {
                 step = route::advance(route, pause, Ending::Pass, band.cost(), 0);
             }
-            entered_stage(step).map_or(step, Step::Enter)
+            step.stage().map_or(step, Step::Enter)
         });
         no == Step::Passed || takes_objections && no == yes
     };
@@ -172,21 +169,6 @@ fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
         .then(|| Defect::new(Flaw::FutileObjections, "on_block", message, hint))
 }
 
-fn can_end(stage: &Stage, ending: Ending) -> bool {
-    let rule = &stage.mechanism;
-    let nobody = Facts::all_spoken(Side { seats: 1, weight: Weight::ONE });
-    // Ballots that ask for no turnout, and say no where none is cast, always have an answer.
-    let always_answers = rule.gap(&nobody).is_some()
-        && rule.hurdles(&nobody).is_empty()
-        && rule.verdict(&nobody) == Verdict::Block;
-    let may = rule.tempo(stage.at_meeting).soonest[ending as usize].is_some();
-    if ending == Ending::Lapse {
-        may && !always_answers || stage.lapses_after.is_some()
-    } else {
-        may
-    }
-}
-
 /// Reports a stage to which no path leads, with the reason.
 fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
     let stage = &route[at];
@@ -197,7 +179,7 @@ fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
             [(other.on_block, Ending::Block, "blocks"), (other.on_lapse, Ending::Lapse, "lapses")];
         let (.., does) = endings
             .into_iter()
-            .find(|(next, ending, _)| *next == call && !can_end(other, *ending))?;
+            .find(|(next, ending, _)| *next == call && !other.can_end(*ending))?;
         Some(format!("`{}` never {does}", other.name))
     };
 

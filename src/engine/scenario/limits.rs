@@ -4,8 +4,7 @@ use super::calendar::Calendar;
 use super::{Limit, Pays, Period, Scenario, Source, SpendingControl};
 use folkmoot_base::rules::route::{self, Decider, Step};
 use folkmoot_base::rules::{Asks, Ending, Next, Route, Stage};
-use folkmoot_base::units::Ticks;
-use folkmoot_base::units::{BodyId, CellId, Money, StageId, Tick};
+use folkmoot_base::units::{BodyId, CellId, Money, StageId, Tick, Ticks};
 
 /// The bodies whose limits apply to a proposal. Only a later vote or consent in its favour lifts
 /// the limit of a body.
@@ -128,6 +127,30 @@ impl Scenario {
     /// that passes every stage; `None` if no body decides on the proposal.
     pub fn approver(&self, source: &Source, cost: Money) -> Option<BodyId> {
         self.approvers_if_passed(source, cost).approved
+    }
+
+    /// Returns the route of a proposal of this source and cost that exceeds the limit of its
+    /// [approver](Scenario::approver); `None` if such a proposal is not referred.
+    #[doc(hidden)]
+    pub fn route_beyond(&self, source: &Source, cost: Money) -> Option<Route> {
+        if source.pays == Pays::Nothing {
+            return None;
+        }
+        route_beyond(&self.kinds[source.kind.idx()].route, self.approver(source, cost)?)
+    }
+
+    /// Returns the stages that a proposal of this source and cost can enter, within a limit or
+    /// beyond it, in the order of the route.
+    #[doc(hidden)]
+    pub fn entered_stages(&self, source: &Source, cost: Money) -> Vec<StageId> {
+        let mut entered = route::reachable(&self.kinds[source.kind.idx()].route, cost);
+        if let Some(route) = self.route_beyond(source, cost) {
+            entered.extend(route::reachable(&route, cost));
+        }
+
+        entered.sort_unstable();
+        entered.dedup();
+        entered
     }
 
     /// Returns the approvers of a proposal of this source and cost that passes every stage.

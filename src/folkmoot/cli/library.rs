@@ -3,6 +3,8 @@
 use super::shipped::{self, Kind, SECTIONS};
 use crate::scenario::{Preset, Scenario};
 use crate::text::capital;
+use folkmoot_base::rules::route;
+use folkmoot_base::units::{Money, SourceId};
 use folkmoot_workbench::edit::Tree;
 use folkmoot_workbench::start::{Answers, describe_questions};
 use serde_json::{Value, json};
@@ -61,11 +63,8 @@ pub(crate) fn title(name: &str, text: &str) -> String {
 
 /// Names the steps that a large request takes on the route of most of the money.
 fn main_steps(scenario: &Scenario) -> Value {
-    let route = scenario
-        .dearest_source()
-        .into_iter()
-        .flat_map(|id| &scenario.kinds[scenario.sources[id.idx()].kind.idx()].route);
-    let usual =
-        route.filter(|stage| stage.guard.cost_at_most.is_none() && !stage.guard.only_escalated);
-    usual.map(|stage| capital(&scenario.called(&stage.name))).collect()
+    let route_of = |id: SourceId| &scenario.kinds[scenario.sources[id.idx()].kind.idx()].route;
+    let routes = scenario.dearest_source().into_iter().map(route_of);
+    let way = routes.flat_map(|route| route::if_all_pass(route, Money(u64::MAX)));
+    way.map(|visit| capital(&scenario.called(&visit.stage.name))).collect()
 }

@@ -7,8 +7,8 @@ pub(crate) use rolling_totals::{rolling_total, rolling_total_of_body};
 
 use super::amendment::{Amendment, is_held_by};
 use super::{two_digits, two_digits_down, two_digits_up};
-use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::{Asks, route};
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_base::{format, math};
 use folkmoot_model::engine::Simulation;
@@ -438,12 +438,10 @@ fn dismissal_by_motion(
     ring: &InsidersFile,
     accused: &str,
 ) -> Option<Amendment> {
-    let mut stages = kind
-        .route
-        .iter()
-        .filter(|stage| stage.guard.holds(Money(0)) && !stage.guard.only_escalated);
+    let stages = route::if_all_pass(&kind.route, Money(0)).map(|visit| visit.stage);
     let Decider::Body(judges) = stages
-        .rfind(|stage| matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Consent))?
+        .filter(|stage| matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Consent))
+        .last()?
         .decider
     else {
         return None;

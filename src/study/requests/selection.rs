@@ -3,11 +3,12 @@
 use super::{Place, Request};
 use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_base::rules::Stage;
+use folkmoot_base::rules::route::{self, Visit};
 use folkmoot_base::text::capital;
 use folkmoot_model::control::CostBand;
 use folkmoot_model::metrics::report_scope::ScopeRow;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band, main_stages};
+use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
 
 /// The largest number of rows that are listed by name. More rows are only counted.
 const MAX_NAMED_ROWS: usize = 2;
@@ -83,6 +84,15 @@ impl Selection {
     /// Returns the stages that the requests of a row must pass on day 0, each with whoever decides
     /// it.
     pub fn way<'s>(scenario: &'s Scenario, row: &Row) -> Vec<(Place, &'s Stage)> {
+        Selection::stages(scenario, row, true)
+    }
+
+    /// Returns the stages of [`Selection::way`] that do more than advise.
+    pub(crate) fn binding_way<'s>(scenario: &'s Scenario, row: &Row) -> Vec<(Place, &'s Stage)> {
+        Selection::stages(scenario, row, false)
+    }
+
+    fn stages<'s>(scenario: &'s Scenario, row: &Row, with_advice: bool) -> Vec<(Place, &'s Stage)> {
         let mut way = Vec::new();
         for source in scenario.sources.iter().filter(|it| !it.is_motion && !it.is_attack()) {
             let kind = &scenario.kinds[source.kind.idx()];
@@ -90,9 +100,10 @@ impl Selection {
                 continue;
             }
 
-            for id in main_stages(&kind.route, row.band.cost()) {
-                let stage = &kind.route[id.idx()];
-                way.push((Place::of(scenario, source, stage), stage));
+            for Visit { id, stage, .. } in route::if_all_pass(&kind.route, row.band.cost()) {
+                if with_advice || !route::is_advice(&kind.route, id, row.band.cost()) {
+                    way.push((Place::of(scenario, source, stage), stage));
+                }
             }
         }
         distinct(way)

@@ -34,7 +34,7 @@ mod metric_notes;
 mod metrics;
 mod offices;
 mod point_runs;
-pub(crate) mod reachable;
+
 mod released_lines;
 mod side_lines;
 mod sides;
@@ -57,7 +57,7 @@ pub use point_runs::{DisputeMeans, absentees_who_stop, refusing_funders};
 pub use released_lines::{Measure, PowerLine};
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
-pub(crate) use sides::only_advises;
+
 pub use sides::{Side, SideRole};
 pub use staging::leaving_edit;
 pub use step_counts::counts_of_step;

@@ -4,15 +4,16 @@ use super::absence::absentees_under_quorum;
 use super::accounts::{Accounts, RowId};
 use super::metrics::{Abort, Action, parse};
 use super::staging::N_DAYS_TO_LEAVE;
-use super::{DisputeMetrics, DisputeRunner, Side, SideRole, VotingPower, only_advises};
+use super::{DisputeMetrics, DisputeRunner, Side, SideRole, VotingPower};
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
-use folkmoot_base::rules::Asks;
-use folkmoot_base::rules::route::Decider;
+use folkmoot_base::units::BodyId;
+
+use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::stats::mean;
 use folkmoot_model::control::bands;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::main_stages;
+
 use std::collections::BTreeMap;
 
 /// The means of the staged disputes of one rule set. What no run has measured is absent.
@@ -103,11 +104,10 @@ fn decided_share(scenario: &Scenario, calm: &Accounts, body: usize) -> Option<f6
 
 fn decides(scenario: &Scenario, row: RowId, body: usize) -> bool {
     let route = &scenario.kinds[row.kind].route;
-    let stages = main_stages(route, bands(route)[row.band].cost());
-    stages.into_iter().map(|id| &route[id.idx()]).any(|stage| {
-        matches!(stage.decider, Decider::Body(id) if id.idx() == body)
-            && stage.mechanism.asks() != Asks::Nothing
-            && !only_advises(stage)
+    let cost = bands(route)[row.band].cost();
+    route::if_all_pass(route, cost).any(|visit| {
+        visit.stage.decider == Decider::Body(BodyId::at(body))
+            && route::decides(route, visit.id, cost)
     })
 }
 

@@ -3,10 +3,11 @@
 use super::VotingPower;
 use super::largest_funder::LargestFunder;
 use folkmoot_base::format::distinct;
-use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_base::rules::route::{Decider, Judge, Next, Stage};
+use folkmoot_base::rules::route::{self, Decider, Judge};
+use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, GroupId};
+use folkmoot_model::control::bands;
 use folkmoot_model::control::by_body::money_by_group;
 use folkmoot_model::scenario::{Group, Pays, Scenario, Source};
 use serde::Serialize;
@@ -248,23 +249,14 @@ pub(super) fn deciding_body_ids(scenario: &Scenario) -> impl Iterator<Item = Bod
     deciding_bodies(scenario).into_iter().map(|body| body.id)
 }
 
-/// Returns whether a stage is only advisory: a request continues whether the stage passes or blocks
-/// it.
-pub(crate) fn only_advises(stage: &Stage) -> bool {
-    stage.on_block == Next::Continue && stage.on_pass == Next::Continue
-}
-
 fn deciding_bodies(scenario: &Scenario) -> Vec<DecidingBody> {
     let spends =
         |it: &&Source| !it.is_attack() && (it.pays != Pays::Nothing || it.refills.is_some());
-    let stages = scenario.all_stages();
 
     let mut bodies = Vec::new();
     let mut add = |id, may_object| bodies.push(DecidingBody { id, may_object });
     for source in scenario.sources.iter().filter(spends) {
-        for (_, stage) in
-            stages.iter().filter(|(kind, stage)| *kind == source.kind && !only_advises(stage))
-        {
+        for stage in deciding_stages(scenario, source) {
             match stage.decider {
                 Decider::Body(id) => add(id, stage.mechanism.asks() == Asks::Objection),
                 Decider::OwnCell => add(source.own_body, false),
@@ -287,4 +279,19 @@ fn deciding_bodies(scenario: &Scenario) -> Vec<DecidingBody> {
 pub(super) fn has_seat(scenario: &Scenario, group: &str) -> bool {
     let mut seated = scenario.bodies.iter().flat_map(|body| &body.groups);
     seated.any(|id| scenario.groups[id.idx()].name == group)
+}
+
+/// Returns the stages that bind some request of a stream, under any version of the rules.
+fn deciding_stages<'s>(scenario: &'s Scenario, source: &Source) -> Vec<&'s Stage> {
+    let mut stages = Vec::new();
+    for (.., rules) in scenario.all_versions() {
+        let route = &rules.kinds[source.kind.idx()].route;
+        for cost in bands(route).into_iter().map(|band| band.cost()) {
+            let entered = route::reachable_or_referred(route, cost).into_iter();
+            stages.extend(
+                entered.filter(|id| route::decides(route, *id, cost)).map(|id| &route[id.idx()]),
+            );
+        }
+    }
+    stages
 }

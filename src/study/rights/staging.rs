@@ -2,10 +2,10 @@
 
 use super::Side;
 use super::offices::ContestedOffices;
-use super::sides::only_advises;
+
 use crate::command_line::{Edit, honest_edits};
-use folkmoot_base::rules::route::{Decider, Next};
-use folkmoot_base::units::Ticks;
+use folkmoot_base::rules::route::{self, Decider};
+use folkmoot_base::units::{StageId, Ticks};
 use folkmoot_base::written::Length;
 use folkmoot_model::scenario::Scenario;
 
@@ -49,13 +49,16 @@ pub(super) fn stage(scenario: &Scenario, edits: &[Edit]) -> Option<Scenario> {
 fn end_boycotted_advice(staged: &mut Scenario) {
     let Some(bloc) = staged.organisation.blocs.iter().find(|bloc| bloc.boycotts) else { return };
 
-    for stage in staged.kinds.iter_mut().flat_map(|kind| &mut kind.route) {
-        if only_advises(stage)
-            && let Decider::Body(body) = stage.decider
-            && staged.bodies[body.idx()].groups.iter().any(|group| bloc.groups.contains(group))
-        {
-            stage.lapses_after = Some(Ticks(1));
-            stage.on_lapse = Next::Continue;
+    for kind in &mut staged.kinds {
+        for at in 0..kind.route.len() {
+            if route::only_advises(&kind.route, StageId::at(at))
+                && let Decider::Body(body) = kind.route[at].decider
+                && staged.bodies[body.idx()].groups.iter().any(|group| bloc.groups.contains(group))
+            {
+                let stage = &mut kind.route[at];
+                stage.lapses_after = Some(Ticks(1));
+                stage.on_lapse = stage.on_pass;
+            }
         }
     }
 }

@@ -2,7 +2,7 @@
 //! missed at the first call, and whether the scenario's attack takes those rows at all.
 
 use super::DisputeRunner;
-use super::reachable::entered_stages;
+
 use crate::command_line::without_attack;
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
@@ -68,7 +68,7 @@ pub(crate) fn steps_in_scope(scenario: &Scenario) -> Vec<(&Stage, BodyId)> {
                 continue;
             }
 
-            for id in entered_stages(scenario, source, row.band.cost()) {
+            for id in scenario.entered_stages(source, row.band.cost()) {
                 let stage = &kind.route[id.idx()];
                 if stage.mechanism.asks() != Asks::Nothing {
                     steps.extend(stage.decider.body(source.own_body).map(|body| (stage, body)));

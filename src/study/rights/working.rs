@@ -1,15 +1,15 @@
 //! The breakdown of what a side can stop: the rows of requests, the steps in which the side sits,
 //! and the participation that is assumed.
 
+use super::Side;
 use super::accounts::{RowId, RowShare};
-use super::{Side, only_advises};
 use folkmoot_base::format::{distinct, list, trimmed, whole_percent};
-use folkmoot_base::rules::{Asks, Stage};
+use folkmoot_base::rules::{Stage, route};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_model::control::{CostBand, bands};
 use folkmoot_model::scenario::{Body, Pays, Scenario, Source, has_deadline};
-use folkmoot_model::story::authority::{describe_band, describe_rule, main_stages};
+use folkmoot_model::story::authority::{describe_band, describe_rule};
 use std::collections::BTreeMap;
 
 /// What a side can stop of some requests, as a mean over the staged disputes. Over all rows, the
@@ -135,8 +135,8 @@ fn seats_of<'s>(scenario: &'s Scenario, side: &Side, kind: usize, band: CostBand
     let sources = scenario.sources.iter().filter(|it| it.kind.idx() == kind && !it.is_attack());
 
     let mut seats = Vec::new();
-    for stage in main_stages(route, band.cost()).into_iter().map(|id| &route[id.idx()]) {
-        if stage.mechanism.asks() == Asks::Nothing || only_advises(stage) {
+    for route::Visit { id, stage, .. } in route::if_all_pass(route, band.cost()) {
+        if !route::decides(route, id, band.cost()) {
             continue;
         }
         for body in distinct(sources.clone().filter_map(|it| stage.decider.body(it.own_body))) {

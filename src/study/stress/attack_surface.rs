@@ -6,13 +6,15 @@ use super::attack_target::{
 use super::evolution::Opening;
 use super::{Goal, Plan, SearchOptions};
 use folkmoot_base::rules::route::{Decider, Stage};
-use folkmoot_base::rules::{Asks, Mechanism};
+use folkmoot_base::rules::{Asks, Mechanism, route};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{
-    Chamber, Move, Pick, Role, Target, pace::Pace, quit::Quit, recruit::Recruit,
-    self_deal::SelfDeal, take_turns::TakeTurns,
-};
+use folkmoot_model::attack::pace::Pace;
+use folkmoot_model::attack::quit::Quit;
+use folkmoot_model::attack::recruit::Recruit;
+use folkmoot_model::attack::self_deal::SelfDeal;
+use folkmoot_model::attack::take_turns::TakeTurns;
+use folkmoot_model::attack::{Chamber, Move, Pick, Role, Target};
 use folkmoot_model::scenario::{Body, BodyKind, Kind, Scenario};
 use folkmoot_model::world::World;
 
@@ -227,7 +229,7 @@ impl AttackSurface {
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
             let way = deciding_bodies(
                 scenario,
-                kind.route.iter().filter(|stage| stage.guard.holds(cost)),
+                route::if_all_pass(&kind.route, cost).map(|visit| visit.stage),
                 own,
             );
             ways.push(stages_at(scenario, kind, own, cost));
@@ -365,12 +367,8 @@ fn stages_at(scenario: &Scenario, kind: &Kind, own: BodyId, cost: Money) -> Vec<
         let mut chambers = deciding_bodies(scenario, [stage].into_iter(), own).into_iter();
         Some((stage.name.clone(), chambers.find(|it| it.name == *name)?))
     };
-    let is_met = |stage: &&Stage| {
-        stage.guard.holds(cost)
-            && !stage.guard.only_escalated
-            && stage.mechanism.asks() != Asks::Nothing
-    };
-    kind.route.iter().filter(is_met).filter_map(with_body).collect()
+    let way = route::if_all_pass(&kind.route, cost).map(|visit| visit.stage);
+    way.filter(|stage| stage.mechanism.asks() != Asks::Nothing).filter_map(with_body).collect()
 }
 
 /// Returns whether a group sits in a body by right, where neither tokens nor false names count.
@@ -450,11 +448,9 @@ fn sole_authority(
         stage.mechanism.is_alone() && stage.decider.body(own).is_some_and(is_seated)
     };
     target.limits.iter().map(|(limit, _)| *limit).chain([target.funds]).rev().find_map(|cost| {
-        let is_met = |stage: &&Stage| stage.guard.holds(cost) && !stage.guard.only_escalated;
-        let mut way = kind
-            .route
-            .iter()
-            .filter(is_met)
+        let mut way = route::if_all_pass(&kind.route, cost)
+            .required()
+            .map(|visit| visit.stage)
             .filter(|stage| stage.mechanism.asks() != Asks::Nothing);
         way.clone().all(is_signed).then(|| SoleAuthority { cost, signs: way.next().is_some() })
     })

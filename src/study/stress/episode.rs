@@ -4,8 +4,8 @@ use super::has_changes_or_open_groups;
 use super::own_money::own_part;
 use super::patience::{Extent, Patience, is_refusal};
 use crate::amendments::controls::sanctions_accused;
-use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::optimistic::Ground;
+use folkmoot_base::rules::{Stage, route};
 use folkmoot_base::units::{GroupId, KindId, Money, ProposalId, Ratio, Tick, Ticks, share_of};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::{Ballot, Event, Outcome};
@@ -319,10 +319,8 @@ impl Episode {
             return;
         };
 
-        let way = world
-            .route_of(ProposalId::at(at))
-            .iter()
-            .filter(|stage| stage.guard.holds(table.cost()[at]));
+        let route = world.route_of(ProposalId::at(at));
+        let way = route::if_all_pass(route, table.cost()[at]).map(|visit| visit.stage);
         self.way = stage_mask(stages, scenario.sources[table.source()[at].idx()].kind, way);
         self.majorities = majorities & self.way;
         self.is_brazen =

@@ -6,11 +6,11 @@
 use super::parts::{correct, correct_control, existing};
 use crate::edit::{Tree, apply, join, quoted, rewrite, route_path};
 use crate::rejection::Rejection;
-use crate::roles::{is_own_limit, is_team, main_kind, step_of};
+use crate::roles::{is_own_limit, is_team, main_kind, only_advises, step_of};
 use crate::session::what_ifs::{objection_rule, replace_rule, vote_rule};
 use crate::session::{Session, Side};
 use folkmoot_base::rules::Stage;
-use folkmoot_base::rules::route::Next;
+
 use folkmoot_model::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
@@ -33,11 +33,9 @@ impl BodyRule {
     ];
 
     /// Classifies a stage's way of deciding. Returns `None` if the map does not offer it.
-    pub(crate) fn of(stage: &Stage) -> Option<BodyRule> {
+    pub(crate) fn of(scenario: &Scenario, stage: &Stage) -> Option<BodyRule> {
         match stage.mechanism.key() {
-            _ if stage.on_block == Next::Continue && stage.on_pass == Next::Continue => {
-                Some(BodyRule::Advises)
-            }
+            _ if only_advises(scenario, stage) => Some(BodyRule::Advises),
             "vote" => Some(BodyRule::Majority),
             "consent" => Some(BodyRule::AllAgree),
             "optimistic" => Some(BodyRule::CanObject),
@@ -52,7 +50,7 @@ pub(super) fn set_rule(session: &mut Session, path: &str, rule: BodyRule) -> Res
     let edits = |side: &Side| {
         let step @ (stage, body) = step_of(&side.scenario, key)?;
         let written = match rule {
-            _ if BodyRule::of(stage) == Some(rule) => return None,
+            _ if BodyRule::of(&side.scenario, stage) == Some(rule) => return None,
             BodyRule::Majority => vote_rule(body),
             BodyRule::AllAgree => format!("consent = {{ body = {} }}", quoted(key)),
             BodyRule::CanObject => objection_rule(&side.scenario, body),

@@ -142,7 +142,7 @@ fn body_card(scenario: &Scenario, body: &Body) -> BodyCard {
     BodyCard {
         seats: scenario.groups.iter().map(|group| seat(&group.name)).collect(),
         rules: if step.is_some() { &BodyRule::LABELLED } else { &[] },
-        rule: step.and_then(|(stage, _)| BodyRule::of(stage)),
+        rule: step.and_then(|(stage, _)| BodyRule::of(scenario, stage)),
         can_move: [true, false]
             .map(|is_earlier| places_to_swap(scenario, &body.name, is_earlier).is_some()),
     }

@@ -1,11 +1,11 @@
 //! Lists guesses that can move a headline result, which the map shows for the user to check.
 
 use crate::edit::{Tree, join};
-use crate::roles::{funders, is_known, usual_steps, with_article};
+use crate::roles::{funders, is_known, only_advises, usual_steps, with_article};
 use crate::session::Side;
 use folkmoot_base::format::{distinct, whole_percent};
+use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_base::rules::{Next, Stage};
 use folkmoot_base::text::capital;
 use folkmoot_base::written::Length;
 use folkmoot_model::scenario::Body;
@@ -60,7 +60,7 @@ fn of_advice(side: &Side, stage: &Stage, body: &Body) -> Option<Guess> {
         "A request waits at most {} for the advice of {name}; change that under Details.",
         Length::days(days.ceil() as u64)
     );
-    (stage.on_block == Next::Continue).then_some(Guess { text, path: None })
+    only_advises(scenario, stage).then_some(Guess { text, path: None })
 }
 
 fn of_meetings(side: &Side, body: &Body, has_written: bool) -> Option<Guess> {

@@ -4,8 +4,8 @@ use super::Side;
 use super::what_ifs::Field;
 use crate::edit::{adjoining_limit, amount_as_toml, join, quoted, read_amount, stage_path};
 use crate::roles::{
-    MANY_MEMBERS, Step, committee, funders_step, groups_of, main_kind, paid_by, pledged,
-    usual_steps,
+    MANY_MEMBERS, Step, committee, funders_step, groups_of, main_kind, only_advises, paid_by,
+    pledged, usual_steps,
 };
 use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Next, Stage};
@@ -195,7 +195,7 @@ pub(super) fn row_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     let of_teams = own_limit(scenario).map(|(_, sum)| sum);
     usual_steps(scenario).rfind(|(stage, _)| {
         let limit = stage.guard.cost_above.map(|it| it.major());
-        stage.on_block != Next::Continue && limit > Some(0.0) && limit != of_teams
+        !only_advises(scenario, stage) && limit > Some(0.0) && limit != of_teams
     })
 }
 

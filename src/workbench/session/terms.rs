@@ -5,9 +5,8 @@ use super::Side;
 use super::proposals::{limit_option, own_limit, step_path};
 use super::what_ifs::Field;
 use crate::edit::{amount_as_toml, join, quoted, read_amount};
-use crate::roles::{Step, are_all_payers_members, funders, usual_steps};
+use crate::roles::{Step, are_all_payers_members, funders, only_advises, usual_steps};
 use folkmoot_base::format::with_noun;
-use folkmoot_base::rules::route::Next;
 use folkmoot_model::scenario::{Body, number};
 use folkmoot_study::command_line::Edit;
 use folkmoot_study::experiment::{NOTICE_DAYS, WINDOW_DAYS};
@@ -42,7 +41,7 @@ pub(super) fn delegating_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> 
     }
 
     let decides_all = |(stage, _): &Step| {
-        stage.on_block != Next::Continue
+        !only_advises(scenario, stage)
             && stage.guard.cost_above.is_none()
             && stage.guard.cost_at_most.is_none()
     };

@@ -2,7 +2,7 @@
 
 use crate::scenario::{Kind, Scenario, Source};
 use folkmoot_base::format::exact_money;
-use folkmoot_base::rules::route::{self, Ending, Guard, Route, Stage, Step};
+use folkmoot_base::rules::route::{self, Ending, Guard, Route, Stage, Step, Visit};
 use folkmoot_base::rules::{Asks, Defect, Flaw};
 use folkmoot_base::units::Money;
 
@@ -175,15 +175,9 @@ fn cost_limits(stage: &Stage) -> [Option<Money>; 2] {
 /// can be bypassed, and mere delays that apply to all costs.
 fn stages_for_cost(route: &Route, cost: Money) -> Vec<usize> {
     let mut stages = Vec::new();
-    let mut step = route::begin(route, cost);
-    while let Step::Enter(id) = step {
-        let stage = &route[id.idx()];
-        if let Some(other_way) = route::bypass(route, step, cost) {
-            step = other_way;
-            continue;
-        }
-        step = route::advance(route, id, Ending::Pass, cost, 0);
-        let goes_on = matches!(step, Step::Enter(_) | Step::Passed);
+    for Visit { id, stage, .. } in route::if_all_pass(route, cost).required() {
+        let after_pass = route::advance(route, id, Ending::Pass, cost, 0);
+        let goes_on = matches!(after_pass, Step::Enter(_) | Step::Passed);
         if stage.mechanism.asks() != Asks::Nothing || stage.guard != Guard::default() || !goes_on {
             stages.push(id.idx());
         }

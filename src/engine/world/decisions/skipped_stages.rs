@@ -5,7 +5,7 @@ use crate::event::Event;
 use crate::world::{Bodies, Decisions, Members, Run};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::rules::Asks;
-use folkmoot_base::rules::route::{self, Ending, Next, Step};
+use folkmoot_base::rules::route::{self, MainWay, Next, Step};
 use folkmoot_base::units::{ProposalId, StageId};
 
 impl Decisions<'_> {
@@ -99,14 +99,8 @@ impl Decisions<'_> {
                 / bodies.seats.row(row).electorate.weight.0.max(1) as f64
         };
 
-        let mut step = route::skip(route, Step::Enter(optional), cost);
-        let mut weakest = 1.0_f64;
-        while let Some(entered @ (Step::Enter(id) | Step::Escalate(id))) = step {
-            step = route::bypass(route, entered, cost).or_else(|| {
-                weakest = weakest.min(share(id));
-                Some(route::advance(route, id, Ending::Pass, cost, u8::MAX))
-            });
-        }
-        share(optional) >= weakest
+        let skipped = route::skip(route, Step::Enter(optional), cost).unwrap_or(Step::Passed);
+        let others = MainWay::starting_with(route, skipped, cost).required();
+        share(optional) >= others.map(|visit| share(visit.id)).fold(1.0, f64::min)
     }
 }

@@ -6,15 +6,16 @@
 //! and "changed" means different from the first.
 
 mod bodies;
+mod course;
 mod differences;
 mod rule_words;
 mod scope;
 mod way;
 
 pub use bodies::BodyLine;
+pub(in crate::story) use course::{Course, Waypoint};
 pub use rule_words::describe_rule;
 pub use scope::seat_name;
-pub use way::main_stages;
 
 use crate::control::{CostBand, bands};
 use crate::scenario::{Kind, Pays, Scenario, Source};

@@ -4,7 +4,7 @@ use crate::scenario::Scenario;
 use crate::story::rule_summary::with_article;
 use folkmoot_base::rules::deadline::Early;
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
-use folkmoot_base::rules::route::{Next, Stage};
+use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Article, Asks, Mechanism};
 use folkmoot_base::text::exact_part;
@@ -12,13 +12,14 @@ use folkmoot_base::text::exact_part;
 /// Words how a stage decides, without its body: `two thirds, without the proposer`.
 pub fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
     let rule = &stage.mechanism;
-    let is_advice = stage.on_block == Next::Continue && rule.asks() != Asks::Nothing;
-    let mut words = if is_advice {
-        "advises".to_owned()
-    } else {
-        with_article(scenario, stage, ["", ""], &|article| in_few_words(rule, article))
-    };
+    let words = with_article(scenario, stage, ["", ""], &|article| in_few_words(rule, article));
+    words + &describe_weights_and_terms(scenario, stage)
+}
 
+/// Words how the votes of a stage are weighted, and its conditions, each after a comma.
+pub(super) fn describe_weights_and_terms(scenario: &Scenario, stage: &Stage) -> String {
+    let rule = &stage.mechanism;
+    let mut words = String::new();
     if rule.counts_weight() && rule.asks() != Asks::Nothing {
         words += match rule.weighting().basis {
             Basis::PerSeat => "",

@@ -1,12 +1,12 @@
 //! The way of a request: its stages in order, each as a body and a few words.
 
-use super::rule_words::{describe_rule, describe_terms};
-use super::{Cell, only_in, streams};
+use super::rule_words::{describe_rule, describe_terms, describe_weights_and_terms};
+use super::{Cell, Course, Waypoint, only_in, streams};
 use crate::scenario::Scenario;
 use crate::story::constitution::{body_name, plain, stage_sentences};
 use crate::story::words::length;
 use folkmoot_base::format::distinct;
-use folkmoot_base::rules::route::{self, Decider, Ending, Guard, Judge, Next, Route, Stage, Step};
+use folkmoot_base::rules::route::{Decider, Ending, Guard, Judge, Next, Stage, Step};
 use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{BodyId, KindId, Money, StageId};
@@ -16,6 +16,7 @@ use folkmoot_base::units::{BodyId, KindId, Money, StageId};
 pub(super) struct Way<'s> {
     /// The scenario and the kind of decision; `None` if the rule set lacks that kind.
     kind: Option<(&'s Scenario, KindId)>,
+    cost: Money,
     passages: Vec<Passage>,
     /// The bodies that can decide or judge, by their names in the file.
     pub bodies: Vec<String>,
@@ -24,10 +25,12 @@ pub(super) struct Way<'s> {
 }
 
 /// A stage on a way, with the branches that lead off it.
+#[derive(Default)]
 struct Passage {
-    stage: StageId,
+    /// The stage, followed by those on its branches.
+    stages: Vec<StageId>,
     text: String,
-    /// The comparable terms of the stage, followed by those of the stages on its branches.
+    /// The comparable terms of each of `stages`.
     terms: Vec<Terms>,
 }
 
@@ -44,28 +47,26 @@ impl<'s> Way<'s> {
             return Way::default();
         };
         let route = &scenario.kinds[at].route;
+        let course = Course::of(route, cost);
         let mut walker = Walker {
             scenario,
-            route,
-            cost,
+            course: &course,
             own_bodies: distinct(streams(scenario, kind).map(|source| source.own_body)),
-            main_stages: main_stages(route, cost),
-            visited: Vec::new(),
-            way: Way { kind: Some((scenario, KindId::at(at))), ..Way::default() },
+            passage: Passage::default(),
+            way: Way { kind: Some((scenario, KindId::at(at))), cost, ..Way::default() },
         };
 
-        for stage in walker.main_stages.clone() {
-            walker.visited.clear();
-            let text = walker.describe(stage);
-            let terms = walker.visited.iter().map(|id| terms_of(scenario, &route[id.idx()]));
-            walker.way.passages.push(Passage { stage, text, terms: terms.collect() });
+        for waypoint in &course.main {
+            let text = walker.describe(*waypoint);
+            let passage = std::mem::take(&mut walker.passage);
+            walker.way.passages.push(Passage { text, ..passage });
         }
 
         // A delay alone must not read as if somebody had to agree.
         if walker.way.bodies.is_empty()
             && let Some(first) = walker.way.passages.first_mut()
         {
-            let stage = &route[first.stage.idx()];
+            let stage = &route[first.stages[0].idx()];
             let delay = stage.mechanism.clock().or(stage.mechanism.wakes()).unwrap_or_default();
             first.text = if delay.0 == 0 {
                 "no approval".to_owned()
@@ -80,8 +81,7 @@ impl<'s> Way<'s> {
     pub(super) fn needs_no_approval(&self) -> bool {
         let Some((scenario, kind)) = self.kind else { return false };
         let route = &scenario.kinds[kind.idx()].route;
-        scenario.organisation.protest.is_none()
-            && !self.passages.iter().any(|it| can_stop(&route[it.stage.idx()]))
+        scenario.organisation.protest.is_none() && !Course::of(route, self.cost).can_be_stopped()
     }
 
     /// Returns whether a request meets the same stages in the same order.
@@ -100,33 +100,16 @@ impl<'s> Way<'s> {
         self.passages.iter().map(is_changed).collect()
     }
 
-    /// Returns the stage of a passage and those of its branches, by their places in the route.
-    fn stages(&self, passage: &Passage) -> Vec<usize> {
-        let Some((scenario, kind)) = self.kind else { return Vec::new() };
-        let route = &scenario.kinds[kind.idx()].route;
-
-        // The stages of its branches belong to its cell.
-        let is_branch = |at: &usize| {
-            let terms = terms_of(scenario, &route[*at]);
-            *at != passage.stage.idx() && passage.terms[1..].contains(&terms)
-        };
-        [passage.stage.idx()].into_iter().chain((0..route.len()).filter(is_branch)).collect()
-    }
-
     fn sentences(&self, passage: &Passage) -> Vec<String> {
         let Some((scenario, kind)) = self.kind else { return Vec::new() };
-        self.stages(passage)
-            .into_iter()
-            .flat_map(|at| stage_sentences(scenario, kind, at))
-            .collect()
+        passage.stages.iter().flat_map(|id| stage_sentences(scenario, kind, id.idx())).collect()
     }
 
     /// Returns the details of a passage that the same stages lack under another rule set.
     fn changed_details(&self, passage: &Passage, other: &Way) -> Vec<String> {
         let (Some(own), Some(other)) = (self.kind, other.kind) else { return Vec::new() };
-        let stages = self.stages(passage).into_iter();
-        let details: Vec<String> =
-            stages.filter_map(|at| plain::changed_details(own, at, other)).flatten().collect();
+        let changed = |id: &StageId| plain::changed_details(own, *id, other, self.cost);
+        let details: Vec<String> = passage.stages.iter().filter_map(changed).flatten().collect();
         only_in(&details, &[])
     }
 
@@ -162,35 +145,10 @@ impl<'s> Way<'s> {
     }
 }
 
-fn can_stop(stage: &Stage) -> bool {
-    stage.mechanism.asks() != Asks::Nothing && !(goes_on(stage.on_block) && goes_on(stage.on_lapse))
-}
-
-fn goes_on(next: Next) -> bool {
-    matches!(next, Next::Continue | Next::Accept)
-}
-
 /// Returns the cells of a row's ways. The first is compared with all others, and they with it.
 pub(super) fn marked(ways: &[Way]) -> Vec<Vec<Cell>> {
     let later = ways[1..].iter().map(|way| way.cells(&ways[..1]));
     [ways[0].cells(&ways[1..])].into_iter().chain(later).collect()
-}
-
-/// Returns the stages that a request of some cost can enter if each of them passes it.
-pub fn main_stages(route: &Route, cost: Money) -> Vec<StageId> {
-    let mut stages = Vec::new();
-    let mut step = route::begin(route, cost);
-    while let Step::Enter(stage) | Step::Escalate(stage) = step {
-        stages.push(stage);
-
-        // Where an optional stage has the last word, the other requests still go on.
-        let after_pass = route::advance(route, stage, Ending::Pass, cost, u8::MAX);
-        step = match route::bypass(route, step, cost) {
-            Some(bypass) if after_pass == Step::Passed => bypass,
-            _ => after_pass,
-        };
-    }
-    stages
 }
 
 fn terms_of(scenario: &Scenario, stage: &Stage) -> Terms {
@@ -223,104 +181,110 @@ fn terms_of(scenario: &Scenario, stage: &Stage) -> Terms {
 }
 
 /// Words the stages of one route, and notes whom they involve.
-struct Walker<'s> {
+struct Walker<'s, 'c> {
     scenario: &'s Scenario,
-    route: &'s Route,
-    cost: Money,
+    course: &'c Course<'s>,
     /// The bodies whose members bring requests of this kind.
     own_bodies: Vec<BodyId>,
-    main_stages: Vec<StageId>,
-    /// The stages of the present cell.
-    visited: Vec<StageId>,
+    /// The cell that is being worded.
+    passage: Passage,
     way: Way<'s>,
 }
 
-impl Walker<'_> {
-    /// Words a stage and its branches: `Board: majority (then Members: two thirds)`.
-    fn describe(&mut self, id: StageId) -> String {
-        let stage = &self.route[id.idx()];
-        self.visited.push(id);
+impl Walker<'_, '_> {
+    /// Words a stage and its branches: `Board: majority (if stopped, Members: two thirds)`.
+    fn describe(&mut self, waypoint: Waypoint) -> String {
+        let stage = self.course.respelled(waypoint);
+        let is_advice = self.course.is_advice(waypoint.id);
+        self.passage.stages.push(waypoint.id);
+        self.passage.terms.push(terms_of(self.scenario, &stage));
 
-        let words = if self.is_one_of_several_signatures(id) {
-            "signs".to_owned() + &describe_terms(self.scenario, stage)
+        let words = if is_advice {
+            "advises".to_owned() + &describe_weights_and_terms(self.scenario, &stage)
+        } else if self.is_one_of_several_signatures(waypoint, &stage) {
+            "signs".to_owned() + &describe_terms(self.scenario, &stage)
         } else {
-            describe_rule(self.scenario, stage)
+            describe_rule(self.scenario, &stage)
         };
-        let mut text = match self.name_deciders(stage) {
+        let mut text = match self.name_deciders(&stage) {
             Some(who) => format!("{}: {words}", capital(&who)),
             None => capital(&words),
         };
 
-        let target = |next| if let Next::Escalate(target) = next { Some(target) } else { None };
-        let branches = [
-            ("if stopped, ", target(stage.on_block)),
-            ("if undecided, ", target(stage.on_lapse)),
-            // A stage that follows anyway is no branch.
-            ("beyond its limit, ", stage.beyond.filter(|next| !self.main_stages.contains(next))),
-        ];
-        for (case, target) in branches {
-            if let Some(target) = target.filter(|target| !self.visited.contains(target)) {
-                text += &format!(" ({case}{})", self.describe_branch(target));
+        for (case, ending, next) in [
+            ("if stopped, ", Ending::Block, stage.on_block),
+            ("if undecided, ", Ending::Lapse, stage.on_lapse),
+            ("if it passes, ", Ending::Pass, stage.on_pass),
+        ] {
+            if matches!(next, Next::Escalate(_)) {
+                let step = self.course.after(waypoint.id, ending);
+                text.extend(self.describe_branch(case, waypoint, step));
             }
         }
-        text.extend(self.describe_silence(id));
 
-        let is_shortcut = stage.on_pass == Next::Accept
-            && self.main_stages.iter().rev().skip(1).any(|it| *it == id);
-        if is_shortcut {
+        // A stage that follows anyway is no branch.
+        if let Some(target) = stage.beyond
+            && self.course.on_main_way(target).is_none()
+        {
+            text.extend(self.describe_branch(
+                "beyond its limit, ",
+                waypoint,
+                Step::Escalate(target),
+            ));
+        }
+
+        if !is_advice {
+            text.extend(
+                describe_going_on(waypoint, stage.on_block)
+                    .map(|it| format!(" (if stopped, it {it})")),
+            );
+        }
+        if !is_advice || stage.on_lapse != stage.on_pass {
+            text.extend(self.describe_silence(waypoint, &stage));
+        }
+        if stage.on_pass == Next::Accept {
             text += " (if it passes, that is final)";
         }
         text
     }
 
-    /// Words the stages of a branch, until it ends or rejoins the way.
-    fn describe_branch(&mut self, first: StageId) -> String {
-        let mut text = self.describe(first);
-
-        let after_pass = route::advance(self.route, first, Ending::Pass, self.cost, u8::MAX);
-        if let Step::Enter(next) | Step::Escalate(next) = after_pass
-            && !self.main_stages.contains(&next)
-            && !self.visited.contains(&next)
-        {
-            text += &format!(", then {}", self.describe_branch(next));
+    /// Words the stages of a branch in brackets; `None` if the cell has its first stage already.
+    fn describe_branch(&mut self, case: &str, from: Waypoint, step: Step) -> Option<String> {
+        let target = step.stage()?;
+        if self.passage.stages.contains(&target) {
+            return None;
         }
-        text
+
+        let branch = match self.course.on_main_way(target) {
+            Some(waypoint) => vec![waypoint],
+            None => self.course.branch(from, step, &self.passage.stages),
+        };
+        let texts: Vec<String> = branch.into_iter().map(|it| self.describe(it)).collect();
+        Some(format!(" ({case}{})", texts.join(", then ")))
     }
 
     /// Returns whether one person decides a stage, and others must agree too. That person is not
     /// "alone".
-    fn is_one_of_several_signatures(&self, id: StageId) -> bool {
-        let stage = &self.route[id.idx()];
+    fn is_one_of_several_signatures(&self, waypoint: Waypoint, stage: &Stage) -> bool {
         let Decider::Body(body) = stage.decider else { return false };
         let is_signature = matches!(stage.mechanism, Mechanism::Executive(_))
-            && self.scenario.bodies[body.idx()].seats(&self.scenario.groups) == 1
-            && stage.on_block != Next::Continue;
+            && self.scenario.bodies[body.idx()].seats(&self.scenario.groups) == 1;
 
-        let mut others = self.main_stages.iter().filter(|other| **other != id);
+        let mut others = self.course.main.iter().filter(|other| other.id != waypoint.id);
         is_signature
             && stage.optional.is_none()
-            && self.main_stages.contains(&id)
-            && others.any(|other| can_stop(&self.route[other.idx()]))
+            && self.course.on_main_way(waypoint.id).is_some()
+            && others.any(|other| self.course.decides(other.id))
     }
 
     /// Says that a request gets through a stage that nobody decides; `None` if it does not, or if
     /// the words of the rule say so already.
-    fn describe_silence(&self, id: StageId) -> Option<String> {
-        let stage = &self.route[id.idx()];
-        let is_advice = stage.on_block == Next::Continue && stage.on_lapse == Next::Continue;
-        if !goes_on(stage.on_lapse)
-            || is_advice
-            || matches!(stage.mechanism.asks(), Asks::Nothing | Asks::Objection)
-        {
+    fn describe_silence(&self, waypoint: Waypoint, stage: &Stage) -> Option<String> {
+        if matches!(stage.mechanism.asks(), Asks::Nothing | Asks::Objection) {
             return None;
         }
 
-        let has_later_stages = self.main_stages.iter().any(|other| other.0 > id.0);
-        let outcome = match stage.on_lapse {
-            _ if !has_later_stages => "passes",
-            Next::Accept => "passes without the later steps",
-            _ => "goes on",
-        };
+        let outcome = describe_going_on(waypoint, stage.on_lapse)?;
         let limit = stage.lapses_after.map(|time| length(self.scenario.clock, time));
         let after = limit.map_or_else(String::new, |time| format!(" after {time}"));
         Some(format!(" (if undecided{after}, it {outcome})"))
@@ -345,5 +309,15 @@ impl Walker<'_> {
         }
         self.way.own_teams.extend(bodies.iter().map(key));
         Some("own team".to_owned())
+    }
+}
+
+/// Words how a request gets past a stage that has not passed it; `None` if it does not.
+fn describe_going_on(waypoint: Waypoint, respelled: Next) -> Option<&'static str> {
+    match respelled {
+        Next::Continue if waypoint.has_later_stages() => Some("goes on"),
+        Next::Continue => Some("passes"),
+        Next::Accept => Some("passes without the later steps"),
+        Next::Reject | Next::Revise { .. } | Next::Escalate(_) => None,
     }
 }

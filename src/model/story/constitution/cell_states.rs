@@ -6,8 +6,8 @@ use crate::scenario::{Cell, Kind, Source};
 use crate::story::limit_words;
 use crate::story::words::{decisions, list};
 use folkmoot_base::format::distinct;
-use folkmoot_base::rules::route::{self, Decider, Step};
-use folkmoot_base::rules::{Asks, Ending};
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::text::{Prose, counted};
 use folkmoot_base::units::{BodyId, CellId};
 
@@ -132,17 +132,14 @@ impl TextRenderer<'_> {
 /// may only object.
 fn others_asked(kind: &Kind, band: CostBand, own: BodyId) -> Vec<(BodyId, bool)> {
     let mut others = Vec::new();
-    let mut step = route::begin(&kind.route, band.cost());
-    while let Step::Enter(id) | Step::Escalate(id) = step {
-        let stage = &kind.route[id.idx()];
-        step = route::bypass(&kind.route, step, band.cost()).unwrap_or_else(|| {
-            let body = stage
-                .decider
-                .body(own)
-                .filter(|body| *body != own && stage.mechanism.asks() != Asks::Nothing);
-            others.extend(body.map(|body| (body, stage.mechanism.asks() == Asks::Objection)));
-            route::advance(&kind.route, id, Ending::Pass, band.cost(), u8::MAX)
-        });
+    for visit in route::if_all_pass(&kind.route, band.cost()).required() {
+        let asks = visit.stage.mechanism.asks();
+        if let Some(body) = visit.stage.decider.body(own)
+            && body != own
+            && asks != Asks::Nothing
+        {
+            others.push((body, asks == Asks::Objection));
+        }
     }
     distinct(others)
 }

@@ -1,13 +1,13 @@
 //! Describes a kind of decision: who may propose, and a paragraph per stage (called a step).
 
 use super::{Chapter, TextRenderer, amount_with_unit};
+use crate::control::bands;
 use crate::scenario::Pays;
 use crate::story::rule_summary::sized_body;
 use crate::story::words::{decisions, ground, joined, list, times};
-use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
+use folkmoot_base::rules::route::{self, Decider, Ending, Judge, Next, Route, Stage, Visit};
 use folkmoot_base::rules::{Article, Asks};
-use folkmoot_base::text::count;
-use folkmoot_base::text::{Prose, counted, is_plural};
+use folkmoot_base::text::{Prose, count, counted, is_plural};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, StageId, Weight};
 
 impl TextRenderer<'_> {
@@ -210,26 +210,34 @@ impl TextRenderer<'_> {
 
     /// Names the requests that reach a stage, as the subject of a sentence: `a request above
     /// €10 000 then`.
-    fn clause_subject(&self, route: &[Stage], at: usize) -> String {
+    fn clause_subject(&self, route: &Route, at: usize) -> String {
+        let id = StageId::at(at);
         let guard = route[at].guard;
         let least = Money(guard.cost_above.map_or(0, |above| above.0.saturating_add(1)));
-        let follows = route[..at]
-            .iter()
-            .any(|before| before.guard.holds(least) && before.on_pass != Next::Accept);
-        let has_alternative = route[..at]
-            .iter()
-            .any(|before| before.optional.is_some() && before.on_pass == Next::Accept);
 
-        let refers = |from: &Stage| from.escalates_to(StageId::at(at));
-        let from: Vec<String> = (1_usize..)
-            .zip(route)
-            .filter(|(_, from)| refers(from))
-            .map(|(step, _)| step.to_string())
+        let earlier = route::if_all_pass(route, least).filter(|visit| visit.id < id);
+        let is_final = |visit: &Visit| visit.stage.on_pass == Next::Accept;
+        let follows = earlier.clone().any(|visit| !is_final(&visit));
+        let has_alternative = earlier.clone().any(|visit| visit.is_optional && is_final(&visit));
+
+        // A stage after one that accepts is reached only if that one does not.
+        let costs = || bands(route).into_iter().map(|band| band.cost());
+        let is_referral = costs().all(|cost| route::if_all_pass(route, cost).all(|it| it.id != id));
+        let refers = |from: StageId| {
+            let leads_here = |cost, ending| {
+                route::advance(route, from, ending, cost, u8::MAX).stage() == Some(id)
+            };
+            route[from.idx()].escalates_to(id)
+                || costs().any(|cost| Ending::ALL.into_iter().any(|it| leads_here(cost, it)))
+        };
+        let from: Vec<String> = (0..route.len())
+            .filter(|from| refers(StageId::at(*from)))
+            .map(|from| (from + 1).to_string())
             .collect();
 
         match (self.describe_cost_range(guard.cost_above, guard.cost_at_most), follows) {
-            _ if guard.only_escalated && from.is_empty() => "a request referred here".to_owned(),
-            _ if guard.only_escalated => {
+            _ if is_referral && from.is_empty() => "a request referred here".to_owned(),
+            _ if is_referral || guard.only_escalated => {
                 format!("a request referred from step {}", joined(&from, "or"))
             }
             (None, _) if route[at].optional.is_some() => "a request that is taken here".to_owned(),

@@ -4,6 +4,7 @@ use super::way::RowWay;
 use super::{NO_SUCH_DECISION, RowWays, join_rows, pays_out};
 use crate::form::{FormCell, FormLine, Subject};
 use folkmoot_base::rules::exit::Takes;
+use folkmoot_base::rules::route::{MainWay, Visit};
 use folkmoot_base::rules::{Asks, Ending, Stage, Step, route};
 use folkmoot_base::units::Ticks;
 use folkmoot_model::scenario::Scenario;
@@ -87,22 +88,17 @@ fn least_delay(way: &RowWay) -> Option<Ticks> {
 }
 
 /// Returns the least time from a step to the payment; `None` if a vote is still to come.
-fn delay_from(way: &RowWay, mut step: Step) -> Option<Ticks> {
-    let mut delay = Ticks(0);
-    while let Step::Enter(id) | Step::Escalate(id) = step {
-        if let Some(next) = route::bypass(&way.kind.route, step, way.cost) {
-            step = next;
-            continue;
-        }
+fn delay_from(way: &RowWay, step: Step) -> Option<Ticks> {
+    let mut rest = MainWay::starting_with(&way.kind.route, step, way.cost);
 
-        let stage = &way.kind.route[id.idx()];
+    let mut delay = Ticks(0);
+    for Visit { stage, .. } in rest.by_ref().filter(|visit| !visit.is_optional) {
         if is_vote(stage) {
             return None;
         }
         delay = delay + stage.mechanism.tempo(stage.at_meeting).soonest[Ending::Pass as usize]?;
-        step = way.after(id, Ending::Pass);
     }
-    (step == Step::Passed).then_some(delay)
+    (rest.next_step() == Step::Passed).then_some(delay)
 }
 
 fn is_vote(stage: &Stage) -> bool {

@@ -4,14 +4,14 @@ use super::way::RowWay;
 use super::{NO_SUCH_DECISION, RowWays, gather, name_rows, pays_out};
 use crate::form::{FormCell, FormLine, Subject};
 use crate::quantity::Scale;
-use crate::rights::only_advises;
+
 use crate::rights::step_counts::{Fewest, StepCounts};
 use crate::stress::{Ring, Rings};
 use folkmoot_base::format::{count, exact_money};
 use folkmoot_base::units::Money;
 use folkmoot_model::control::Total;
 use folkmoot_model::scenario::{Period, Scenario, Source};
-use folkmoot_model::story::authority::{Row, main_stages};
+use folkmoot_model::story::authority::Row;
 use folkmoot_model::story::period_in_words;
 use std::cmp::Reverse;
 
@@ -185,8 +185,7 @@ fn describe_thin_meeting(way: &RowWay, ring: &Ring) -> Option<String> {
         return None;
     }
 
-    let main = main_stages(&way.kind.route, way.cost);
-    let steps: Vec<_> = way.all_seats().filter(|seats| main.contains(&seats.id)).collect();
+    let steps: Vec<_> = way.all_seats().filter(|seats| way.is_main(seats.id)).collect();
     let meetings = steps.iter().filter(|seats| seats.stage.at_meeting);
     let counts =
         meetings.map(|it| StepCounts::of(it)).find(|it| it.at_lowest_turnout != it.to_approve)?;
@@ -201,7 +200,7 @@ fn describe_thin_meeting(way: &RowWay, ring: &Ring) -> Option<String> {
         Fewest::Members(_) if steps.iter().all(|it| !it.stage.recuses_proposer) => {
             // The ring must carry every step, so the hardest one gives a lower bound.
             let needed =
-                steps.iter().filter(|it| it.stage.optional.is_none() && !only_advises(it.stage));
+                steps.iter().filter(|it| it.stage.optional.is_none() && !way.is_advice(it.id));
             let fewest = needed.filter_map(|it| match StepCounts::of(it).at_lowest_turnout {
                 Fewest::Members(n) => Some(n),
                 Fewest::Impossible | Fewest::NotComputed => None,

@@ -2,7 +2,7 @@
 
 use super::way::{RowWay, StreamWay};
 use crate::form::{FormCell, Standing};
-use crate::rights::only_advises;
+
 use crate::rights::step_seats::{StageSeats, body_name, group_of_seat, members};
 use folkmoot_base::format::{count, distinct, percent};
 use folkmoot_base::power::{Acts, Compound, Seat};
@@ -10,7 +10,6 @@ use folkmoot_base::rules::Route;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{BodyId, PartyId, StageId};
 use folkmoot_model::story::authority::Row;
-use std::collections::BTreeSet;
 
 /// The voting game of a whole route, or the reason why there is none.
 type Game = Result<Compound, &'static str>;
@@ -92,7 +91,7 @@ impl<'w> RowGames<'w> {
         &self,
         groups: &[usize],
         stream: &StreamWay,
-        stages: &BTreeSet<StageId>,
+        stages: &[StageId],
         game: &Game,
     ) -> Option<Standing> {
         let mut by_seats = Standing::NoVote;
@@ -100,7 +99,7 @@ impl<'w> RowGames<'w> {
             let judges =
                 seats.judges.is_some_and(|it| Some(it) != seats.body && self.sits_in(groups, it));
             if judges || !own_seats(seats, groups).is_empty() {
-                by_seats = by_seats.max(if only_advises(seats.stage) {
+                by_seats = by_seats.max(if self.way.is_advice(seats.id) {
                     Standing::Advises
                 } else {
                     Standing::Votes

@@ -3,14 +3,14 @@
 use super::gather;
 use super::way::{RowWay, StreamWay};
 use crate::form::FormCell;
-use crate::rights::only_advises;
+
 use crate::rights::step_counts::{Fewest, StepCounts};
 use crate::rights::step_seats::{StageSeats, body_name, members};
 use folkmoot_base::format::{count, exact_money, list, verb_ending};
 use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_base::units::BodyId;
-use folkmoot_model::story::authority::main_stages;
+
 use folkmoot_model::story::members_in_words;
 
 /// The most groups by which the members behind a count are named.
@@ -124,12 +124,12 @@ impl StepOnWay<'_> {
     fn conditions(&self) -> Option<String> {
         let StageSeats { id, stage, .. } = *self.seats;
         let is_within_limit = self.stream.within_limit.contains(&id);
-        let is_main = main_stages(&self.way.kind.route, self.way.cost).contains(&id);
+        let is_main = self.way.is_main(id);
         let all = [
             (!is_within_limit, "only above the limit"),
             (is_within_limit && !is_main, "only if an earlier step refers it"),
             (stage.optional.is_some(), "optional"),
-            (only_advises(stage), "advice only"),
+            (self.way.is_advice(id), "advice only"),
             (self.seats.panel.is_some(), "drawn by lot"),
             (self.seats.judges.is_some(), "an objection can be overruled"),
             (self.seats.may_lose_asker, "the proposer has no vote, so fewer may block"),
@@ -141,7 +141,7 @@ impl StepOnWay<'_> {
 
     /// Says what follows a block or a lapse; `None` if that ends the request, or for mere advice.
     fn sequel(&self, ending: Ending) -> Option<String> {
-        if only_advises(self.seats.stage) {
+        if self.way.is_advice(self.seats.id) {
             return None;
         }
 

@@ -1,6 +1,5 @@
 //! The stages that the requests of one row can enter under one rule set.
 
-use crate::rights::reachable::{entered_stages, reachable_stages, route_beyond};
 use crate::rights::step_seats::StageSeats;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::rules::{Ending, Route};
@@ -8,7 +7,6 @@ use folkmoot_base::units::{BodyId, Money, SourceId, StageId};
 use folkmoot_model::scenario::{Kind, Source};
 use folkmoot_model::story::authority::Row;
 use folkmoot_model::world::World;
-use std::collections::BTreeSet;
 
 /// The stages that the requests of one row can enter under one rule set, on the first day.
 pub(super) struct RowWay<'w> {
@@ -26,9 +24,9 @@ pub(super) struct StreamWay<'w> {
     /// The seats in every stage of the route.
     pub seats: Vec<StageSeats<'w>>,
     /// The stages that a request within all limits can enter.
-    pub within_limit: BTreeSet<StageId>,
+    pub within_limit: Vec<StageId>,
     /// The stages that any request can enter.
-    pub entered: BTreeSet<StageId>,
+    pub entered: Vec<StageId>,
     /// The route of a request beyond the limit of the body that approves it, if it is referred.
     pub route_beyond: Option<Route>,
 }
@@ -72,6 +70,15 @@ impl<'w> RowWay<'w> {
         terms.reviewed_by
     }
 
+    pub(super) fn is_advice(&self, stage: StageId) -> bool {
+        route::is_advice(&self.kind.route, stage, self.cost)
+    }
+
+    /// Returns whether a stage is on the way of a request that passes every stage.
+    pub(super) fn is_main(&self, stage: StageId) -> bool {
+        route::if_all_pass(&self.kind.route, self.cost).any(|visit| visit.id == stage)
+    }
+
     /// Returns where a request goes after an ending, once its revisions are used up.
     pub(super) fn after(&self, stage: StageId, ending: Ending) -> Step {
         route::advance(&self.kind.route, stage, ending, self.cost, u8::MAX)
@@ -84,9 +91,9 @@ impl<'w> StreamWay<'w> {
         let source = &scenario.sources[id.idx()];
         let route = &scenario.kinds[source.kind.idx()].route;
 
-        let route_beyond = route_beyond(scenario, source, cost);
-        let within_limit = reachable_stages(route, cost);
-        let entered = entered_stages(scenario, source, cost);
+        let route_beyond = scenario.route_beyond(source, cost);
+        let within_limit = route::reachable(route, cost);
+        let entered = scenario.entered_stages(source, cost);
 
         let seats = (0..route.len()).map(|at| StageSeats::of(world, id, StageId::at(at))).collect();
         StreamWay { source, seats, within_limit, entered, route_beyond }

@@ -7,7 +7,7 @@ use crate::rights::step_pairs::{pair_steps, resemblance};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::rules::{Mechanism, Stage};
+use folkmoot_base::rules::{Mechanism, Stage, route};
 use folkmoot_base::units::{SourceId, StageId, Weight, share_of};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
@@ -61,9 +61,10 @@ fn quorums(scenario: &Scenario) -> Vec<StageQuorum> {
             continue;
         };
 
-        for (at, stage) in
-            kind.route.iter().enumerate().filter(|(_, it)| !crate::rights::only_advises(it))
-        {
+        for (at, stage) in kind.route.iter().enumerate() {
+            if route::only_advises(&kind.route, StageId::at(at)) {
+                continue;
+            }
             let Decider::Body(body) = stage.decider else { continue };
             let row = seats.row_of(SourceId::at(source), StageId::at(at));
             let electorate = seats.row(row).electorate;

@@ -1,7 +1,7 @@
 //! Where silence approves: the steps that pass a request unless members object.
 
 use crate::requests::{Place, Selection};
-use crate::rights::sides::only_advises;
+
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::Asks;
 use folkmoot_model::scenario::Scenario;
@@ -40,6 +40,6 @@ fn approvers(scenario: &Scenario, row: &Row) -> Vec<Place> {
 /// Returns the deciders on the way of a row whose stage asks for a response that `is_wanted`
 /// accepts. Advisory stages are left out.
 fn deciders(scenario: &Scenario, row: &Row, is_wanted: &dyn Fn(Asks) -> bool) -> Vec<Place> {
-    let way = Selection::way(scenario, row).into_iter().filter(|(_, stage)| !only_advises(stage));
+    let way = Selection::binding_way(scenario, row).into_iter();
     distinct(way.filter(|(_, stage)| is_wanted(stage.mechanism.asks())).map(|(place, _)| place))
 }

@@ -10,6 +10,7 @@ use crate::rights::demand::HonestDemand;
 use crate::stress::attack_target::n_seats;
 use crate::stress::lines::rings::Ring;
 use folkmoot_base::format::{distinct, joined};
+use folkmoot_base::rules::route;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{counted, is_plural};
@@ -188,11 +189,8 @@ fn money_through(scenario: &Scenario, body: BodyId) -> f64 {
     let mut money = 0.0;
     for (at, kind) in scenario.kinds.iter().enumerate() {
         for band in bands(&kind.route) {
-            if kind
-                .route
-                .iter()
-                .any(|it| it.decider == Decider::Body(body) && it.guard.holds(band.cost()))
-            {
+            let stages = route::reachable(&kind.route, band.cost());
+            if stages.iter().any(|id| kind.route[id.idx()].decider == Decider::Body(body)) {
                 money += HonestDemand::of(scenario, band, &|source| source.kind.idx() == at).money;
             }
         }

@@ -6,9 +6,9 @@ use crate::amendments::added_stages::{only_applies, referral};
 use crate::amendments::controls::{Instalments, audit, fits, large_sum, rolling_total};
 use crate::stress::attack_target::n_seats;
 use folkmoot_base::format::distinct;
-use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::Measure;
+use folkmoot_base::rules::{Asks, route};
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::scenario::{BodyKind, Kind};
 
@@ -118,9 +118,8 @@ fn last_approvers(kind: &Kind) -> Vec<BodyId> {
     let limits =
         kind.route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]);
     let last = |cost: Money| {
-        let mut way =
-            kind.route.iter().filter(|it| it.guard.holds(cost) && !it.guard.only_escalated);
-        let stage = way.rfind(|it| it.mechanism.asks() != Asks::Nothing)?;
+        let way = route::if_all_pass(&kind.route, cost).map(|visit| visit.stage);
+        let stage = way.filter(|it| it.mechanism.asks() != Asks::Nothing).last()?;
         if let Decider::Body(id) = stage.decider { Some(id) } else { None }
     };
     limits.flatten().chain([Money(u64::MAX)]).filter_map(last).collect()

@@ -1,10 +1,9 @@
 //! The eight rules that can be a lever: where each is found, its values, and its question.
 
-use crate::roles::{Step, usual_steps};
+use crate::roles::{Step, only_advises, usual_steps};
 use crate::session::what_ifs::{self, EXIT_TERMS, LIMIT, ROW_LIMIT, UPPER_LIMIT, WhatIf};
 use crate::session::{Side, proposals, terms};
 use folkmoot_base::format::{plain, whole_percent};
-use folkmoot_base::rules::Next;
 use folkmoot_model::scenario::number;
 use folkmoot_study::command_line::Edit;
 use serde_json::json;
@@ -134,7 +133,7 @@ impl LeverRule {
             LeverRule::TeamLimit => {
                 let (_, limit) = proposals::own_limit(&side.scenario)?;
                 steps.find(|(stage, _)| {
-                    stage.on_block != Next::Continue
+                    !only_advises(&side.scenario, stage)
                         && stage.guard.cost_above.map(|it| it.major()) == Some(limit)
                 })
             }

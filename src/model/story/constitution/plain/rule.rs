@@ -6,7 +6,7 @@ use folkmoot_base::format::verb_ending;
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::optimistic::{Bites, Objections};
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
-use folkmoot_base::rules::route::{Decider, Next, Stage};
+use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::rules::weight::{Basis, Weighting};
 use folkmoot_base::rules::{Article, Asks, Consent, Council, Mechanism, Optimistic, Rule, Vote};
 use folkmoot_base::text::{
@@ -57,18 +57,12 @@ impl TextRenderer<'_> {
     }
 }
 
-/// Returns whether a request goes on whatever the members say at a stage.
-pub(super) fn is_advice(stage: &Stage) -> bool {
-    stage.mechanism.asks() != Asks::Nothing
-        && [stage.on_pass, stage.on_block, stage.on_lapse] == [Next::Continue; 3]
-}
-
 fn describe(stage: &Stage, article: &Article) -> PlainRule {
     let Article { who, meeting, .. } = article;
     let s = verb_ending_after(who);
     let rule = &stage.mechanism;
 
-    let mut plain = match rule {
+    match rule {
         Mechanism::Vote(vote) => describe_vote(vote, article),
         Mechanism::Council(council) => describe_council(council, article),
         Mechanism::Consent(consent) => describe_consent(consent, article),
@@ -99,12 +93,7 @@ fn describe(stage: &Stage, article: &Article) -> PlainRule {
             summary: format!("{who} decide{s}{meeting}: {}", rule.in_few_words(article)),
             details: rule.provisions(article),
         },
-    };
-
-    if is_advice(stage) {
-        plain.summary = format!("as advice that binds nobody, {}", plain.summary);
     }
-    plain
 }
 
 fn describe_vote(vote: &Vote, article: &Article) -> PlainRule {

@@ -2,10 +2,9 @@
 //!
 //! A step's details, such as a casting vote, follow its sentence unless all rule sets share them.
 
-use super::rule::is_advice;
 use super::{TextRenderer, without};
 use crate::scenario::Scenario;
-use crate::story::authority::{Row, main_stages};
+use crate::story::authority::{Course, Row, Waypoint};
 use crate::story::words::list;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Next, Stage, Step};
@@ -34,22 +33,21 @@ pub fn way(sets: &[&Scenario], set: usize, row: &Row) -> PlainWay {
         };
     };
     let kind = &sets[set].kinds[id.idx()];
+    let course = Course::of(&kind.route, row.band.cost());
     let mut walker = WayWriter {
         text: TextRenderer { scenario: sets[set] },
         kind: id,
         compared: sets.iter().map(|it| Some((*it, find(it)?))).collect(),
         cost: row.band.cost(),
-        main: main_stages(&kind.route, row.band.cost()),
+        course: &course,
         visited: Vec::new(),
         sentences: Vec::new(),
     };
 
-    if row.needs_no_approval[set] || walker.main.is_empty() {
+    if row.needs_no_approval[set] || course.main.is_empty() {
         walker.say("no approval is needed");
     }
-    for (place, stage) in walker.main.clone().into_iter().enumerate() {
-        walker.describe(stage, if place == 0 { "" } else { "then " });
-    }
+    walker.describe_all(&course.main, "");
 
     // A limit that changes is stated once, as a clause, and not again on each of its rows.
     let is_kept = |limit: &String| sets.iter().all(|it| limit_texts(it).contains(limit));
@@ -67,7 +65,7 @@ pub fn way(sets: &[&Scenario], set: usize, row: &Row) -> PlainWay {
         }
 
         // A limit does not bind a body if another approves later.
-        let is_last = walker.main.last().is_some_and(|last| kind.route[last.idx()] == *stage);
+        let is_last = course.main.last().is_some_and(|last| kind.route[last.id.idx()] == *stage);
         if row.pays && (stage.beyond.is_some() || is_last || sets.len() == 1) {
             background = background.and_any(walker.text.body_limit_text(body).filter(is_kept));
         }
@@ -84,25 +82,36 @@ fn limit_texts(scenario: &Scenario) -> Vec<String> {
     of_bodies.chain(of_kinds).flatten().collect()
 }
 
-/// Returns the details of a stage that its counterpart lacks; `None` if it has no counterpart.
+/// Returns the details of a stage that its counterpart for requests of the same cost lacks; `None`
+/// if it has no counterpart.
 pub(in crate::story) fn changed_details(
     own: KindIn,
-    at: usize,
+    id: StageId,
     other: KindIn,
+    cost: Money,
 ) -> Option<Vec<String>> {
-    let [own_route, other_route] = [own, other].map(|(set, kind)| &set.kinds[kind.idx()].route);
-    let stage = &own_route[at];
-    let who = |scenario, stage| TextRenderer { scenario }.who_decides(stage);
-    let is_renamed = |it: &Stage| {
-        own_route.iter().all(|kept| kept.name != it.name)
-            && it.mechanism.key() == stage.mechanism.key()
-    };
+    let counterpart = counterpart(own, id, other, cost)?;
+    Some(without(details(own, id.idx()), &details(other, counterpart.idx())).0)
+}
 
-    let namesake = other_route.iter().position(|it| it.name == stage.name);
-    let counterpart = namesake.or_else(|| {
-        other_route.iter().position(|it| is_renamed(it) && who(other.0, it) == who(own.0, stage))
-    })?;
-    Some(without(details(own, at), &details(other, counterpart)).0)
+/// Returns the stage of another rule set in which the same body decides on requests of this cost by
+/// the same mechanism. Among several, the name breaks the tie, and then the order.
+fn counterpart(own: KindIn, id: StageId, other: KindIn, cost: Money) -> Option<StageId> {
+    let stage =
+        |(set, kind): KindIn<'_>, id: StageId| set.kinds[kind.idx()].route[id.idx()].clone();
+    let question = |kind: KindIn, id: StageId| {
+        let stage = stage(kind, id);
+        (TextRenderer { scenario: kind.0 }.who_decides(&stage), stage.mechanism.key())
+    };
+    let [own_alike, candidates] = [own, other].map(|kind| {
+        let mut stages = route::reachable_or_referred(&kind.0.kinds[kind.1.idx()].route, cost);
+        stages.retain(|it| question(kind, *it) == question(own, id));
+        stages
+    });
+
+    let namesake = candidates.iter().find(|it| stage(other, **it).name == stage(own, id).name);
+    let place = own_alike.iter().position(|it| *it == id)?;
+    namesake.or(candidates.get(place)).or(candidates.last()).copied()
 }
 
 /// Returns all that the sentences of a stage and its referrals leave out.
@@ -146,8 +155,7 @@ struct WayWriter<'s> {
     /// The kind under every rule set; `None` where one lacks it.
     compared: Vec<Option<KindIn<'s>>>,
     cost: Money,
-    /// The stages of a request that passes each of them.
-    main: Vec<StageId>,
+    course: &'s Course<'s>,
     visited: Vec<StageId>,
     sentences: Vec<String>,
 }
@@ -157,74 +165,92 @@ impl WayWriter<'_> {
         self.sentences.extend(Prose::of(sentence).0);
     }
 
+    /// Words some stages that follow each other, the first after some opening words.
+    fn describe_all(&mut self, waypoints: &[Waypoint], opening: &str) {
+        self.visited.extend(waypoints.iter().map(|it| it.id));
+        for (place, waypoint) in waypoints.iter().enumerate() {
+            self.describe(*waypoint, if place == 0 { opening } else { "then " });
+        }
+    }
+
     /// Words a stage after some opening words, and then its details and its referrals.
-    fn describe(&mut self, id: StageId, opening: &str) {
+    fn describe(&mut self, waypoint: Waypoint, opening: &str) {
         let scenario = self.text.scenario;
-        let stage = &scenario.kinds[self.kind.idx()].route[id.idx()];
-        self.visited.push(id);
+        let id = waypoint.id;
+        let stage = self.course.respelled(waypoint);
 
         let optional = if stage.optional.is_some() { "if asked, " } else { "" };
         let urgent = if stage.is_skipped_if_urgent { "unless it is urgent, " } else { "" };
-        let summary = self.text.plain_rule(stage).summary;
-        self.say(&format!(
-            "{opening}{optional}{urgent}{summary}{}",
-            describe_recusal(scenario, stage)
-        ));
+        let advice = if self.course.is_advice(id) { "as advice that binds nobody, " } else { "" };
+        let summary = self.text.plain_rule(&stage).summary;
+        let recusal = describe_recusal(scenario, &stage);
+        self.say(&format!("{opening}{optional}{urgent}{advice}{summary}{recusal}"));
 
         let own = (scenario, self.kind);
-        let changed: Vec<_> =
-            self.compared.iter().map(|other| changed_details(own, id.idx(), (*other)?)).collect();
+        let changed: Vec<_> = self
+            .compared
+            .iter()
+            .map(|other| changed_details(own, id, (*other)?, self.cost))
+            .collect();
         for detail in details(own, id.idx()).0 {
             if changed.iter().any(|it| it.as_ref().is_none_or(|it| it.contains(&detail))) {
                 self.sentences.push(detail);
             }
         }
-        self.describe_endings(id, stage);
+        self.describe_endings(waypoint, &stage);
     }
 
-    fn describe_endings(&mut self, id: StageId, stage: &Stage) {
-        let route = &self.text.scenario.kinds[self.kind.idx()].route;
+    /// Words where a request goes from a stage, unless it goes on if it passes and ends otherwise.
+    fn describe_endings(&mut self, waypoint: Waypoint, stage: &Stage) {
         let who = self.text.who_decides(stage);
-        let has_later_steps = self.main.iter().any(|later| later.0 > id.0);
+        let after = |ending| self.course.after(waypoint.id, ending);
+        let [after_pass, after_block, after_lapse] = Ending::ALL.map(after);
         match stage.on_pass {
-            Next::Accept if has_later_steps => self.say("if it passes there, that is final"),
+            Next::Accept => self.say("if it passes there, that is final"),
             Next::Reject => self.say("even if it passes there, it is rejected"),
-            _ => {}
+            Next::Escalate(_) => self.refer("if it passes there, ", waypoint, after_pass),
+            Next::Continue | Next::Revise { .. } => {}
         }
 
         let does = if is_plural(&who) { "do" } else { "does" };
         let verb = if stage.mechanism.asks() == Asks::Objection { "block" } else { "refuse" };
         let refused = format!("if {who} {verb}{} it, ", verb_ending_after(&who));
         let undecided = format!("if {who} {does} not decide, ");
-        for (case, next) in [(refused, stage.on_block), (undecided, stage.on_lapse)] {
+        let is_advice = self.course.is_advice(waypoint.id);
+        for (case, next, step) in [
+            (refused, stage.on_block, after_block),
+            (undecided.clone(), stage.on_lapse, after_lapse),
+        ] {
             match next {
-                _ if is_advice(stage) => {}
-                Next::Escalate(target) => self.refer(&case, target),
-                Next::Continue if has_later_steps => self.say(&(case + "it goes on anyway")),
+                _ if is_advice && next == stage.on_pass => {}
+                Next::Escalate(_) => self.refer(&case, waypoint, step),
+                Next::Continue if waypoint.has_later_stages() => {
+                    self.say(&(case + "it goes on anyway"))
+                }
                 Next::Continue | Next::Accept => self.say(&(case + "it counts as approved")),
                 Next::Reject | Next::Revise { .. } => {}
             }
         }
 
+        // Readers do not expect that a request can fail for lack of advice.
+        if is_advice && stage.on_lapse == Next::Reject && stage.can_end(Ending::Lapse) {
+            self.say(&(undecided + "it lapses"));
+        }
+
         // A stage that follows anyway is no referral.
         if let Some(target) = stage.beyond
-            && !self.main.contains(&target)
+            && self.course.on_main_way(target).is_none()
         {
-            self.refer(&format!("above the limit of {who}, "), target);
-        }
-        if !self.main.contains(&id)
-            && let Step::Enter(next) | Step::Escalate(next) =
-                route::advance(route, id, Ending::Pass, self.cost, u8::MAX)
-            && !self.main.contains(&next)
-        {
-            self.refer(&format!("after {who}, "), next);
+            self.refer(&format!("above the limit of {who}, "), waypoint, Step::Escalate(target));
         }
     }
 
-    /// Words a referral, and its stage unless that has a sentence elsewhere.
-    fn refer(&mut self, case: &str, target: StageId) {
-        if !self.main.contains(&target) && !self.visited.contains(&target) {
-            return self.describe(target, case);
+    /// Words a referral, and its stages unless they have sentences elsewhere.
+    fn refer(&mut self, case: &str, from: Waypoint, step: Step) {
+        let Some(target) = step.stage() else { return };
+        let branch = self.course.branch(from, step, &self.visited);
+        if !branch.is_empty() {
+            return self.describe_all(&branch, case);
         }
 
         let stage = &self.text.scenario.kinds[self.kind.idx()].route[target.idx()];

@@ -1,7 +1,7 @@
 //! Who holds the votes in the final deciding stage for spending on the first day, before any member
 //! leaves.
 
-use folkmoot_base::rules::route::{Decider, Next, Route};
+use folkmoot_base::rules::route::{self, Decider, Ending, Route};
 use folkmoot_base::units::{Money, SourceId, StageId};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::Weights;
@@ -63,14 +63,11 @@ fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
                 .cost
                 .quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES))
                 .max(0.0);
-            let decides = |stage: &folkmoot_base::rules::Stage| {
-                stage.decider != Decider::Nobody
-                    && stage.guard.holds(Money((cost * Money::MAJOR as f64) as u64))
+            let Some(stage) = final_stage(route, Money((cost * Money::MAJOR as f64) as u64)) else {
+                continue;
             };
-            let Some(stage) = route.iter().rposition(decides) else { continue };
-            let Ok(stage) = u8::try_from(stage_after_escalation(route, stage)) else { continue };
 
-            let at = (SourceId(number), StageId(stage));
+            let at = (SourceId(number), stage);
             let money = source.per_day * cost;
             match words.iter_mut().find(|(known, _)| *known == at) {
                 Some((_, sum)) => *sum += money,
@@ -82,14 +79,16 @@ fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
     words
 }
 
-/// Returns the index of the stage in which a request ends up if it is blocked in `stage`, and again
-/// in every stage to which it is escalated.
-fn stage_after_escalation(route: &Route, stage: usize) -> usize {
-    let next = |at: &usize| match route[*at].on_block {
-        Next::Escalate(to) if route[to.idx()].decider != Decider::Nobody => Some(to.idx()),
-        _ => None,
+/// Returns the stage in which a request ends up if it is blocked in the last stage of its way that
+/// has a body, and again in every stage to which that sends it.
+fn final_stage(route: &Route, cost: Money) -> Option<StageId> {
+    let has_body = |id: &StageId| route[id.idx()].decider != Decider::Nobody;
+    let last = route::if_all_pass(route, cost).map(|visit| visit.id).filter(has_body).last();
+
+    let after_block = |id: &StageId| {
+        route::advance(route, *id, Ending::Block, cost, u8::MAX).stage().filter(has_body)
     };
-    std::iter::successors(Some(stage), next).take(route.len()).last().unwrap_or(stage)
+    std::iter::successors(last, after_block).last()
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use super::Look;
 use crate::roles::{committee, gives_money, groups_of, is_team, main_kind, pledged};
 use folkmoot_base::format;
 use folkmoot_base::power::passes;
-use folkmoot_base::rules::route::{Decider, Judge, Next};
+use folkmoot_base::rules::route::{self, Decider, Ending, Judge, Next, Step, Visit};
 use folkmoot_base::rules::{GameForm, Side, Stage};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, StageId};
@@ -148,6 +148,8 @@ fn row_of_holder(holder: &Holder, n_sides: usize) -> Row {
 /// the seats that they hold in `world`. Only compulsory stages of a named body count, with no upper
 /// cost limit and with a block that is final. Returns `None` if the groups can block no such stage.
 fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Option<String> {
+    const LARGEST: Money = Money(u64::MAX);
+
     let source = scenario.dearest_source()?;
     let route = &main_kind(scenario)?.route;
 
@@ -163,19 +165,21 @@ fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Optio
         own.seats > 0 && !passes(&*stage.mechanism, all, all - own)
     };
 
-    let is_final = |(at, stage): &(usize, &Stage)| {
-        route[..*at].iter().all(|earlier| earlier.on_pass == Next::Continue)
-            && matches!(
-                (stage.decider, stage.judge, stage.mechanism.play()),
-                (Decider::Body(_), Judge::Nobody, Ok(GameForm::Seats))
-            )
-            && stage.on_block == Next::Reject
-            && stage.optional.is_none()
+    let is_final = |Visit { id, stage, .. }: &Visit| {
+        let is_plain = matches!(
+            (stage.decider, stage.judge, stage.mechanism.play()),
+            (Decider::Body(_), Judge::Nobody, Ok(GameForm::Seats))
+        );
+        is_plain
+            && route::advance(route, *id, Ending::Block, LARGEST, u8::MAX) == Step::Rejected
             && stage.guard.cost_at_most.is_none()
-            && !stage.guard.only_escalated
     };
 
-    let stopping = route.iter().enumerate().filter(is_final).filter(can_stop);
+    // An optional stage with the last word lets some requests past all later ones.
+    let way = route::if_all_pass(route, LARGEST);
+    let certain = way.take_while(|it| !it.is_optional || it.stage.on_pass == Next::Continue);
+    let stopping = certain.filter(|it| !it.is_optional).filter(is_final);
+    let stopping = stopping.map(|it| (it.id.idx(), it.stage)).filter(can_stop);
     let least = stopping.map(|(_, stage)| stage.guard.cost_above.unwrap_or(Money(0))).min()?;
 
     let above = if least.0 > 0 {

@@ -6,6 +6,7 @@ mod changes;
 mod edits;
 mod one_answer;
 mod reading;
+mod route_laws;
 mod shapes;
 mod stated_figures;
 mod stress;

@@ -1,0 +1,227 @@
+//! Laws on how reports read a route. They need no run, and hold for every way to join two or three
+//! stages.
+
+use super::assert_silent;
+use crate::support::{edited, parse};
+use folkmoot::rules::majority::Majority;
+use folkmoot::rules::route::{self, Ending, Guard, Next, Route, Step};
+use folkmoot::rules::{Mechanism, Stage};
+use folkmoot::scenario::Scenario;
+use folkmoot::story::authority::AuthorityTable;
+use folkmoot::units::{Money, Ratio, StageId};
+use folkmoot_study::form::{FormSection, sections_from_rules};
+
+/// Three bodies vote in turn. Each vote has a quorum, so it can end in all three ways.
+pub const THREE_VOTES: &str = r#"
+schema = 1
+question = "Who decides?"
+horizon = "1 year"
+people.staff = { archetype = "core_team_member", count = 3, seats = ["office"] }
+people.trustees = { archetype = "domain_expert", count = 5, seats = ["board"] }
+people.funders = { archetype = "institutional_funder", count = 7, pledge = 900_000, seats = ["assembly"] }
+bodies.office.kind = "council"
+bodies.board.kind = "council"
+bodies.assembly.kind = "stakeholder_group"
+proposals.grants = { body = "office", kind = "grant", pays = "at_once", arrivals = "4 per month", size = { lognormal = { median = 10_000, sigma = 0.7 } } }
+decisions.grant.route = [
+  { name = "office", vote = { body = "office", period = "7 days", quorum.participation = "50%" } },
+  { name = "board", vote = { body = "board", period = "7 days", quorum.participation = "50%" } },
+  { name = "assembly", vote = { body = "assembly", period = "7 days", quorum.participation = "50%" } },
+]
+"#;
+
+const LIMIT: Money = Money(10_000 * Money::MAJOR);
+const COSTS: [Money; 2] = [LIMIT, Money(LIMIT.0 + 1)];
+
+/// Returns every version of the stage at `at` of a route of `n_stages`.
+fn versions(stage: &Stage, at: usize, n_stages: usize) -> Vec<Stage> {
+    let mut ways = vec![Next::Continue, Next::Accept, Next::Reject];
+    ways.extend((at + 1..n_stages).map(|later| Next::Escalate(StageId::at(later))));
+
+    let mut all = Vec::new();
+    for &on_pass in ways.iter().filter(|next| **next != Next::Reject) {
+        for &on_block in &ways {
+            for &on_lapse in &ways {
+                for optional in [None, Some(Ratio::HALF)] {
+                    for cost_at_most in [None, Some(LIMIT)] {
+                        let guard = Guard { cost_at_most, ..Guard::default() };
+                        let own = stage.clone();
+                        all.push(Stage { on_pass, on_block, on_lapse, optional, guard, ..own });
+                    }
+                }
+            }
+        }
+    }
+    all
+}
+
+/// Returns every `stride`th route of `n_stages`, in which all stages but the last vary.
+pub fn routes(n_stages: usize, stride: usize) -> Vec<Scenario> {
+    let base = parse(THREE_VOTES);
+    let stages = &base.kinds[0].route[..n_stages];
+
+    let mut all: Vec<Route> = vec![Vec::new()];
+    for (at, stage) in stages[..n_stages - 1].iter().enumerate() {
+        let own = versions(stage, at, n_stages);
+        all = all
+            .iter()
+            .flat_map(|start| own.iter().map(move |it| [&start[..], &[it.clone()]].concat()))
+            .collect();
+    }
+
+    let whole =
+        |start: Route| with_route(&base, [start, vec![stages[n_stages - 1].clone()]].concat());
+    all.into_iter().step_by(stride).map(whole).collect()
+}
+
+fn with_route(scenario: &Scenario, route: Route) -> Scenario {
+    let mut scenario = scenario.clone();
+    scenario.kinds[0].route = route;
+    scenario
+}
+
+pub fn describe(scenario: &Scenario) -> String {
+    let stage = |it: &Stage| {
+        let ways = (it.on_pass, it.on_block, it.on_lapse);
+        format!("{ways:?} {:?} {:?}", it.optional, it.guard.cost_at_most)
+    };
+    scenario.kinds[0].route.iter().map(stage).collect::<Vec<_>>().join(" | ")
+}
+
+/// Tries all endings, as the engine would meet them.
+fn can_enter(route: &Route, step: Step, cost: Money, wanted: StageId) -> bool {
+    let (Step::Enter(id) | Step::Escalate(id)) = step else { return false };
+    let onward = Ending::ALL.map(|ending| route::advance(route, id, ending, cost, u8::MAX));
+    let mut next = onward.into_iter().chain(route::bypass(route, step, cost));
+    id == wanted || next.any(|step| can_enter(route, step, cost, wanted))
+}
+
+fn majority_faults(scenario: &Scenario) -> Vec<String> {
+    let route = &scenario.kinds[0].route;
+
+    let mut faults = Vec::new();
+    for at in 1..route.len() {
+        let mut stricter = route.clone();
+        let Mechanism::Vote(vote) = &mut stricter[at].mechanism else { panic!("all are votes") };
+        vote.majority = Majority::AtLeast(Ratio { num: 1, den: 1 });
+
+        let [changes, _] = sections_from_rules(&[scenario, &with_route(scenario, stricter)]);
+        let is_listed = changes.lines.iter().any(|it| it.cells[1].text.contains("unanimous"));
+        let is_entered = COSTS
+            .into_iter()
+            .any(|cost| can_enter(route, route::begin(route, cost), cost, StageId::at(at)));
+        if is_listed != is_entered {
+            faults.push(format!("stage {at}: listed {is_listed}, entered {is_entered}"));
+        }
+    }
+    faults
+}
+
+fn advice_faults(scenario: &Scenario) -> Vec<String> {
+    let route = &scenario.kinds[0].route;
+    let place = |ending| match route::advance(route, StageId(0), ending, LIMIT, u8::MAX) {
+        // Only a request that comes in order can skip an optional stage.
+        Step::Escalate(id) if route[id.idx()].optional.is_none() => Step::Enter(id),
+        step => step,
+    };
+    let is_advice = place(Ending::Pass) == place(Ending::Block);
+
+    let table = AuthorityTable::of(&[scenario]);
+    let [who_decides, rules] = sections_from_rules(&[scenario]);
+    let office = rules.lines.iter().find(|it| it.label.starts_with("Office:"));
+    let said = [
+        ("the table", table.rows[0].ways[0][0].text.starts_with("Office: advises")),
+        ("the form", who_decides.lines[0].cells[0].clauses[0].text.contains("s advice")),
+        ("the step", office.is_some_and(|it| it.cells[0].note.contains("advice only"))),
+    ];
+    let wrong = said.into_iter().filter(|(_, says)| *says != is_advice);
+    wrong.map(|(place, says)| format!("{place} calls it advice: {says}")).collect()
+}
+
+/// Returns a route with each `continue` that an escalation can replace, written as one.
+fn with_escalations(route: &Route) -> Route {
+    let mut twin = route.clone();
+    for at in 0..route.len() - 1 {
+        let next = &route[at + 1];
+        if next.guard != Guard::default() || next.optional.is_some() {
+            continue;
+        }
+
+        let stage = &mut twin[at];
+        for way in [&mut stage.on_pass, &mut stage.on_block, &mut stage.on_lapse] {
+            if *way == Next::Continue {
+                *way = Next::Escalate(StageId::at(at + 1));
+            }
+        }
+    }
+    twin
+}
+
+/// Returns what readers get of a rule set without a run.
+fn reports(scenario: &Scenario) -> (Vec<String>, [FormSection; 2]) {
+    let table = AuthorityTable::of(&[scenario]);
+    (table.rows.iter().map(|row| row.way_in_words(0)).collect(), sections_from_rules(&[scenario]))
+}
+
+fn spelling_faults(one: &Scenario, other: &Scenario) -> Vec<String> {
+    let mut faults = Vec::new();
+    let [own, others] = [one, other].map(reports);
+    if own != others {
+        faults.push(format!("the reports differ: {:?} and {:?}", own.0, others.0));
+    }
+
+    let [changes, _] = sections_from_rules(&[one, other]);
+    if AuthorityTable::of(&[one, other]).differs(1) || !changes.lines.is_empty() {
+        faults.push("a comparison finds a change".to_owned());
+    }
+    faults
+}
+
+fn escalation_faults(scenario: &Scenario) -> Vec<String> {
+    spelling_faults(scenario, &with_route(scenario, with_escalations(&scenario.kinds[0].route)))
+}
+
+fn assert_law(routes: &[Scenario], law: fn(&Scenario) -> Vec<String>) {
+    assert_silent(routes.iter().map(|scenario| (describe(scenario), law(scenario))));
+}
+
+#[test]
+fn a_changed_majority_is_listed_exactly_if_a_request_can_enter_its_stage() {
+    assert_law(&routes(2, 1), majority_faults);
+}
+
+#[test]
+fn a_stage_is_called_advice_exactly_if_a_pass_and_a_block_lead_to_the_same_place() {
+    assert_law(&routes(2, 1), advice_faults);
+}
+
+#[test]
+fn continuing_and_escalating_to_the_next_stage_read_alike() {
+    assert_law(&routes(2, 3), escalation_faults);
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_laws_of_routes_hold_for_three_stages() {
+    // A prime stride, so that every key of both stages takes all its values.
+    let routes = routes(3, 401);
+    for law in [majority_faults, advice_faults, escalation_faults] {
+        assert_law(&routes, law);
+    }
+}
+
+#[test]
+fn accepting_small_requests_reads_like_two_limits_of_cost() {
+    let small = ("decisions.grant.route.office.when.cost_at_most", "10_000");
+    let accepting =
+        edited(THREE_VOTES, &[small, ("decisions.grant.route.office.on_pass", "accept")]);
+    let limited = edited(
+        THREE_VOTES,
+        &[
+            small,
+            ("decisions.grant.route.board.when.cost_above", "10_000"),
+            ("decisions.grant.route.assembly.when.cost_above", "10_000"),
+        ],
+    );
+    assert_eq!(spelling_faults(&accepting, &limited), [""; 0]);
+}
