@@ -4,6 +4,8 @@
 use super::Side;
 use super::absence::absence_stops;
 use super::accounts::{Accounts, RowId, RowShare, total_stopped};
+use super::route_game::can_block_by_absence;
+use super::step_seats::StageSeats;
 use folkmoot_base::power::{Acts, Compound};
 use folkmoot_base::rules::{self, Asks};
 use folkmoot_base::units::{PartyId, StageId, Weight};
@@ -11,6 +13,7 @@ use folkmoot_model::control::{Procedure, bands, procedures};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 /// The voting games of a scenario, which are solved only if a row needs them.
@@ -57,10 +60,16 @@ impl<'s> BlockingGames<'s> {
 }
 
 /// Returns whether some members stop a procedure against all others, by their votes or their
-/// absence.
+/// absence. Unlike in a `RouteGame`, an elected seat counts for whoever holds it in `world`.
 pub(crate) fn can_stop(world: &World, way: &Procedure, members: &[PartyId]) -> bool {
-    way.control.as_ref().is_ok_and(|it| it.game.can(Acts::Stop, members))
-        || way.stages.iter().any(|stage| is_stopped_by_absence(world, way, *stage, members))
+    if way.control.as_ref().is_ok_and(|it| it.game.can(Acts::Stop, members)) {
+        return true;
+    }
+
+    let route = &world.scenario().kinds[way.kind.idx()].route;
+    let seats = StageSeats::of_route(world, way.source);
+    let own = BTreeSet::from_iter(members);
+    can_block_by_absence(route, way.band.cost(), &seats, members, &|_, party| own.contains(&party))
 }
 
 /// Returns the members who hold a seat in a stage, each with their voting weight.
@@ -82,7 +91,7 @@ pub(crate) fn is_stopped_by_absence(
     members: &[PartyId],
 ) -> bool {
     let stage = &world.scenario().kinds[way.kind.idx()].route[id.idx()];
-    if !stage.guard.holds(way.band.cost()) || stage.mechanism.asks() == Asks::Nothing {
+    if stage.mechanism.asks() == Asks::Nothing {
         return false;
     }
 

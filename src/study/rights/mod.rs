@@ -36,6 +36,8 @@ mod offices;
 mod point_runs;
 
 mod released_lines;
+pub(crate) mod route_game;
+pub(crate) mod row_way;
 mod side_lines;
 mod sides;
 mod staging;

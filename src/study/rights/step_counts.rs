@@ -67,6 +67,56 @@ impl StepCounts {
     }
 }
 
+/// How the absence of some members keeps a request from passing a stage, though all others are for
+/// it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Absence {
+    Blocks,
+    Lapses,
+    /// No meeting can decide, so the request waits for ever.
+    Stalls,
+}
+
+impl Absence {
+    /// Returns the effect of meetings that miss their quorum.
+    pub(crate) fn of_missed_meetings(stage: &Stage) -> Absence {
+        if stage.lapses_after.is_some() { Absence::Lapses } else { Absence::Stalls }
+    }
+}
+
+/// Returns what the absence of some members does to a request; `None` if it passes all the same, or
+/// if the seats do not tell.
+pub(crate) fn effect_of_absence(
+    seats: &StageSeats,
+    is_absent: &dyn Fn(PartyId) -> bool,
+) -> Option<Absence> {
+    let mut absent = Side::default();
+    for (_, seat) in seats.held.iter().filter(|(party, _)| is_absent(*party)) {
+        absent.add(seat.weight);
+    }
+
+    // Nobody knows in advance who is drawn for a panel, unless all who can be drawn stay away.
+    let ballots = Ballots::new(seats, seats.held.len() as u32);
+    let is_drawn = seats.panel.is_some() && absent != ballots.all;
+    if absent.seats == 0 || is_drawn || !ballots.do_votes_describe_the_quorum() {
+        return None;
+    }
+
+    let present = ballots.all - absent;
+    if !ballots.can_meet(present) {
+        return Some(Absence::of_missed_meetings(seats.stage));
+    }
+    if seats.stage.mechanism.play() != Ok(GameForm::Seats) {
+        return None;
+    }
+    match ballots.ending(present, Side::default()) {
+        Some(Ending::Pass) => None,
+        Some(Ending::Block) => Some(Absence::Blocks),
+        Some(Ending::Lapse) => Some(Absence::Lapses),
+        None => Some(Absence::Stalls),
+    }
+}
+
 /// Returns the counts of any stage in the order of the form: the votes to approve, those at the
 /// lowest turnout, the votes to block, and the absences. Each is `None` if there is no such number.
 pub fn counts_of_step(world: &World, source: SourceId, stage: StageId) -> [Option<u32>; 4] {
@@ -177,22 +227,27 @@ impl<'a> Ballots<'a> {
         self.ending(yes, against) == Some(Ending::Pass)
     }
 
-    /// Returns how the stage ends if all others stay away; `None` if it stays open.
-    fn ending(&self, yes: Side, against: Side) -> Option<Ending> {
+    /// Returns whether these members are enough for the meeting of the stage, at its first call or
+    /// its second. A stage without a meeting needs nobody.
+    fn can_meet(&self, present: Side) -> bool {
+        let Some(meetings) = self.meetings else { return true };
         let stage = self.seats.stage;
         let attendees = |side: Side| {
             Attendees::of_side(Side { weight: without_casting_vote(stage, side.weight), ..side })
         };
 
         // One member who decides alone does not stand for all who must attend the meeting.
-        if let Some(meetings) = self.meetings {
-            let presence = Presence { present: attendees(yes + against), all: attendees(self.all) };
-            let has_quorum = stage.mechanism.is_alone() || meetings.can_decide(stage, presence);
-            if presence.present.heads == 0 || !has_quorum {
-                return None;
-            }
+        let presence = Presence { present: attendees(present), all: attendees(self.all) };
+        present.seats > 0 && (stage.mechanism.is_alone() || meetings.can_decide(stage, presence))
+    }
+
+    /// Returns how the stage ends if all others stay away; `None` if it stays open.
+    fn ending(&self, yes: Side, against: Side) -> Option<Ending> {
+        if !self.can_meet(yes + against) {
+            return None;
         }
 
+        let stage = self.seats.stage;
         let nobody = Side::default();
         let objects = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);
         let facts = Facts {

@@ -61,6 +61,13 @@ impl<'w> StageSeats<'w> {
         }
     }
 
+    /// Returns the seats in every stage of a stream's route.
+    pub(crate) fn of_route(world: &'w World<'w>, source: SourceId) -> Vec<StageSeats<'w>> {
+        let scenario = world.scenario();
+        let route = &scenario.kinds[scenario.sources[source.idx()].kind.idx()].route;
+        (0..route.len()).map(|at| StageSeats::of(world, source, StageId::at(at))).collect()
+    }
+
     /// Returns whether the seats differ by more than a casting vote.
     pub(crate) fn is_weighted(&self) -> bool {
         let votes = |(_, seat): &(PartyId, Seat)| without_casting_vote(self.stage, seat.weight);
@@ -130,4 +137,13 @@ pub(crate) fn body_name(scenario: &Scenario, body: BodyId) -> String {
         Some(cell) => scenario.people(cell.group.idx()),
         None => scenario.called(&scenario.bodies[body.idx()].name),
     }
+}
+
+/// Returns the members that some groups have on the first day, in the order of their ids.
+pub(crate) fn members_of(scenario: &Scenario, groups: &[usize]) -> Vec<PartyId> {
+    let groups = groups.iter().map(|at| &scenario.groups[*at]);
+    let mut members: Vec<PartyId> =
+        groups.flat_map(|it| it.first.0..it.first.0 + it.count).map(PartyId).collect();
+    members.sort_unstable();
+    members
 }

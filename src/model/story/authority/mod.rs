@@ -5,6 +5,7 @@
 //! It describes the rules of the first day. Every list by rule set has the order of the scenarios,
 //! and "changed" means different from the first.
 
+mod accounts;
 mod bodies;
 mod course;
 mod differences;
@@ -12,6 +13,7 @@ mod rule_words;
 mod scope;
 mod way;
 
+pub use accounts::Account;
 pub use bodies::BodyLine;
 pub(in crate::story) use course::{Course, Waypoint};
 pub use rule_words::describe_rule;
@@ -66,8 +68,8 @@ pub struct Row {
     pub is_round: bool,
     /// For each rule set, the stages that the row's requests pass, in order.
     pub ways: Vec<Vec<Cell>>,
-    /// For each rule set, whether the row's stages, bodies or terms differ from those of the first
-    /// rule set.
+    /// For each rule set, whether the row's stages, bodies, limits or accounts differ from those of
+    /// the first rule set.
     pub is_changed: Vec<bool>,
     /// The bodies that decide or judge in this row under any rule set, by their names in the file.
     #[serde(skip)]
@@ -75,6 +77,9 @@ pub struct Row {
     /// The entries of `bodies` that decide only on their own requests.
     #[serde(skip)]
     pub own_bodies: Vec<String>,
+    /// The accounts that the row's requests meet, and whose terms differ between the rule sets.
+    #[serde(skip)]
+    pub changed_accounts: Vec<Account>,
     /// By rule set, whether nobody can stop its requests.
     #[serde(skip)]
     pub needs_no_approval: Vec<bool>,
@@ -134,10 +139,16 @@ impl AuthorityTable {
         let mut differences = vec![Vec::new()];
         for (at, set) in sets.iter().enumerate().skip(1) {
             let others = differences::between([sets[0], set], &names);
+            let changed_accounts = accounts::changed([sets[0], set]);
             for row in &mut rows {
+                let mut met = [sets[0], set].map(|it| accounts::met_by(it, &row.kind)).concat();
+                met.retain(|account| changed_accounts.contains(account));
+
                 let mut lines = bodies.iter().filter(|line| row.bodies.contains(&line.body));
-                row.is_changed[at] |=
-                    lines.any(|line| line.is_changed[at]) || others.kinds.contains(&row.kind);
+                row.is_changed[at] |= lines.any(|line| line.is_changed[at])
+                    || others.kinds.contains(&row.kind)
+                    || !met.is_empty();
+                row.changed_accounts.extend(met);
             }
             differences.push(others.lines);
         }
@@ -204,6 +215,7 @@ fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
             is_changed: ways.iter().map(|way| !way.is_like(&ways[0])).collect(),
             bodies: distinct(ways.iter().flat_map(|way| way.bodies.clone())),
             own_bodies: distinct(ways.iter().flat_map(|way| way.own_teams.clone())),
+            changed_accounts: Vec::new(),
             needs_no_approval: ways.iter().map(Way::needs_no_approval).collect(),
             ways: way::marked(&ways),
         }

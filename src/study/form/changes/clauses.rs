@@ -98,7 +98,7 @@ fn line(difference: &Difference, topics: &[&Topic], table: &AuthorityTable) -> F
 
     let mut line = FormLine::new("clause", label, marked_cells(&difference.sides));
     line.about = topics.iter().map(|topic| Subject::Clause(key(topic))).collect();
-    let rows = table.rows.iter().filter(|row| topics.iter().any(|it| concerns(&it.owner, row)));
+    let rows = table.rows.iter().filter(|row| topics.iter().any(|it| concerns(it, row)));
     line.about.extend(rows.map(Subject::of_row));
 
     // An attack is no clause of the rules, and has its own figure below.
@@ -123,8 +123,12 @@ fn key(topic: &Topic) -> String {
     }
 }
 
-fn concerns(owner: &Owner, row: &Row) -> bool {
-    match owner {
+fn concerns(topic: &Topic, row: &Row) -> bool {
+    if topic.account.as_ref().is_some_and(|account| row.changed_accounts.contains(account)) {
+        return true;
+    }
+
+    match &topic.owner {
         Owner::Body(name) => row.bodies.contains(name),
         Owner::Kind(name) => row.kind == *name,
         _ => false,

@@ -1,8 +1,8 @@
 //! The line on leaving, which sets the notice against the time from the last vote to the payment.
 
-use super::way::RowWay;
 use super::{NO_SUCH_DECISION, RowWays, join_rows, pays_out};
 use crate::form::{FormCell, FormLine, Subject};
+use crate::rights::row_way::RowWay;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{MainWay, Visit};
 use folkmoot_base::rules::{Asks, Ending, Stage, Step, route};

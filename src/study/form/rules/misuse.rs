@@ -1,9 +1,9 @@
 //! The lines on misuse: the fewest who could pay themselves, and what the limits allow them.
 
-use super::way::RowWay;
 use super::{NO_SUCH_DECISION, RowWays, gather, name_rows, pays_out};
 use crate::form::{FormCell, FormLine, Subject};
 use crate::quantity::Scale;
+use crate::rights::row_way::RowWay;
 
 use crate::rights::step_counts::{Fewest, StepCounts};
 use crate::stress::{Ring, Rings};

@@ -13,16 +13,15 @@ mod misuse;
 mod standing;
 mod step_cells;
 mod steps;
-mod way;
 
 use super::{FormCell, FormSection};
 use crate::rights::demand::HonestDemand;
+use crate::rights::row_way::RowWay;
 use folkmoot_base::format::distinct;
 use folkmoot_model::control::CostBand;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
-use way::RowWay;
 
 /// The seed with which random holdings are drawn. It is the default seed, so that choosing another
 /// changes no line.

@@ -1,18 +1,15 @@
 //! What some groups can do about the requests of one row, if they vote as one against all others.
 
-use super::way::{RowWay, StreamWay};
 use crate::form::{FormCell, Standing};
+use crate::rights::route_game::RouteGame;
+use crate::rights::row_way::{RowWay, StreamWay};
 
-use crate::rights::step_seats::{StageSeats, body_name, group_of_seat, members};
+use crate::rights::step_seats::{StageSeats, body_name, group_of_seat, members, members_of};
 use folkmoot_base::format::{count, distinct, percent};
-use folkmoot_base::power::{Acts, Compound, Seat};
-use folkmoot_base::rules::Route;
+use folkmoot_base::power::Seat;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{BodyId, PartyId, StageId};
 use folkmoot_model::story::authority::Row;
-
-/// The voting game of a whole route, or the reason why there is none.
-type Game = Result<Compound, &'static str>;
 
 /// The voting games of one row under one rule set. In all of them, the proposer keeps any vote.
 pub(super) struct RowGames<'w> {
@@ -23,19 +20,15 @@ pub(super) struct RowGames<'w> {
 
 struct StreamGames<'w> {
     stream: &'w StreamWay<'w>,
-    within_limit: Game,
-    beyond_limit: Option<Game>,
+    within_limit: RouteGame<'w>,
+    beyond_limit: Option<RouteGame<'w>>,
 }
 
 impl<'w> RowGames<'w> {
     pub(super) fn of(way: &'w RowWay<'w>, row: &Row) -> RowGames<'w> {
         let mut by_stream = Vec::new();
         for stream in &way.streams {
-            let game = |route: &Route| {
-                Compound::of_participants(route, way.cost, &mut |id| {
-                    stream.seats[id.idx()].participants()
-                })
-            };
+            let game = |route| RouteGame::of(route, way.cost, &stream.seats);
             let beyond_limit = stream.route_beyond.as_ref().map(game);
             by_stream.push(StreamGames {
                 stream,
@@ -92,7 +85,7 @@ impl<'w> RowGames<'w> {
         groups: &[usize],
         stream: &StreamWay,
         stages: &[StageId],
-        game: &Game,
+        game: &RouteGame,
     ) -> Option<Standing> {
         let mut by_seats = Standing::NoVote;
         for seats in stages.iter().map(|id| &stream.seats[id.idx()]) {
@@ -112,15 +105,14 @@ impl<'w> RowGames<'w> {
             return Some(by_seats);
         }
 
-        let all = groups.iter().map(|at| &self.way.world.scenario().groups[*at]);
-        let parties: Vec<PartyId> =
-            all.flat_map(|it| it.first.0..it.first.0 + it.count).map(PartyId).collect();
-        match game {
-            Ok(game) if game.can(Acts::Carry, &parties) => Some(Standing::CanApprove),
-            Ok(game) if game.can(Acts::Stop, &parties) => Some(Standing::CanBlock),
-            Ok(_) | Err(Compound::ALWAYS) => Some(Standing::Votes),
-            Err(_) => None,
+        let parties = members_of(self.way.world.scenario(), groups);
+        if game.can_approve(&parties) {
+            return Some(Standing::CanApprove);
         }
+        if game.can_block(&parties) {
+            return Some(Standing::CanBlock);
+        }
+        game.is_known().then_some(Standing::Votes)
     }
 
     fn sits_in(&self, groups: &[usize], body: BodyId) -> bool {

@@ -1,10 +1,10 @@
 //! Puts the counts of one step into words, for one line and for four.
 
 use super::gather;
-use super::way::{RowWay, StreamWay};
 use crate::form::FormCell;
+use crate::rights::row_way::{RowWay, StreamWay};
 
-use crate::rights::step_counts::{Fewest, StepCounts};
+use crate::rights::step_counts::{Absence, Fewest, StepCounts};
 use crate::rights::step_seats::{StageSeats, body_name, members};
 use folkmoot_base::format::{count, exact_money, list, verb_ending};
 use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
@@ -86,12 +86,8 @@ impl StepOnWay<'_> {
                     fewest => format!(" ({} at the lowest turnout)", count_cell(fewest, None).text),
                 };
                 let approvers = count_cell(counts.to_approve, Some(counts.n_seats)).text;
-                format!(
-                    "{approvers} approve{}{lowest}; {} block{}",
-                    verb_ending(yes),
-                    count(no),
-                    verb_ending(no)
-                )
+                let blockers = self.describe_blockers(no, counts.absences);
+                format!("{approvers} approve{}{lowest}; {blockers}", verb_ending(yes))
             }
             (_, Fewest::Impossible) => "passes, even if all are against".to_owned(),
             _ => return FormCell::not_computed(),
@@ -104,6 +100,26 @@ impl StepOnWay<'_> {
             self.sequel(Ending::Lapse).map(|sequel| format!("if undecided, {sequel}")),
         ]);
         FormCell { note, ..FormCell::of_text(text) }
+    }
+
+    /// Says how few block the step: by their votes, or by staying away if that takes fewer.
+    fn describe_blockers(&self, n_votes: u32, absences: Fewest) -> String {
+        let stage = self.seats.stage;
+        let stalls = stage.at_meeting && Absence::of_missed_meetings(stage) == Absence::Stalls;
+        let does_absence_block =
+            !self.way.is_advice(self.seats.id) && (stalls || self.sequel(Ending::Lapse).is_none());
+
+        match absences {
+            Fewest::Members(n) if n < n_votes && does_absence_block => {
+                format!(
+                    "{} block{} by staying away, or {} by voting",
+                    count(n),
+                    verb_ending(n),
+                    count(n_votes)
+                )
+            }
+            _ => format!("{} block{}", count(n_votes), verb_ending(n_votes)),
+        }
     }
 
     fn objection(&self, counts: StepCounts) -> FormCell {

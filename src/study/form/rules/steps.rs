@@ -1,9 +1,9 @@
 //! The lines on steps: four for a step whose counts differ between the rule sets, or else one.
 
 use super::step_cells::{StepCells, StepOnWay};
-use super::way::RowWay;
 use super::{RowWays, gather, name_rows};
 use crate::form::{FormCell, FormLine, Subject};
+use crate::rights::row_way::RowWay;
 use crate::rights::step_pairs::{pair_steps, resemblance};
 use crate::rights::step_seats::body_name;
 use folkmoot_base::format::{distinct, list};

@@ -3,6 +3,7 @@
 use super::super::meetings::who_must_attend;
 use super::{Owner, TextRenderer, Topic, without};
 use crate::scenario::{Meetings, Scenario};
+use crate::story::authority::Account;
 use crate::story::words::list;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
@@ -57,7 +58,10 @@ impl TextRenderer<'_> {
                 topic("seats", self.plain_seats(id)).counted(),
                 offices,
                 topic("meetings", self.plain_meetings(id)).counted().or("No meetings."),
-                topic("spending", limit).counted().or("No limit or budget of its own."),
+                topic("spending", limit)
+                    .counted()
+                    .on_account(Account::OfBody(body.name.clone()))
+                    .or("No limit or budget of its own."),
                 topic("discussion", self.discussion_clause(body)),
             ]);
         }
@@ -130,7 +134,7 @@ impl TextRenderer<'_> {
     }
 
     /// Words the wallet of a body, and the budget and the limit of a cell.
-    fn plain_funds(&self, id: BodyId) -> Prose {
+    pub(super) fn plain_funds(&self, id: BodyId) -> Prose {
         let mut prose = self.wallet_clause(id, "its requests").unwrap_or_default();
         let Some(cell) = self.scenario.cells.iter().find(|cell| cell.body == id) else {
             return prose;

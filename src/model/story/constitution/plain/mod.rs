@@ -15,7 +15,9 @@ pub use steps::{PlainWay, way};
 
 use super::TextRenderer;
 use crate::scenario::Scenario;
+use crate::story::authority::Account;
 use folkmoot_base::text::{Prose, capital};
+use folkmoot_base::units::BodyId;
 
 /// All that a rule set says on one subject other than the steps of a request.
 #[derive(Clone, Debug)]
@@ -33,6 +35,8 @@ pub struct Topic {
     pub counted_terms: Vec<String>,
     /// Whether a change of one sentence needs all others beside it.
     pub is_indivisible: bool,
+    /// The account whose terms the topic states, if any.
+    pub account: Option<Account>,
 }
 
 /// What a topic belongs to, by its name in the file.
@@ -59,6 +63,7 @@ impl Topic {
             otherwise: "No such rule.",
             counted_terms: Vec::new(),
             is_indivisible: false,
+            account: None,
         }
     }
 
@@ -69,6 +74,10 @@ impl Topic {
 
     fn counted(self) -> Topic {
         Topic { counted_terms: self.sentences.clone(), ..self }
+    }
+
+    fn on_account(self, account: Account) -> Topic {
+        Topic { account: Some(account), ..self }
     }
 
     fn indivisible(self) -> Topic {
@@ -88,6 +97,24 @@ pub fn topics(scenario: &Scenario, states_exit: bool) -> Vec<Topic> {
         text.stream_topics(),
     ]
     .concat()
+}
+
+/// Returns each account that has any terms, with those terms in words.
+pub(in crate::story) fn accounts(scenario: &Scenario) -> Vec<(Account, Vec<String>)> {
+    let text = TextRenderer { scenario };
+
+    let mut accounts = Vec::new();
+    for (at, body) in scenario.bodies.iter().enumerate() {
+        accounts.push((Account::OfBody(body.name.clone()), text.plain_funds(BodyId::at(at)).0));
+    }
+    for clause in text.treasury_chapter().clauses {
+        if clause.subject == "reserve" {
+            accounts.push((Account::Reserve, clause.sentences.0));
+        }
+    }
+
+    accounts.retain(|(_, terms)| !terms.is_empty());
+    accounts
 }
 
 /// Returns the sentences of `text` that the second text does not contain.

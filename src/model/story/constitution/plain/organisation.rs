@@ -2,6 +2,7 @@
 
 use super::{Owner, TextRenderer, Topic, without};
 use crate::scenario::{Change, Kind, Scenario};
+use crate::story::authority::Account;
 use crate::story::plan_in_words;
 use crate::story::words::decisions;
 use folkmoot_base::format;
@@ -133,8 +134,12 @@ impl TextRenderer<'_> {
                 _ => ("sanctions", "No sanctions."),
             };
             let own = topic(aspect, self.without_times_to_ruling(clause.sentences)).or(otherwise);
-            // Dues count towards each group's share of the contributions.
-            topics.push(if aspect == "dues" { own.counted() } else { own });
+            topics.push(match aspect {
+                // Dues count towards each group's share of the contributions.
+                "dues" => own.counted(),
+                "reserve" => own.on_account(Account::Reserve),
+                _ => own,
+            });
         }
 
         let reference = self.format_major_units(scenario.value.size_one());

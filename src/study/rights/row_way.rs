@@ -1,6 +1,6 @@
 //! The stages that the requests of one row can enter under one rule set.
 
-use crate::rights::step_seats::StageSeats;
+use super::step_seats::StageSeats;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::rules::{Ending, Route};
 use folkmoot_base::units::{BodyId, Money, SourceId, StageId};
@@ -9,7 +9,7 @@ use folkmoot_model::story::authority::Row;
 use folkmoot_model::world::World;
 
 /// The stages that the requests of one row can enter under one rule set, on the first day.
-pub(super) struct RowWay<'w> {
+pub(crate) struct RowWay<'w> {
     pub world: &'w World<'w>,
     pub kind: &'w Kind,
     /// A cost that stands for the whole row.
@@ -19,7 +19,7 @@ pub(super) struct RowWay<'w> {
 }
 
 /// The stages that one stream's requests can enter, and the seats in each.
-pub(super) struct StreamWay<'w> {
+pub(crate) struct StreamWay<'w> {
     pub source: &'w Source,
     /// The seats in every stage of the route.
     pub seats: Vec<StageSeats<'w>>,
@@ -33,7 +33,7 @@ pub(super) struct StreamWay<'w> {
 
 impl<'w> RowWay<'w> {
     /// Returns the way of a row; `None` if the rule set lacks its kind of decision.
-    pub(super) fn of(world: &'w World<'w>, row: &Row) -> Option<RowWay<'w>> {
+    pub(crate) fn of(world: &'w World<'w>, row: &Row) -> Option<RowWay<'w>> {
         let scenario = world.scenario();
         let at = scenario.kinds.iter().position(|kind| kind.name == row.kind)?;
         let cost = if row.is_motion { Money(0) } else { row.band.cost() };
@@ -49,18 +49,18 @@ impl<'w> RowWay<'w> {
     }
 
     /// Returns the seats of every stage that asks anybody, once for each stream.
-    pub(super) fn all_seats(&self) -> impl Iterator<Item = &StageSeats<'w>> {
+    pub(crate) fn all_seats(&self) -> impl Iterator<Item = &StageSeats<'w>> {
         let all =
             self.streams.iter().flat_map(|it| it.entered.iter().map(|id| &it.seats[id.idx()]));
         all.filter(|seats| seats.body.is_some())
     }
 
-    pub(super) fn allows_proxies(&self) -> bool {
+    pub(crate) fn allows_proxies(&self) -> bool {
         self.all_seats().any(|seats| seats.stage.mechanism.delegation().is_some())
     }
 
     /// Returns the body that can cancel the later instalments of some of a row's requests.
-    pub(super) fn reviewers(&self, row: &Row) -> Option<BodyId> {
+    pub(crate) fn reviewers(&self, row: &Row) -> Option<BodyId> {
         let terms = self.kind.instalments?;
         let is_too_cheap =
             terms.cost_above.zip(row.band.at_most).is_some_and(|(floor, top)| top <= floor);
@@ -70,17 +70,17 @@ impl<'w> RowWay<'w> {
         terms.reviewed_by
     }
 
-    pub(super) fn is_advice(&self, stage: StageId) -> bool {
+    pub(crate) fn is_advice(&self, stage: StageId) -> bool {
         route::is_advice(&self.kind.route, stage, self.cost)
     }
 
     /// Returns whether a stage is on the way of a request that passes every stage.
-    pub(super) fn is_main(&self, stage: StageId) -> bool {
+    pub(crate) fn is_main(&self, stage: StageId) -> bool {
         route::if_all_pass(&self.kind.route, self.cost).any(|visit| visit.id == stage)
     }
 
     /// Returns where a request goes after an ending, once its revisions are used up.
-    pub(super) fn after(&self, stage: StageId, ending: Ending) -> Step {
+    pub(crate) fn after(&self, stage: StageId, ending: Ending) -> Step {
         route::advance(&self.kind.route, stage, ending, self.cost, u8::MAX)
     }
 }
@@ -95,7 +95,7 @@ impl<'w> StreamWay<'w> {
         let within_limit = route::reachable(route, cost);
         let entered = scenario.entered_stages(source, cost);
 
-        let seats = (0..route.len()).map(|at| StageSeats::of(world, id, StageId::at(at))).collect();
+        let seats = StageSeats::of_route(world, id);
         StreamWay { source, seats, within_limit, entered, route_beyond }
     }
 }
