@@ -6,6 +6,7 @@
 
 use crate::control::bands;
 use crate::scenario::{Dates, Kind, Meetings, Scenario, Schedule, Source};
+use folkmoot_base::rules::route;
 use folkmoot_base::rules::route::{Next, Stage};
 use folkmoot_base::units::{Tick, Ticks};
 
@@ -109,8 +110,8 @@ impl<'s> Timetable<'s> {
         let mut too_late = horizon;
 
         for band in bands(&self.kind.route) {
-            let applies = |it: &&Stage| it.guard.only_escalated || it.guard.holds(band.cost());
-            let stages: Vec<&Stage> = self.kind.route.iter().filter(applies).collect();
+            let entered = route::reachable_or_referred(&self.kind.route, band.cost());
+            let stages: Vec<&Stage> = entered.iter().map(|id| &self.kind.route[id.idx()]).collect();
 
             let mut in_time_before = Tick(0);
             while in_time_before < too_late {

@@ -2,8 +2,8 @@
 
 use super::Resolver;
 use crate::scenario::{Pays, error_messages};
-use folkmoot_base::rules::route::{Decider, Next};
-use folkmoot_base::rules::{Asks, Route, Stage};
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::{Asks, Route, Stage, route};
 use folkmoot_base::units::StageId;
 
 impl Resolver<'_, '_> {
@@ -35,7 +35,7 @@ impl Resolver<'_, '_> {
             let has_target = from_target.peek().is_some();
 
             // Advice stops nothing, so the request goes on to a stage that can refuse it.
-            let found = from_target.find(|(_, stage)| stage.on_block != Next::Continue);
+            let found = from_target.find(|(at, _)| !route::only_advises(route, StageId::at(*at)));
             let found = found.and_then(|(at, _)| u8::try_from(at).ok()).map(StageId);
             if !has_target && counts_towards_limits && self.is_fully_parsed {
                 let names: Vec<_> = later.map(|(_, stage)| stage.name.as_str()).collect();

@@ -8,8 +8,7 @@ use crate::behaviour::amendments::{
 };
 use crate::scenario::{Approvers, Kind, Limit, Scenario, Source, Wallet};
 use crate::world::attention::scrutiny::{strain_under, urgency_under};
-use folkmoot_base::rules::route::Next;
-use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage};
+use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage, route};
 use folkmoot_base::units::{BodyId, Money, PartyId, VersionId};
 
 /// The largest body whose members count as colleagues, who collude more readily than outsiders;
@@ -67,15 +66,13 @@ struct Channel<'r> {
 impl<'r> Channel<'r> {
     /// Returns the stages that a request must pass if nobody stops it.
     fn stages(self, cost: Money) -> impl Iterator<Item = &'r Stage> {
-        let mut is_accepted = false;
-        let stages = self
-            .kind
-            .route
-            .iter()
-            .filter(move |stage| stage.guard.holds(cost) && stage.optional.is_none());
-        stages.take_while(move |stage| {
-            !std::mem::replace(&mut is_accepted, stage.on_pass == Next::Accept)
-        })
+        route::if_all_pass(&self.kind.route, cost).required().map(|visit| visit.stage)
+    }
+
+    /// Returns those of [`Channel::stages`] whose members can do more than advise.
+    fn deciding_stages(self, cost: Money) -> impl Iterator<Item = &'r Stage> {
+        let way = route::if_all_pass(&self.kind.route, cost).required();
+        way.filter(move |it| route::decides(&self.kind.route, it.id, cost)).map(|it| it.stage)
     }
 
     /// Returns the spending limit of the body that would approve a request of this cost; `None` if
@@ -359,15 +356,8 @@ impl Forecast<'_> {
 
         let mut risk = 1.0;
         let mut most_insiders = 1;
-        for stage in channel
-            .stages(cost)
-            .filter(|stage| !matches!(stage.on_block, Next::Continue | Next::Accept))
-        {
-            let Some(body) =
-                stage.decider.body(own).filter(|_| stage.mechanism.asks() != Asks::Nothing)
-            else {
-                continue;
-            };
+        for stage in channel.deciding_stages(cost) {
+            let Some(body) = stage.decider.body(own) else { continue };
 
             let (n_seats, reach) =
                 self.seats_and_reach(rules, stage, body, 1.0 / urgency_under(rules, share, 0.0));
