@@ -58,6 +58,13 @@ fn table_name(csv: &str) -> String {
     source::table_name(csv)
 }
 
+/// Returns the groups that the measure of a side names; `None` for any other id.
+#[pyfunction]
+fn side_groups(id: &str) -> Option<Vec<String>> {
+    let metric = folkmoot::metrics::SideMetric::parse(id)?;
+    Some(metric.groups.into_iter().map(str::to_owned).collect())
+}
+
 #[pymodule]
 fn _native(module: &Bound<PyModule>) -> PyResult<()> {
     embedding::record_commit(COMMIT);
@@ -65,6 +72,7 @@ fn _native(module: &Bound<PyModule>) -> PyResult<()> {
     module.add("VERSION", env!("CARGO_PKG_VERSION"))?;
     module.add("MODEL_VERSION", folkmoot::runs::MODEL_VERSION)?;
     module.add("MAX_RUNS", folkmoot::scenario::MOST_RUNS)?;
+
     module.add("DISPUTE_METRICS", folkmoot::metrics::DISPUTE_METRICS.each_ref().map(|it| it.id))?;
     module.add_class::<scenario::Scenario>()?;
 
@@ -74,6 +82,7 @@ fn _native(module: &Bound<PyModule>) -> PyResult<()> {
         wrap_pyfunction!(shipped, module),
         wrap_pyfunction!(shipped_experiment, module),
         wrap_pyfunction!(table_name, module),
+        wrap_pyfunction!(side_groups, module),
         wrap_pyfunction!(points::check, module),
         wrap_pyfunction!(simulation::simulate, module),
         wrap_pyfunction!(display::conditions, module),

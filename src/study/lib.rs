@@ -51,7 +51,8 @@ mod plots;
 
 mod final_tables;
 
-mod amendments;
+#[doc(hidden)]
+pub mod amendments;
 
 mod comparison;
 

@@ -66,7 +66,7 @@ pub(super) fn respond(
 /// Fills `absentees` with the members who boycott a meeting today, sorted by body and member.
 pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(BodyId, PartyId)>) {
     let boycotts = |party: &PartyId| {
-        view.blocs().iter().any(|bloc| bloc.boycotts && bloc.groups.contains(&view.group(*party)))
+        view.blocs().iter().any(|bloc| bloc.boycotts && bloc.includes(view.group(*party), *party))
     };
     absentees.clear();
     for body in (0..n_bodies).map(BodyId::at) {
@@ -97,7 +97,7 @@ fn dislikes_business(view: View, party: PartyId, body: BodyId) -> bool {
         }
         let crowd = view.crowd(group, proposal.source);
         let opinion = Opinion::of(&crowd, &view.prospective_sight(party, &proposal, &crowd));
-        total += size * opinion.line(view.bloc_stand(group, &proposal));
+        total += size * opinion.line(view.bloc_stand(party, &proposal));
     }
     total < 0.0
 }

@@ -54,7 +54,7 @@ fn rank_proposals(
             OWN_PROPOSAL_UTILITY
         } else {
             Opinion::of(&crowd, &view.sight(party, &proposal, &crowd))
-                .line(view.bloc_stand(view.group(party), &proposal))
+                .line(view.bloc_stand(party, &proposal))
         };
         if total > crowd.tolerance && !view.is_against(party, &proposal) {
             wanted.push((total, at));

@@ -60,13 +60,19 @@ pub fn decide(
         let proposal = view.matter(slot);
         let crowd = view.crowd(group, proposal.source);
         let members = view.parties_of(group);
-        let n_alike = fresh
+        let mut n_alike = fresh
             .iter()
             .take_while(|(party, read)| *read == slot && members.contains(&party.idx()))
             .count();
+        if let Some(lone) = view.lone_bloc_member()
+            && let Some(at) = fresh[..n_alike].iter().position(|(party, _)| *party == lone)
+        {
+            // That member is not like the rest of its group.
+            n_alike = at.max(1);
+        }
         let readers = fresh.split_off(..n_alike).unwrap_or_default();
 
-        if let Some(stand) = view.bloc_stand(group, &proposal) {
+        if let Some(stand) = view.bloc_stand(first, &proposal) {
             for (party, _) in readers {
                 bloc_members::respond(view, *party, &proposal, &crowd, stand, intents);
             }

@@ -9,7 +9,7 @@ pub(crate) fn count_opponents(view: View, review: Review) -> u32 {
     let opposes = |party: &PartyId| {
         view.is_paid_to_oppose(*party, review).unwrap_or_else(|| {
             let crowd = view.crowd(view.group(*party), view.source_under_review(review));
-            let stand = view.bloc_stand_in_review(view.group(*party), review);
+            let stand = view.bloc_stand_in_review(*party, review);
             Opinion::of(&crowd, &view.sight_in_review(*party, review, &crowd)).line(stand)
                 < -crowd.tolerance
         })

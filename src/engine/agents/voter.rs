@@ -120,7 +120,7 @@ fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
     }
 
     let crowd = view.crowd(group, proposal.source);
-    let built_in = match view.bloc_stand(group, &proposal) {
+    let built_in = match view.bloc_stand(member, &proposal) {
         Some(stand) => bloc_members::act(view, member, &proposal, &crowd, stand),
         None => ballots_and_objections::act(view, member, &proposal, &crowd),
     };

@@ -15,6 +15,9 @@ use folkmoot_base::rules::route;
 use folkmoot_base::units::{BodyId, GroupId, PartyId};
 use std::collections::BTreeMap;
 
+/// Payments whose relative difference is below this differ only by rounding.
+const ROUNDING: f64 = 1e-9;
+
 /// The formal power that one member holds through one body.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct UsedPower {
@@ -118,4 +121,29 @@ pub fn money_by_group(scenario: &Scenario) -> Vec<f64> {
             scenario.expected_contribution(group) + scenario.expected_dues(GroupId::at(at))
         })
         .collect()
+}
+
+/// Returns the groups that count as funders, in the order of the file.
+///
+/// A token payment makes nobody a funder. Those who pay least per member are left out, equals
+/// together, as long as all of them pay less than `MIN_FUNDING` of all money, which includes the
+/// opening balance and regular income.
+pub fn funding_groups(scenario: &Scenario) -> Vec<GroupId> {
+    const MIN_FUNDING: f64 = 0.01;
+
+    let money = money_by_group(scenario);
+    let per_member = payment_per_member(scenario);
+    let is_funder = |id: &GroupId| {
+        let own = per_member[id.idx()];
+        let pays_no_more = |at: &usize| per_member[*at] <= own * (1.0 + ROUNDING);
+        let with_smaller: f64 = (0..money.len()).filter(pays_no_more).map(|at| money[at]).sum();
+        own > 0.0 && with_smaller >= MIN_FUNDING * scenario.expected_funds()
+    };
+    (0..money.len()).map(GroupId::at).filter(is_funder).collect()
+}
+
+/// Returns the mean of what one member of each group is expected to pay in a run, in major units.
+pub fn payment_per_member(scenario: &Scenario) -> Vec<f64> {
+    let groups = scenario.groups.iter().zip(money_by_group(scenario));
+    groups.map(|(group, paid)| paid / f64::from(group.count.max(1))).collect()
 }

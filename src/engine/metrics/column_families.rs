@@ -7,8 +7,10 @@
 //! result folder has the same.
 
 use super::report_scope::ScopeMetric;
-use super::{Better, Metric, Recorder, Topic, Unit, all, evolution, families};
-use super::{habits, treasury};
+use super::{
+    Better, DISPUTE_METRICS, Metric, Recorder, SideMetric, Topic, Unit, all, evolution, families,
+    habits, treasury,
+};
 use crate::scenario::Scenario;
 use folkmoot_base::text::snake_case;
 use std::sync::Arc;
@@ -105,6 +107,16 @@ impl Column {
             metric.definition.to_owned(),
             ColumnSource::Metric(metric),
         )
+    }
+
+    /// Returns the column of a metric that takes a staged dispute; `None` for any other id.
+    #[doc(hidden)]
+    pub fn for_dispute(id: &str) -> Option<Column> {
+        if let Some(of_side) = SideMetric::parse(id) {
+            let model = Column::for_metric(of_side.model());
+            return Some(Column { id: id.to_owned(), definition: of_side.definition(), ..model });
+        }
+        DISPUTE_METRICS.iter().find(|metric| metric.id == id).map(Column::for_metric)
     }
 
     fn for_family_member(family: &'static Family, row: usize, name: &str) -> Column {

@@ -4,6 +4,7 @@
 //! dispute for each replicate, and fills in the value.
 
 use super::{Better, Metric, Topic, Unit, id};
+use folkmoot_base::format::list;
 
 const METRIC_DEFAULTS: Metric = Metric {
     unit: Unit::Share,
@@ -71,9 +72,95 @@ pub const DISPUTE_METRICS: &[Metric; 8] = &[
     },
 ];
 
+/// What a side does in a staged dispute.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SideAction {
+    Stop,
+    Withdraw,
+}
+
+/// A measure of a side that is named by its groups: `stop_share_of_chair+treasurer`, or
+/// `withdraw_share_one_of_partners`.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SideMetric<'i> {
+    pub action: SideAction,
+    /// The names of the groups in the scenario file.
+    pub groups: Vec<&'i str>,
+    /// Whether the side is one member of its only group.
+    pub is_one_member: bool,
+}
+
+impl SideAction {
+    /// Returns the id of this measure for a side.
+    pub fn metric_id(self, side_id: &str) -> String {
+        format!("{}{side_id}", self.prefix())
+    }
+
+    /// Returns whether an id is that of this measure, for any side.
+    pub fn is_measured_by(self, id: &str) -> bool {
+        id.starts_with(self.prefix()) && is_dispute_metric(id)
+    }
+
+    /// Returns the display name of this measure for a side, which is named with its article.
+    pub fn name(self, who: &str) -> String {
+        match self {
+            SideAction::Stop => format!("spending that {who} can stop"),
+            SideAction::Withdraw => format!("money that {who} can withdraw"),
+        }
+    }
+
+    fn prefix(self) -> &'static str {
+        match self {
+            SideAction::Stop => "stop_share_",
+            SideAction::Withdraw => "withdraw_share_",
+        }
+    }
+}
+
+impl<'i> SideMetric<'i> {
+    /// Reads an id; `None` if it names no side by its groups.
+    pub fn parse(id: &'i str) -> Option<SideMetric<'i>> {
+        let split = |action: SideAction| Some((action, id.strip_prefix(action.prefix())?));
+        let (action, side) = split(SideAction::Stop).or_else(|| split(SideAction::Withdraw))?;
+
+        let (groups, is_one_member) = match side.strip_prefix("one_of_") {
+            Some(group) => (vec![group], true),
+            None => (side.strip_prefix("of_")?.split('+').collect(), false),
+        };
+        if groups.contains(&"") {
+            return None;
+        }
+        Some(SideMetric { action, groups, is_one_member })
+    }
+
+    /// Returns the released metric that measures the same of all funders, and has its unit.
+    pub fn model(&self) -> &'static Metric {
+        let id = self.action.metric_id("funders");
+        DISPUTE_METRICS
+            .iter()
+            .find(|metric| metric.id == id)
+            .expect("the funders have both measures")
+    }
+
+    /// Returns the display name, as far as the id tells it.
+    pub(super) fn name(&self) -> String {
+        let names: Vec<String> = self.groups.iter().map(|it| it.replace('_', " ")).collect();
+        let one_of = if self.is_one_member { "one of " } else { "" };
+        self.action.name(&format!("{one_of}the {}", list(&names)))
+    }
+
+    pub fn definition(&self) -> String {
+        let names: Vec<String> = self.groups.iter().map(|it| format!("`{it}`")).collect();
+        let who = if self.is_one_member { "one member" } else { "all members" };
+        format!("As `{}`, for {who} of {}.", self.model().id, list(&names))
+    }
+}
+
 /// Returns whether a metric is measured in a staged dispute.
 pub fn is_dispute_metric(id: &str) -> bool {
-    DISPUTE_METRICS.iter().any(|metric| metric.id == id)
+    DISPUTE_METRICS.iter().any(|metric| metric.id == id) || SideMetric::parse(id).is_some()
 }
 
 /// Returns a hint on how to get a dispute metric, for a command that lacks it; `None` for any other

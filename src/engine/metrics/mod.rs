@@ -76,6 +76,8 @@ pub use counted_requests::{
 };
 #[doc(hidden)]
 pub use disputes::{DISPUTE_METRICS, dispute_metric_hint, is_dispute_metric};
+#[doc(hidden)]
+pub use disputes::{SideAction, SideMetric};
 pub use funder_influence::Pull;
 #[doc(hidden)]
 pub use funding::MONEY_GAP_SHARE;
@@ -317,7 +319,8 @@ pub fn name(id: &str) -> String {
         .chain(DISPUTE_METRICS)
         .find(|metric| metric.id == id)
         .map(|metric| metric.name.to_owned());
-    plain.or_else(of_family).unwrap_or_else(|| id.replace('_', " "))
+    let of_side = || Some(SideMetric::parse(id)?.name());
+    plain.or_else(of_side).or_else(of_family).unwrap_or_else(|| id.replace('_', " "))
 }
 
 /// Returns the metrics of a whole organisation that every scenario has, in the order of the

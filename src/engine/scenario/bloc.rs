@@ -1,7 +1,7 @@
 //! Blocs: groups whose members follow a common line when they judge proposals and vote.
 
 use super::{Bias, Organisation};
-use folkmoot_base::units::GroupId;
+use folkmoot_base::units::{GroupId, PartyId};
 
 /// Groups whose members follow a common line.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,6 +22,18 @@ pub struct Bloc {
     /// the first day.
     #[doc(hidden)]
     pub opposes_own: bool,
+    /// The only member of the groups who follows the line, if not all do. No file can set this: it
+    /// stages a dispute.
+    #[doc(hidden)]
+    pub lone_member: Option<PartyId>,
+}
+
+impl Bloc {
+    /// Returns whether a member of a group follows the bloc's line.
+    #[inline]
+    pub(crate) fn includes(&self, group: GroupId, party: PartyId) -> bool {
+        self.groups.contains(&group) && self.lone_member.is_none_or(|member| member == party)
+    }
 }
 
 impl Organisation {
@@ -29,5 +41,11 @@ impl Organisation {
     #[inline]
     pub fn bloc_of(&self, group: GroupId) -> Option<&Bloc> {
         self.blocs.iter().find(|bloc| bloc.groups.contains(&group))
+    }
+
+    /// Returns the bloc whose line a member of a group follows.
+    #[inline]
+    pub(crate) fn bloc_of_member(&self, group: GroupId, party: PartyId) -> Option<&Bloc> {
+        self.blocs.iter().find(|bloc| bloc.includes(group, party))
     }
 }

@@ -3,6 +3,7 @@
 
 use crate::experiment::origin::Origin;
 use crate::export::survey::{Response, Survey, SweepContext};
+use crate::metrics::is_dispute_metric;
 use crate::stats::mean;
 use crate::tables::{Settings, Tables};
 use std::collections::BTreeMap;
@@ -17,8 +18,9 @@ pub(crate) fn sweep_origin(folder: &Path, tables: &Tables) -> Option<Origin> {
 /// empty context, since the rest of a report needs only the tables.
 pub(crate) fn stored_context(origin: Option<&Origin>, tables: &Tables) -> SweepContext {
     let Some(origin) = origin else { return SweepContext::default() };
+    let is_asked = |id: &str| SweepContext::METRICS.contains(&id) || is_dispute_metric(id);
     let metrics: Vec<usize> =
-        SweepContext::METRICS.iter().filter_map(|id| tables.metric(id)).collect();
+        (0..tables.metrics.len()).filter(|at| is_asked(&tables.metrics[*at].id)).collect();
     let Ok(columns) = tables.values(&metrics) else {
         return SweepContext::default();
     };

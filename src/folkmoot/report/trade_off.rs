@@ -4,7 +4,7 @@ use super::{invalid, selection};
 use crate::error::Error;
 use crate::export::RuleSetSummary;
 use crate::export::survey::THEFTS;
-use crate::metrics::{REQUEST_WAIT, id, is_dispute_metric};
+use crate::metrics::{REQUEST_WAIT, SideAction, id, is_dispute_metric};
 use crate::tables::Tables;
 
 /// The waiting times that can stand for throughput. The number of decisions cannot, because it
@@ -57,8 +57,7 @@ impl TradeOff {
         let up = power.find_map(|id| usual_objective(tables, id))?;
 
         // The drawback of an exit shows only in runs in which somebody leaves.
-        if [id::WITHDRAW_SHARE_LEAD, id::WITHDRAW_SHARE_FUNDERS]
-            .contains(&tables.metrics[up.metric].id.as_str())
+        if SideAction::Withdraw.is_measured_by(&tables.metrics[up.metric].id)
             && let Some(work) = usual_objective(tables, id::WORK_AFTER_EXIT_SHARE)
         {
             return Some(TradeOff { along: vec![work], up });

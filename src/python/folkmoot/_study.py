@@ -205,6 +205,19 @@ def _threads(options: Options) -> int | None:
     return None if threads is None else whole_number("threads", threads, 1, MAX_THREADS)
 
 
+def _measures_of_sides(design: _Design, ids: list[str]) -> list[str]:
+    """Returns the ids that name a side by its groups, which must be the scenario's."""
+    found = []
+    for name in ids:
+        groups = _native.side_groups(name)
+        if groups is None:
+            continue
+        for group in (group for group in groups if group not in design.groups):
+            raise unknown("metrics", group, "a group of the scenario", design.groups)
+        found.append(name)
+    return found
+
+
 def _task(
     design: _Design,
     replicates: int,
@@ -216,10 +229,11 @@ def _task(
     voters = _functions(voters, "voters")
     ids = list(design.has_series) if metrics is None else names(metrics)
     ids = [name for name in ids if name not in extra]
-    known = [*design.has_series, *_native.DISPUTE_METRICS]
+    disputes = [*_native.DISPUTE_METRICS, *_measures_of_sides(design, ids)]
+    known = [*design.has_series, *disputes]
     for name in (name for name in ids if name not in known):
         raise unknown("metrics", name, "a metric of the scenario", known)
-    for name in (name for name in ids if voters and name in _native.DISPUTE_METRICS):
+    for name in (name for name in ids if voters and name in disputes):
         hint = "a staged dispute does not call your voters: measure it without `voters`"
         raise invalid("metrics", f"`{name}`", "a metric of the run itself", hint)
     for name in (name for name in voters if name not in design.groups):

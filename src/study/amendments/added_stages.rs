@@ -2,9 +2,10 @@
 
 use super::amendment::{Amendment, is_held_by};
 use super::controls::{large_sum, monthly_approvals, rounded_up};
+use super::steps::{NewStep, add_step, appended, named_stage};
 use folkmoot_base::format::{self, list};
-use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Stage};
+use folkmoot_base::rules::{Asks, route};
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::scenario::{Body, BodyKind, InsidersFile, Kind, Pays, Scenario};
 use folkmoot_model::story::words::count;
@@ -13,8 +14,13 @@ use folkmoot_model::story::words::count;
 /// bodies held by the insiders in `ring` and bodies that only apply for money are left out.
 pub(crate) fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     let delay = "payments are made 14 days after the decision".to_owned();
-    let mut drafts =
-        vec![safeguard(scenario, delay, "timelock = { delay = \"14 days\" }", |_| true)];
+    let mut drafts = vec![safeguard(
+        scenario,
+        delay,
+        "timelock = { delay = \"14 days\" }",
+        NewStep::LetsPass,
+        |_| true,
+    )];
     for (id, body) in (0..).map(BodyId::at).zip(&scenario.bodies) {
         if body.kind != BodyKind::Cell
             && !is_held_by(scenario, body, ring)
@@ -40,14 +46,15 @@ fn safeguard(
     scenario: &Scenario,
     words: String,
     stage: &str,
+    new: NewStep,
     needs: impl Fn(&Kind) -> bool,
 ) -> Amendment {
+    let stages = [named_stage("safeguard", stage)];
     let kinds = scenario.kinds.iter().filter(|kind| kind.pays_out && needs(kind));
-    Amendment::with_edits(words, kinds.map(|kind| appended(kind, "safeguard", stage)).collect())
-}
-
-pub(crate) fn appended(kind: &Kind, name: &str, stage: &str) -> (String, String) {
-    (format!("decisions.{}.route.+", kind.name), format!("{{ name = \"{name}\", {stage} }}"))
+    Amendment::with_edits(
+        words,
+        kinds.flat_map(|kind| add_step(scenario, kind, &stages, new)).collect(),
+    )
 }
 
 fn vote_of(body: &Body, more: &str) -> String {
@@ -81,7 +88,7 @@ fn vetoes(scenario: &Scenario, body: &Body) -> Vec<Amendment> {
             "optimistic = {{ body = \"{}\", window = \"14 days\", objections = {{ seats = {needed} }}, judged_by = \"{judges}\" }}",
             body.name
         );
-        safeguard(scenario, words, &stage, |_| true)
+        safeguard(scenario, words, &stage, NewStep::LetsPass, |_| true)
     };
     terms.into_iter().filter(|_| seats > 2).map(draft).collect()
 }
@@ -94,26 +101,36 @@ fn approvals(scenario: &Scenario, id: BodyId) -> Vec<Amendment> {
         format!("every payment also needs a 14-day vote of the {}", scenario.called(&body.name));
     let is_absent = |kind: &Kind, cost: Money| {
         let votes = |stage: &Stage| {
-            stage.decider == Decider::Body(id)
-                && stage.guard.holds(cost)
-                && stage.mechanism.asks() == Asks::Ballot
+            stage.decider == Decider::Body(id) && stage.mechanism.asks() == Asks::Ballot
         };
-        !kind.route.iter().any(votes)
+        !route::if_all_pass(&kind.route, cost).required().any(|visit| votes(visit.stage))
     };
 
     let by_money = vote_of(body, ", weight = \"contribution\"");
     let mut drafts = vec![
-        safeguard(scenario, every.clone(), &vote_of(body, ""), |kind| is_absent(kind, Money(1))),
-        safeguard(scenario, format!("{every}, weighted by contribution"), &by_money, |_| true),
+        safeguard(scenario, every.clone(), &vote_of(body, ""), NewStep::Approves, |kind| {
+            is_absent(kind, Money(1))
+        }),
+        safeguard(
+            scenario,
+            format!("{every}, weighted by contribution"),
+            &by_money,
+            NewStep::Approves,
+            |_| true,
+        ),
     ];
 
     drafts.extend(large_sum(scenario).map(|sum| {
         let above = format!("payment above {}", format::money(&scenario.currency, sum));
         let stage = format!("when = {{ cost_above = {} }}, {}", sum.major(), vote_of(body, ""));
         let just_above = Money(sum.0.saturating_add(1));
-        safeguard(scenario, every.replacen("payment", &above, 1), &stage, |kind| {
-            is_absent(kind, just_above)
-        })
+        safeguard(
+            scenario,
+            every.replacen("payment", &above, 1),
+            &stage,
+            NewStep::Approves,
+            |kind| is_absent(kind, just_above),
+        )
     }));
     drafts
 }
@@ -164,7 +181,7 @@ pub(crate) fn referral(
         .kinds
         .iter()
         .filter(|kind| kind.moves_money && kind.route.iter().any(|it| is_limited(it.decider)));
-    edits.extend(kinds.map(|kind| appended(kind, "referral", &stage)));
+    edits.extend(kinds.map(|kind| appended(kind, &named_stage("referral", &stage))));
 
     let words = format!(
         "{} in any {days} days, and beyond that the {} must vote",
@@ -193,8 +210,10 @@ pub(crate) fn appeals(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
                 vec![
                     appended(
                         kind,
-                        "appeal",
-                        &format!("only = \"escalated\", {}", vote_of(body, "")),
+                        &named_stage(
+                            "appeal",
+                            &format!("only = \"escalated\", {}", vote_of(body, "")),
+                        ),
                     ),
                     (on_block, "{ escalate = \"appeal\" }".to_owned()),
                 ],

@@ -12,6 +12,9 @@
 //! - `controls.rs` adds controls on spending and theft, sized from the scenario's honest work.
 //! - `identity_checks.rs` counters an attacker with many names.
 //!
+//! `steps.rs` finds the steps that hold a right, and adds new ones, for these drafts, for `--vary` and
+//! for the workbench. `values.rs` has the values to try for a right.
+//!
 //! `rounding.rs` rounds to two digits, so that drafted rules read as if written by hand.
 
 pub(crate) mod added_stages;
@@ -20,6 +23,8 @@ pub(crate) mod candidate_changes;
 pub(crate) mod controls;
 pub(crate) mod identity_checks;
 mod rounding;
+pub mod steps;
+pub mod values;
 
 pub use amendment::Amendment;
 pub(crate) use candidate_changes::deep_cuts;

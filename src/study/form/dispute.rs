@@ -5,7 +5,6 @@ use super::{FormCell, FormLine, FormSection, Subject};
 use crate::comparison::finding::{Quantity, attack_clause, loss_metric};
 use crate::rights::{SideFigures, SidePower, SideRole, describe_time_to_decide};
 use folkmoot_base::format::{distinct, whole_percent};
-use folkmoot_base::rules::exit::Takes;
 use folkmoot_model::attack::Role;
 use folkmoot_model::metrics::id;
 
@@ -21,18 +20,11 @@ const MIN_SHOWN_SHARE: f64 = 0.005;
 /// theft.
 pub(super) fn section(results: &Results) -> Option<FormSection> {
     let mut lines = Vec::new();
-    for power in &results.rights.sides {
-        let has_seat = results.sets.iter().any(|set| power.side.has_deciding_seat(set, &[]));
-        if has_seat && power.side.refuses {
-            lines.extend(stop_lines(results, power));
-        }
+    for power in results.rights.disputing() {
+        lines.extend(stop_lines(results, power));
     }
-
-    let has_refund = results.sets.iter().any(|set| set.organisation.exit.takes != Takes::Nothing);
-    if let Some(funders) = results.rights.side(SideRole::Funders)
-        && (has_refund || results.differ_in(|set| &set.organisation.exit))
-    {
-        lines.push(withdrawal(results, funders));
+    for power in results.rights.sides.iter().filter(|power| power.side.shows_leaving) {
+        lines.push(withdrawal(results, power));
     }
 
     let mut basis = "simulated".to_owned();
@@ -65,6 +57,7 @@ fn share_line(
         None => FormCell::not_computed(),
     };
 
+    let side = &power.side;
     let line = FormLine::new(id, label, power.by_rule_set.iter().map(cell).collect());
     let is_far = |cell: &FormCell| {
         cell.value
@@ -72,7 +65,9 @@ fn share_line(
             .is_none_or(|(own, first)| (own - first).abs() >= MIN_DIFFERENCE)
     };
     FormLine {
-        about: vec![Subject::Side(power.side.role.key().to_owned())],
+        about: vec![Subject::Side(
+            if side.role.is_unique() { side.role.key() } else { &side.id }.to_owned(),
+        )],
         differs: line.differs && line.cells.iter().any(is_far),
         ..line
     }
@@ -80,7 +75,7 @@ fn share_line(
 
 fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
     let side = &power.side;
-    let label = format!("Spending the {} can stop", side.name);
+    let label = format!("Spending {} can stop", side.who());
     let mut usual = share_line("stop_share", label, power, |it| it.stop_share);
     for (cell, figures) in usual.cells.iter_mut().zip(&power.by_rule_set) {
         cell.note = describe_parts(figures);
@@ -121,16 +116,16 @@ fn describe_parts(figures: &SideFigures) -> String {
     parts.join("; ")
 }
 
-fn withdrawal(results: &Results, funders: &SidePower) -> FormLine {
-    let label = format!("Money the {} can withdraw", funders.side.name);
-    let mut line = share_line("withdraw_share", label, funders, |it| it.withdraw_share);
+fn withdrawal(results: &Results, power: &SidePower) -> FormLine {
+    let label = format!("Money {} can withdraw", power.side.who());
+    let mut line = share_line("withdraw_share", label, power, |it| it.withdraw_share);
+    let who = if power.side.members > 1 { "all decide" } else { "it decides" };
     line.note = format!(
-        "of all that would be paid in, if all decide to leave {}",
+        "of all that would be paid in, if {who} to leave {}",
         describe_time_to_decide(results.sets[0])
     );
 
-    for ((cell, figures), set) in line.cells.iter_mut().zip(&funders.by_rule_set).zip(results.sets)
-    {
+    for ((cell, figures), set) in line.cells.iter_mut().zip(&power.by_rule_set).zip(results.sets) {
         let Some((all, refund)) = figures.withdraw_money.zip(figures.refund_money) else {
             continue;
         };

@@ -43,9 +43,23 @@ pub struct Axis {
     pub span: Range<usize>,
     /// The values that the axis can take.
     pub levels: Domain,
+    /// Further paths that take the same values.
+    pub linked: Vec<LinkedPath>,
+}
+
+/// A further path of an axis.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinkedPath {
+    pub path: String,
+    /// The byte range of the path in the experiment file.
+    pub span: Range<usize>,
 }
 
 impl Axis {
+    /// Returns all paths that take the axis's values, its own first.
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &String> {
+        [&self.path].into_iter().chain(self.linked.iter().map(|it| &it.path))
+    }
     /// Returns whether a problem of a point's scenario lies in the value that this axis has set.
     pub(crate) fn is_place_of(&self, problem: &Problem) -> bool {
         problem.text.starts_with(&format!("--set {}=", self.path))
@@ -82,7 +96,7 @@ impl Axis {
                 .hint("list its values, as in `[1, 2]`, or remove the axis")
                 .into());
         }
-        Ok(Axis { path: path.to_owned(), span, levels })
+        Ok(Axis { path: path.to_owned(), span, levels, linked: Vec::new() })
     }
 
     /// Returns the first value that the axis lists twice.

@@ -306,6 +306,7 @@ mod tests {
     fn axis(path: &str, values: &[&str]) -> Axis {
         let value = |text: &&str| Value { text: (*text).to_owned(), span: None };
         Axis {
+            linked: Vec::new(),
             path: path.to_owned(),
             span: 0..0,
             levels: Domain::Listed(values.iter().map(value).collect()),

@@ -242,7 +242,7 @@ pub(super) fn load_point(
     }
 
     let id = Identity::of_identifying_text(&scenario.resolved).point;
-    if experiment.dispute_metrics().next().is_none() {
+    if experiment.dispute_metrics().is_empty() {
         scenario.resolved = String::new();
     }
     Ok(LoadedPoint { scenario, id, warnings })

@@ -15,6 +15,7 @@ use super::axis::Axis;
 use super::cents::axes_in_cents;
 use super::fixed_values::{self, FixedValue};
 use super::key_places;
+use super::linked::{Links, link};
 use super::replicates::Replicates;
 use super::scenario_files::{self, ScenarioFile};
 use super::section::{Section, read_section};
@@ -22,7 +23,7 @@ use super::value::{Value, removed_part, value};
 use crate::command_line::{Line, honest_edits};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::input::read_toml;
-use folkmoot_model::metrics::{DISPUTE_METRICS, Metric};
+use folkmoot_model::metrics::{DISPUTE_METRICS, is_dispute_metric};
 use folkmoot_model::scenario::{
     Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings,
     did_you_mean, entries, report, unreadable,
@@ -68,6 +69,9 @@ pub(crate) struct TopLevelKeys {
     /// What people call an axis, by the end of its path.
     #[serde(default)]
     pub names: BTreeMap<Spanned<String>, String>,
+    /// The further paths that take the values of an axis.
+    #[serde(default)]
+    linked: Links,
     set: Option<IgnoredAny>,
     baseline: Option<IgnoredAny>,
     levers: Option<IgnoredAny>,
@@ -182,7 +186,7 @@ impl<'t> Experiment<'t> {
 
         let folder = path.parent().unwrap_or(Path::new(""));
         let mut levers = read_section(&mut document, "levers", folder)?;
-        let worlds = read_section(&mut document, "worlds", folder)?;
+        let mut worlds = read_section(&mut document, "worlds", folder)?;
         if let Some(axis) = worlds
             .axes
             .iter()
@@ -206,6 +210,9 @@ impl<'t> Experiment<'t> {
             );
             return Err(problem.hint("remove one of the two").into());
         }
+
+        let mut axes: Vec<&mut Axis> = levers.axes.iter_mut().chain(&mut worlds.axes).collect();
+        link(&document, &top.linked, &mut axes, &fixed)?;
 
         let node = document.root.get(scenario_files::KEY).expect("the key is required");
         let scenarios = scenario_files::read(&document, node, folder)?;
@@ -238,8 +245,8 @@ impl<'t> Experiment<'t> {
     /// When an axis varies the attack.
     pub(crate) fn make_honest(&mut self) -> Result<(), Problems> {
         for (part, _) in honest_edits() {
-            if let Some(axis) = self.axes().find(|axis| axis.path.split('.').next() == Some(&part))
-            {
+            let is_in_part = |path: &String| path.split('.').next() == Some(&part);
+            if let Some(axis) = self.axes().find(|axis| axis.paths().any(is_in_part)) {
                 let message = format!(
                     "expected no axis in `{part}` beside `--honest`, found `{}`",
                     axis.path
@@ -253,11 +260,19 @@ impl<'t> Experiment<'t> {
     }
 
     /// Returns the measures of a dispute that the experiment reports, or uses in its stopping rule.
-    pub(crate) fn dispute_metrics(&self) -> impl Iterator<Item = &'static Metric> {
-        DISPUTE_METRICS.iter().filter(|metric| {
-            matches!(&self.top.replicates, Replicates::Until(target) if target.metric == metric.id)
-                || self.top.metrics.iter().any(|id| id.get_ref() == metric.id)
-        })
+    /// The released ones come first, in their fixed order.
+    pub(crate) fn dispute_metrics(&self) -> Vec<&str> {
+        let mut ids: Vec<&str> = self.top.metrics.iter().map(|id| id.get_ref().as_str()).collect();
+        if let Replicates::Until(target) = &self.top.replicates {
+            ids.push(&target.metric);
+        }
+
+        ids.retain(|id| is_dispute_metric(id));
+        ids.stable_sort_by_key(|id| {
+            (DISPUTE_METRICS.iter().take_while(|it| it.id != *id).count(), *id)
+        });
+        ids.dedup();
+        ids
     }
 
     /// Returns the scenario of the point with these values of all axes.
@@ -275,10 +290,11 @@ impl<'t> Experiment<'t> {
     /// every point. A world may have a seed of its own.
     pub(crate) fn edits(&self, values: &[&Value], of_world: Option<u64>) -> Vec<(String, String)> {
         let fixed = self.fixed.iter().map(|fixed| (fixed.path.clone(), fixed.text.clone()));
-        let varied =
-            self.axes().zip(values).map(|(axis, value)| (axis.path.clone(), value.text.clone()));
-        let mut edits: Vec<(String, String)> =
-            fixed.chain(varied.skip(usize::from(self.levers.lists_scenarios))).collect();
+        let mut edits: Vec<(String, String)> = fixed.collect();
+        for (axis, value) in self.axes().zip(values).skip(usize::from(self.levers.lists_scenarios))
+        {
+            edits.extend(axis.paths().map(|path| (path.clone(), value.text.clone())));
+        }
         if self.is_honest {
             edits.extend(honest_edits());
         }
@@ -309,11 +325,13 @@ impl<'t> Experiment<'t> {
     }
 
     /// Moves a scenario's problem to the line of the experiment that caused it, if that is in `set`
-    /// or is `report_every`.
+    /// or `linked`, or is `report_every`.
     pub(crate) fn relocate_problem(&self, problem: Problem, file: &ScenarioFile) -> Problem {
         let dates = self.top.report_every.iter().map(|every| (REPORT_EVERY_KEY, every.span()));
-        let mut edits =
-            dates.chain(self.fixed.iter().map(|fixed| (fixed.path.as_str(), fixed.span.clone())));
+        let fixed = self.fixed.iter().map(|fixed| (fixed.path.as_str(), fixed.span.clone()));
+        let linked =
+            self.axes().flat_map(|axis| &axis.linked).map(|it| (it.path.as_str(), it.span.clone()));
+        let mut edits = dates.chain(fixed).chain(linked);
         match edits.find(|(path, _)| problem.text.starts_with(&format!("--set {path}="))) {
             Some((_, span)) => Problem {
                 hint: problem.hint,

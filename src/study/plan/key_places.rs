@@ -4,7 +4,7 @@ use folkmoot_model::scenario::{Document, Problem, Term};
 
 /// The keys at the top of an experiment, but for the tables of axes.
 const TOP_LEVEL_KEYS: &str = "schema question scenario replicates seed report_every metrics summary \
-                              constraints cases names set baseline";
+                              constraints cases names linked set baseline";
 
 /// The hint for a top-level key that stands inside a table. TOML puts the last lines of a file into
 /// its last table.

@@ -1,19 +1,20 @@
 //! Loads a plan from an experiment file: names its axes, chooses its columns and hashes it.
 
 use super::added_parts::without_added_parts;
-use super::analysis;
 use super::caveats::{broken_limits, erased_values};
 use super::errors::{check_comparable, refuse_two_seeds};
 use super::experiment_plan::Plan;
 use super::file::{self, Experiment, Overrides, unknown_metric_problem};
 use super::point::AxisHead;
 use super::replicates::Replicates;
-use super::{Role, called, named, short, stored_inputs};
+use super::{Role, analysis, called, named, short, stored_inputs};
 use crate::runs::sha256;
-use folkmoot_model::metrics::{Column, Columns, DISPUTE_METRICS, id};
-use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, report};
+use folkmoot_base::format::distinct;
+use folkmoot_model::metrics::{Column, Columns, DISPUTE_METRICS, SideMetric, id};
+use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, did_you_mean, report};
 use std::collections::BTreeMap;
 use std::path::Path;
+use toml::Spanned;
 
 /// The metrics reported if the experiment names none: harmful proposals passed, good ones blocked,
 /// delay and power.
@@ -124,7 +125,9 @@ impl Plan {
                 }
             }
         }
-        self.columns.extend(experiment.dispute_metrics().map(Column::for_metric));
+        self.check_sides(experiment)?;
+        self.columns
+            .extend(experiment.dispute_metrics().into_iter().filter_map(Column::for_dispute));
 
         // Those measures of a dispute that are not named are only suggested, for a misspelt id.
         let ids = self.columns.iter().map(|column| column.id.as_str());
@@ -157,6 +160,26 @@ impl Plan {
             let message = "none of the reported metrics has a time series";
             let hint = "`folkmoot metrics` marks those that have one (`run and series`): add one to `metrics`, or remove this key";
             return Err(experiment.document.problem(Some(every.span()), message).hint(hint).into());
+        }
+        Ok(())
+    }
+
+    /// Refuses the measure of a side with a group that no point has.
+    fn check_sides(&self, experiment: &Experiment) -> Result<(), Problems> {
+        for id in experiment.dispute_metrics() {
+            let Some(metric) = SideMetric::parse(id) else { continue };
+            let groups = self.points.iter().flat_map(|point| &point.scenario.groups);
+            let known = distinct(groups.map(|group| group.name.as_str()));
+            let Some(unknown) = metric.groups.iter().find(|name| !known.contains(name)) else {
+                continue;
+            };
+
+            let span =
+                experiment.top.metrics.iter().find(|it| it.get_ref() == id).map(Spanned::span);
+            let message = format!("expected a group of the scenario in `{id}`, found `{unknown}`");
+            let hint = did_you_mean(unknown, &known)
+                .unwrap_or_else(|| format!("the groups are `{}`", known.join("`, `")));
+            return Err(experiment.document.problem(span, message).hint(hint).into());
         }
         Ok(())
     }

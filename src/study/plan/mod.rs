@@ -14,7 +14,8 @@
 //!
 //! Start with `load`, which builds the `Plan` of `experiment_plan`:
 //!
-//! 1. `file` parses the experiment, with `scenario_files`, `fixed_values`, `section` and `axis`.
+//! 1. `file` parses the experiment, with `scenario_files`, `fixed_values`, `section`, `axis` and
+//!    `linked`.
 //! 2. `design` combines the values of the axes. Sampled designs get their draws from `cube`.
 //! 3. `expand` crosses levers with worlds, applies each `constraint`, and loads the points.
 //!    `errors`, `axis_warnings` and `caveats` report what is wrong with them.
@@ -42,6 +43,7 @@ mod experiment_plan;
 mod file;
 mod fixed_values;
 mod key_places;
+mod linked;
 mod load;
 mod point;
 mod provenance;
@@ -56,7 +58,7 @@ mod stored_inputs;
 mod value;
 mod world_seeds;
 
-pub(crate) use added_parts::path_of;
+pub(crate) use added_parts::{group_path, path_of};
 pub use analysis::Analysis;
 pub use axis_names::{called, ends_in, named, short, two_words};
 pub(crate) use axis_pairs::AxisPairs;

@@ -203,6 +203,7 @@ pub(crate) fn lever(files: &[ScenarioFile], span: Range<usize>) -> Option<Axis> 
         })
     };
     Some(Axis {
+        linked: Vec::new(),
         path: KEY.to_owned(),
         span,
         levels: Domain::Listed(files.iter().map(value).collect::<Option<_>>()?),

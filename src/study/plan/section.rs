@@ -256,7 +256,12 @@ fn read_csv_design(
 
     section.axes = paths
         .into_iter()
-        .map(|(path, span)| Axis { path, span: shifted(span), levels: Domain::Listed(Vec::new()) })
+        .map(|(path, span)| Axis {
+            path,
+            span: shifted(span),
+            levels: Domain::Listed(Vec::new()),
+            linked: Vec::new(),
+        })
         .collect();
     (section.rows, section.warnings) = (Some(rows.into_iter().map(values).collect()), warnings);
     Ok(())

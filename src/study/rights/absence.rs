@@ -81,7 +81,7 @@ pub(crate) fn absentees_under_quorum<'s>(
             let body = &scenario.bodies[body.idx()];
 
             let is_bound = match keys[..] {
-                ["bodies", name, "meets", "quorum", ..] => {
+                ["bodies" | "cells", name, "meets", "quorum", ..] => {
                     name == body.name && stage.at_meeting && stage.meeting_quorum.is_none()
                 }
                 ["decisions", name, "route", step, "meeting_quorum", ..]

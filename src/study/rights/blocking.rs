@@ -31,9 +31,7 @@ impl<'s> BlockingGames<'s> {
     /// asks.
     pub(super) fn can_block(&self, side: &Side, row: RowId) -> bool {
         let scenario = self.scenario;
-        let groups = scenario.groups.iter().filter(|group| side.groups.contains(&group.name));
-        let members: Vec<PartyId> =
-            groups.flat_map(|it| it.first.0..it.first.0 + it.count).map(PartyId).collect();
+        let members = side.members_in(scenario);
 
         let start = Simulation::new(scenario, 0);
         self.holds_for(row, |way| can_stop(start.world(), way, &members))

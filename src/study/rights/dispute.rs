@@ -3,13 +3,14 @@
 
 use super::accounts::{Accounts, RowShare, total_stopped};
 use super::blocking::BlockingGames;
-use super::staging::{Leavers, group_edit, stage, way_to_leave, ways_to_refuse, ways_to_withdraw};
+use super::staging::{group_edit, stage, way_to_leave, ways_to_refuse, ways_to_withdraw};
 use super::working::mean_rows;
-use super::{Side, SideFigures, SideRole};
+use super::{Side, SideFigures};
 use crate::command_line::Edit;
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
 use folkmoot_base::stats::mean;
+use folkmoot_base::units::PartyId;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
@@ -78,12 +79,13 @@ impl DisputeRunner<'_> {
         };
         dispute.calm_runs = dispute.run(&[])?;
 
-        for (side, figures) in sides.iter().zip(&mut all) {
-            if side.refuses {
-                dispute.refuse(side, figures)?;
+        for (at, side) in sides.iter().enumerate() {
+            match sides[..at].iter().position(|known| known.has_same_people(side)) {
+                Some(known) => all[at] = all[known].without_leaving(),
+                None => dispute.refuse(side, &mut all[at])?,
             }
-            if matches!(side.role, SideRole::Funders | SideRole::Lead) {
-                dispute.leave(side, figures)?;
+            if side.leaves {
+                dispute.leave(side, &mut all[at])?;
             }
         }
         Ok(all)
@@ -93,14 +95,19 @@ impl DisputeRunner<'_> {
 impl Dispute<'_> {
     /// Runs the calm scenario with further edits; there are no runs if they make it invalid.
     fn run(&self, edits: &[Edit]) -> Result<Vec<Option<Accounts>>, Halt> {
-        self.run_in_turn(&[edits.to_vec()], self.n_replicates)
+        self.run_in_turn(&[edits.to_vec()], None, self.n_replicates)
     }
 
     /// Makes `n_runs` runs of the calm scenario, cycling through the lists of edits and through the
     /// replicates. Makes none if any list of edits is invalid.
-    fn run_in_turn(&self, turns: &[Vec<Edit>], n_runs: u64) -> Result<Vec<Option<Accounts>>, Halt> {
+    fn run_in_turn(
+        &self,
+        turns: &[Vec<Edit>],
+        lone_member: Option<PartyId>,
+        n_runs: u64,
+    ) -> Result<Vec<Option<Accounts>>, Halt> {
         let staged: Option<Vec<Scenario>> =
-            turns.iter().map(|edits| stage(self.scenario, edits)).collect();
+            turns.iter().map(|edits| stage(self.scenario, edits, lone_member)).collect();
         let Some(staged) = staged else { return Ok(Vec::new()) };
 
         let new_worker = || {
@@ -122,13 +129,15 @@ impl Dispute<'_> {
         calm: &[Option<Accounts>],
         known: &[Vec<RowShare>],
         edits: &[Edit],
+        lone_member: Option<PartyId>,
     ) -> Result<Vec<Vec<RowShare>>, Halt> {
         if totals(known).iter().flatten().all(|share| *share >= 1.0) {
             return Ok(known.to_vec());
         }
 
+        let runs = self.run_in_turn(&[edits.to_vec()], lone_member, self.n_replicates)?;
         let mut better = Vec::new();
-        for ((calm, staged), known) in calm.iter().zip(self.run(edits)?).zip(known) {
+        for ((calm, staged), known) in calm.iter().zip(runs).zip(known) {
             better.push(match (calm, staged) {
                 (Some(calm), Some(staged)) if !known.is_empty() => {
                     let found = calm.stopped_in(&staged, &|row| self.games.can_block(side, row));
@@ -152,17 +161,22 @@ impl Dispute<'_> {
             .map(|run| run.as_ref().map(|it| self.games.unopposed(it)).unwrap_or_default())
             .collect();
         for way in &ways.staged {
-            shares = self.stop_more(side, calm, &shares, way)?;
+            shares = self.stop_more(side, calm, &shares, way, ways.lone_member)?;
         }
         figures.stop_share = mean_of(&totals(&shares));
         figures.rows = mean_rows(self.scenario, side, &shares);
 
         let notable = figures.stop_share.unwrap_or(1.0) + MIN_GAIN_OF_TURNOUT;
         figures.stop_share_if_present = figures.stop_share;
-        if let Some(voting_against) = ways.staged.first() {
+        // No key sets the turnout of one member alone.
+        if let Some(voting_against) = ways.staged.first()
+            && ways.lone_member.is_none()
+        {
             let mut edits = voting_against.clone();
-            edits.extend(groups.iter().map(|group| group_edit(group, "turnout", "100%")));
-            let share = mean_of(&totals(&self.stop_more(side, calm, &shares, &edits)?));
+            edits.extend(
+                groups.iter().map(|group| group_edit(self.scenario, group, "turnout", "100%")),
+            );
+            let share = mean_of(&totals(&self.stop_more(side, calm, &shares, &edits, None)?));
             figures.stop_share_if_present = share;
             figures.stop_share_full_turnout = share.filter(|share| *share >= notable);
         }
@@ -181,9 +195,9 @@ impl Dispute<'_> {
 
         // Every day must count alike, so there are whole turns, if need be with repeated
         // replicates.
-        let days = ways_to_withdraw(self.scenario, &groups, Leavers::All);
+        let days = ways_to_withdraw(self.scenario, side);
         let n_days = days.len() as u64;
-        let later = self.run_in_turn(&days, (self.n_replicates / n_days).max(1) * n_days)?;
+        let later = self.run_in_turn(&days, None, (self.n_replicates / n_days).max(1) * n_days)?;
         figures.withdraw_money = mean_of(&compare(&self.calm_runs, &later, &sum));
         figures.withdraw_share = mean_of(&compare(&self.calm_runs, &later, &share));
 

@@ -23,6 +23,7 @@ impl Rights {
 
             let mut row = vec![side.role.key().to_owned(), side.name.clone()];
             row.extend(figures.map(cell));
+            row.push(side.id.clone());
             rows.push(row);
         }
         folder.write(SIDES, &csv_table(rows))
@@ -43,7 +44,7 @@ impl Rights {
             return Ok(rights);
         }
 
-        let sides = Side::all_of(&[scenario], &rights.voting_power);
+        let sides = Side::all_of(&[scenario]);
         table::each_row(&path, |row| {
             let number = |at: usize| row.get(at)?.parse().ok();
             let figures = SideFigures {
@@ -55,7 +56,12 @@ impl Rights {
                 withdraw_money: number(7),
                 ..SideFigures::default()
             };
-            if let Some(side) = sides.iter().find(|side| row.get(0) == Some(side.role.key())) {
+            // An older file has no ids.
+            let is_own = |side: &&Side| match row.get(8) {
+                Some(id) => id == side.id && row.get(0) == Some(side.role.key()),
+                None => row.get(0) == Some(side.role.key()),
+            };
+            if let Some(side) = sides.iter().find(is_own) {
                 rights.sides.push(SidePower { side: side.clone(), by_rule_set: vec![figures] });
             }
         })?;

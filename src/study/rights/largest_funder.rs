@@ -3,7 +3,7 @@
 use super::holders::member_name;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::units::PartyId;
-use folkmoot_model::control::by_body::{PowerByBody, money_by_group};
+use folkmoot_model::control::by_body::{PowerByBody, funding_groups, money_by_group};
 use folkmoot_model::scenario::{Group, Scenario};
 
 /// The lead funder pays at least this share.
@@ -20,6 +20,10 @@ pub(super) struct LargestFunder<'s> {
     /// The member's row, if the group is a table with unequal pledges. No staged dispute can single
     /// out such a member.
     pub listed: Option<PartyId>,
+    /// Whether a member of another group pays as much.
+    is_tied: bool,
+    /// Whether no other group counts as a funder.
+    is_alone: bool,
 }
 
 impl<'s> LargestFunder<'s> {
@@ -28,28 +32,49 @@ impl<'s> LargestFunder<'s> {
         let money = money_by_group(scenario);
         let total: f64 = money.iter().sum();
 
-        let mut largest: Option<LargestFunder> = None;
-        for (group, paid) in scenario.groups.iter().zip(money).filter(|(_, paid)| *paid > 0.0) {
-            let (payment, listed) = largest_payment(scenario, group, paid);
-            let own = LargestFunder { group, share: payment / total, listed };
-            if largest.as_ref().is_none_or(|largest| own.precedes(largest)) {
-                largest = Some(own);
-            }
+        let funders = funding_groups(scenario);
+        let mut all = Vec::new();
+        for id in &funders {
+            let group = &scenario.groups[id.idx()];
+            let (payment, listed) = largest_payment(scenario, group, money[id.idx()]);
+            all.push(LargestFunder {
+                group,
+                share: payment / total,
+                listed,
+                is_tied: false,
+                is_alone: funders.len() == 1,
+            });
         }
-        largest
+
+        let most = all.iter().map(|it| it.share).fold(0.0, f64::max);
+        let is_tied = all.iter().filter(|it| it.share > most - TIE).count() > 1;
+        let largest =
+            all.into_iter().reduce(|best, it| if it.precedes(&best) { it } else { best })?;
+        Some(LargestFunder { is_tied, ..largest })
     }
 
-    /// Returns whether this member pays more. Of equals, one from a larger group comes first, so
-    /// that writing a member apart from its equals does not make it the lead funder.
+    /// Finds the member with the largest share under any of several rule sets, among their largest
+    /// funders that are `is_wanted`.
+    pub(super) fn among(
+        sets: &[&'s Scenario],
+        is_wanted: &dyn Fn(&LargestFunder<'s>) -> bool,
+    ) -> Option<LargestFunder<'s>> {
+        let mut all: Vec<LargestFunder> =
+            sets.iter().filter_map(|set| LargestFunder::of(set)).filter(is_wanted).collect();
+        all.sort_by_key(|it| &it.group.name);
+        all.into_iter().reduce(|best, it| if it.precedes(&best) { it } else { best })
+    }
+
+    /// Returns whether this member pays more. Of equals, one from a larger group comes first.
     fn precedes(&self, other: &LargestFunder) -> bool {
         self.share > other.share + TIE
             || self.share > other.share - TIE && self.group.count > other.group.count
     }
 
-    /// Returns whether this member is the lead funder: a group of one that pays a quarter or more,
-    /// but not all.
+    /// Returns whether this member is the lead funder: a group of one that pays more than anybody
+    /// else and at least a quarter, but is not the only funder.
     pub(super) fn is_lead(&self) -> bool {
-        self.group.count == 1 && (MIN_LEAD_SHARE..1.0).contains(&self.share)
+        self.group.count == 1 && !self.is_tied && !self.is_alone && self.share >= MIN_LEAD_SHARE
     }
 }
 
@@ -89,7 +114,9 @@ pub fn explain_missing_lead(scenario: &Scenario) -> String {
                 group.name
             )
         }
-        Some(LargestFunder { share: 1.0.., .. }) => "there is only one funder".to_owned(),
+        Some(LargestFunder { group, is_alone: true, .. }) if group.count == 1 => {
+            "there is only one funder".to_owned()
+        }
         Some(_) => "no single member pays most, and at least a quarter".to_owned(),
     }
 }

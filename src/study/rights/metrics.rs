@@ -4,11 +4,12 @@
 use super::accounts::{Accounts, total_stopped};
 use super::blocking::BlockingGames;
 use super::largest_funder::LargestFunder;
-use super::staging::{Leavers, Ways, stage, way_to_leave, ways_to_refuse, ways_to_withdraw};
+use super::staging::{Ways, stage, way_to_leave, ways_to_refuse, ways_to_withdraw};
 use super::{Side, SideRole};
 use crate::command_line::Edit;
 use crate::runs::{Run, Status, Worker};
-use folkmoot_model::metrics::id;
+use folkmoot_base::units::PartyId;
+use folkmoot_model::metrics::{SideAction, SideMetric, id};
 use folkmoot_model::scenario::Scenario;
 use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
@@ -16,7 +17,7 @@ use std::time::Duration;
 
 /// What a side does in the staged runs of a metric, and what is measured there.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Action {
+pub(crate) enum Action {
     Refuse,
     /// The side gives notice on day 1.
     Leave,
@@ -28,8 +29,8 @@ pub(super) enum Action {
 
 /// A metric that needs a staged dispute, with the edited scenarios that measure it.
 struct DisputeMetric {
-    /// The metric's index among the values of a run.
-    column: usize,
+    /// The metric's indices among the values of a run. Several ids can name the same people.
+    columns: Vec<usize>,
     action: Action,
     side: Side,
     /// A scenario for each way in which the side can act. A replicate tries every way to refuse,
@@ -42,6 +43,7 @@ struct DisputeMetric {
 /// An edited scenario that is parsed when it is first run, so that counting the runs costs little.
 struct StagedScenario {
     edits: Vec<Edit>,
+    lone_member: Option<PartyId>,
     /// The parsed scenario; the cell holds `None` if the edits make it invalid.
     scenario: OnceLock<Option<Scenario>>,
 }
@@ -62,24 +64,46 @@ pub struct DisputeMetrics<'s> {
     time_limit: Option<Duration>,
 }
 
-/// Returns who does what in the metric with this id.
-pub(super) fn parse(id: &str) -> Option<(Action, SideRole)> {
+/// Returns who does what in the metric with this id, under some rule sets; `None` if the id needs
+/// no dispute. The side may have no groups.
+pub(crate) fn parse(sets: &[&Scenario], id: &str) -> Option<(Action, Side)> {
+    if let Some(metric) = SideMetric::parse(id) {
+        let action = match metric.action {
+            SideAction::Stop => Action::Refuse,
+            SideAction::Withdraw => Action::Withdraw,
+        };
+        let side = match metric.groups[..] {
+            [group] if metric.is_one_member => Side::of_member(sets, group),
+            _ => Side::of_groups(
+                sets,
+                SideRole::Groups,
+                metric.groups.into_iter().map(str::to_owned).collect(),
+            ),
+        };
+        return Some((action, side));
+    }
+
+    // The largest funder leaves however small its share is, so that every fund has these figures.
+    let largest = || match LargestFunder::among(sets, &|it| it.listed.is_none()) {
+        Some(largest) => Side::of_member(sets, &largest.group.name),
+        None => Side::of_groups(sets, SideRole::Lead, Vec::new()),
+    };
     Some(match id {
-        id::STOP_SHARE_FUNDERS => (Action::Refuse, SideRole::Funders),
-        id::STOP_SHARE_LEAD => (Action::Refuse, SideRole::Lead),
-        id::STOP_SHARE_STAFF => (Action::Refuse, SideRole::Staff),
-        id::LEAVE_SHARE_FUNDERS => (Action::Leave, SideRole::Funders),
-        id::LEAVE_SHARE_LEAD => (Action::Leave, SideRole::Lead),
-        id::WITHDRAW_SHARE_FUNDERS => (Action::Withdraw, SideRole::Funders),
-        id::WITHDRAW_SHARE_LEAD => (Action::Withdraw, SideRole::Lead),
-        id::WORK_AFTER_EXIT_SHARE => (Action::LeaveWork, SideRole::Lead),
+        id::STOP_SHARE_FUNDERS => (Action::Refuse, Side::of_role(sets, SideRole::Funders)),
+        id::STOP_SHARE_LEAD => (Action::Refuse, Side::of_role(sets, SideRole::Lead)),
+        id::STOP_SHARE_STAFF => (Action::Refuse, Side::of_role(sets, SideRole::Staff)),
+        id::LEAVE_SHARE_FUNDERS => (Action::Leave, Side::of_role(sets, SideRole::Funders)),
+        id::LEAVE_SHARE_LEAD => (Action::Leave, Side::of_role(sets, SideRole::Lead)),
+        id::WITHDRAW_SHARE_FUNDERS => (Action::Withdraw, Side::of_role(sets, SideRole::Funders)),
+        id::WITHDRAW_SHARE_LEAD => (Action::Withdraw, largest()),
+        id::WORK_AFTER_EXIT_SHARE => (Action::LeaveWork, largest()),
         _ => return None,
     })
 }
 
 impl StagedScenario {
     fn new(edits: Vec<Edit>) -> StagedScenario {
-        StagedScenario { edits, scenario: OnceLock::new() }
+        StagedScenario { edits, lone_member: None, scenario: OnceLock::new() }
     }
 }
 
@@ -87,35 +111,27 @@ impl DisputeMetric {
     /// Prepares the staged scenarios of a metric; `None` if the id needs no dispute, or the metric
     /// can have no value in any run.
     fn new(scenario: &Scenario, column: usize, id: &str) -> Option<DisputeMetric> {
-        let (action, role) = parse(id)?;
+        let (action, side) = parse(&[scenario], id)?;
 
-        let mut side = Side::new(&[scenario], role);
-        let mut leavers = Leavers::All;
-
-        // The largest funder leaves however small its share is, so that every fund has this figure.
-        if role == SideRole::Lead && matches!(action, Action::Withdraw | Action::LeaveWork) {
-            let largest = LargestFunder::of(scenario).filter(|it| it.listed.is_none())?;
-            side.groups = vec![largest.group.name.clone()];
-            leavers = Leavers::OneMember;
-        }
-
-        // Where only funders decide, the others stop nothing, which is a finding.
-        if side.groups.is_empty() && role != SideRole::Staff {
+        // Where only funders decide, the others stop nothing, which is a finding. So does a group
+        // that only other rule sets have.
+        if side.groups.is_empty() && side.role != SideRole::Staff {
             return None;
         }
 
-        let ways = match action {
+        let Ways { calm, staged, lone_member } = match action {
             Action::Refuse => ways_to_refuse(scenario, &side)?,
             Action::Leave => {
-                Ways { calm: Vec::new(), staged: vec![vec![way_to_leave(scenario, &side)]] }
+                Ways { staged: vec![vec![way_to_leave(scenario, &side)]], ..Ways::default() }
             }
             Action::Withdraw | Action::LeaveWork => {
-                Ways { calm: Vec::new(), staged: ways_to_withdraw(scenario, &side.groups, leavers) }
+                Ways { staged: ways_to_withdraw(scenario, &side), ..Ways::default() }
             }
         };
-        let own_calm = (!ways.calm.is_empty()).then(|| StagedScenario::new(ways.calm));
-        let ways = ways.staged.into_iter().map(StagedScenario::new).collect();
-        Some(DisputeMetric { column, action, side, ways, own_calm })
+        let own_calm = (!calm.is_empty()).then(|| StagedScenario::new(calm));
+        let way = |edits| StagedScenario { lone_member, ..StagedScenario::new(edits) };
+        let ways = staged.into_iter().map(way).collect();
+        Some(DisputeMetric { columns: vec![column], action, side, ways, own_calm })
     }
 }
 
@@ -126,8 +142,17 @@ impl<'s> DisputeMetrics<'s> {
         ids: impl IntoIterator<Item = &'i String>,
         stop: &'s AtomicBool,
     ) -> DisputeMetrics<'s> {
-        let columns = ids.into_iter().enumerate();
-        let metrics = columns.filter_map(|(at, id)| DisputeMetric::new(scenario, at, id)).collect();
+        let mut metrics: Vec<DisputeMetric> = Vec::new();
+        for (column, id) in ids.into_iter().enumerate() {
+            let Some(own) = DisputeMetric::new(scenario, column, id) else { continue };
+            match metrics
+                .iter_mut()
+                .find(|it| it.action == own.action && it.side.has_same_people(&own.side))
+            {
+                Some(same) => same.columns.push(column),
+                None => metrics.push(own),
+            }
+        }
         DisputeMetrics {
             scenario,
             games: BlockingGames::new(scenario),
@@ -183,13 +208,14 @@ impl<'s> DisputeMetrics<'s> {
     ) -> Result<Option<Accounts>, Abort> {
         let Some(calm) = self.accounts(&self.calm, replicate)? else { return Ok(None) };
         for metric in &self.metrics {
-            values[metric.column] = match &metric.own_calm {
+            let value = match &metric.own_calm {
                 None => self.value(metric, &calm, replicate)?,
                 Some(own) => match self.accounts(own, replicate)? {
                     Some(calm) => self.value(metric, &calm, replicate)?,
                     None => None,
                 },
             };
+            metric.columns.iter().for_each(|column| values[*column] = value);
         }
         Ok(Some(calm))
     }
@@ -241,7 +267,8 @@ impl<'s> DisputeMetrics<'s> {
     }
 
     fn accounts(&self, staged: &StagedScenario, replicate: u64) -> Result<Option<Accounts>, Abort> {
-        let scenario = staged.scenario.get_or_init(|| stage(self.scenario, &staged.edits));
+        let scenario =
+            staged.scenario.get_or_init(|| stage(self.scenario, &staged.edits, staged.lone_member));
         let Some(scenario) = scenario else { return Ok(None) };
 
         let work = [id::DELIVERED_VALUE_PER_MONTH.to_owned()];

@@ -12,12 +12,12 @@
 //! A *side* is a set of groups that act as one, and `sides` forms them. `staging` edits the
 //! scenario into a *calm* version, in which nobody is dishonest or leaves out of discontent, and
 //! into *staged* versions, in which one side refuses or leaves. `dispute` runs them, and `accounts`
-//! compares the money of each staged run with the calm run of the same replicate. `metrics` and
-//! `point_runs` do this for sweeps. A *row* is one kind of decision in one band of cost.
+//! compares the money of each staged run with the calm run of the same replicate. `metrics`,
+//! `sweep_sides` and `point_runs` do this for sweeps. A *row* is one kind of decision in one band of cost.
 //!
 //! The counts need no runs: `voting_power` and `holders` say who pays and who decides,
-//! `step_counts` how few members can approve or block a stage, and `absence` how few can stop it by
-//! staying away. `side_lines`, `metric_notes` and `working` put results into words,
+//! `step_counts` how few members can approve or block a stage, `absence` how few can stop it by
+//! staying away, and `route_game` who can block a whole route. `side_lines` and `working` put results into words,
 //! `released_lines` fills the JSON key `lines`, and `file` stores `sides.csv`.
 //!
 #![doc = include_str!("disputes.md")]
@@ -25,12 +25,12 @@
 pub(crate) mod absence;
 mod accounts;
 pub(crate) mod blocking;
-pub(crate) mod demand;
+
 mod dispute;
 mod file;
 mod holders;
 mod largest_funder;
-mod metric_notes;
+
 mod metrics;
 mod offices;
 mod point_runs;
@@ -44,6 +44,7 @@ mod staging;
 pub(crate) mod step_counts;
 pub(crate) mod step_pairs;
 pub(crate) mod step_seats;
+mod sweep_sides;
 mod voting_power;
 pub(crate) mod watched_rows;
 mod working;
@@ -51,17 +52,18 @@ mod working;
 pub use dispute::DisputeRunner;
 pub use holders::{Holder, N_COLOURS};
 pub use largest_funder::explain_missing_lead;
-pub use metric_notes::{describe_fixed_power, describe_full_turnout};
-pub(crate) use metric_notes::{describe_sides, do_only_funders_decide};
 pub use metrics::DisputeMetrics;
 #[doc(hidden)]
-pub use point_runs::{DisputeMeans, absentees_who_stop, refusing_funders};
+pub use point_runs::{DisputeMeans, absentees_who_stop};
 pub use released_lines::{Measure, PowerLine};
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
+pub use sweep_sides::describe_full_turnout;
+pub(crate) use sweep_sides::{SideMeasure, describe_sides, side_measures, sweep_metrics};
 
 pub use sides::{Side, SideRole};
 pub use staging::leaving_edit;
+pub(crate) use staging::longest_notice_in_run;
 pub use step_counts::counts_of_step;
 pub use voting_power::VotingPower;
 pub(crate) use working::describe_taking_part_in;
@@ -78,8 +80,7 @@ const MIN_SHIFT: f64 = 0.05;
 /// scenarios.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Rights {
-    /// What each side can do. If there is no dispute to stage, this holds at most what the funders
-    /// can withdraw.
+    /// What each side can do, whether or not a report shows it.
     pub sides: Vec<SidePower>,
     pub voting_power: VotingPower,
     /// What an amendment may change; empty for a single rule set.
@@ -125,6 +126,19 @@ pub struct SideFigures {
     pub rows: Vec<StoppedRow>,
 }
 
+impl SideFigures {
+    /// Returns the figures on what the side can stop.
+    fn without_leaving(&self) -> SideFigures {
+        SideFigures {
+            stop_share: self.stop_share,
+            stop_share_full_turnout: self.stop_share_full_turnout,
+            stop_share_if_present: self.stop_share_if_present,
+            rows: self.rows.clone(),
+            ..SideFigures::default()
+        }
+    }
+}
+
 impl Rights {
     /// Computes the part of the power balance that needs no runs: the voting power and the lines.
     pub fn of_rules(scenarios: &[&Scenario]) -> Rights {
@@ -149,7 +163,7 @@ impl Rights {
         scenarios: &[&Scenario],
         runner: &DisputeRunner,
     ) -> Result<Rights, Halt> {
-        let sides = Side::all_of(scenarios, &self.voting_power);
+        let sides = Side::all_of(scenarios);
 
         let mut by_set = Vec::new();
         for scenario in scenarios {
@@ -192,9 +206,14 @@ impl Rights {
         Ok(self)
     }
 
-    /// Returns whether the share that a side can stop was measured for any side.
+    /// Returns the sides of which a report shows what they can stop.
+    pub fn disputing(&self) -> impl DoubleEndedIterator<Item = &SidePower> + Clone {
+        self.sides.iter().filter(|power| power.side.shows_stopping)
+    }
+
+    /// Returns whether a report has a share to show that some side can stop.
     pub fn has_dispute(&self) -> bool {
-        self.sides.iter().flat_map(|it| &it.by_rule_set).any(|it| it.stop_share.is_some())
+        self.disputing().flat_map(|it| &it.by_rule_set).any(|it| it.stop_share.is_some())
     }
 
     pub fn side(&self, role: SideRole) -> Option<&SidePower> {

@@ -35,6 +35,11 @@ struct Contest<'a> {
 
 impl ContestedOffices {
     pub(super) fn of(scenario: &Scenario, side: &Side) -> ContestedOffices {
+        // One member is no bloc of electors.
+        if side.is_part_of_group {
+            return ContestedOffices::default();
+        }
+
         let contest = Contest { scenario, side };
 
         let mut offices = ContestedOffices::default();
@@ -48,7 +53,8 @@ impl ContestedOffices {
 
         // Another rule may need those who withdraw, such as that on a deputy.
         offices.withdrawals = contest.withdrawals(&offices);
-        if !offices.withdrawals.is_empty() && stage(scenario, &offices.withdrawals).is_none() {
+        if !offices.withdrawals.is_empty() && stage(scenario, &offices.withdrawals, None).is_none()
+        {
             return ContestedOffices { has_open: true, ..ContestedOffices::default() };
         }
         offices
@@ -127,7 +133,12 @@ impl Contest<'_> {
             let seats = (0..self.scenario.bodies.len()).map(BodyId::at).filter(sits_in);
             let kept = seats.filter(|id| !lost.contains(id));
             let names: Vec<&str> = kept.map(|id| self.body(id).name.as_str()).collect();
-            edits.push(group_edit(&group.name, "seats", &toml::Value::from(names).to_string()));
+            edits.push(group_edit(
+                self.scenario,
+                &group.name,
+                "seats",
+                &toml::Value::from(names).to_string(),
+            ));
         }
         edits
     }

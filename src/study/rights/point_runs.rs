@@ -2,12 +2,13 @@
 
 use super::absence::absentees_under_quorum;
 use super::accounts::{Accounts, RowId};
-use super::metrics::{Abort, Action, parse};
+use super::metrics::Abort;
 use super::staging::N_DAYS_TO_LEAVE;
-use super::{DisputeMetrics, DisputeRunner, Side, SideRole, VotingPower};
+use super::{DisputeMetrics, DisputeRunner};
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
 use folkmoot_base::units::BodyId;
+use folkmoot_model::metrics::SideAction;
 
 use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::stats::mean;
@@ -63,7 +64,7 @@ impl DisputeRunner<'_> {
     #[doc(hidden)]
     pub fn dispute_means(&self, scenario: &Scenario, ids: &[String]) -> Result<DisputeMeans, Halt> {
         let mut n_runs = self.n_replicates(scenario);
-        if ids.iter().any(|id| matches!(parse(id), Some((Action::Withdraw, _)))) {
+        if ids.iter().any(|id| SideAction::Withdraw.is_measured_by(id)) {
             // Every day to leave must count alike.
             n_runs = n_runs.next_multiple_of(N_DAYS_TO_LEAVE.into());
         }
@@ -109,12 +110,6 @@ fn decides(scenario: &Scenario, row: RowId, body: usize) -> bool {
         visit.stage.decider == Decider::Body(BodyId::at(body))
             && route::decides(route, visit.id, cost)
     })
-}
-
-/// Returns the funders, if a comparison of these rule sets stages their refusal.
-pub fn refusing_funders(sets: &[&Scenario]) -> Option<Side> {
-    let sides = Side::all_of(sets, &VotingPower::of(sets));
-    sides.into_iter().find(|side| side.role == SideRole::Funders && side.refuses)
 }
 
 /// Returns the fewest absentees who can stop the body whose quorum a path sets.

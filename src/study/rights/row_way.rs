@@ -4,9 +4,18 @@ use super::step_seats::StageSeats;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::rules::{Ending, Route};
 use folkmoot_base::units::{BodyId, Money, SourceId, StageId};
-use folkmoot_model::scenario::{Kind, Source};
+use folkmoot_model::scenario::{Kind, Scenario, Source};
 use folkmoot_model::story::authority::Row;
 use folkmoot_model::world::World;
+
+/// The seed with which random holdings are drawn. It is the default seed, so that choosing another
+/// changes no line.
+const SEED: u64 = 1;
+
+/// Returns a rule set with the seed under which its seats are counted.
+pub(crate) fn seeded(scenario: &Scenario) -> Scenario {
+    Scenario { seed: SEED, ..scenario.clone() }
+}
 
 /// The stages that the requests of one row can enter under one rule set, on the first day.
 pub(crate) struct RowWay<'w> {

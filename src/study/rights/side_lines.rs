@@ -114,7 +114,7 @@ impl Rights {
     /// if it has no sides.
     pub fn describe_dispute(&self, scenario: &Scenario) -> Option<String> {
         let mut sentences = Vec::new();
-        for power in self.sides.iter().filter(|it| it.side.refuses).take(MAX_SIDES_IN_SENTENCE) {
+        for power in self.disputing().take(MAX_SIDES_IN_SENTENCE) {
             let is_first = sentences.is_empty();
             let start = if is_first { "In a dispute, the" } else { "The" };
             let alone = if power.side.role == SideRole::Lead { " alone" } else { "" };

@@ -2,10 +2,11 @@
 
 use super::Side;
 use super::offices::ContestedOffices;
+use crate::plan::group_path;
 
 use crate::command_line::{Edit, honest_edits};
 use folkmoot_base::rules::route::{self, Decider};
-use folkmoot_base::units::{StageId, Ticks};
+use folkmoot_base::units::{PartyId, StageId, Ticks};
 use folkmoot_base::written::Length;
 use folkmoot_model::scenario::Scenario;
 
@@ -18,9 +19,15 @@ const DAYS_PER_YEAR: f64 = 365.0;
 
 /// Whether all members of a group give notice, or only one.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Leavers {
+enum Leavers {
     All,
     OneMember,
+}
+
+impl Leavers {
+    fn of(side: &Side) -> Leavers {
+        if side.is_part_of_group { Leavers::OneMember } else { Leavers::All }
+    }
 }
 
 /// The scenario edits for the runs that show what a side can do.
@@ -31,14 +38,22 @@ pub(super) struct Ways {
     /// The edits of each way to act. A side with a deciding seat refuses by voting against, and by
     /// staying away.
     pub staged: Vec<Vec<Edit>>,
+    /// The only member who refuses, if the side is no whole group.
+    pub lone_member: Option<PartyId>,
 }
 
-/// Returns the calm scenario with further edits; `None` if they make it invalid.
-pub(super) fn stage(scenario: &Scenario, edits: &[Edit]) -> Option<Scenario> {
+/// Returns the calm scenario with further edits; `None` if they make it invalid. A bloc that they
+/// add may be limited to a `lone_member`.
+pub(super) fn stage(
+    scenario: &Scenario,
+    edits: &[Edit],
+    lone_member: Option<PartyId>,
+) -> Option<Scenario> {
     let edits = [&calm_edits(scenario), edits].concat();
     let (mut staged, _) = Scenario::parse_with(&scenario.name, &scenario.resolved, &edits).ok()?;
     for bloc in &mut staged.organisation.blocs {
         bloc.opposes_own = true;
+        bloc.lone_member = lone_member;
     }
     end_boycotted_advice(&mut staged);
     Some(staged)
@@ -77,12 +92,13 @@ pub(super) fn ways_to_refuse(scenario: &Scenario, side: &Side) -> Option<Ways> {
 
     let groups = side.groups_in(scenario);
     let way = |boycotts| [withdrawals.clone(), vec![bloc_edit(&groups, boycotts)]].concat();
-    Some(Ways { staged: vec![way(false), way(true)], calm: withdrawals })
+    let lone_member = if side.is_part_of_group { side.members_in(scenario).pop() } else { None };
+    Some(Ways { staged: vec![way(false), way(true)], calm: withdrawals, lone_member })
 }
 
 /// Returns the edit by which a side gives notice at once.
 pub(super) fn way_to_leave(scenario: &Scenario, side: &Side) -> Edit {
-    leaving_edit(scenario, &side.groups_in(scenario), "1 day")
+    notice_edit(scenario, &side.groups_in(scenario), Leavers::of(side), "1 day")
 }
 
 /// Returns the days within which funders decide to leave: a year, or half the run if that is
@@ -91,13 +107,17 @@ pub(super) fn days_to_decide(scenario: &Scenario) -> f64 {
     DAYS_PER_YEAR.min(scenario.clock.days(scenario.horizon) / 2.0)
 }
 
+/// Returns the longest notice, in days, that ends within the run on whichever day funders decide to
+/// leave.
+pub(crate) fn longest_notice_in_run(scenario: &Scenario) -> f64 {
+    let last_day = days_to_decide(scenario) * (1.0 - 0.5 / f64::from(N_DAYS_TO_LEAVE));
+    scenario.clock.days(scenario.horizon) - last_day - 1.0
+}
+
 /// Returns an edit for each ordinary day on which funders decide to leave. Replicates take them in
 /// turn.
-pub(super) fn ways_to_withdraw(
-    scenario: &Scenario,
-    groups: &[String],
-    who: Leavers,
-) -> Vec<Vec<Edit>> {
+pub(super) fn ways_to_withdraw(scenario: &Scenario, side: &Side) -> Vec<Vec<Edit>> {
+    let groups = side.groups_in(scenario);
     let clock = scenario.clock;
     let spacing = days_to_decide(scenario) / clock.days_per_tick() / f64::from(N_DAYS_TO_LEAVE);
 
@@ -106,17 +126,16 @@ pub(super) fn ways_to_withdraw(
         let tick = ((f64::from(turn) + 0.5) * spacing).round().max(1.0) as u64;
         ways.push(vec![notice_edit(
             scenario,
-            groups,
-            who,
+            &groups,
+            Leavers::of(side),
             &Length(tick * clock.tick_ms).to_string(),
         )]);
     }
     ways
 }
 
-pub(super) fn group_edit(group: &str, key: &str, value: &str) -> Edit {
-    let quote = if group.contains('.') { "\"" } else { "" };
-    (format!("people.{quote}{group}{quote}.{key}"), value.to_owned())
+pub(super) fn group_edit(scenario: &Scenario, group: &str, key: &str, value: &str) -> Edit {
+    (group_path(scenario, group, key), value.to_owned())
 }
 
 /// Returns the edits after which nobody is dishonest, acts as a bloc, or leaves out of discontent.
@@ -127,7 +146,7 @@ fn calm_edits(scenario: &Scenario) -> Vec<Edit> {
     for group in &scenario.groups {
         if scenario.cells.iter().all(|cell| cell.name != group.name) {
             let keys = ["exit_threshold", "renewal"];
-            edits.extend(keys.map(|key| group_edit(&group.name, key, NEVER_REACHED)));
+            edits.extend(keys.map(|key| group_edit(scenario, &group.name, key, NEVER_REACHED)));
         }
     }
     edits

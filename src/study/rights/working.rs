@@ -24,8 +24,6 @@ pub struct StoppedRow {
     pub stopped: f64,
     /// The steps in which the side sits, in words.
     pub steps: String,
-    /// What people call the bodies of those steps.
-    pub(super) bodies: Vec<String>,
 }
 
 /// Neighbouring rows in which a side has the same steps, with their sums over the replicates.
@@ -118,7 +116,6 @@ impl MergedRows<'_> {
             weight: self.weight / total_weight,
             stopped: self.stopped_weight / self.weight,
             steps: steps.join("; "),
-            bodies: self.seats.iter().map(|seat| called(seat.body)).collect(),
         }
     }
 }

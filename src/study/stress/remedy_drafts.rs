@@ -19,8 +19,8 @@ use super::rows::Row;
 use super::{Amendment, Goal, Vulnerabilities};
 use crate::amendments::added_stages::appeals;
 use crate::amendments::candidate_changes::{distinct_variants, of_procedure};
+use crate::amendments::steps::{NewStep, add_step};
 use folkmoot_base::format::list;
-use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_model::scenario::{Kind, NONE, Scenario};
 
 const MAX_DRAFTS: usize = 12;
@@ -96,28 +96,9 @@ fn against_obstruction(scenario: &Scenario) -> Vec<Vec<Amendment>> {
 }
 
 impl Drafter<'_> {
-    /// Returns the edit that puts some stages in front of a route.
-    fn prepended(&self, kind: &Kind, first: &[String]) -> Option<(String, String)> {
-        let scenario: toml::Table = self.scenario.resolved.parse().ok()?;
-        let others = scenario.get("decisions")?.get(&kind.name)?.get("route")?.as_array()?;
-        let stages: Vec<String> =
-            first.iter().cloned().chain(others.iter().map(toml::Value::to_string)).collect();
-        Some((format!("decisions.{}.route", kind.name), format!("[{}]", stages.join(", "))))
-    }
-
-    /// Returns the edits that append some stages. They go in front where a request can leave the
-    /// route early, or where a later approval would lift the limit of a body.
-    fn added(&self, kind: &Kind, appended: Vec<(String, String)>) -> Vec<(String, String)> {
-        let must_stay_last = |stage: &Stage| {
-            [stage.on_pass, stage.on_block, stage.on_lapse].contains(&Next::Accept)
-                || matches!(stage.decider, Decider::Body(id) if self.body(id).limit.is_some())
-        };
-        if appended.is_empty() || !kind.route.iter().any(must_stay_last) {
-            return appended;
-        }
-
-        let stages: Vec<String> = appended.into_iter().map(|(_, stage)| stage).collect();
-        Vec::from_iter(self.prepended(kind, &stages))
+    /// Returns the edits that add some approvals where every request of a kind meets them.
+    fn added(&self, kind: &Kind, stages: &[String]) -> Vec<(String, String)> {
+        add_step(self.scenario, kind, stages, NewStep::Approves)
     }
 
     /// Returns an amendment that applies `edits` to each attacked kind. Unless all paying kinds

@@ -29,10 +29,11 @@ impl Measure {
     /// Looks up a metric in the registry. A metric of one group or kind is found by the prefix of
     /// its id, and an unknown id gets no unit or definition.
     pub fn of(id: &str) -> Measure {
-        let metric = metrics::all()
-            .chain(metrics::optional())
-            .chain(metrics::DISPUTE_METRICS)
-            .find(|metric| metric.id == id);
+        if let Some(column) = Column::for_dispute(id) {
+            return Measure::from(&column);
+        }
+
+        let metric = metrics::all().chain(metrics::optional()).find(|metric| metric.id == id);
         let begins = |family: &&metrics::Family| {
             family.id.split_once('<').is_some_and(|(start, _)| {
                 id.strip_prefix(start).is_some_and(|rest| !rest.is_empty())

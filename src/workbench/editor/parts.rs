@@ -8,7 +8,8 @@ use crate::session::{Session, Side};
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{is_hidden, snake_case, visible};
-use folkmoot_model::scenario::{MECHANISMS, Problems, Scenario, split_path};
+use folkmoot_model::scenario::{MECHANISMS, Problems, split_path};
+use folkmoot_study::amendments::steps::{NewStep, must_go_first};
 use folkmoot_study::command_line::Edit;
 use serde::Deserialize;
 
@@ -115,7 +116,7 @@ pub(crate) fn add(
             new_funder(baseline, key, pledge)
         }
         PartKind::Team => new_team(baseline, key),
-        PartKind::Body => new_body(&baseline.scenario, key),
+        PartKind::Body => new_body(baseline, key),
     };
 
     let mut edits = edits.ok_or_else(|| Rejection::invalid("There is no such part to copy."))?;
@@ -166,10 +167,11 @@ fn new_team(side: &Side, key: &str) -> Option<Vec<Edit>> {
     copy(side, "cells", [&side.scenario.cells.last()?.name, key], &["later"])
 }
 
-/// Returns the edits that add a council of five members who meet every month, and append its vote
-/// to the main route, with the `cost_above` of the stage before. Returns `None` if there is no main
+/// Returns the edits that add a council of five members who meet every month, and add its vote to
+/// the main route, with the `cost_above` of the last stage. Returns `None` if there is no main
 /// route.
-fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
+fn new_body(side: &Side, key: &str) -> Option<Vec<Edit>> {
+    let scenario = &side.scenario;
     let kind = main_kind(scenario)?;
     let name = quoted(key);
     let above = kind.route.last().and_then(|stage| stage.guard.cost_above);
@@ -179,11 +181,16 @@ fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
         format!("{{ name = {name}, {}vote = {{ body = {name} }} }}", when.unwrap_or_default());
     let group = format!("{{ archetype = \"strategic_partner\", count = 5, seats = [{name}] }}");
     let body = r#"{ kind = "council", meets = { every = "1 month", attendance = "80%" } }"#;
-    Some(vec![
-        (join("people", key), group),
-        (join("bodies", key), body.to_owned()),
-        (kind_path(&kind.name) + ".route.+", stage),
-    ])
+    let route = kind_path(&kind.name) + ".route";
+    let step = if must_go_first(scenario, kind, NewStep::Approves) {
+        // The other steps keep the spelling of their author.
+        let others = side.authored.at(&route)?.elements()?.iter().map(Tree::inline);
+        let stages: Vec<String> = [stage].into_iter().chain(others).collect();
+        (route, format!("[{}]", stages.join(", ")))
+    } else {
+        (route + ".+", stage)
+    };
+    Some(vec![(join("people", key), group), (join("bodies", key), body.to_owned()), step])
 }
 
 /// Splits the path of a group, body or cell into its table and its key. Returns `None` for any

@@ -12,6 +12,7 @@ use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::StageId;
 use folkmoot_model::scenario::{Body, Group, NONE, Scenario, number};
+use folkmoot_study::amendments::steps::{money_steps, quorum_key};
 use folkmoot_study::command_line::Edit;
 use folkmoot_study::experiment::QUORUM_PERCENTAGES;
 
@@ -234,9 +235,9 @@ pub(crate) fn moves_other_steps(side: &Side) -> bool {
     row_limit(side, &any_sum) != upper_limit(side, &any_sum)
 }
 
-/// Returns the scenario path of a stage's quorum: that of the body's meetings if the stage is
-/// decided at a meeting, and otherwise the participation quorum of its vote.
-pub(super) fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
+/// Returns the path that the stored what-if on a quorum sets: that of the body's meetings if the
+/// stage is decided at a meeting, and otherwise the participation quorum of its vote.
+fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
     let (stage, body) = step;
     if stage.at_meeting {
         return Some(join("bodies", &body.name) + ".meets.quorum");
@@ -280,6 +281,15 @@ pub(super) fn quorum_field(side: &Side) -> Vec<Field> {
         Some(Field { label: "Quorum", options, usual: format!("{usual}%") })
     };
     Vec::from_iter(quorum_of(side).and_then(field))
+}
+
+/// Returns whether the what-if sets a quorum that binds some step, which the quorum of a body's
+/// meetings does not if the steps have their own.
+pub(super) fn does_quorum_bind(side: &Side) -> bool {
+    let Some((_, path, _)) = quorum_of(side) else { return false };
+    let steps = money_steps(&side.scenario);
+    let mut keys = steps.iter().filter_map(|step| quorum_key(&side.scenario, step));
+    keys.any(|key| key.path.starts_with(&path))
 }
 
 pub(super) fn quorum(side: &Side, values: &[String]) -> Option<Vec<Edit>> {

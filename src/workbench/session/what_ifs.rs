@@ -130,6 +130,7 @@ pub static WHAT_IFS: [WhatIf; 25] = [
     WhatIf {
         fields: proposals::quorum_field,
         body: |side| Some(proposals::quorum_of(side)?.0),
+        has_effect: proposals::does_quorum_bind,
         ..proposal("quorum", "BODY: a quorum of {}", proposals::quorum)
     },
     WhatIf {

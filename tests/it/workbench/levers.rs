@@ -268,3 +268,52 @@ fn funders_who_must_approve_leave_no_step_unreached_and_a_limit_moves_beside_tha
         .unwrap();
     assert_eq!(rows(&session), "€2 500, €5 000, €10 000 now, €20 000 proposed, €40 000");
 }
+
+/// A committee of nine decides at its meetings.
+const COMMITTEE: &str = r#"
+schema = 1
+question = "How many must come?"
+horizon = "1 year"
+people.members = { archetype = "strategic_partner", count = 9, pledge = 90_000, seats = ["committee"] }
+bodies.committee = { kind = "council", meets = { every = "30 days", attendance = "70%", quorum = "50%" } }
+proposals.grants = { body = "committee", kind = "grant", pays = "at_once", arrivals = "2 per month", size = 9_000 }
+decisions.grant.route = [{ name = "vote", vote = { body = "committee" } }]
+"#;
+
+fn open_committee(place: &Place, [old, new]: [&str; 2]) -> Session {
+    place.write("committee.toml", COMMITTEE.replace(old, new));
+    open(place.path("committee.toml").to_str().expect("it is UTF-8"))
+}
+
+#[test]
+fn the_present_quorum_has_its_own_words_and_its_place_among_the_others() {
+    let place = Place::new();
+    for (quorum, expected) in [
+        (r#""> 50%""#, "10 %, 25 %, 50 %, more than half now, 75 %, 100 %"),
+        (r#""2/3""#, "10 %, 25 %, 50 %, two thirds now, 75 %, 100 %"),
+        ("{ members = 3 }", "10 %, 25 %, 3 members now, 50 %, 75 %, 100 %"),
+        (r#"{ share = "50%" }"#, "10 %, 25 %, 50 % now, 75 %, 100 %"),
+    ] {
+        let mut session = open_committee(&place, [r#""50%""#, quorum]);
+        choose(&mut session, "quorum", None);
+        assert_eq!(rows(&session), expected);
+    }
+}
+
+#[test]
+fn the_lever_of_the_quorum_moves_the_one_that_binds_its_step() {
+    let place = Place::new();
+    for own in ["", r#"meeting_quorum = "50%", "#] {
+        let mut session =
+            open_committee(&place, [r#"name = "vote", "#, &format!(r#"name = "vote", {own}"#)]);
+        choose(&mut session, "quorum", Some("100%"));
+
+        let draft = Scenario::parse("draft", &session.texts[1]).expect("it is valid");
+        let meets = draft.bodies[0].meets.as_ref().expect("it meets");
+        let quorum = meets.first_quorum_for(&draft.kinds[0].route[0]).expect("it has one");
+        assert_eq!(quorum.n_needed(9), 9, "{own}");
+
+        choose(&mut session, "quorum", Some("50%"));
+        assert_eq!(session.texts[0], session.texts[1]);
+    }
+}

@@ -34,6 +34,7 @@ impl Resolver<'_, '_> {
                 demands: *demands,
                 boycotts: *boycotts,
                 opposes_own: false,
+                lone_member: None,
             });
         }
         blocs

@@ -41,7 +41,7 @@ pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> S
 /// Renders the block with the voting power of the sides, and the rows behind what each can stop.
 pub(crate) fn render_with_working(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
     let mut text = render_block(rights, scenario, max_rows, Detail::WithVotingPower);
-    text.extend(rights.sides.iter().filter_map(|power| render_working(power, scenario)));
+    text.extend(rights.disputing().filter_map(|power| render_working(power, scenario)));
     if rights.has_dispute() {
         text.extend(describe_blocked_budgets(&[scenario]).map(|note| wrapped(note, "  ")));
     }
@@ -96,7 +96,7 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: D
     };
 
     let mut notes = Vec::new();
-    for power in &rights.sides {
+    for power in rights.disputing() {
         notes.extend(
             power
                 .describe_full_turnout(0)
@@ -109,6 +109,7 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: D
     }
     if !rights.has_dispute()
         && let Some(funders) = rights.side(SideRole::Funders)
+        && funders.side.can_withdraw(scenario)
     {
         let who = name(&funders.side.name);
         notes.extend(funders.describe_leaving(scenario).map(|it| format!("The {who} can {it}.")));
@@ -143,7 +144,7 @@ fn render_sides(rights: &Rights, scenario: &Scenario, detail: Detail) -> String 
     let headings = [HEADING, "pays", "voting power", "spending it can stop", &leaving];
     let mut rows = vec![headings.map(str::to_owned).to_vec()];
 
-    for power in &rights.sides {
+    for power in rights.disputing() {
         let side = &power.side;
         let who = label(&side.name, side.members, MAX_SIDE_WIDTH);
         rows.push(vec![
@@ -163,7 +164,7 @@ fn render_sides(rights: &Rights, scenario: &Scenario, detail: Detail) -> String 
     }
 
     for holder in &rights.voting_power.holders {
-        let is_side = rights.sides.iter().any(|it| it.side.name == holder.name);
+        let is_side = rights.disputing().any(|it| it.side.name == holder.name);
         if !is_side && holder.is_teams_or_officer() && holder.share(0) >= MIN_NOTABLE_POWER {
             rows.push(vec![
                 label(&holder.name, holder.members, MAX_SIDE_WIDTH),

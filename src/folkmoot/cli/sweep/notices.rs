@@ -14,7 +14,7 @@ use folkmoot_study::experiment::sweep_notices::{
     describe_rare_steps, missing_sides, overloaded_teams, unshared_values,
 };
 use folkmoot_study::facts::Habits;
-use folkmoot_study::rights::{DisputeRunner, describe_fixed_power, describe_full_turnout};
+use folkmoot_study::rights::{DisputeRunner, describe_full_turnout};
 use std::num::NonZeroUsize;
 
 /// Warns of settings that do not mean what they say, which is known before the first run. With
@@ -88,19 +88,17 @@ pub(super) fn notes(request: &SweepRequest, survey: &Survey) -> Vec<String> {
     notes
 }
 
-/// Says that the levers change no side's power to stop, and why; nothing if they do change it.
+/// Says that the levers change no side's power to stop; nothing if they do change it.
 pub(super) fn explain_fixed_power(request: &SweepRequest, survey: &Survey) -> Vec<String> {
     if !survey.is_power_fixed() || request.plan.model_version != MODEL_VERSION {
         return Vec::new();
     }
 
     let finding = match survey.shown_absentees() {
-        Some(_) => "A stricter quorum adds less than five points to what each side below can stop.",
-        None => "What each side below can stop moves by less than five points.",
+        Some(_) => "A stricter quorum adds less than five points to what each side can stop.",
+        None => "What each side can stop moves by less than five points.",
     };
-    let mut sentences = vec![finding.to_owned()];
-    sentences.extend(describe_fixed_power(request.plan.present_rules(), &dispute_runner(request)));
-    sentences
+    vec![finding.to_owned()]
 }
 
 fn dispute_runner(request: &SweepRequest) -> DisputeRunner<'static> {

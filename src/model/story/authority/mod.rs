@@ -77,6 +77,10 @@ pub struct Row {
     /// The entries of `bodies` that decide only on their own requests.
     #[serde(skip)]
     pub own_bodies: Vec<String>,
+    /// The entries of `bodies` that decide a step whose terms differ between the rule sets, or that
+    /// some rule set lacks on this row.
+    #[serde(skip)]
+    pub changed_deciders: Vec<String>,
     /// The accounts that the row's requests meet, and whose terms differ between the rule sets.
     #[serde(skip)]
     pub changed_accounts: Vec<Account>,
@@ -215,6 +219,7 @@ fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
             is_changed: ways.iter().map(|way| !way.is_like(&ways[0])).collect(),
             bodies: distinct(ways.iter().flat_map(|way| way.bodies.clone())),
             own_bodies: distinct(ways.iter().flat_map(|way| way.own_teams.clone())),
+            changed_deciders: way::changed_deciders(&ways),
             changed_accounts: Vec::new(),
             needs_no_approval: ways.iter().map(Way::needs_no_approval).collect(),
             ways: way::marked(&ways),

@@ -6,7 +6,7 @@ use crate::scenario::Scenario;
 use crate::story::constitution::{body_name, plain, stage_sentences};
 use crate::story::words::length;
 use folkmoot_base::format::distinct;
-use folkmoot_base::rules::route::{Decider, Ending, Guard, Judge, Next, Stage, Step};
+use folkmoot_base::rules::route::{self, Decider, Ending, Guard, Judge, Next, Stage, Step};
 use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{BodyId, KindId, Money, StageId};
@@ -35,9 +35,10 @@ struct Passage {
 }
 
 /// A stage in a form that can be compared between rule sets: with names in place of ids.
-#[derive(PartialEq)]
+#[derive(Clone, PartialEq)]
 struct Terms {
     stage: Stage,
+    /// The deciding body and the judges, followed by the other names in the stage.
     names: Vec<Option<String>>,
 }
 
@@ -143,6 +144,24 @@ impl<'s> Way<'s> {
         }
         cells
     }
+}
+
+/// Returns the named bodies that decide or judge in a stage which not all of a row's ways have.
+pub(super) fn changed_deciders(ways: &[Way]) -> Vec<String> {
+    let binding = |way: &Way| -> Vec<Terms> {
+        let Some((scenario, kind)) = way.kind else { return Vec::new() };
+        let route = &scenario.kinds[kind.idx()].route;
+        let stages = way.passages.iter().flat_map(|it| it.stages.iter().zip(&it.terms));
+        stages
+            .filter(|(id, _)| route::decides(route, **id, way.cost))
+            .map(|(_, it)| it.clone())
+            .collect()
+    };
+    let by_way: Vec<Vec<Terms>> = ways.iter().map(binding).collect();
+
+    let changed =
+        by_way.iter().flatten().filter(|own| by_way.iter().any(|other| !other.contains(own)));
+    distinct(changed.flat_map(|terms| terms.names[..2].iter().flatten().cloned()))
 }
 
 /// Returns the cells of a row's ways. The first is compared with all others, and they with it.

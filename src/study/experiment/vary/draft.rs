@@ -3,13 +3,11 @@
 
 use crate::command_line::{Edit, file_name, honest_edits};
 use crate::plan::removed_part;
-use crate::plots::survey::STOP_SHARES;
-use crate::rights::DisputeMetrics;
+use crate::rights::sweep_metrics;
 use crate::runs::Identity;
 use folkmoot_model::metrics::{REQUEST_WAIT, id};
 use folkmoot_model::scenario::{NONE, Problem, Problems, Scenario, UNCHANGED, number, split_path};
 use std::path::{Path, PathBuf};
-use std::sync::atomic::AtomicBool;
 use toml::{Table, Value};
 
 /// The replicates of a drafted sweep. They measure what a side can stop to within about two
@@ -20,38 +18,43 @@ const N_REPLICATES: u32 = 40;
 /// as `unchanged`.
 const MAX_VALUE_LENGTH: usize = 40;
 
+/// The most values of a list that all count in choosing the sides. Of more, the two ends count.
+const MAX_COMPARED_VALUES: usize = 5;
+
 pub(super) struct Draft {
     file: PathBuf,
     /// The scenario after `fixed`.
     pub scenario: Scenario,
     pub question: String,
-    pub metrics: Vec<&'static str>,
+    metrics: Vec<String>,
     /// The experiment's `set`.
     fixed: Vec<Edit>,
-    levers: Vec<(String, Value)>,
+    levers: Vec<Lever>,
+}
+
+/// An axis of the draft. Its first path names it, and the others take the same values.
+struct Lever {
+    paths: Vec<String>,
+    axis: Value,
 }
 
 impl Draft {
-    /// Starts an experiment without levers on the scenario in `file`. With `has_attack` it measures
-    /// theft; otherwise it removes any adversary and measures power. Both add value and wait.
+    /// Starts an experiment without levers on the scenario in `file`. Unless `has_attack`, it
+    /// removes any adversary.
     pub(super) fn new(file: &Path, has_attack: bool) -> Result<Draft, Problems> {
         let (scenario, _) = Scenario::load_of_any_size_with_warnings(file, &[])?;
         let mut draft = Draft {
             file: file.to_owned(),
             scenario,
             question: String::new(),
-            metrics: vec![id::DRAINED_SHARE],
+            metrics: Vec::new(),
             fixed: Vec::new(),
             levers: Vec::new(),
         };
 
-        if !has_attack {
-            if draft.scenario.organisation.adversary.is_some() {
-                draft.set(&honest_edits().map(|(part, _)| (part, toml_string(NONE))))?;
-            }
-            draft.metrics = measures_of_power(&draft.scenario);
+        if !has_attack && draft.scenario.organisation.adversary.is_some() {
+            draft.set(&honest_edits().map(|(part, _)| (part, toml_string(NONE))))?;
         }
-        draft.metrics.extend([id::DELIVERED_VALUE_PER_MONTH, REQUEST_WAIT]);
         Ok(draft)
     }
 
@@ -68,14 +71,19 @@ impl Draft {
         Ok(Scenario::load_of_any_size_with_warnings(&self.file, &edits)?.0)
     }
 
-    /// Returns the id of the design point that has `value` at `path`; `None` if that value is
-    /// invalid.
-    fn point_with(&self, path: &str, value: &Value) -> Option<String> {
-        let edit = match removed_part(path, &shown(value)) {
+    /// Loads the scenario with `value` at all of some paths; `None` if that value is invalid.
+    fn load_at(&self, paths: &[String], value: &Value) -> Option<Scenario> {
+        let edit = |path: &String| match removed_part(path, &shown(value)) {
             Some(part) => (part.to_owned(), NONE.to_owned()),
-            None => (path.to_owned(), value.to_string()),
+            None => (path.clone(), value.to_string()),
         };
-        Some(Identity::of(&self.load_with(&[edit]).ok()?.resolved).point)
+        self.load_with(&Vec::from_iter(paths.iter().map(edit))).ok()
+    }
+
+    /// Returns the id of the design point that has `value` at some paths; `None` if that value is
+    /// invalid.
+    fn point_with(&self, paths: &[String], value: &Value) -> Option<String> {
+        Some(Identity::of(&self.load_at(paths, value)?.resolved).point)
     }
 
     /// Returns the scenario's value at a key path, defaults included.
@@ -97,11 +105,11 @@ impl Draft {
 
     /// Adds a lever with the candidates that the scenario allows, and its present value. Returns
     /// false, and adds none, if that leaves nothing to compare.
-    pub(super) fn try_lever(&mut self, path: &str, candidates: &[Value]) -> bool {
+    pub(super) fn try_lever(&mut self, paths: &[String], candidates: &[Value]) -> bool {
         let mut points = Vec::new();
         let mut values = Vec::new();
         for value in candidates {
-            if let Some(point) = self.point_with(path, value)
+            if let Some(point) = self.point_with(paths, value)
                 && !points.contains(&point)
             {
                 points.push(point);
@@ -109,38 +117,73 @@ impl Draft {
             }
         }
 
-        self.insert_present_value(path, &mut values);
+        self.insert_present_value(paths, &mut values);
         if values.len() < 2 {
             return false;
         }
-        self.levers.push((path.to_owned(), Value::Array(values)));
+        self.levers.push(Lever { paths: paths.to_vec(), axis: Value::Array(values) });
         true
     }
 
-    /// Adds an axis of the user's, which replaces a rule's lever with the same path.
+    /// Adds an axis of the user's. It replaces the values of a rule's lever that has its path.
     pub(super) fn add_axis(&mut self, path: &str, mut axis: Value) {
+        let drafted = self.levers.iter().position(|lever| lever.paths.iter().any(|it| it == path));
+        let mut paths = vec![path.to_owned()];
+        if let Some(at) = drafted {
+            paths.extend(self.levers[at].paths.iter().filter(|it| *it != path).cloned());
+        }
+
         // An empty list stays the error that it is in a file.
         if let Value::Array(values) = &mut axis
             && !values.is_empty()
         {
-            self.insert_present_value(path, values);
+            self.insert_present_value(&paths, values);
         }
 
-        match self.levers.iter_mut().find(|(known, _)| known == path) {
-            Some((_, drafted)) => *drafted = axis,
-            None => self.levers.push((path.to_owned(), axis)),
+        match drafted {
+            Some(at) => self.levers[at] = Lever { paths, axis },
+            None => self.levers.push(Lever { paths, axis }),
         }
     }
 
+    /// Chooses what the finished draft measures: theft if it `has_attack`, and otherwise the power
+    /// of the sides that a comparison of its values would show. Both add useful work and the wait.
+    pub(super) fn choose_metrics(&mut self, has_attack: bool) {
+        self.metrics =
+            if has_attack { vec![id::DRAINED_SHARE.to_owned()] } else { self.measures_of_power() };
+        self.metrics.extend([id::DELIVERED_VALUE_PER_MONTH, REQUEST_WAIT].map(str::to_owned));
+    }
+
+    /// Returns the metrics of the sides, or voting power where no dispute can be staged.
+    fn measures_of_power(&self) -> Vec<String> {
+        let mut others = Vec::new();
+        for Lever { paths, axis } in &self.levers {
+            others.extend(
+                compared_values(axis).iter().filter_map(|value| self.load_at(paths, value)),
+            );
+        }
+        let sets: Vec<&Scenario> = [&self.scenario].into_iter().chain(&others).collect();
+
+        let is_exit_term = |lever: &Lever| {
+            split_path(&lever.paths[0]).next().is_some_and(|(_, key)| key == "exit")
+        };
+        let mut ids = sweep_metrics(&sets, self.levers.iter().all(is_exit_term));
+        if ids.is_empty() {
+            ids.push(id::FORMAL_POWER_TOP.to_owned());
+        }
+        ids
+    }
+
     /// Puts the present value before the first larger one, unless the list has it in some form.
-    fn insert_present_value(&self, path: &str, values: &mut Vec<Value>) {
+    fn insert_present_value(&self, paths: &[String], values: &mut Vec<Value>) {
         let present_point = Some(Identity::of(&self.scenario.resolved).point);
-        let is_present = |value: &Value| self.point_with(path, value) == present_point;
+        let is_present = |value: &Value| self.point_with(paths, value) == present_point;
         if values.iter().any(is_present) {
             return;
         }
 
-        let forms = self.present_value(path).into_iter().chain([NONE.into(), UNCHANGED.into()]);
+        let forms =
+            self.present_value(&paths[0]).into_iter().chain([NONE.into(), UNCHANGED.into()]);
         let mut short_forms = forms.filter(|form| shown(form).len() <= MAX_VALUE_LENGTH);
         let Some(present) = short_forms.find(is_present) else { return };
 
@@ -172,23 +215,40 @@ impl Draft {
         }
 
         lines.push("\n[levers]".to_owned());
-        for (path, axis) in &self.levers {
-            lines.push(format!("{} = {axis}", toml_edit::Key::new(path)));
+        for Lever { paths, axis } in &self.levers {
+            lines.push(format!("{} = {axis}", toml_edit::Key::new(&paths[0])));
+        }
+
+        let linked: Vec<&Lever> = self.levers.iter().filter(|it| it.paths.len() > 1).collect();
+        if !linked.is_empty() {
+            lines.push("\n[linked]".to_owned());
+        }
+        for Lever { paths, .. } in linked {
+            lines.push(format!(
+                "{} = {}",
+                toml_edit::Key::new(&paths[0]),
+                Value::from(paths[1..].to_vec())
+            ));
         }
         lines.join("\n") + "\n"
     }
 }
 
-/// Returns the metrics of what each side can stop, or voting power where no dispute can be staged.
-fn measures_of_power(scenario: &Scenario) -> Vec<&'static str> {
-    let never = AtomicBool::new(false);
-
-    let mut ids = STOP_SHARES.to_vec();
-    ids.retain(|id| DisputeMetrics::new(scenario, [&(*id).to_owned()], &never).n_runs() > 0);
-    if ids.is_empty() {
-        ids.push(id::FORMAL_POWER_TOP);
+/// Returns the values of an axis that count in choosing the sides: those of a short list, or else
+/// its two ends.
+fn compared_values(axis: &Value) -> Vec<Value> {
+    match axis {
+        Value::Array(values) if values.len() <= MAX_COMPARED_VALUES => values.clone(),
+        Value::Array(values) => values.first().into_iter().chain(values.last()).cloned().collect(),
+        range => {
+            let with_unit = |end: &Value| match range.get("unit").and_then(Value::as_str) {
+                Some("%") => format!("{}%", shown(end)).into(),
+                Some(unit) => format!("{} {unit}", shown(end)).into(),
+                None => end.clone(),
+            };
+            ["from", "to"].iter().filter_map(|key| range.get(key)).map(with_unit).collect()
+        }
     }
-    ids
 }
 
 /// Writes a value as tables show it: a text has no quotes.

@@ -1,15 +1,22 @@
 //! `sweep SCENARIO --vary`: drafts the text of an experiment, which then loads like any other.
 //!
 //! ```text
-//!   veto, quorum, exit, capture --> a step and its values --+
-//!   PATH=AXIS ----------------------------------------------+--> with the present values --> text
+//!   veto, quorum, exit, capture --> its steps and values --+
+//!   PATH=AXIS ---------------------------------------------+--> present values, sides --> text
 //! ```
+//!
+//! Each named rule has a module. It moves a right in every step where that is written.
 
+mod capture;
 mod draft;
+mod exit;
+mod quorum;
 mod rules;
-mod steps;
+mod veto;
 
-pub use rules::{NOTICE_DAYS, QUORUM_PERCENTAGES, WINDOW_DAYS};
+pub use exit::NOTICE_DAYS;
+pub use quorum::QUORUM_PERCENTAGES;
+pub use veto::WINDOW_DAYS;
 
 use crate::command_line::honest_edits;
 use crate::plan::{Overrides, Plan, called, is_experiment};
@@ -134,6 +141,7 @@ impl Variations {
         for (path, axis) in &self.axes {
             draft.add_axis(path, axis.clone());
         }
+        draft.choose_metrics(self.has_attack());
         Ok(draft)
     }
 

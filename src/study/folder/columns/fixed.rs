@@ -275,7 +275,11 @@ pub(crate) const OF_VOTING_POWER: &[Definition] = &[
 /// The columns of `sides.csv`: what each side can stop or withdraw, as means over the staged
 /// disputes.
 pub(crate) const OF_SIDES: &[Definition] = &[
-    key_column("role", TEXT_UNIT_RANGE, "`staff`, `funders`, `objectors` or `lead`."),
+    key_column(
+        "role",
+        TEXT_UNIT_RANGE,
+        "`staff`, `funders`, `objectors`, `lead`, or `groups` for a declared bloc.",
+    ),
     note_column("name", "What people call the side."),
     statistic(
         "stop_share",
@@ -299,6 +303,10 @@ pub(crate) const OF_SIDES: &[Definition] = &[
         "As `leave_share`, if it decides to leave during the first year, or the first half of a shorter run than two years.",
     ),
     statistic("withdraw_money", MONEY, "The sum of `withdraw_share`."),
+    note_column(
+        "id",
+        "Who is on the side: `staff`, `funders`, `lead`, or `of_` and its groups, joined by `+`.",
+    ),
 ];
 
 /// The columns of `settings.csv` on a setting's worst case over all worlds.

@@ -15,17 +15,13 @@ mod step_cells;
 mod steps;
 
 use super::{FormCell, FormSection};
-use crate::rights::demand::HonestDemand;
-use crate::rights::row_way::RowWay;
+use crate::requests::demand::HonestDemand;
+use crate::rights::row_way::{RowWay, seeded};
 use folkmoot_base::format::distinct;
 use folkmoot_model::control::CostBand;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
-
-/// The seed with which random holdings are drawn. It is the default seed, so that choosing another
-/// changes no line.
-const SEED: u64 = 1;
 
 const NO_SUCH_DECISION: &str = "no such decision";
 
@@ -36,8 +32,7 @@ struct RowWays<'w> {
 }
 
 pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection {
-    let seeded: Vec<Scenario> =
-        sets.iter().map(|&it| Scenario { seed: SEED, ..it.clone() }).collect();
+    let seeded: Vec<Scenario> = sets.iter().map(|set| seeded(set)).collect();
     let sets: Vec<&Scenario> = seeded.iter().collect();
     let starts: Vec<Simulation> = sets.iter().map(|set| Simulation::new(set, 0)).collect();
 

@@ -36,24 +36,29 @@ pub(super) fn fitted(text: &str, width: f64, font: Font) -> String {
 }
 
 fn columns(rights: &Rights) -> Vec<SideColumn<'_>> {
-    let sides = rights.sides.iter().filter(|it| it.side.role != SideRole::Lead);
+    // The lead funder is a part of the funders' bar, if they have one.
+    let has_funders = rights.disputing().any(|it| it.side.role == SideRole::Funders);
+    let sides = rights.disputing().filter(|it| it.side.role != SideRole::Lead || !has_funders);
     let stops = sides.map(|power| SideColumn {
         power,
         what: "spending they can stop",
         shares: |it| [it.stop_share, it.stop_share_full_turnout],
     });
-    let leaves = rights.side(SideRole::Funders).map(|power| SideColumn {
-        power,
-        what: "money they can withdraw",
-        shares: |it| [it.withdraw_share, None],
-    });
+    let leaves = rights
+        .side(SideRole::Funders)
+        .filter(|it| it.side.shows_leaving || it.side.shows_stopping)
+        .map(|power| SideColumn {
+            power,
+            what: "money they can withdraw",
+            shares: |it| [it.withdraw_share, None],
+        });
 
     let mut all: Vec<SideColumn> = stops.chain(leaves).collect();
     all.retain(|column| column.power.by_rule_set.iter().any(|it| (column.shares)(it)[0].is_some()));
     all
 }
 
-fn n_rows(rights: &Rights) -> usize {
+pub(super) fn n_rows(rights: &Rights) -> usize {
     columns(rights).first().map_or(0, |it| it.power.by_rule_set.len().min(MAX_RULE_SETS))
 }
 

@@ -27,7 +27,8 @@ struct ShareColumn {
 
 /// Returns a short title on the funders, or else on the last side whose power was measured.
 pub(super) fn title(rights: &Rights) -> Option<String> {
-    let mut sides = rights.side(SideRole::Funders).into_iter().chain(rights.sides.iter().rev());
+    let funders = rights.disputing().filter(|it| it.side.role == SideRole::Funders);
+    let mut sides = funders.chain(rights.disputing().rev());
     sides.find_map(|power| {
         let share = whole_percent(power.by_rule_set[0].stop_share?);
         Some(format!("The {} can stop {share} of the spending", power.side.name))
@@ -35,7 +36,7 @@ pub(super) fn title(rights: &Rights) -> Option<String> {
 }
 
 pub(super) fn caption(rights: &Rights, scenario: &Scenario) -> String {
-    let figures = || rights.sides.iter().map(|power| &power.by_rule_set[0]);
+    let figures = || rights.disputing().map(|power| &power.by_rule_set[0]);
 
     let mut text = "Stop: by refusing every request".to_owned();
     if figures().any(|it| it.stop_share_full_turnout.is_some()) {
@@ -49,7 +50,7 @@ pub(super) fn caption(rights: &Rights, scenario: &Scenario) -> String {
 }
 
 pub(super) fn height(rights: &Rights) -> f64 {
-    HEADING_HEIGHT + rights.sides.len() as f64 * ROW_HEIGHT
+    HEADING_HEIGHT + rights.disputing().count() as f64 * ROW_HEIGHT
 }
 
 /// Returns the measures that any side has.
@@ -58,7 +59,7 @@ fn columns(rights: &Rights, scenario: &Scenario) -> Vec<ShareColumn> {
         |heading: &str, ink, shares: &dyn Fn(&SidePower) -> [Option<f64>; 2]| ShareColumn {
             heading: heading.to_owned(),
             ink,
-            shares: rights.sides.iter().map(shares).collect(),
+            shares: rights.disputing().map(shares).collect(),
         };
     let has_funders = rights.side(SideRole::Funders).is_some();
     let leaving = format!("Money it can {}", leaving_verb(&[scenario]));
@@ -79,7 +80,7 @@ fn columns(rights: &Rights, scenario: &Scenario) -> Vec<ShareColumn> {
 pub(super) fn draw(canvas: &mut Canvas, room: Frame, rights: &Rights, scenario: &Scenario) {
     let top_of = |row: usize| room.top + HEADING_HEIGHT + row as f64 * ROW_HEIGHT;
 
-    for (row, SidePower { side, .. }) in rights.sides.iter().enumerate() {
+    for (row, SidePower { side, .. }) in rights.disputing().enumerate() {
         let alone = if side.role == SideRole::Lead { " alone" } else { "" };
         let name = fitted(&capital(&side.name), 1.6 * LABEL_WIDTH, STRONG) + alone;
         for (at, line) in wrap_text(&name, LABEL_WIDTH - GAP, STRONG).iter().take(3).enumerate() {

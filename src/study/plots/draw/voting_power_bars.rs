@@ -2,9 +2,8 @@
 
 use super::canvas::{Anchor, Canvas, width_of};
 use super::frame::Frame;
-use super::multi_scenario_page;
-use super::side_bars;
 use super::style::{BLACK, Font, Ink, NAME, PALE, PURPLE, STRONG, WHITE};
+use super::{multi_scenario_page, side_bars};
 use crate::error::Error;
 use crate::plots::Picture;
 use crate::rights::{N_COLOURS, Rights};
@@ -36,7 +35,7 @@ const INKS: [[Ink; 2]; N_COLOURS] = [
 ];
 
 pub(super) fn caption(rights: &Rights) -> String {
-    if rights.sides.is_empty() {
+    if side_bars::n_rows(rights) == 0 {
         CAPTION.to_owned()
     } else {
         format!("{} {CAPTION}", side_bars::CAPTION)

@@ -1,18 +1,18 @@
 //! What readers of a sweep must know beyond its tables: the present rules, the attack, and the
 //! alerts.
 
-use super::power::{Absentees, STOP_SHARES};
+use super::power::Absentees;
 use crate::facts::do_facts_confirm_refusals;
 use crate::plan::Plan;
 use crate::quantity::failures::{ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures};
 use crate::quantity::{Threshold, attack_clause, attack_notice, moves_money, quoted};
 use crate::rights::{
-    describe_blocked_budgets, describe_sides, do_only_funders_decide, exit_caveats,
+    SideMeasure, describe_blocked_budgets, describe_sides, exit_caveats, side_measures,
 };
 use folkmoot_base::format::{distinct, list, whole_percent};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Unit, id};
+use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, SideAction, Unit, id};
 use folkmoot_model::scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,6 +40,7 @@ pub struct SweepContext {
     /// The values of the levers, for each setting with an attack in any world.
     pub(super) attacked: BTreeSet<Vec<String>>,
     pub(super) absentees: Absentees,
+    side_measures: Vec<SideMeasure>,
     /// A warning that many good requests fail by assumption alone; usually empty.
     #[doc(hidden)]
     pub refusals: String,
@@ -56,8 +57,8 @@ pub struct SweepContext {
 }
 
 impl SweepContext {
-    /// The metrics whose means [`SweepContext::new`] asks for.
-    pub const METRICS: [&str; 11] = [
+    /// The metrics whose means [`SweepContext::new`] asks for, beside the measures of a dispute.
+    pub const METRICS: [&str; 8] = [
         id::GOOD_BLOCKED_SHARE,
         ENDED_WITHOUT_MONEY,
         MISSED_QUORUM,
@@ -66,9 +67,6 @@ impl SweepContext {
         id::MONEY_PAID_IN,
         id::MONEY_SPENT,
         id::DELIVERED_VALUE_PER_MONTH,
-        STOP_SHARES[0],
-        STOP_SHARES[1],
-        STOP_SHARES[2],
     ];
 
     /// Builds the context of a sweep. `mean_at` gives a metric's mean by the index of a point in
@@ -94,7 +92,6 @@ impl SweepContext {
         let paid_in: Vec<f64> =
             (0..plan.points.len()).filter_map(|at| mean_at(at, id::MONEY_PAID_IN)).collect();
         let alerts = [
-            describe_lack_of_opponents(plan),
             describe_lack_of_spending(plan, mean_at),
             describe_failing_points(plan, mean_at),
             describe_unbound_tranches(plan),
@@ -110,6 +107,10 @@ impl SweepContext {
             lever_paths: levers.iter().map(|axis| plan.axes[*axis].path.clone()).collect(),
             attacked,
             absentees: Absentees::of(plan),
+            side_measures: side_measures(
+                &Vec::from_iter(plan.points.iter().map(|it| &it.scenario)),
+                &reported_ids(plan),
+            ),
             refusals: describe_refusals(plan, mean_at).unwrap_or_default(),
             present,
             present_word,
@@ -123,6 +124,10 @@ impl SweepContext {
         }
     }
 
+    pub(super) fn side_measure(&self, id: &str) -> Option<&SideMeasure> {
+        self.side_measures.iter().find(|measure| measure.id == id)
+    }
+
     /// Returns whether `paths` names all levers, and `cells` holds their present values.
     pub(super) fn is_present(&self, paths: &[&str], cells: &[String]) -> bool {
         let has = |(path, value): &(String, String)| {
@@ -132,6 +137,10 @@ impl SweepContext {
             && self.present.len() == paths.len()
             && self.present.iter().all(has)
     }
+}
+
+fn reported_ids(plan: &Plan) -> Vec<&String> {
+    plan.reported.iter().map(|column| &plan.columns[*column].id).collect()
 }
 
 fn notes(plan: &Plan) -> Vec<String> {
@@ -176,16 +185,6 @@ fn attacked_kinds(scenario: &Scenario) -> impl Iterator<Item = String> {
     attacks.map(|source| quoted(&scenario.called(&scenario.kinds[source.kind.idx()].name)))
 }
 
-fn describe_lack_of_opponents(plan: &Plan) -> Option<String> {
-    plan.column(id::STOP_SHARE_FUNDERS)?;
-    let sentence = "All who decide also pay, so the funders are the whole of those bodies. What they can stop together says \
-                    nothing about power among them.";
-    plan.points
-        .iter()
-        .all(|point| do_only_funders_decide(&point.scenario))
-        .then(|| sentence.to_owned())
-}
-
 /// Returns the mean of a metric over the worlds, for each setting that has one.
 fn means_by_setting(plan: &Plan, mean_at: MeanOf, id: &str) -> BTreeMap<usize, f64> {
     let mut values: BTreeMap<usize, Vec<f64>> = BTreeMap::new();
@@ -222,13 +221,14 @@ fn describe_budgets(plan: &Plan, mean_at: MeanOf) -> Option<String> {
     let most = spent.values().copied().fold(0.0, f64::max);
     let least = spent.values().copied().fold(most, f64::min);
 
-    let does_stop_share_move = STOP_SHARES.iter().any(|id| {
-        let shares = means_by_setting(plan, mean_at, id);
-        let low = shares.values().copied().fold(1.0, f64::min);
-        shares
-            .values()
-            .any(|share| share - low > Threshold::of(id, Unit::Share, 0.0).at([low, *share]))
-    });
+    let does_stop_share_move =
+        plan.ids().filter(|id| SideAction::Stop.is_measured_by(id)).any(|id| {
+            let shares = means_by_setting(plan, mean_at, id);
+            let low = shares.values().copied().fold(1.0, f64::min);
+            shares
+                .values()
+                .any(|share| share - low > Threshold::of(id, Unit::Share, 0.0).at([low, *share]))
+        });
     if !does_stop_share_move || most - least <= Threshold::Relative.at([least, most]) {
         return None;
     }

@@ -27,7 +27,10 @@ struct SettingMean {
 impl Response {
     pub fn new(measure: Measure, sights: Vec<RankedSetting>, context: &SweepContext) -> Response {
         let mut response = Response {
-            label: measure.shown(),
+            label: context
+                .side_measure(&measure.id)
+                .and_then(|it| it.label.clone())
+                .unwrap_or_else(|| measure.shown()),
             threshold: 0.0,
             is_exact: false,
             measure,

@@ -1,9 +1,9 @@
 //! Turns the means of a sweep into what its screen and its plots show.
 
-use super::{Response, STOP_SHARES, Survey, value_label};
+use super::{Response, Survey, value_label};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::Method;
-use folkmoot_model::metrics::{NET_LOSS, REQUEST_WAIT, id, is_dispute_metric};
+use folkmoot_model::metrics::{NET_LOSS, REQUEST_WAIT, SideAction, id, is_dispute_metric};
 use folkmoot_model::scenario::{NONE, UNCHANGED};
 
 /// The metrics of the money that an attack takes.
@@ -115,10 +115,17 @@ impl Survey {
     /// relative to the threshold.
     pub fn metrics_by_effect(&self) -> Vec<&Response> {
         let mut all: Vec<&Response> = self.metrics[..self.drawn].iter().collect();
+        all.retain(|seen| !self.is_omitted(seen));
+        if all.is_empty() {
+            all.extend(&self.metrics[..self.drawn]);
+        }
+
+        // The side that moves most leads, and the other measures of a dispute follow the rest.
         if let Some(leading) = self.leading_side() {
-            // One side stands for the power balance, and the others go last.
             let id = &self.metrics[leading].measure.id;
-            all.stable_sort_by_key(|seen| seen.is_stop_share() && seen.measure.id != *id);
+            all.stable_sort_by_key(|seen| {
+                is_dispute_metric(&seen.measure.id) && seen.measure.id != *id
+            });
         }
         all.stable_sort_by_key(|seen| !seen.counts());
 
@@ -131,17 +138,18 @@ impl Survey {
     /// Says what the measures of a dispute and the wait mean, and what they leave out; may be
     /// empty.
     pub fn describe_measures(&self) -> String {
-        let has_any =
-            |ids: &[&str]| self.metrics.iter().any(|seen| ids.contains(&seen.measure.id.as_str()));
+        let has_any = |action: SideAction| {
+            self.metrics.iter().any(|seen| action.is_measured_by(&seen.measure.id))
+        };
 
         let mut sentences = Vec::new();
-        if has_any(&STOP_SHARES) {
+        if has_any(SideAction::Stop) {
             sentences.push(
                 "Can stop: the side refuses every request, and takes part no more than usual; a share of the money \
                  requested.",
             );
         }
-        if has_any(&[id::WITHDRAW_SHARE_FUNDERS, id::WITHDRAW_SHARE_LEAD]) {
+        if has_any(SideAction::Withdraw) {
             sentences.push(if self.context.days.is_some_and(|days| days < 730.0) {
                 "Can withdraw: the refund and the payments withheld, on deciding to leave in the first half of the run."
             } else {

@@ -30,7 +30,6 @@ pub use for_readers::THEFTS;
 #[doc(hidden)]
 pub use index::paired_intervals;
 pub use lever::Lever;
-pub(crate) use power::STOP_SHARES;
 
 use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};

@@ -6,12 +6,10 @@ use crate::folder::LEVEL;
 use crate::plan::{Plan, ends_in};
 use crate::rights::absence::absentees_under_quorum;
 use crate::tables::Measure;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Summary, rank_settings};
-use folkmoot_model::metrics::{Unit, id};
+use folkmoot_model::metrics::{SideAction, Unit, is_dispute_metric};
 use std::collections::BTreeMap;
-
-pub(crate) const STOP_SHARES: [&str; 3] =
-    [id::STOP_SHARE_FUNDERS, id::STOP_SHARE_LEAD, id::STOP_SHARE_STAFF];
 
 /// The fewest absentees who can stop the body whose quorum a sweep varies.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -27,7 +25,7 @@ impl Absentees {
     /// what a side can stop, has one world, and varies only one quorum and how many take part.
     pub(super) fn of(plan: &Plan) -> Absentees {
         let mut absentees = Absentees::default();
-        let has_stop_share = STOP_SHARES.iter().any(|id| plan.column(id).is_some());
+        let has_stop_share = plan.ids().any(|id| SideAction::Stop.is_measured_by(id));
         if !has_stop_share || plan.points.len() > SAMPLED || plan.levers().len() < plan.axes.len() {
             return absentees;
         }
@@ -64,7 +62,7 @@ impl Absentees {
 
 impl Response {
     pub(super) fn is_stop_share(&self) -> bool {
-        STOP_SHARES.contains(&self.measure.id.as_str())
+        SideAction::Stop.is_measured_by(&self.measure.id)
     }
 }
 
@@ -96,10 +94,12 @@ impl Survey {
     /// side if none moves enough to count.
     pub(super) fn leading_side(&self) -> Option<usize> {
         let size = |at: &usize| self.movement(&self.metrics[*at]);
-        let mut sides = (0..self.drawn).filter(|at| self.metrics[*at].is_stop_share());
+        let mut sides: Vec<usize> =
+            (0..self.drawn).filter(|at| self.metrics[*at].is_stop_share()).collect();
+        sides.stable_sort_by_key(|at| self.is_omitted(&self.metrics[*at]));
 
-        let moving = sides.clone().rev().filter(|at| size(at) > 1.0);
-        moving.max_by(|one, other| size(one).total_cmp(&size(other))).or_else(|| sides.next())
+        let moving = sides.iter().copied().rev().filter(|at| size(at) > 1.0);
+        moving.max_by(|one, other| size(one).total_cmp(&size(other))).or(sides.first().copied())
     }
 
     /// Returns whether what the sides can stop was measured, and the levers move none of it.
@@ -113,13 +113,29 @@ impl Survey {
         if self.is_power_fixed() { self.absentees.as_ref() } else { None }
     }
 
-    /// Returns the columns of the table of settings, which has room for one power to stop.
+    /// Returns whether a measure of a side is left to the tables: it repeats another, or the rules
+    /// alone keep it still.
+    pub(super) fn is_omitted(&self, seen: &Response) -> bool {
+        let measure = self.context.side_measure(&seen.measure.id);
+        measure.is_some_and(|it| it.is_repeated || it.is_settled && !seen.counts())
+    }
+
+    /// Returns the columns of the table of settings. Of the measures of a dispute, it has those
+    /// that move, and one power to stop in any case.
     pub fn tabled_metrics(&self) -> Vec<&Response> {
+        let leading = self.leading_side();
+
         let mut columns = Vec::new();
         for (at, seen) in self.metrics.iter().enumerate() {
-            if Some(at) == self.leading_side() {
+            let is_still = if seen.is_stop_share() {
+                self.movement(seen) <= 1.0
+            } else {
+                leading.is_some() && is_dispute_metric(&seen.measure.id) && seen.size() <= 1.0
+            };
+
+            if Some(at) == leading {
                 columns.push(self.shown_absentees().unwrap_or(seen));
-            } else if !seen.is_stop_share() {
+            } else if !is_still && !self.is_omitted(seen) {
                 columns.push(seen);
             }
         }

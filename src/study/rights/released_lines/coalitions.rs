@@ -4,7 +4,7 @@
 use super::silence::{has_objections, name_remaining_approvers};
 use super::{MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, PowerSubject, distance};
 use crate::requests::Selection;
-use crate::rights::demand::HonestDemand;
+use crate::requests::demand::HonestDemand;
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::counted;

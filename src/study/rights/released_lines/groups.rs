@@ -50,7 +50,7 @@ impl VotingPower {
 
     /// Returns the voting power of several paying groups together; `None` if it stays as it is.
     fn line_of_funders(&self, sets: &[&Scenario]) -> Option<PowerLine> {
-        let funders = Side::new(sets, SideRole::Funders);
+        let funders = Side::of_role(sets, SideRole::Funders);
         let line = self.line_of_groups(
             sets,
             PowerSubject::Side(funders.role),

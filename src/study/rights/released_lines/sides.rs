@@ -7,10 +7,11 @@ use folkmoot_base::format::whole_percent;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 
-/// Returns the lines on what each side can stop, and on notice on day 1.
+/// Returns the lines on what each side of a released role can stop, and on notice on day 1.
 pub(crate) fn of_sides(sets: &[&Scenario], sides: &[SidePower]) -> Vec<PowerLine> {
+    let released = sides.iter().filter(|it| it.side.role.is_unique());
     let is_measured = |it: &&SidePower| it.by_rule_set.iter().any(|it| it.stop_share.is_some());
-    let mut lines: Vec<_> = sides.iter().filter(is_measured).map(SidePower::stop_line).collect();
+    let mut lines: Vec<_> = released.filter(is_measured).map(SidePower::stop_line).collect();
 
     let funders = sides.iter().find(|it| it.side.role == SideRole::Funders);
     lines.extend(funders.and_then(|it| it.leave_line(sets)));

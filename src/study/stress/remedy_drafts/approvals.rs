@@ -2,8 +2,9 @@
 
 use super::Drafter;
 use crate::amendments::Amendment;
-use crate::amendments::added_stages::{appended, only_applies};
+use crate::amendments::added_stages::only_applies;
 use crate::amendments::controls::large_sum;
+use crate::amendments::steps::named_stage;
 use crate::stress::attack_target::n_seats;
 use crate::stress::lines::rings::has_recusal;
 use crate::stress::rows::Row;
@@ -129,7 +130,7 @@ impl Drafter<'_> {
         let name = &self.body(id).name;
         let words = format!("the {} must also sign every payment", self.scenario.called(name));
         let stage = format!("executive = {{ body = \"{name}\" }}");
-        self.change([&words, ""], |kind| vec![appended(kind, "signature", &stage)])
+        self.change([&words, ""], |kind| self.added(kind, &[named_stage("signature", &stage)]))
     }
 
     /// Drafts the rule that `n_approvals` members of a body, other than the asker, must approve
@@ -151,7 +152,7 @@ impl Drafter<'_> {
         let guard = above.map(|sum| format!("when = {{ cost_above = {} }}, ", sum.major()));
         let stage = guard.unwrap_or_default() + &approval_stage(name, n_approvals);
         self.change([&(words + &sum.unwrap_or_default()), ""], |kind| {
-            self.added(kind, vec![appended(kind, "approval", &stage)])
+            self.added(kind, &[named_stage("approval", &stage)])
         })
     }
 
@@ -213,9 +214,8 @@ impl Drafter<'_> {
 
     fn approval_by_new(&self, body: NewBody) -> Amendment {
         let words = format!("{} must approve every payment", body.who);
-        let mut draft = self.change([&words, ""], |kind| {
-            self.added(kind, vec![appended(kind, "approval", &body.stage)])
-        });
+        let mut draft = self
+            .change([&words, ""], |kind| self.added(kind, &[named_stage("approval", &body.stage)]));
         draft.edits.extend(body.edits);
         draft
     }

@@ -4,9 +4,9 @@
 use super::Drafter;
 use super::approvals::{SMALL, approval_stage};
 use crate::amendments::Amendment;
-use crate::amendments::added_stages::appended;
 use crate::amendments::controls::{fits, rolling_total, rolling_total_of_body};
-use crate::rights::demand::HonestDemand;
+use crate::amendments::steps::named_stage;
+use crate::requests::demand::HonestDemand;
 use crate::stress::attack_target::n_seats;
 use crate::stress::lines::rings::Ring;
 use folkmoot_base::format::{distinct, joined};
@@ -89,8 +89,8 @@ impl Drafter<'_> {
             let stages = open
                 .into_iter()
                 .zip(free_names)
-                .map(|(band, name)| appended(kind, &name, &(guard(band) + stage)));
-            edits.extend(self.added(kind, stages.collect()));
+                .map(|(band, name)| named_stage(&name, &(guard(band) + stage)));
+            edits.extend(self.added(kind, &stages.collect::<Vec<_>>()));
         }
         Amendment::with_edits(format!("each {} also needs {who}", self.describe_rows(alone)), edits)
     }

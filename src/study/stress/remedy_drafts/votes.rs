@@ -1,6 +1,7 @@
 //! Drafts against bought and borrowed votes. None of them counts members, who may be false names.
 
 use super::Drafter;
+use crate::amendments::steps::prepended;
 use crate::amendments::{Amendment, identity_checks};
 use crate::stress::Attack;
 use folkmoot_base::rules::route::Stage;
@@ -61,7 +62,7 @@ impl Drafter<'_> {
         let wait = format!(
             "{{ name = \"notice\", timelock = {{ delay = \"{DAYS_BEFORE_VOTE} days\" }} }}"
         );
-        self.prepended(kind, &[wait])
+        prepended(self.scenario, kind, &[wait])
     }
 }
 

@@ -6,10 +6,13 @@
 //! follow from the draft.
 
 mod assumption;
+mod rights;
 mod rule;
 
 pub(crate) use assumption::Assumption;
 pub(crate) use rule::{LeverRule, LeverValue};
+
+use rights::Right;
 
 use super::Side;
 use super::proposals::limits_at;
@@ -23,8 +26,8 @@ use std::sync::Arc;
 /// One rule of a draft, with the values that it can be given.
 pub(crate) struct Lever<'s> {
     pub rule: LeverRule,
-    /// The dotted path of the scenario key that holds the rule's value. For the limit of a row or a
-    /// team, other stages' limits at the same boundary may move with it.
+    /// The dotted path of the first scenario key that holds the rule's value. The same right in
+    /// other steps moves with it, and so do the limits of other stages at the same boundary.
     pub path: String,
     /// The stage and body of the draft that the rule is about; `None` for a term of exit, and for a
     /// team's limit at which no stage begins.
@@ -32,6 +35,8 @@ pub(crate) struct Lever<'s> {
     /// The value under the present rules; `None` if they do not have this rule at the same place.
     pub present: Option<LeverValue>,
     pub proposed: LeverValue,
+    /// The steps that a time to object or a quorum moves, as [`Lever::origin`] has them.
+    right: Option<Right<'s>>,
     baseline: &'s Side,
     draft: &'s Side,
 }
@@ -70,6 +75,10 @@ impl<'s> Lever<'s> {
     /// have that rule at the same place. For a step's cost limit, the draft needs only the step,
     /// and a missing limit counts as 0.
     fn found_in(baseline: &'s Side, rule: LeverRule, draft: &'s Side) -> Option<Lever<'s>> {
+        if matches!(rule, LeverRule::Window | LeverRule::Quorum) {
+            return Lever::of_right(baseline, rule, draft);
+        }
+
         let path = rule.path(baseline)?;
         let mut step = None;
         if let Some((stage, body)) = rule.step(baseline) {
@@ -84,7 +93,27 @@ impl<'s> Lever<'s> {
 
         let present = Some(rule.value(baseline, &path)?);
         let proposed = rule.value(draft, &path)?;
-        Some(Lever { rule, path, step, present, proposed, baseline, draft })
+        Some(Lever { rule, path, step, present, proposed, right: None, baseline, draft })
+    }
+
+    /// Builds the lever for the time to object or the quorum; `None` unless the draft has the same
+    /// steps as the baseline.
+    fn of_right(baseline: &'s Side, rule: LeverRule, draft: &'s Side) -> Option<Lever<'s>> {
+        let right = match rule {
+            LeverRule::Window => Right::window_of(baseline)?,
+            _ => Right::quorum_of(baseline)?,
+        };
+        let in_draft = right.in_other(draft)?;
+        Some(Lever {
+            rule,
+            path: right.paths().swap_remove(0),
+            step: Some(in_draft.step()),
+            present: Some(right.value(&baseline.scenario)),
+            proposed: in_draft.value(&draft.scenario),
+            right: Some(right),
+            baseline,
+            draft,
+        })
     }
 
     /// Returns whether the draft changes this rule's value. A rule that the baseline lacks counts
@@ -106,7 +135,10 @@ impl<'s> Lever<'s> {
     pub(crate) fn values(&self) -> Vec<LeverValue> {
         let mut values = Vec::from_iter(self.present.clone());
         values.push(self.proposed.clone());
-        values.extend(self.rule.options(self.origin()));
+        values.extend(match &self.right {
+            Some(right) => right.options(&self.origin().scenario),
+            None => self.rule.options(self.origin()),
+        });
 
         values.stable_sort_by(|one, other| one.size.total_cmp(&other.size));
         values.dedup_by(|one, other| one.text == other.text);
@@ -121,11 +153,20 @@ impl<'s> Lever<'s> {
         }
 
         let is_present = self.present.as_ref().is_some_and(|it| it.text == value.text);
+        if is_present && self.right.is_some() {
+            // The present value may be one that no option can write, such as a number of members.
+            return self.in_present_spelling(&self.draft.text);
+        }
+
         let text = apply("", &self.draft.text, &self.edits(value))?;
         if is_present { self.in_present_spelling(&text) } else { Ok(text) }
     }
 
     fn edits(&self, value: &LeverValue) -> Vec<Edit> {
+        if let Some(right) = &self.right {
+            return right.edits(&value.text);
+        }
+
         let side = if self.rule.is_exit_term() { self.draft } else { self.origin() };
         let mut edits = self.rule.edits(side, &value.text);
         if !matches!(self.rule, LeverRule::RowLimit | LeverRule::TeamLimit) {
@@ -150,19 +191,21 @@ impl<'s> Lever<'s> {
     fn in_present_spelling(&self, text: &str) -> Result<String, Problems> {
         let present = &self.baseline.authored;
         let mut tree = Tree::parse("", text)?;
-        if self.rule != LeverRule::Refund {
-            tree.put(&self.path, present.at(&self.path).cloned());
-        }
-
-        // A table that was written only to hold the value goes with it.
         let no_terms = Tree::parse("", "takes = \"nothing\"")?;
-        let mut path = self.path.as_str();
-        while let Some((table, _)) = path.rsplit_once('.')
-            && present.at(table).is_none()
-            && tree.at(table).is_none_or(|it| it.entries().is_empty() || *it == no_terms)
-        {
-            tree.put(table, None);
-            path = table;
+        for path in self.right.as_ref().map_or_else(|| vec![self.path.clone()], Right::paths) {
+            if self.rule != LeverRule::Refund {
+                tree.put(&path, present.at(&path).cloned());
+            }
+
+            // A table that was written only to hold the value goes with it.
+            let mut path = path.as_str();
+            while let Some((table, _)) = path.rsplit_once('.')
+                && present.at(table).is_none()
+                && tree.at(table).is_none_or(|it| it.entries().is_empty() || *it == no_terms)
+            {
+                tree.put(table, None);
+                path = table;
+            }
         }
 
         if tree == *present { Ok(self.baseline.text.clone()) } else { rewrite("", text, tree) }

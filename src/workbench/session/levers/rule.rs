@@ -3,7 +3,7 @@
 use crate::roles::{Step, only_advises, usual_steps};
 use crate::session::what_ifs::{self, EXIT_TERMS, LIMIT, ROW_LIMIT, UPPER_LIMIT, WhatIf};
 use crate::session::{Side, proposals, terms};
-use folkmoot_base::format::{plain, whole_percent};
+use folkmoot_base::format::plain;
 use folkmoot_model::scenario::number;
 use folkmoot_study::command_line::Edit;
 use serde_json::json;
@@ -121,13 +121,12 @@ impl LeverRule {
     }
 
     /// Returns the stage and body that this rule concerns. For a team's limit, that is the stage
-    /// for requests above the limit. Returns `None` for terms of exit, or if there is no such
-    /// stage.
+    /// for requests above the limit. Returns `None` for terms of exit, for a `Right`, which has
+    /// its own steps, or if there is no such stage.
     pub(super) fn step(self, side: &Side) -> Option<Step<'_>> {
         let mut steps = usual_steps(&side.scenario);
 
         match self {
-            LeverRule::Window => terms::objecting_step(side),
             LeverRule::RowLimit => proposals::row_step(side),
             LeverRule::Delegation => terms::delegating_step(side),
             LeverRule::TeamLimit => {
@@ -141,27 +140,19 @@ impl LeverRule {
                 let (body, ..) = terms::body_limit_of(side)?;
                 steps.find(|step| step.1.name == body.name)
             }
-            LeverRule::Quorum => {
-                let (_, path, _) = proposals::quorum_of(side)?;
-                steps.rfind(|step| {
-                    proposals::quorum_path(&side.scenario, *step).as_ref() == Some(&path)
-                })
-            }
-            LeverRule::Notice | LeverRule::Refund => None,
+            LeverRule::Window | LeverRule::Quorum | LeverRule::Notice | LeverRule::Refund => None,
         }
     }
 
     /// Returns this rule's value in a rule set. A limit is read at `path`, and is 0 if unset.
-    /// Returns `None` for an objection window or a quorum that the rule set lacks.
+    /// Returns `None` for a `Right`.
     pub(super) fn value(self, side: &Side, path: &str) -> Option<LeverValue> {
         let scenario = &side.scenario;
         let exit = &scenario.organisation.exit;
         Some(match self {
-            LeverRule::Window => {
-                LeverValue::of_days(scenario.clock.days(self.step(side)?.0.mechanism.clock()?))
-            }
+            LeverRule::Window | LeverRule::Quorum => return None,
             LeverRule::Notice => LeverValue::of_days(scenario.clock.days(exit.notice.length)),
-            LeverRule::Quorum => LeverValue::of_share(proposals::quorum_of(side)?.2),
+
             LeverRule::Refund => LeverValue::of_refund(json!(exit.takes).as_str()?),
             LeverRule::RowLimit
             | LeverRule::TeamLimit
@@ -176,10 +167,8 @@ impl LeverRule {
     /// Returns the values to offer for this rule, taken from the menu of the what-if that sets it.
     pub(super) fn options(self, side: &Side) -> Vec<LeverValue> {
         let read = |text: &str| match self {
-            LeverRule::Window | LeverRule::Notice => {
-                number(text.split(' ').next()?).map(LeverValue::of_days)
-            }
-            LeverRule::Quorum => number(text).map(LeverValue::of_share),
+            LeverRule::Notice => number(text.split(' ').next()?).map(LeverValue::of_days),
+
             LeverRule::Refund => Some(LeverValue::of_refund(text)),
             _ => number(text).map(|sum| LeverValue::of_sum(side, sum)),
         };
@@ -194,15 +183,15 @@ impl LeverValue {
         LeverValue { text, label, size: sum }
     }
 
-    fn of_days(days: f64) -> LeverValue {
+    pub(super) fn of_days(days: f64) -> LeverValue {
         let count = plain(days, 2);
         let text = format!("{count} {}", if count == "1" { "day" } else { "days" });
         LeverValue { label: text.clone(), text, size: days }
     }
 
-    fn of_share(share: f64) -> LeverValue {
-        let label = if share > 0.0 { whole_percent(share) } else { "none".to_owned() };
-        LeverValue { text: format!("{}%", plain(100.0 * share, 2)), label, size: share }
+    /// Returns a value that the rules have, and that no option writes.
+    pub(super) fn in_words(words: String, size: f64) -> LeverValue {
+        LeverValue { text: words.clone(), label: words, size }
     }
 
     fn of_refund(key: &str) -> LeverValue {

@@ -127,6 +127,7 @@ fn organisation(number: u64) -> (String, Cast) {
     let limits =
         ["open_at_most = 1", "again_after = \"9 days\"", "holding = 5", "bars_thieves = true"];
     text += &c.maybe(0.4, |c| format!("[decisions.operational]\n{}", c.pick(&limits)));
+
     route(c, &mut text, "operational", &cast, !cast.cells.is_empty());
     if text.contains("kind = \"other\"") {
         route(c, &mut text, "other", &cast, false);
@@ -467,9 +468,12 @@ fn streams(c: &mut Choices, text: &mut String, cast: &Cast) {
     }
 }
 
+/// Writes a route. Its tiers, and where its passes lead, are drawn apart from the rest.
 fn route(c: &mut Choices, text: &mut String, kind: &str, cast: &Cast, with_cell: bool) {
     let n_stages = c.between(1, 4);
+    let shape = &mut Choices { random: RandomSource::new(2, 0), ..*c };
     for stage in 0..n_stages {
+        let start = text.len();
         writeln!(text, "[[decisions.{kind}.route]]\nname = \"s{stage}\"")
             .expect("strings do not fail");
         if stage > 0 {
@@ -509,7 +513,23 @@ fn route(c: &mut Choices, text: &mut String, kind: &str, cast: &Cast, with_cell:
         for ending in ["on_block", "on_lapse"] {
             *text += &c.maybe(0.6, |c| next(c, ending, stage, n_stages));
         }
+        *text += &shape.maybe(0.25, |c| after_pass(c, stage, n_stages));
+
+        let written = text[start..].to_owned();
+        if !written.contains("when =") && !written.contains("only =") && shape.chance(0.2) {
+            *text += "when = { cost_at_most = 1_000 }\n";
+            *text += &written.replacen(&format!("\"s{stage}\""), &format!("\"s{stage}_above\""), 1);
+            *text += "when = { cost_above = 1_000 }\n";
+        }
     }
+}
+
+/// Where a pass leads, if not to the next stage.
+fn after_pass(c: &mut Choices, stage: u32, n_stages: u32) -> String {
+    if stage + 1 < n_stages && c.chance(0.4) {
+        return format!("on_pass = {{ escalate = \"s{}\" }}", c.between(stage + 1, n_stages - 1));
+    }
+    "on_pass = \"accept\"".into()
 }
 
 /// Where an ending leads. Escalations go forwards only, so that no proposal goes round for ever.

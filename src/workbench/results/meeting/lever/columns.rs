@@ -3,10 +3,10 @@
 use super::name_of_body;
 use crate::session::levers::{Lever, LeverRule};
 use folkmoot_base::format::{trimmed, whole_percent};
-use folkmoot_model::metrics::id;
+use folkmoot_model::metrics::{SideAction, id};
 use folkmoot_model::scenario::{Pays, Scenario};
 use folkmoot_study::experiment::finding::Quantity;
-use folkmoot_study::rights::refusing_funders;
+use folkmoot_study::rights::Side;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -25,7 +25,7 @@ pub(super) enum Measure {
         n_seats: u32,
     },
     /// A share from staged disputes, by the id of its metric.
-    Dispute(&'static str),
+    Dispute(String),
     Wait,
 }
 
@@ -48,29 +48,40 @@ impl LeverColumn {
         LeverColumn { label: label.into(), measure }
     }
 
-    /// Chooses the measures that a lever's table shows as columns. `sets` holds the baseline and
-    /// the draft.
-    pub(super) fn all_of(lever: &Lever, sets: [&Scenario; 2]) -> Vec<LeverColumn> {
-        if lever.rule.is_exit_term() {
-            return vec![
-                LeverColumn::new(
-                    "Share of all money that the largest funder can withdraw",
-                    Measure::Dispute(id::WITHDRAW_SHARE_LEAD),
-                ),
-                LeverColumn::new(
-                    "Useful work that remains if it leaves",
-                    Measure::Dispute(id::WORK_AFTER_EXIT_SHARE),
-                ),
-            ];
+    /// Chooses the columns of a lever's table, whose rows have the rule sets `sets`: one for each
+    /// side whose rights differ between them, and then the price.
+    pub(super) fn all_of(lever: &Lever, draft: &Scenario, sets: &[&Scenario]) -> Vec<LeverColumn> {
+        let mut columns = Vec::from_iter(LeverColumn::of_body(lever, draft));
+
+        let sides = Side::all_of(sets);
+        for side in sides.iter().filter(|side| side.has_changed_right && side.shows_stopping) {
+            let together = if side.members > 1 { " together" } else { "" };
+            let label = format!("Spending {} can stop{together}", side.who());
+            columns.push(LeverColumn::new(
+                label,
+                Measure::Dispute(side.metric_id(SideAction::Stop, sets)),
+            ));
         }
 
-        let mut columns = Vec::from_iter(LeverColumn::of_body(lever, sets[1]));
-        if let Some(funders) = refusing_funders(&sets) {
-            let together = if funders.members > 1 { " together" } else { "" };
-            let label = format!("Spending the {} can stop{together}", funders.name);
-            columns.push(LeverColumn::new(label, Measure::Dispute(id::STOP_SHARE_FUNDERS)));
+        if sets.iter().any(|set| set.organisation.exit != draft.organisation.exit) {
+            for side in sides.iter().filter(|side| side.shows_leaving) {
+                let label = format!("Share of all money that {} can withdraw", side.who());
+                columns.push(LeverColumn::new(
+                    label,
+                    Measure::Dispute(side.metric_id(SideAction::Withdraw, sets)),
+                ));
+            }
+            let work = Measure::Dispute(id::WORK_AFTER_EXIT_SHARE.to_owned());
+            columns.push(LeverColumn::new(
+                "Useful work that remains if the largest funder leaves",
+                work,
+            ));
         }
-        columns.push(LeverColumn::new("Mean wait for a yes or no, by amount", Measure::Wait));
+
+        // The terms of exit move no request.
+        if !lever.rule.is_exit_term() {
+            columns.push(LeverColumn::new("Mean wait for a yes or no, by amount", Measure::Wait));
+        }
         columns
     }
 

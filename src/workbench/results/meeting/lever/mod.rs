@@ -80,7 +80,7 @@ impl LeverPlan {
     /// else the first of all. Returns `None` if there is no rule to vary.
     pub(crate) fn of(task: &Staged) -> Option<LeverPlan> {
         let sides = task.calm.as_ref().unwrap_or(&task.pair.sides);
-        let [baseline, draft] = sides.each_ref().map(|side| &side.scenario);
+        let draft = &sides[1].scenario;
         let levers = Lever::all_of(sides);
         let lever = Lever::chosen(&levers, task.lever.as_deref())?;
 
@@ -98,7 +98,7 @@ impl LeverPlan {
             menu: levers.iter().map(|it| [it.rule.id().to_owned(), question(it)]).collect(),
             comes_first: is_on_lever && !has_events,
             heading: lever.rule.heading(),
-            columns: LeverColumn::all_of(lever, [baseline, draft]),
+            columns: LeverColumn::all_of(lever, draft, &Vec::from_iter(&scenarios)),
             rows,
             assumption: AssumptionMenu::of(lever, draft),
             n_runs: 0,

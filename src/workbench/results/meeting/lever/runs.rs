@@ -46,8 +46,8 @@ impl DisputeKey {
     fn new(columns: &[LeverColumn], n_runs: usize) -> DisputeKey {
         let mut ids = Vec::new();
         for column in columns {
-            if let Measure::Dispute(id) = column.measure {
-                ids.push(id.to_owned());
+            if let Measure::Dispute(id) = &column.measure {
+                ids.push(id.clone());
             }
         }
         DisputeKey { ids, n_runs: n_runs.min(N_FIRST_RUNS) }
@@ -103,7 +103,7 @@ impl LeverRuns {
 
                 let figure = |column: &LeverColumn| match &column.measure {
                     Measure::DecidedBy(body) => disputes[&key].decided_shares.get(body).copied(),
-                    Measure::Dispute(id) => disputes[&key].metrics.get(*id).copied(),
+                    Measure::Dispute(id) => disputes[&key].metrics.get(id).copied(),
                     Measure::Absentees { quorum_path, .. } => {
                         absentees_who_stop(scenario, quorum_path).map(f64::from)
                     }

@@ -8,8 +8,11 @@ mod one_answer;
 mod reading;
 mod route_laws;
 mod shapes;
+mod side_laws;
 mod stated_figures;
 mod stress;
+mod sweep_laws;
+mod twins;
 mod unreported;
 
 use crate::engine::random;

@@ -2,7 +2,11 @@
 //! stages.
 
 use super::assert_silent;
-use crate::support::{edited, parse};
+use crate::engine::random;
+use crate::support::{edited, parse, try_edited};
+use folkmoot::control::procedures;
+use folkmoot::engine::Simulation;
+use folkmoot::event::Event;
 use folkmoot::rules::majority::Majority;
 use folkmoot::rules::route::{self, Ending, Guard, Next, Route, Step};
 use folkmoot::rules::{Mechanism, Stage};
@@ -69,15 +73,45 @@ pub fn routes(n_stages: usize, stride: usize) -> Vec<Scenario> {
             .collect();
     }
 
-    let whole =
-        |start: Route| with_route(&base, [start, vec![stages[n_stages - 1].clone()]].concat());
-    all.into_iter().step_by(stride).map(whole).collect()
+    let whole = |start: Route| try_route(&[start, vec![stages[n_stages - 1].clone()]].concat());
+    let valid: Vec<Scenario> = all.into_iter().step_by(stride).filter_map(whole).collect();
+    assert!(valid.len() >= 30, "only {} routes are valid", valid.len());
+    valid
 }
 
-fn with_route(scenario: &Scenario, route: Route) -> Scenario {
-    let mut scenario = scenario.clone();
-    scenario.kinds[0].route = route;
-    scenario
+/// Writes a route into the scenario; `None` if it is invalid.
+fn try_route(route: &Route) -> Option<Scenario> {
+    let next = |next: Next| match next {
+        Next::Escalate(id) => format!("{{ escalate = \"{}\" }}", route[id.idx()].name),
+        other => format!("\"{other:?}\"").to_lowercase(),
+    };
+
+    let mut stages = Vec::new();
+    for stage in route {
+        let Mechanism::Vote(vote) = &stage.mechanism else { panic!("all are votes") };
+        let majority =
+            if vote.majority == Majority::Half { "'half'" } else { "{ at_least = '100%' }" };
+        let mut keys = vec![
+            format!("name = '{}'", stage.name),
+            format!(
+                "vote = {{ body = '{}', period = '7 days', quorum.participation = '50%', majority = {majority} }}",
+                stage.name
+            ),
+            format!("on_pass = {}", next(stage.on_pass)),
+            format!("on_block = {}", next(stage.on_block)),
+            format!("on_lapse = {}", next(stage.on_lapse)),
+        ];
+        keys.extend(stage.optional.map(|share| format!("optional = '{share}'")));
+        keys.extend(
+            stage.guard.cost_at_most.map(|it| format!("when.cost_at_most = {}", it.major())),
+        );
+        stages.push(format!("{{ {} }}", keys.join(", ")));
+    }
+    try_edited(THREE_VOTES, &[("decisions.grant.route", &format!("[{}]", stages.join(", ")))]).ok()
+}
+
+fn with_route(route: Route) -> Scenario {
+    try_route(&route).expect("it is as valid as the route from which it was made")
 }
 
 pub fn describe(scenario: &Scenario) -> String {
@@ -105,7 +139,7 @@ fn majority_faults(scenario: &Scenario) -> Vec<String> {
         let Mechanism::Vote(vote) = &mut stricter[at].mechanism else { panic!("all are votes") };
         vote.majority = Majority::AtLeast(Ratio { num: 1, den: 1 });
 
-        let [changes, _] = sections_from_rules(&[scenario, &with_route(scenario, stricter)]);
+        let [changes, _] = sections_from_rules(&[scenario, &with_route(stricter)]);
         let is_listed = changes.lines.iter().any(|it| it.cells[1].text.contains("unanimous"));
         let is_entered = COSTS
             .into_iter()
@@ -178,7 +212,7 @@ fn spelling_faults(one: &Scenario, other: &Scenario) -> Vec<String> {
 }
 
 fn escalation_faults(scenario: &Scenario) -> Vec<String> {
-    spelling_faults(scenario, &with_route(scenario, with_escalations(&scenario.kinds[0].route)))
+    spelling_faults(scenario, &with_route(with_escalations(&scenario.kinds[0].route)))
 }
 
 fn assert_law(routes: &[Scenario], law: fn(&Scenario) -> Vec<String>) {
@@ -224,4 +258,35 @@ fn accepting_small_requests_reads_like_two_limits_of_cost() {
         ],
     );
     assert_eq!(spelling_faults(&accepting, &limited), [""; 0]);
+}
+
+#[test]
+#[ignore = "gate"]
+fn no_run_and_no_voting_game_enters_a_stage_that_cannot_be_reached() {
+    let mut n_entries = 0;
+    for number in 0..100 {
+        let scenario = parse(&random::static_scenario(number));
+        for way in procedures(&scenario) {
+            let reachable = route::reachable_or_referred(
+                &scenario.kinds[way.kind.idx()].route,
+                way.band.cost(),
+            );
+            assert!(
+                way.stages.iter().all(|id| reachable.contains(id)),
+                "the game of scenario {number}"
+            );
+        }
+
+        let mut sim = Simulation::new(&scenario, 0);
+        while sim.step() {
+            for event in sim.events() {
+                let Event::StageOpened(proposal, id) = *event else { continue };
+                let cost = sim.world().proposals().cost()[proposal.idx()];
+                let reachable = route::reachable_or_referred(sim.world().route_of(proposal), cost);
+                assert!(reachable.contains(&id), "a run of scenario {number}");
+                n_entries += 1;
+            }
+        }
+    }
+    assert!(n_entries > 1_000, "{n_entries}");
 }

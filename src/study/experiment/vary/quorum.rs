@@ -1,0 +1,118 @@
+//! `--vary quorum`: the quorum of one body in all of its steps, and how many take part there.
+
+use super::draft::{Draft, shown};
+use super::rules::{amount, describe_steps, percentage};
+use crate::amendments::steps::{MoneyStep, QuorumKey, StepQuorum, meetings_path, quorum_steps};
+use crate::amendments::values::{Unit, surrounding};
+use crate::plan::group_path;
+use folkmoot_base::format::distinct;
+use folkmoot_base::rules::quorum::Quorum;
+use folkmoot_model::scenario::{NONE, Problems, Scenario, number};
+use toml::Value;
+
+/// The quorums that a sweep tries.
+pub const QUORUM_PERCENTAGES: [u32; 4] = [0, 50, 75, 100];
+
+/// The most percentage points by which the stated attendance is moved either way.
+const ATTENDANCE_STEP: f64 = 20.0;
+
+pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
+    for mut keyed in quorum_steps(scenario) {
+        // One lever writes the same value at all its paths.
+        let table_key = keyed[0].1.table_key;
+        keyed.retain(|(_, key)| key.table_key == table_key);
+
+        let (steps, keys): (Vec<MoneyStep>, Vec<QuorumKey>) = keyed.into_iter().unzip();
+        let n_seats = steps[0].body.seats(&scenario.groups);
+        if try_counts(draft, &keys, n_seats) || try_shares(draft, &keys) {
+            vary_attendance(draft, scenario, &steps);
+            let steps = describe_steps(scenario, &steps);
+            draft.question = format!("Who gains power from a quorum at {steps}, and at what cost?");
+            return Ok(());
+        }
+    }
+
+    Err(draft.refusal(
+        "expected a meeting or a vote on money for `--vary quorum`, found none: \
+         no quorum binds one person's decision or a right to object, so none changes power here",
+        "give a route a step with `vote` by a body of several members",
+    ))
+}
+
+/// Varies a quorum that is a number of members or of votes. Returns false if it is none.
+fn try_counts(draft: &mut Draft, keys: &[QuorumKey], n_seats: u32) -> bool {
+    for unit in ["members", "for_weight", "participation_weight"] {
+        let paths = distinct(keys.iter().map(|key| format!("{}.{unit}", key.path)));
+        let stated = paths.iter().map(|path| number(&shown(&draft.present_value(path)?)));
+        let Some(stated) = stated.collect::<Option<Vec<f64>>>() else { continue };
+
+        let present = stated.iter().sum::<f64>() / stated.len() as f64;
+        let values = if unit == "members" {
+            let of_seats = |percent: u32| (f64::from(percent * n_seats) / 100.0).ceil().max(1.0);
+            surrounding(&QUORUM_PERCENTAGES.map(of_seats), present, Unit::Whole, n_seats.into())
+        } else {
+            surrounding(&[], present, Unit::Fine, f64::INFINITY)
+        };
+        return draft.try_lever(&paths, &Vec::from_iter(values.into_iter().map(amount)));
+    }
+    false
+}
+
+/// Varies a quorum as a share. Returns false if the rules allow none.
+fn try_shares(draft: &mut Draft, keys: &[QuorumKey]) -> bool {
+    let share = |key: &QuorumKey| match key.quorum {
+        StepQuorum::OfMeeting(quorum) => quorum.map(|it| it.share.value()),
+        StepQuorum::OfVote(quorum) => quorum.share().map(|it| it.value()),
+    };
+    let present = keys.iter().filter_map(share).sum::<f64>() / keys.len() as f64;
+    let percentages =
+        surrounding(&QUORUM_PERCENTAGES.map(f64::from), 100.0 * present, Unit::Fine, 100.0);
+
+    let mut values: Vec<Value> = Vec::new();
+    for percent in percentages {
+        // A quorum of 0 % would repeat the runs without any.
+        let has_none = matches!(
+            keys[0].quorum,
+            StepQuorum::OfMeeting(None) | StepQuorum::OfVote(Quorum::None)
+        );
+        values.push(if percent <= 0.0 && has_none {
+            NONE.into()
+        } else {
+            keys[0].with_share(&shown(&percentage(percent)))
+        });
+    }
+    draft.try_lever(&distinct(keys.iter().map(|key| key.path.clone())), &values)
+}
+
+/// Varies the attendance and the turnouts by which members take part in some steps, as far as the
+/// scenario states them.
+fn vary_attendance(draft: &mut Draft, scenario: &Scenario, steps: &[MoneyStep]) {
+    let mut paths = Vec::new();
+    for MoneyStep { stage, body, .. } in steps {
+        for group in body.groups.iter().map(|id| &scenario.groups[id.idx()]) {
+            // A group's own turnout overrides the attendance, except in an elected body.
+            if stage.at_meeting && (group.turnout.is_none() || body.elected.is_some()) {
+                paths.push(meetings_path(scenario, body) + ".attendance");
+            } else {
+                paths.push(group_path(scenario, &group.name, "turnout"));
+            }
+        }
+    }
+
+    let mut stated = Vec::new();
+    for path in distinct(paths) {
+        if let Some(share) = draft.present_value(&path).and_then(|it| number(&shown(&it))) {
+            stated.push((path, 100.0 * share));
+        }
+    }
+    if stated.is_empty() {
+        return;
+    }
+
+    let (paths, percentages): (Vec<String>, Vec<f64>) = stated.into_iter().unzip();
+    let mean = percentages.iter().sum::<f64>() / percentages.len() as f64;
+    let step = ATTENDANCE_STEP.min(mean / 2.0);
+    let values =
+        [mean - step, mean + step].map(|it| percentage(((10.0 * it).round() / 10.0).min(100.0)));
+    draft.try_lever(&paths, &values);
+}

@@ -1,0 +1,206 @@
+//! `--vary veto`: the time to object and the objections needed, against the same rules without the
+//! veto.
+
+use super::draft::{Draft, shown, toml_string};
+use super::rules::{amount, days, describe_steps, percentage};
+use crate::amendments::steps::{
+    MoneyStep, NewStep, add_step, money_kinds, money_steps, must_go_first, named_stage, veto_steps,
+};
+use crate::amendments::values::{Unit, surrounding};
+use crate::command_line::Edit;
+use crate::plan::{group_path, path_of};
+use crate::quantity::quoted;
+use folkmoot_base::format::{distinct, list};
+use folkmoot_base::units::Money;
+use folkmoot_model::control::by_body::funding_groups;
+use folkmoot_model::scenario::{Body, Kind, NONE, Problems, Scenario, UNCHANGED, number};
+use toml::{Table, Value};
+
+/// The times to object that a sweep tries.
+pub const WINDOW_DAYS: [u32; 4] = [1, 3, 7, 14];
+const OBJECTIONS: [f64; 3] = [1.0, 2.0, 4.0];
+
+/// A right to object, which the scenario has or the experiment adds.
+pub(super) struct Veto {
+    /// The paths of all its steps.
+    pub paths: Vec<String>,
+    n_seats: u32,
+    /// The time to object in each step, in days.
+    windows: Vec<f64>,
+    /// The largest request that bypasses the veto, in currency units.
+    pub threshold: Option<f64>,
+    /// The words for the veto in the experiment's question.
+    pub description: String,
+}
+
+pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
+    let veto = match Veto::among(scenario, money_steps(scenario)) {
+        Some(veto) => veto,
+        None => Veto::add(draft, scenario, &money_kinds(scenario))?,
+    };
+    draft.question = format!("What can be stopped with {}, and at what cost?", veto.description);
+
+    let usual = WINDOW_DAYS.map(f64::from);
+    let present = veto.windows.iter().sum::<f64>() / veto.windows.len() as f64;
+    let windows = surrounding(&usual, present, Unit::Whole, f64::INFINITY);
+
+    draft.try_lever(&veto.paths, &[NONE.into(), UNCHANGED.into()]);
+    draft.try_lever(&veto.keys("window"), &Vec::from_iter(windows.into_iter().map(days)));
+    vary_objections(draft, &veto);
+    Ok(())
+}
+
+/// Varies the objections that stop a request, in the unit in which the steps count them. If they
+/// count in different units, or by group, seats take their place.
+fn vary_objections(draft: &mut Draft, veto: &Veto) {
+    let n_seats = f64::from(veto.n_seats);
+    for key in ["seats", "weight", "weight_above", "votes"] {
+        let paths = veto.keys(&format!("objections.{key}"));
+        let stated = paths.iter().map(|path| number(&shown(&draft.present_value(path)?)));
+        let Some(stated) = stated.collect::<Option<Vec<f64>>>() else { continue };
+
+        let present = stated.iter().sum::<f64>() / stated.len() as f64;
+        let values: Vec<Value> = match key {
+            "seats" => surrounding(&OBJECTIONS, present, Unit::Whole, n_seats)
+                .into_iter()
+                .map(amount)
+                .collect(),
+            "votes" => surrounding(&[], present, Unit::Fine, f64::INFINITY)
+                .into_iter()
+                .map(amount)
+                .collect(),
+            _ => surrounding(&[], 100.0 * present, Unit::Fine, 100.0)
+                .into_iter()
+                .map(percentage)
+                .collect(),
+        };
+        draft.try_lever(&paths, &values);
+        return;
+    }
+
+    let by_seats = |n: f64| Value::Table(Table::from_iter([("seats".to_owned(), amount(n))]));
+    let counts = OBJECTIONS.into_iter().filter(|n| *n <= n_seats);
+    draft.try_lever(&veto.keys("objections"), &Vec::from_iter(counts.map(by_seats)));
+}
+
+impl Veto {
+    /// Finds the veto among some steps; `None` if nobody may object there.
+    pub(super) fn among(scenario: &Scenario, steps: Vec<MoneyStep>) -> Option<Veto> {
+        let steps = veto_steps(steps);
+        let window = |step: &MoneyStep| step.stage.mechanism.clock().unwrap_or_default();
+        Some(Veto {
+            paths: distinct(steps.iter().map(MoneyStep::path)),
+            n_seats: steps.iter().map(|step| step.body.seats(&scenario.groups)).min()?,
+            windows: steps.iter().map(|step| scenario.clock.days(window(step))).collect(),
+            threshold: steps
+                .iter()
+                .map(|step| step.stage.guard.cost_above)
+                .min()?
+                .map(Money::major),
+            description: format!("the veto at {}", describe_steps(scenario, &steps)),
+        })
+    }
+
+    /// Lets all funders object to every request of some kinds.
+    ///
+    /// # Errors
+    /// If there are no funders, or the rules would be invalid.
+    pub(super) fn add(
+        draft: &mut Draft,
+        scenario: &Scenario,
+        kinds: &[&Kind],
+    ) -> Result<Veto, Problems> {
+        const WINDOW: u32 = 7;
+
+        let funders = funding_groups(scenario);
+        let n_seats: u32 = funders.iter().map(|id| scenario.groups[id.idx()].count).sum();
+        if n_seats == 0 {
+            return Err(draft.refusal(
+                "expected a right to object for `--vary veto`, or funders to give one, found neither",
+                "add a step with `optimistic` to a route, or give the funders a `pledge` or `dues`",
+            ));
+        }
+
+        let (body, mut edits) = body_of_funders(draft, scenario, n_seats);
+        let stages = || kinds.iter().flat_map(|kind| &kind.route);
+        let name = unused_name("veto", &|name| stages().any(|it| it.name == name));
+        let keys = format!(
+            "optimistic = {{ body = {}, window = \"{WINDOW} days\", objections = {{ seats = {} }} }}",
+            toml_string(&body),
+            n_seats.min(2)
+        );
+        for kind in kinds {
+            edits.extend(add_step(scenario, kind, &[named_stage(&name, &keys)], NewStep::LetsPass));
+        }
+
+        if let Err(problems) = draft.set(&edits) {
+            let reason = &problems.0[0].message;
+            return Err(draft.refusal(
+                &format!("`--vary veto` cannot add a right to object: {reason}"),
+                "add a step with `optimistic` where it fits",
+            ));
+        }
+
+        Ok(Veto {
+            paths: kinds
+                .iter()
+                .map(|kind| path_of(&["decisions", &kind.name, "route", &name]))
+                .collect(),
+            n_seats,
+            windows: vec![WINDOW.into()],
+            threshold: None,
+            description: format!(
+                "a funders\u{2019} veto added as {}",
+                describe_places(scenario, kinds)
+            ),
+        })
+    }
+
+    /// Returns the paths of one key of the rule in all steps.
+    fn keys(&self, key: &str) -> Vec<String> {
+        self.paths.iter().map(|path| format!("{path}.optimistic.{key}")).collect()
+    }
+}
+
+/// Says where an added veto stands: `the last step of ‘grant’`.
+fn describe_places(scenario: &Scenario, kinds: &[&Kind]) -> String {
+    let mut places = Vec::new();
+    for (place, is_first) in [("first", true), ("last", false)] {
+        let own = kinds
+            .iter()
+            .filter(|kind| must_go_first(scenario, kind, NewStep::LetsPass) == is_first);
+        let names: Vec<String> = own.map(|kind| quoted(&scenario.called(&kind.name))).collect();
+        if !names.is_empty() {
+            places.push(format!("the {place} step of {}", list(&names)));
+        }
+    }
+    places.join(", and as ")
+}
+
+/// Returns the name of a body that seats all funders and nobody else, and any edits that create it.
+fn body_of_funders(draft: &Draft, scenario: &Scenario, n_funders: u32) -> (String, Vec<Edit>) {
+    let funders = funding_groups(scenario);
+    let fits = |body: &&Body| body.groups == funders && body.seats(&scenario.groups) == n_funders;
+    if let Some(body) = scenario.bodies.iter().find(fits) {
+        return (body.name.clone(), Vec::new());
+    }
+
+    let name = unused_name("all_funders", &|name| scenario.bodies.iter().any(|it| it.name == name));
+    let mut edits = vec![(format!("bodies.{name}"), "{ kind = \"stakeholder_group\" }".to_owned())];
+    for id in funders {
+        let path = group_path(scenario, &scenario.groups[id.idx()].name, "seats");
+        let present = draft.present_value(&path);
+        let mut seats = present.and_then(|it| it.as_array().cloned()).unwrap_or_default();
+        seats.push(name.as_str().into());
+        edits.push((path, Value::Array(seats).to_string()));
+    }
+    (name, edits)
+}
+
+fn unused_name(wanted: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
+    let mut name = wanted.to_owned();
+    while is_taken(&name) {
+        name.insert_str(0, "new_");
+    }
+    name
+}

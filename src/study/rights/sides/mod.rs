@@ -1,0 +1,52 @@
+//! Chooses the sides of a dispute, from the rules alone. Reports, sweeps and the lever table all ask
+//! [`Side::all_of`].
+//!
+//! 1. The *sides* are the funders, the lead funder, the others who decide, those who may only
+//!    object, and each declared bloc (`roles`).
+//! 2. Where a step or the terms of exit differ between the rule sets, those who hold that right are
+//!    a side too, and so is one of them, if one member can block or leave alone (`changes`).
+//! 3. So is a group that can block a changed row under one rule set and not under another, unless a
+//!    side already listed can block just the same rows (`changes`).
+//! 4. A report shows the same people once, and shows a dispute if two sides have a seat or money to
+//!    withdraw, or somebody may object (`shown`).
+//!
+//! `side` has what a side is and what it is called, and `seats` who decides on spending.
+
+mod changes;
+mod roles;
+mod seats;
+mod shown;
+mod side;
+
+pub(super) use seats::{deciding_body_ids, has_seat};
+pub(crate) use shown::is_stop_share_settled;
+pub(super) use side::group_name;
+pub use side::{Side, SideRole};
+
+use folkmoot_model::scenario::Scenario;
+
+impl Side {
+    /// Returns the sides of one rule set, or of a comparison. A group is on a side if it is under
+    /// any rule set, and the order of the rule sets does not matter.
+    pub fn all_of(sets: &[&Scenario]) -> Vec<Side> {
+        let mut sides = roles::released_sides(sets);
+        for bloc in roles::blocs(sets) {
+            add(&mut sides, bloc);
+        }
+
+        if sets.len() > 1 {
+            changes::add_holders(&mut sides, sets);
+        }
+        shown::mark(&mut sides, sets);
+        sides
+    }
+}
+
+/// Adds a side, unless its people are listed already. Returns the first entry that has them.
+fn add(sides: &mut Vec<Side>, side: Side) -> &mut Side {
+    let at = sides.iter().position(|known| known.has_same_people(&side)).unwrap_or(sides.len());
+    if at == sides.len() {
+        sides.push(side);
+    }
+    &mut sides[at]
+}
