@@ -464,6 +464,8 @@ pub struct MainWay<'r> {
     route: &'r Route,
     cost: Money,
     step: Step,
+    /// Ends the way on a route that loops, which the checks of a scenario meet before they reject it.
+    n_stages_left: usize,
 }
 
 /// Returns the way of a proposal of this cost that passes every stage.
@@ -475,7 +477,7 @@ pub fn if_all_pass(route: &Route, cost: Money) -> MainWay<'_> {
 impl<'r> MainWay<'r> {
     /// Returns the rest of the way of a proposal that takes `step`.
     pub fn starting_with(route: &'r Route, step: Step, cost: Money) -> MainWay<'r> {
-        MainWay { route, cost, step }
+        MainWay { route, cost, step, n_stages_left: route.len() }
     }
 
     /// Leaves out the optional stages.
@@ -494,6 +496,8 @@ impl<'r> Iterator for MainWay<'r> {
 
     fn next(&mut self) -> Option<Visit<'r>> {
         let id = self.step.stage()?;
+        self.n_stages_left = self.n_stages_left.checked_sub(1)?;
+
         let other_way = bypass(self.route, self.step, self.cost);
         self.step = match other_way {
             Some(step) => step,
@@ -739,6 +743,12 @@ mod tests {
         let way = |cost| if_all_pass(&route, Money(cost)).map(|it| (it.id.0, it.is_optional));
         assert_eq!(Vec::from_iter(way(50)), [(0, true), (1, false)]);
         assert_eq!(Vec::from_iter(way(51)), [(0, true), (3, false)]);
+    }
+
+    #[test]
+    fn the_main_way_ends_on_a_route_that_loops() {
+        let back = stage("back", ALWAYS, [Next::Escalate(StageId(0)), Reject, Reject]);
+        assert_eq!(if_all_pass(&vec![plain(ALWAYS), back], Money(0)).count(), 2);
     }
 
     #[test]

@@ -48,7 +48,11 @@ pub(super) fn unopposed_ring(
             }
 
             assembly.seats.stable_sort_by_key(|(party, seat)| (seat.weight, n_seats(*party)));
-            let (own_ending, own_silence) = get_past(stage, assembly.seats, &mut ring)?;
+            let after = |ending| route::advance(case.route, id, ending, cost, u8::MAX);
+            let does_lapse_pass = after(Ending::Lapse) == Step::Passed
+                || route::is_same_place(case.route, after(Ending::Lapse), after(Ending::Pass));
+            let (own_ending, own_silence) =
+                get_past(stage, does_lapse_pass, assembly.seats, &mut ring)?;
             ending = own_ending;
             silence = silence.max(own_silence);
         }
@@ -62,6 +66,7 @@ pub(super) fn unopposed_ring(
 /// not enough.
 fn get_past(
     stage: &Stage,
+    does_lapse_pass: bool,
     mut seats: Vec<(PartyId, Seat)>,
     ring: &mut Vec<PartyId>,
 ) -> Option<(Ending, Option<Silence>)> {
@@ -76,8 +81,10 @@ fn get_past(
     let is_vote = stage.mechanism.asks() == Asks::Ballot;
     let silence = if is_vote { Silence::NoVote } else { Silence::NoObjection };
     while !passes(&*stage.mechanism, electorate, yes) {
-        if let Some(ending) = silent_ending(stage, electorate, yes) {
-            return Some((ending, Some(silence)));
+        match silent_ending(stage, electorate, yes) {
+            Some(Ending::Pass) => return Some((Ending::Pass, Some(silence))),
+            Some(Ending::Lapse) if does_lapse_pass => return Some((Ending::Lapse, Some(silence))),
+            _ => {}
         }
 
         let (party, seat) = seats.pop()?;
@@ -87,9 +94,8 @@ fn get_past(
     Some((Ending::Pass, None))
 }
 
-/// Returns how a stage ends if only the supporters `yes` take part: a pass, or a lapse that
-/// continues or accepts the request. Returns `None` for any other ending, and for a stage at a
-/// meeting.
+/// Returns how a stage ends if only the supporters `yes` take part; `None` if it stays open, and for
+/// a stage at a meeting.
 fn silent_ending(stage: &Stage, electorate: Side, yes: Side) -> Option<Ending> {
     if stage.at_meeting {
         return None;
@@ -103,7 +109,5 @@ fn silent_ending(stage: &Stage, electorate: Side, yes: Side) -> Option<Ending> {
         return Some(Ending::Pass);
     }
 
-    let ending = stage.ending(&Facts { elapsed: Ticks(u32::MAX), ..facts })?;
-    let lapse_passes = matches!(stage.on_lapse, Next::Continue | Next::Accept);
-    (ending == Ending::Pass || ending == Ending::Lapse && lapse_passes).then_some(ending)
+    stage.ending(&Facts { elapsed: Ticks(u32::MAX), ..facts })
 }

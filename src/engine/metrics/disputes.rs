@@ -16,7 +16,7 @@ pub const DISPUTE_METRICS: &[Metric; 8] = &[
     Metric {
         id: id::STOP_SHARE_FUNDERS,
         name: "spending that the funders can stop",
-        definition: "Share of the money requested that all who pay stop by refusing every request. Only in sweeps that name it.",
+        definition: "Share of the money requested that the funders stop by refusing every request. Only in sweeps that name it.",
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -28,14 +28,14 @@ pub const DISPUTE_METRICS: &[Metric; 8] = &[
     Metric {
         id: id::STOP_SHARE_STAFF,
         name: "spending that non-funders can stop",
-        definition: "Share of the money requested that those who decide but do not pay stop by refusing every request. Only in \
+        definition: "Share of the money requested that those who decide but are no funders stop by refusing every request. Only in \
                      sweeps that name it.",
         ..METRIC_DEFAULTS
     },
     Metric {
         id: id::LEAVE_SHARE_FUNDERS,
         name: "money that the funders can withdraw on day 1",
-        definition: "Share of the money that all who pay take along or withhold by giving notice on day 1. Only in sweeps \
+        definition: "Share of the money that the funders take along or withhold by giving notice on day 1. Only in sweeps \
                      that name it.",
         ..METRIC_DEFAULTS
     },
@@ -49,7 +49,7 @@ pub const DISPUTE_METRICS: &[Metric; 8] = &[
     Metric {
         id: id::WITHDRAW_SHARE_FUNDERS,
         name: "money that the funders can withdraw",
-        definition: "Share of the money that all who pay take along or withhold if they decide to leave during the \
+        definition: "Share of the money that the funders take along or withhold if they decide to leave during the \
                      first year, or the first half of a shorter run than two years. Only in sweeps that name it.",
         ..METRIC_DEFAULTS
     },

@@ -165,7 +165,7 @@ fn advice_faults(scenario: &Scenario) -> Vec<String> {
     let office = rules.lines.iter().find(|it| it.label.starts_with("Office:"));
     let said = [
         ("the table", table.rows[0].ways[0][0].text.starts_with("Office: advises")),
-        ("the form", who_decides.lines[0].cells[0].clauses[0].text.contains("s advice")),
+        ("the form", who_decides.lines[0].cells[0].text.contains("binds nobody, the office")),
         ("the step", office.is_some_and(|it| it.cells[0].note.contains("advice only"))),
     ];
     let wrong = said.into_iter().filter(|(_, says)| *says != is_advice);

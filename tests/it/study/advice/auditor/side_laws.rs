@@ -145,7 +145,7 @@ fn a_power_to_block_that_moves_has_a_side_whatever_the_order_of_the_rule_sets() 
 #[test]
 #[ignore = "slow"]
 fn the_laws_of_the_sides_hold_for_any_shipped_or_random_scenario() {
-    assert_comparisons(&many_scenarios(), 3);
+    assert_comparisons(&many_scenarios(), 5);
 }
 
 /// Returns the ids of the sides whose rights an amendment of the tiered fund changes.
