@@ -86,6 +86,7 @@ pub fn run_scenario(
     let mut plan = Plan::of(request.scenario, request.replicates);
     let identity = Identity { scenario: plan.hash.clone(), point: plan.points[0].id.clone() };
     let mut manifest = Manifest::new(request.scenario, &identity, how.command, request.replicates);
+    manifest.record_inputs(&input_copies(request));
     let mut asked = (how.format, how.raw);
 
     let results = |folder: &Folder, runs, (findings, undrawn), watched| -> Result<_, Error> {
@@ -111,8 +112,7 @@ pub fn run_scenario(
     let folder = match Folder::claim(how.out, how.mode, &identity, request.replicates)? {
         Claim::Start(folder) => {
             // First of all, so that whatever a crash leaves is known as ours.
-            let aside =
-                folder.begin(&manifest, &[(SCENARIO, request.scenario.resolved.as_bytes())])?;
+            let aside = folder.begin(&manifest, &input_copies(request))?;
             watch(Progress::Aside(&aside));
             folder
         }
@@ -163,6 +163,11 @@ pub fn run_scenario(
     results(&folder, runs, findings, watch.watched).map(Completion::Finished)
 }
 
+/// Returns the file name and content of the folder's copy of the scenario.
+fn input_copies<'r>(request: &'r RunRequest) -> [(&'static str, &'r [u8]); 1] {
+    [(SCENARIO, request.scenario.resolved.as_bytes())]
+}
+
 /// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot
 /// that failed.
 fn write_results(
@@ -175,8 +180,9 @@ fn write_results(
     watch: &mut RunContext,
 ) -> Result<(Vec<Finding>, Option<Error>), Halt> {
     let how = request.how;
-    manifest.write(folder.path())?;
-    folder.write(SCENARIO, request.scenario.resolved.as_bytes())?;
+    let aside = folder.write_manifest_and_inputs(manifest, &input_copies(request))?;
+    (watch.report)(Progress::Aside(&aside));
+
     folder.write(
         "columns.csv",
         &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw),

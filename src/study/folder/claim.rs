@@ -12,7 +12,7 @@
 //! files that Folkmoot wrote (see `owned_files`). The folder itself may be a link, but no link
 //! inside it is followed.
 
-use super::file_names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR, TIMING};
+use super::file_names::{BLOCKS, EARLIER, INPUT_COPIES, MANIFEST, RUNS, SIDECAR, TIMING};
 use super::lock::Lock;
 use super::manifest::{Manifest, State};
 use super::owned_files::{self, BOOKKEEPING_FILES, DERIVED_FILES, Hashes};
@@ -207,6 +207,36 @@ impl Folder {
         Ok([self.set_aside.clone(), aside].concat())
     }
 
+    /// Writes the manifest of results that go on, and renews the copies of the inputs in the same
+    /// commit. A copy that somebody has edited is renamed; returns the new paths of those.
+    ///
+    /// # Errors
+    /// When I/O fails. The old files are then still there.
+    pub(crate) fn write_manifest_and_inputs(
+        &self,
+        manifest: &Manifest,
+        inputs: &[(&str, &[u8])],
+    ) -> Result<Vec<PathBuf>, Error> {
+        let mut outdated = inputs.to_vec();
+        outdated.retain(|(name, bytes)| {
+            !owned_files::is_as_written(&self.path.join(name), Some(&identity::sha256(bytes)))
+        });
+        if outdated.is_empty() {
+            manifest.write(&self.path)?;
+            return Ok(Vec::new());
+        }
+
+        let before = Manifest::read(&self.path)?;
+        let mut writer = Writer::lock(&self.path)?;
+        writer.put(MANIFEST, manifest.text().as_bytes(), Existing::Overwrite)?;
+        for (name, bytes) in outdated {
+            let is_ours = before.as_ref().is_some_and(|it| it.owns_file(&self.path, name));
+            let existing = if is_ours { Existing::Overwrite } else { Existing::SetAside };
+            writer.put(name, bytes, existing)?;
+        }
+        writer.commit()
+    }
+
     /// Returns the path of the folder.
     pub fn path(&self) -> &Path {
         &self.path
@@ -345,7 +375,16 @@ impl Manifest {
     pub fn conclude(&mut self, folder: &Folder) -> Result<(), Error> {
         let complete = self.status == State::Complete;
         if complete {
-            let hashes = folder.hashes(self.sweep.is_some())?;
+            let mut hashes = folder.hashes(self.sweep.is_some())?;
+            // A copy that was edited during the runs must not pass for the one that made them.
+            for (name, first) in self.files.iter().flatten() {
+                if INPUT_COPIES.contains(&name.as_str())
+                    && let Some(hash) = hashes.get_mut(name)
+                {
+                    hash.clone_from(first);
+                }
+            }
+
             self.result_hash = Some(owned_files::combined_hash(&hashes));
             // Files that were made from the results stay known.
             self.files.iter_mut().for_each(|files| files.extend(hashes.clone()));

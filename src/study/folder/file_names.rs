@@ -3,6 +3,9 @@
 /// The manifest.
 pub const MANIFEST: &str = "manifest.json";
 
+/// The copies of the inputs. They do not change while runs are made, so they are hashed at once.
+pub(crate) const INPUT_COPIES: [&str; 2] = ["experiment.toml", "scenario.toml"];
+
 /// The data dictionary.
 pub const COLUMNS: &str = "columns.csv";
 

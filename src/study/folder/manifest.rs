@@ -2,7 +2,7 @@
 //! folder.
 
 use super::atomic_write;
-use super::file_names::MANIFEST;
+use super::file_names::{INPUT_COPIES, MANIFEST};
 use super::owned_files::{self, Hashes};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, MODEL_VERSION, Status, clock, identity};
@@ -181,7 +181,7 @@ pub struct Manifest {
     /// SHA-256 over all other files but `timing.csv`; `None` until complete.
     pub result_hash: Option<String>,
     /// SHA-256 of each file that we wrote, once complete, and of what was made from them since;
-    /// `None` in older manifests.
+    /// before that, of the copies of the inputs. `None` in older manifests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub files: Option<Hashes>,
     /// Whether pictures are missing that can still be drawn: the rows are kept for them.
@@ -235,6 +235,14 @@ impl Manifest {
     /// Returns the most runs that were requested, over all points.
     pub fn asked(&self) -> u64 {
         self.sweep.as_ref().map_or(self.replicates, |sweep| sweep.runs)
+    }
+
+    /// Records the hashes of the copies of the inputs, by which a later edit is recognised.
+    pub(crate) fn record_inputs(&mut self, inputs: &[(&str, &[u8])]) {
+        let Some(files) = &mut self.files else { return };
+        for (name, bytes) in inputs {
+            files.insert((*name).to_owned(), identity::sha256(bytes));
+        }
     }
 
     /// Records the start of a session of work. `there` counts the runs that the folder already
@@ -336,9 +344,10 @@ impl Manifest {
             return false;
         }
         let known = || owned_files::result_files(self.sweep.is_some()).any(|known| known == name);
+        let awaits_hash = self.status != State::Complete && !INPUT_COPIES.contains(&name);
         match &self.files {
             None => known() || owned_files::DERIVED_FILES.iter().any(|known| known == name),
-            Some(_) if self.status != State::Complete && known() => true,
+            Some(_) if awaits_hash && known() => true,
             Some(files) => owned_files::is_as_written(&path, files.get(name)),
         }
     }

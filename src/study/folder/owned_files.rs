@@ -2,12 +2,12 @@
 //!
 //! A finished manifest has every file's hash. A file with a Folkmoot name that is unlisted or has
 //! another hash is the user's: it is never removed, only renamed if its name is needed
-//! ([`super::Existing::SetAside`]). For unfinished results, and for versions that kept no hashes,
-//! names decide.
+//! ([`super::Existing::SetAside`]). Unfinished results have hashes only for the copies of their
+//! inputs. For their other files, and for versions that kept no hashes, names decide.
 
 use super::file_names::{
-    AUTHORITY, BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SIDECAR, SIDES,
-    TABLES, TIMING, VOTING_POWER, WITHOUT_ATTACK, WITHOUT_HONEST,
+    AUTHORITY, BLOCKS, COLUMNS, EARLIER, INPUT_COPIES, MANIFEST, OF_ONE_SCENARIO, RECOVERY,
+    SIDECAR, SIDES, TABLES, TIMING, VOTING_POWER, WITHOUT_ATTACK, WITHOUT_HONEST,
 };
 use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic_write};
 use crate::error::{Error, refusal};
@@ -26,21 +26,13 @@ const RESULT_PLOTS: [&str; 6] =
 
 /// Files that results consist of, by name; the hash covers those that exist.
 static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let alone = [
-        AUTHORITY,
-        COLUMNS,
-        RECOVERY,
-        VOTING_POWER,
-        SIDES,
-        WITHOUT_ATTACK,
-        WITHOUT_HONEST,
-        "experiment.toml",
-        "scenario.toml",
-    ]
-    .map(str::to_owned);
+    let alone = [AUTHORITY, COLUMNS, RECOVERY, VOTING_POWER, SIDES, WITHOUT_ATTACK, WITHOUT_HONEST]
+        .into_iter()
+        .chain(INPUT_COPIES)
+        .map(str::to_owned);
     let tables =
         TABLES.into_iter().flat_map(|stem| ["csv", "parquet"].map(|form| format!("{stem}.{form}")));
-    sorted_file_names(alone.into_iter().chain(tables), RESULT_PLOTS)
+    sorted_file_names(alone.chain(tables), RESULT_PLOTS)
 });
 
 /// Files that are made from results afterwards, as somebody asks for them; no part of the results,

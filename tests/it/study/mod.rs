@@ -7,6 +7,7 @@ mod compare;
 mod discover;
 #[cfg(target_os = "linux")]
 mod disks;
+mod edited_inputs;
 mod ending;
 mod facts;
 pub mod folders;

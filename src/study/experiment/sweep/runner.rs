@@ -176,6 +176,7 @@ fn build_manifest(request: &SweepRequest) -> Manifest {
         Manifest::new(&plan.base, &identity, request.how.command, plan.replicates.most());
     manifest.name = plan.name.clone();
     manifest.value_unit = plan.value_unit();
+    manifest.record_inputs(&input_copies(plan));
     let points = plan.points.len() as u64;
     let runs = plan.runs(request.shard);
     manifest.sweep = Some(SweepNote { points, runs, shard: request.shard.map(Shard::word) });
@@ -204,8 +205,9 @@ fn write_results<'p>(
     watch: &mut RunContext,
 ) -> Result<Option<SweepSummary>, Halt> {
     let plan = request.plan;
-    manifest.write(folder.path())?;
-    input_copies(plan).into_iter().try_for_each(|(name, text)| folder.write(name, text))?;
+    let aside = folder.write_manifest_and_inputs(manifest, &input_copies(plan))?;
+    (watch.report)(Progress::Aside(&aside));
+
     let dictionary = match request.parts.filter(|parts| !parts.manifest().is_current_model()) {
         // Another model may define a metric differently.
         Some(parts) => Limit::STORED
