@@ -77,7 +77,9 @@ Examples:
   folkmoot merge parts                    combine the shards
 
 With --vary, the file is a scenario. The command finds the rule in it, and drafts an experiment with
-a control and the present values. The result folder keeps that as experiment.toml, to edit.
+a control and the present values. The result folder keeps that as experiment.toml, beside
+scenario.toml. To change the draft, copy both files to another folder: in the result folder, an edit
+counts as damage. The copied scenario no longer follows your own scenario file.
 
 An experiment names a scenario and the axes to vary: [levers] are what designers choose, and
 [worlds] are uncertain inputs that nobody controls. Every setting of the levers is run in every
