@@ -428,7 +428,7 @@ fn ensure_no_foreign_files(path: &Path) -> Result<(), Error> {
 }
 
 fn existing_results_error(path: &Path, manifest: &Manifest) -> Error {
-    let found = match manifest.status {
+    let mut found = match manifest.status {
         State::Running => format!("an unfinished run of `{}`", manifest.name),
         status => format!(
             "{} of {} runs of `{}` ({})",
@@ -438,6 +438,11 @@ fn existing_results_error(path: &Path, manifest: &Manifest) -> Error {
             status.word()
         ),
     };
+    // Two sweeps of one scenario can have the same name, and so the same default folder.
+    if manifest.sweep.is_some() {
+        found += &format!(" from `{}`", manifest.command);
+    }
+
     if !manifest.is_current_model() {
         let found = format!("{found}, produced by {}", manifest.describe_model());
         let hint = "`--out DIR` writes elsewhere; this build cannot reproduce these results";

@@ -557,3 +557,15 @@ fn a_table_that_is_gone_is_a_wrong_request() {
         assert!(code(&done) == 2 && stderr(&done).contains(table), "{verb:?}: {}", stderr(&done));
     }
 }
+
+#[test]
+fn a_folder_that_holds_another_sweep_is_refused_with_its_command() {
+    let place = Place::new();
+    let sweep = |path: &str| format!("sweep small.toml --vary {path}=[3] --replicates 1");
+    place.exits(&(sweep("people.core.count") + " --plots none --out out"), 0);
+
+    for options in ["--out out", "--out out --resume"] {
+        let said = place.exits(&format!("{} {options}", sweep("cells.research.members")), 2);
+        assert!(said.contains("people.core.count"), "{said}");
+    }
+}

@@ -169,7 +169,7 @@ fn an_unfinished_sweep_is_not_built_upon_by_another() {
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--out", "begun", "--resume"]),
         &expect![[r#"
-            error: expected only points of this experiment, found 1 of 2 points that are not in this experiment
+            error: expected only points of this experiment, found the results of `folkmoot sweep what.toml`, with 1 of 2 points that are not in this experiment
               --> begun
             hint: a sweep can only be extended with more values and replicates; `--force` replaces the results, `--out DIR` writes elsewhere
         "#]],

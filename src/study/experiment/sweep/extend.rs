@@ -31,7 +31,11 @@ pub(crate) fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<
     let ours: BTreeSet<&str> = plan.points.iter().map(|point| point.id.as_str()).collect();
     let missing = ids.iter().filter(|id| !ours.contains(id.as_str())).count();
     if missing > 0 {
-        let found = format!("{missing} of {} points that are not in this experiment", ids.len());
+        let found = format!(
+            "the results of `{}`, with {missing} of {} points that are not in this experiment",
+            before.command,
+            ids.len()
+        );
         return refuse(
             &found,
             "only points of this experiment",
