@@ -105,6 +105,15 @@ fn an_experiment_is_not_left_without_its_scenario() {
 }
 
 #[test]
+fn completions_leave_out_the_hidden_flag_of_stress() {
+    let place = Place::new();
+    for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
+        let script = place.printed(&["completions", shell]);
+        assert!(script.contains("search-runs") && !script.contains("or-restart"), "{shell}");
+    }
+}
+
+#[test]
 fn completions_and_manual_pages_cover_every_subcommand() {
     let place = Place::new();
     let scripts = ["bash", "elvish", "fish", "powershell", "zsh"]
