@@ -6,7 +6,8 @@ use super::headers::is_in_word_list;
 use crate::problem::Severity;
 
 /// Hashtags that are usual in tables of organisations and money.
-const USUAL_HASHTAGS: &str = "org value contact country currency date";
+const USUAL_HASHTAGS: &str = "org value contact country currency date group indicator sector \
+                              activity beneficiary description region status meta";
 
 /// Splits a tag into its hashtag and its attributes. Returns `None` if the cell is no tag.
 fn tag_words(cell: &str) -> Option<Vec<&str>> {
@@ -16,6 +17,12 @@ fn tag_words(cell: &str) -> Option<Vec<&str>> {
     };
     let words: Vec<&str> = cell.strip_prefix('#')?.split('+').map(str::trim_end).collect();
     words.iter().all(is_word).then_some(words)
+}
+
+/// Returns whether a cell looks like a tag. Spreadsheets write their errors in capitals, and some
+/// of those have the form of a tag, such as the German `#NV`.
+pub(super) fn is_tag(cell: &str) -> bool {
+    tag_words(cell).is_some() && cell.contains(char::is_lowercase)
 }
 
 /// Returns whether most filled cells of a row are tags; a column that was added later may have
@@ -57,7 +64,13 @@ mod tests {
 
     #[test]
     fn tags_are_skipped_with_a_note_and_later_rows_keep_their_lines() {
-        for tags in ["#org,#value", "#org +name +funder,#value+usd", ",#Value", "#x_donor+name"] {
+        for tags in [
+            "#org,#value",
+            "#org +name +funder,#value+usd",
+            ",#Value",
+            "#x_donor+name",
+            "#group,#indicator",
+        ] {
             let register = read(&format!("name,pledge\n{tags}\nAda,70\n"));
             assert_eq!((register.n_rows(), register.text(0, 0)), (1, "Ada"), "{tags}");
             assert_eq!(register.line_number(0), 3, "{tags}");
@@ -66,6 +79,11 @@ mod tests {
             assert_eq!(problems.len(), 1, "{tags}");
             assert_eq!(problems[0].message, "skipping a row of HXL tags");
         }
+    }
+
+    #[test]
+    fn a_tag_above_names_alone_is_no_member() {
+        assert_eq!(read("name\n#group\nAda\nBo\n").n_rows(), 2);
     }
 
     #[test]

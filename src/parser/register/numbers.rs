@@ -1,6 +1,7 @@
 //! Parses a table's numbers: detects the decimal mark and diagnoses non-numeric cells.
 
 use super::Register;
+use super::hxl::is_tag;
 use super::members::EXPECTED_PLEDGE;
 use crate::ambiguous_numbers::is_thousands;
 use crate::problem::Severity;
@@ -177,7 +178,10 @@ impl Register {
 /// Returns a hint for a cell that is no number, if the cell shows the cause.
 fn non_numeric_hint(cell: &str, expected: &str) -> Option<&'static str> {
     match cell {
-        _ if cell.starts_with('#') => {
+        _ if is_tag(cell) => {
+            Some("HXL tags belong directly below a single row of headings: remove this row")
+        }
+        _ if cell.starts_with('#') && cell.contains(char::is_uppercase) => {
             Some("the spreadsheet could not compute it: fix the formula, and save again")
         }
         _ if cell.starts_with('=') => Some(
