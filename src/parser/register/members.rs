@@ -349,6 +349,10 @@ mod tests {
                 "name,tokens\nAda,30\nBo,20\n,49\n",
                 "4:2: this row has no name, unlike the others, and counts as a member",
             ),
+            (
+                "name,tokens\nAda,30\nUnknown,20\nUnknown,5\n",
+                "3:1: `Unknown` is no name, so this row is a member of its own",
+            ),
             ("No.,name,tokens,email\n1,Ada,30,a@b\n", "1:1: `No.` and `email` are not read"),
             ("name,tokens,atention\nAda,30,1\n", "1:13: `atention` is not read"),
             ("nmae,tokens\n7,30\n", "1:1: `nmae` is not read"),

@@ -18,7 +18,8 @@
 //! - `headers`, `name_columns` and `money` decide what each column is read as. `usage` says how the
 //!   caller will use the table, which affects those decisions and the hints.
 //! - `total_rows` finds rows that are sums, not members, and `hxl` finds a row of tags.
-//! - `names`, `namesakes` and `repeats` handle rows that share a name.
+//! - `names`, `namesakes` and `repeats` handle rows that share a name, and `placeholders` those
+//!   that have a word such as `Anonymous` instead.
 //! - `qualifiers` checks unread columns that change what a row means.
 //! - `numbers` reads amounts, and `errors` groups recurring faults.
 //! - `members` and `design_points` produce the results for scenarios and sweeps.
@@ -36,6 +37,7 @@ mod name_columns;
 mod names;
 mod namesakes;
 mod numbers;
+mod placeholders;
 mod qualifiers;
 mod repeats;
 mod total_rows;
@@ -296,6 +298,9 @@ impl Register {
             }
         }
 
+        if let Some(name) = name {
+            self.note_placeholders(name);
+        }
         self.check_currencies();
         self.check_qualifiers();
     }

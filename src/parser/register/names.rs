@@ -1,6 +1,7 @@
 //! Checks a table's names: duplicates, addresses that nobody controls, and unnamed rows.
 
 use super::headers::{ADDRESS_HEADINGS, is_in_word_list, normalise_heading};
+use super::placeholders::is_placeholder;
 use super::{NAMED_TWICE, Register};
 use crate::problem::Severity;
 use crate::table::is_blank;
@@ -63,7 +64,8 @@ impl Register {
     pub fn check_names(&mut self, column: usize) {
         let names: Vec<Cow<str>> =
             (0..self.n_rows()).map(|row| self.whole_name(row, column)).collect();
-        let pairs = repeated(&names.iter().map(AsRef::as_ref).collect::<Vec<_>>());
+        let mut pairs = repeated(&names.iter().map(AsRef::as_ref).collect::<Vec<_>>());
+        pairs.retain(|(first, _)| !is_placeholder(&names[*first]));
         self.report_duplicates(column, "name", &pairs, &self.repeated_name_hint(column));
         self.check_addresses(column);
     }
@@ -143,14 +145,18 @@ impl Register {
     }
 
     /// Returns the name of a row's member: its `name`, else its address. Members who share a name
-    /// are told apart by a number or by their profile.
+    /// are told apart by a number or by their profile. A word such as `Anonymous` counts as an
+    /// empty cell, unless the row has a profile.
     pub fn member_name(&self, row: usize) -> String {
         if let Some(name) = self.numbered_names.get(&row) {
             return name.clone();
         }
 
         let mut names = self.name_columns.iter().map(|at| self.joined_name(row, *at));
-        let name = names.find(|name| !name.is_empty()).unwrap_or_default();
+        let has_profile = self.profile_column.is_some_and(|at| !self.text(row, at).is_empty());
+        let is_name = |name: &String| !name.is_empty() && (has_profile || !is_placeholder(name));
+        let Some(name) = names.find(is_name) else { return String::new() };
+
         match self.profile_column.filter(|_| self.same_name_rows.binary_search(&row).is_ok()) {
             Some(at) => {
                 format!("{name} ({})", self.text(row, at).rsplit('/').next().unwrap_or_default())
@@ -169,7 +175,7 @@ impl Register {
     }
 
     /// Returns a cell as a name, followed by the other parts if it is in the column `name`.
-    fn joined_name(&self, row: usize, column: usize) -> String {
+    pub(super) fn joined_name(&self, row: usize, column: usize) -> String {
         let mut name = self.name(row, column);
         if self.names[column] != "name" {
             return name;

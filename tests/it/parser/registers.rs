@@ -333,3 +333,29 @@ fn power_reads_the_register_that_a_scenario_does() {
     );
     assert_eq!(long["seats"][0]["banzhaf"], plain["seats"][0]["banzhaf"]);
 }
+
+#[test]
+fn gifts_without_a_name_are_never_added_up() {
+    let gifts = "Anonymous,100\nAda,200\nanonymous,110\nGuest,30\nGuest,40\nBo,250\n";
+    let place = Place::new();
+    for heading in ["name", "Sponsor"] {
+        for (repeats, further, of_ada) in
+            [("", "", 200), ("add", "Ada,5\n", 205), ("last", "Ada,5\n", 5)]
+        {
+            place.write("gifts.csv", format!("{heading},donation\n{gifts}{further}"));
+            let repeats =
+                if repeats.is_empty() { String::new() } else { format!(", repeats = '{repeats}'") };
+            let group = format!(
+                "{{ archetype = 'strategic_partner', table = 'gifts.csv', seats = ['stakeholders']{repeats} }}"
+            );
+            let scenario =
+                crate::support::load(place.path("small.toml"), &[("people.donors", &group)]);
+
+            let resolved: toml::Value = toml::from_str(&scenario.resolved).expect("it is TOML");
+            let members = resolved["people"]["donors"]["members"].as_array().expect("a list");
+            let pledges: Vec<String> = members.iter().map(|it| it["pledge"].to_string()).collect();
+            let expected = [100, of_ada, 110, 30, 40, 250].map(|sum| sum.to_string());
+            assert_eq!(pledges, expected, "{heading}{repeats}");
+        }
+    }
+}
