@@ -9,17 +9,25 @@ pub struct FormVerdict {
     pub remark: Remark,
     /// The wording, with any dots.
     pub text: String,
+    /// Whether the change is a gain or a drawback; `None` unless it counts and earns credit.
+    #[serde(skip)]
+    pub is_gain: Option<bool>,
 }
 
 impl FormVerdict {
     /// Returns the verdict on a finding; `None` for a lead that comes from doing less.
     pub(super) fn of(finding: &Finding) -> Option<FormVerdict> {
-        Some(FormVerdict { remark: finding.applicable_remark()?, text: finding.remark_with_dots() })
+        let counts = finding.counts() && finding.no_credit.is_none();
+        Some(FormVerdict {
+            remark: finding.applicable_remark()?,
+            text: finding.remark_with_dots(),
+            is_gain: if counts { finding.is_gain() } else { None },
+        })
     }
 
     /// Returns the verdict on a figure that is never simulated under other assumptions.
     pub(super) fn unchecked(differs: bool) -> FormVerdict {
         let remark = if differs { Remark::NotChecked } else { Remark::Little };
-        FormVerdict { remark, text: remark.words("") }
+        FormVerdict { remark, text: remark.words(""), is_gain: None }
     }
 }

@@ -31,7 +31,7 @@ pub struct SlideFigure {
     label: String,
     /// The level under each rule set: `15 days → 6 days`.
     text: String,
-    /// Always `None`, since the form calls no change a gain.
+    /// Whether the change is a gain or a drawback; `None` if it does not count.
     is_gain: Option<bool>,
     verdict: String,
     note: String,
@@ -70,7 +70,7 @@ impl SlideFigure {
         SlideFigure {
             label: line.label.clone(),
             text: texts(line).join(" \u{2192} "),
-            is_gain: None,
+            is_gain: verdict.and_then(|it| it.is_gain),
             verdict: verdict.map(|it| it.text.clone()).unwrap_or_default(),
             note: line.note.clone(),
         }
