@@ -8,8 +8,8 @@ import { PARTNERSHIP, assertFitsTheScreen, goToSlide, inspect, launchBrowser, op
 const browser = await launchBrowser()
 after(() => browser.close())
 
-const DAILY = { label: 'one request a day' }
-const AS_IN_FILE = { label: 'one request in 4 to 14 days' }
+const DAILY = { label: 'one small request a day' }
+const AS_IN_FILE = { label: 'one small request in 4 to 14 days' }
 
 function task(name, text, steps) {
   test(name, async (context) => {

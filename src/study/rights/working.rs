@@ -170,6 +170,8 @@ struct TakingPart {
     turnouts: Vec<f64>,
     diligences: Vec<f64>,
     days_per_reading: Vec<f64>,
+    /// Whether members make extra time for a request that asks for much money.
+    reads_large_sooner: bool,
 }
 
 impl TakingPart {
@@ -180,20 +182,24 @@ impl TakingPart {
         let clauses: Vec<String> = [
             shares(&self.attendances).map(|it| format!("attends {it} of the meetings")),
             shares(&self.turnouts).map(|it| format!("takes part {it} of the time")),
-            reading.map(|it| {
-                if it == "1" {
-                    "reads a request a day".to_owned()
-                } else {
-                    format!("reads a request every {it} days")
-                }
-            }),
             shares(&self.diligences).map(|it| format!("answers {it} of written votes out of duty")),
+            reading.map(|days| self.describe_reading(&days)),
         ]
         .into_iter()
         .flatten()
         .collect();
 
         (!clauses.is_empty()).then(|| list(&clauses))
+    }
+
+    /// Words how fast members read, given the number or the range of `days` for a request.
+    fn describe_reading(&self, days: &str) -> String {
+        let time = if days == "1" { "a day".to_owned() } else { format!("{days} days") };
+        if self.reads_large_sooner {
+            format!("reads a small request in {time}, and a large one sooner")
+        } else {
+            format!("reads a request in {time}")
+        }
     }
 
     fn add(&mut self, scenario: &Scenario, stage: &Stage, body: &Body, id: GroupId) {
@@ -212,6 +218,8 @@ impl TakingPart {
             return;
         }
 
+        self.reads_large_sooner = scenario.organisation.vigilance.materiality.value() < 1.0
+            && scenario.sources.iter().any(|source| source.pays != Pays::Nothing);
         let usual = group.attention.median();
         let listed = group.members.iter().map(|member| member.attention.unwrap_or(usual));
         for per_day in listed.chain(group.members.is_empty().then_some(usual)) {

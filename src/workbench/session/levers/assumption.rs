@@ -87,9 +87,9 @@ impl Assumption {
             Input::Attention => {
                 let days = distinct([least, most].map(|days| trimmed(days, 1))).join(" to ");
                 if days == "1" {
-                    "one request a day".to_owned()
+                    "one small request a day".to_owned()
                 } else {
-                    format!("one request in {days} days")
+                    format!("one small request in {days} days")
                 }
             }
         }

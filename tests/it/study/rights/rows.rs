@@ -88,7 +88,8 @@ fn power_names_the_input_that_the_steps_of_a_side_use() {
     );
     for (edits, assumed) in [
         (&[][..], "attends 60 % of the meetings."),
-        (&[window], "reads a request every 4 days."),
+        (&[window], "reads a small request in 4 days, and a large one sooner."),
+        (&[window, ("vigilance.materiality", "1")], "reads a request in 4 days."),
         (&[window, ("people.funders.turnout", "30%")], "takes part 30 % of the time."),
     ] {
         let text = screen("power", BOARD, edits);

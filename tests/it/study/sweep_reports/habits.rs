@@ -60,5 +60,8 @@ fn the_plots_have_the_warning_too() {
 fn a_veto_that_slow_readers_weaken_names_their_rate_of_reading() {
     let place = review("people.members.attention = '1 item per 200 days'");
     let text = report(&place, "sweep e.toml");
-    assert_has(&text, "always take part. Assumed: each member reads a request every 200 days.");
+    assert_has(
+        &text,
+        "always take part. Assumed: each member reads a small request in 200 days, and a large one sooner.",
+    );
 }
