@@ -107,6 +107,48 @@ fn tables_of_an_earlier_version_keep_the_aims_and_the_terms_of_exit() {
 }
 
 #[test]
+fn tables_of_an_earlier_version_state_the_total_of_a_pledge_and_keep_its_tranches() {
+    for (total, pledge) in [("900 000", "900_000"), ("100 000", "100_000")] {
+        let mut page = Page::pasted(&FUND.replace("900 000 once", "300 000 a year for 3 years"));
+        let text = FUND.replace("900 000", total).replace("every month", "every 2 months");
+        page.edit(json!({ "edit": "paste_tables", "text": text })).unwrap();
+
+        assert_eq!(page.at(0, "bodies.board.meets.every").unwrap(), "\"2 months\"");
+        assert_eq!(page.at(0, "people.foundation.pledge").unwrap(), pledge);
+        assert_eq!(page.at(0, "people.foundation.tranches.count").unwrap(), "3");
+    }
+}
+
+#[test]
+fn in_the_present_tables_a_pledge_at_once_has_no_tranches() {
+    let mut page = Page::pasted(&FUND.replace("900 000 once", "300 000 a year for 3 years"));
+    let text = copied(&mut page).replace("300 000 a year for 3 years", "900 000 once");
+    page.edit(json!({ "edit": "paste_tables", "text": text })).unwrap();
+
+    assert_eq!(page.at(0, "people.foundation.tranches"), None);
+}
+
+#[test]
+fn tables_of_an_earlier_version_keep_a_named_group_that_shared_the_row_of_its_body() {
+    let rules = "schema = 1\nquestion = '?'\nhorizon = '1 year'\ncurrency = '$'
+names = { donors = 'Donors' }
+people.donors = { archetype = 'hands_off_funder', count = 5, pledge = 900, seats = ['board'] }
+bodies.board = { kind = 'council', meets = { every = '1 month', attendance = '90%' } }
+proposals.grant = { body = 'board', kind = 'grant', pays = 'at_once', arrivals = '1 per month', size = 90 }
+decisions.grant.route = [{ name = 'board', vote = { body = 'board' } }]
+";
+    let text = "name\tpeople\teach pays\tdecides\tusually take part
+Board\t6\t$900 once\tevery month\tabout 90 %
+decision\tasked by\ttypically\tBoard
+Grant\tBoard\t$90\tmajority
+";
+    let mut page = Page::of(Session::of_texts("rules.toml", [rules; 2].map(str::to_owned), 0));
+    page.edit(json!({ "edit": "paste_tables", "text": text })).unwrap();
+
+    assert_eq!(page.session.texts[0], rules.replace("count = 5", "count = 6"));
+}
+
+#[test]
 fn rows_may_still_be_called_refund_total_or_notes() {
     let tables = format!("{FUND}Refund\tBoard\n")
         .replace("Residents\t5\t\t\tno vote", "Residents\t5")

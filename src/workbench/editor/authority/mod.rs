@@ -55,6 +55,7 @@ use folkmoot_model::story::authority::{self, AuthorityTable};
 use stages::votes_of;
 use std::sync::Arc;
 use tables::{Field, Row, Tables};
+use text::EarlierForm;
 use values::Manner;
 
 /// The starter tables, as tab-separated text, that "From your bylaws" on the start page opens.
@@ -105,7 +106,12 @@ pub(super) fn apply(
     let control = edit.control().map(|control| format!("tables {is_proposed} {control}"));
     let mut texts = session.before_edits_of(control.as_deref()).clone();
     let sides = [session.load_side(&texts[0], None)?, session.load_side(&texts[1], None)?];
-    let editor = Editor { session, unwritten, edit, rows: common_table(session, &sides).rows };
+    let earlier = match edit {
+        TableEdit::PasteTables { text } => EarlierForm::of(text),
+        _ => None,
+    };
+    let rows = common_table(session, &sides).rows;
+    let editor = Editor { session, unwritten, edit, earlier, rows };
     let old = sides.each_ref().map(|side| editor.tables(side));
 
     // A row that only the draft has is edited there.
@@ -154,12 +160,15 @@ struct Editor<'e> {
     session: &'e Session,
     unwritten: &'e Unwritten,
     edit: &'e TableEdit,
+    /// Set if the edit pastes tables of an earlier version.
+    earlier: Option<EarlierForm>,
     rows: Vec<authority::Row>,
 }
 
 impl Editor<'_> {
     fn tables(&self, side: &Side) -> Tables {
-        shown(side, &self.rows, self.unwritten, self.session.revision)
+        let tables = read::tables(side, &self.rows, self.earlier.as_ref());
+        shown(side, tables, self.unwritten, self.session.revision)
     }
 
     /// Returns whether the scenario may be regenerated from the tables: it says nothing beyond
@@ -251,7 +260,7 @@ fn written(
         Rejection::invalid(format!("The rules would be invalid. {}", Rejection::from(problems).1))
     })?;
 
-    let found = read::tables(&result, &AuthorityTable::of(&[&result.scenario]).rows);
+    let found = read::tables(&result, &AuthorityTable::of(&[&result.scenario]).rows, None);
     for wanted in new.kinds.iter().filter(|kind| !kind.streams.is_empty()) {
         let Some(kind) = found.kinds.iter().find(|it| it.row.path == wanted.row.path) else {
             continue;
@@ -270,9 +279,7 @@ fn written(
 
 /// Returns the tables to display for a rule set: those read from its scenario, plus the `unwritten`
 /// entries that the scenario cannot hold yet.
-fn shown(side: &Side, rows: &[authority::Row], unwritten: &Unwritten, revision: u64) -> Tables {
-    let mut tables = read::tables(side, rows);
-
+fn shown(side: &Side, mut tables: Tables, unwritten: &Unwritten, revision: u64) -> Tables {
     for row in &mut tables.people {
         let Some(entered) = unwritten.tables.person(row.name()) else { continue };
         // Those who only ask keep the column that they were given, until a cell of it is filled.

@@ -8,6 +8,9 @@ use folkmoot_base::units::Money;
 /// integer.
 const MAX_PARTS: u64 = 10_000;
 
+/// The word between a part of a pledge and its duration: `300 a year for 3 years`.
+const BEFORE_DURATION: &str = " for ";
+
 #[derive(Default)]
 pub(super) struct Payments {
     pub pledge: Option<Pledge>,
@@ -38,6 +41,11 @@ impl Payments {
         Some(payments)
     }
 
+    /// Returns whether a cell "each pays" has the words of a pledge in parts.
+    pub(super) fn states_parts(typed: &str) -> bool {
+        in_lower_case(typed).contains(BEFORE_DURATION)
+    }
+
     /// Formats the payments for a cell; `None` if the time between the pledge's parts cannot be
     /// expressed there.
     pub(super) fn in_words(&self, currency: &str) -> Option<String> {
@@ -61,7 +69,7 @@ impl Pledge {
 
     /// Reads `900 once`, or `300 a year for 3 years` with a whole number of periods.
     fn read(text: &str, currency: &str) -> Option<Pledge> {
-        let Some((part, duration)) = text.split_once(" for ") else {
+        let Some((part, duration)) = text.split_once(BEFORE_DURATION) else {
             let sum = Sum::read(text, currency, ONCE)?;
             return sum.every.is_none().then(|| Pledge::at_once(sum.amount));
         };

@@ -7,6 +7,7 @@ use super::payments::{Payments, Pledge};
 use super::shares::share_in_words;
 use super::stages::{Costs, OWN_CELL, columns_of, mentions, route_of, votes_of};
 use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Stream, Tables, is_same_name};
+use super::text::EarlierForm;
 use super::values::{
     GUESS, Manner, Meetings, ONCE, PROXIES, Quorum, Sum, Term, in_hundredths, length_of_period,
     limits_in_words, spelled,
@@ -28,9 +29,13 @@ pub(super) const SUBMITTED_SHARE: f64 = 0.7;
 const SEE_DETAILS: &str = "see Details";
 
 /// Builds the two tables from a rule set. The cost bands come from `rows`, the rows of the reports'
-/// table of who decides what.
-pub(super) fn tables(side: &Side, rows: &[authority::Row]) -> Tables {
-    let mut reader = Reader { side, tables: Tables::default() };
+/// table of who decides what. With `earlier`, they say only what those pasted tables can.
+pub(super) fn tables(
+    side: &Side,
+    rows: &[authority::Row],
+    earlier: Option<&EarlierForm>,
+) -> Tables {
+    let mut reader = Reader { side, earlier, tables: Tables::default() };
     reader.read_general();
     reader.read_exit();
     reader.list_people();
@@ -62,6 +67,7 @@ pub(crate) fn requests_a_year(source: &Source) -> f64 {
 
 struct Reader<'s> {
     side: &'s Side,
+    earlier: Option<&'s EarlierForm>,
     tables: Tables,
 }
 
@@ -121,10 +127,11 @@ impl Reader<'_> {
         for body in &scenario.bodies {
             let is_own = |group: &&Group| {
                 // Results speak of a group by the name that it was given, so it keeps its row.
-                let is_named = scenario
-                    .names
-                    .get(&group.name)
-                    .is_some_and(|name| !is_same_name(name, &scenario.called(&body.name)));
+                // The earlier form had it in the row of its body.
+                let is_named = scenario.names.get(&group.name).is_some_and(|name| {
+                    !is_same_name(name, &scenario.called(&body.name))
+                        && self.earlier.is_none_or(|pasted| pasted.has_row(name))
+                });
                 let is_only = body.groups.len() == 1 && !has_namesake(group) && !is_named;
                 let is_free = self.row_of_group(&group.name).is_none();
                 has_own_members(body) && is_free && (group.name == body.name || is_only)
@@ -230,7 +237,8 @@ impl Reader<'_> {
 
         let each = pledged(group) / f64::from(group.count.max(1));
         let pledge = match group.tranches {
-            Some(tranches) if tranches.count > 1 => {
+            // In the earlier form, "once" states the total alone.
+            Some(tranches) if tranches.count > 1 && self.earlier.is_none() => {
                 let amount = in_hundredths(each / f64::from(tranches.count));
                 let every = self.value(&format!("{}.tranches.every", self.group_path(group)));
                 let every =

@@ -3,6 +3,7 @@
 use super::edits::{read_cell, read_value};
 use super::faults::Faults;
 use super::margins;
+use super::payments::Payments;
 use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Tables, is_same_name, refusal};
 use super::values::{allowed, in_lower_case, read_money, spelled, tidy};
 use crate::rejection::Rejection;
@@ -90,6 +91,38 @@ pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
         tables.faults.check()?;
     }
     Ok(tables)
+}
+
+/// Pasted tables in the form of version 0.5.0 and earlier, which could say less than today's.
+///
+/// A paste writes the differences from the present tables. So those are read in the same form, and
+/// what that form cannot say stays as it is.
+pub(super) struct EarlierForm {
+    /// The names of the rows of "Who is there?".
+    names: Vec<String>,
+}
+
+impl EarlierForm {
+    /// Recognises the form, which has neither the column "aims" nor a pledge in parts.
+    pub(super) fn of(text: &str) -> Option<EarlierForm> {
+        let people = Sheet::read(text).ok()?.people;
+        let columns = people.columns(&Field::OF_PEOPLE, &[]).ok()?;
+
+        let mut names = Vec::new();
+        for cells in &people.rows {
+            let line = Line { columns: &columns, cells };
+            let pays = line.get(Field::Pays).unwrap_or_default();
+            if line.get(Field::Aims).is_some() || Payments::states_parts(pays) {
+                return None;
+            }
+            names.extend(line.get(Field::Name).map(str::to_owned));
+        }
+        Some(EarlierForm { names })
+    }
+
+    pub(super) fn has_row(&self, name: &str) -> bool {
+        self.names.iter().any(|own| is_same_name(own, name))
+    }
 }
 
 /// Returns a sentence that names the remarks and totals that are skipped in pasted tables; `None`

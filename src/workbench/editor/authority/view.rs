@@ -109,8 +109,10 @@ pub(crate) fn view(
     is_proposed: bool,
 ) -> View {
     let table = common_table(session, &pair.sides);
-    let [now, proposed] =
-        pair.sides.each_ref().map(|it| shown(it, &table.rows, unwritten, pair.revision));
+    let [now, proposed] = pair
+        .sides
+        .each_ref()
+        .map(|it| shown(it, super::read::tables(it, &table.rows, None), unwritten, pair.revision));
     let set = usize::from(is_proposed);
     let tables = if is_proposed { &proposed } else { &now };
     let viewer = Viewer { side: &pair.sides[set], set, table: &table, tables, now: &now };

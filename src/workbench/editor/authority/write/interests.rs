@@ -35,13 +35,13 @@ impl Writer<'_> {
 
         // A cell rounds the parts of a pledge, so writing them back could change its total.
         if new.pledge != old.pledge {
-            self.write_pledge(group, new.pledge.as_ref());
+            self.write_pledge(group, old.pledge.as_ref(), new.pledge.as_ref());
         }
         self.write_recurring(&format!("{group}.dues"), new.dues.as_ref());
         Ok(())
     }
 
-    fn write_pledge(&mut self, group: &str, pledge: Option<&Pledge>) {
+    fn write_pledge(&mut self, group: &str, old: Option<&Pledge>, pledge: Option<&Pledge>) {
         let total = format!("{group}.pledge");
         let tranches = format!("{group}.tranches");
         let Some(pledge) = pledge else {
@@ -50,7 +50,13 @@ impl Writer<'_> {
         };
 
         self.set(&total, &as_toml(pledge.total()));
-        let Some(every) = &pledge.part.every else { return self.remove(&tranches) };
+        let Some(every) = &pledge.part.every else {
+            // Tranches that the old cell did not show were not taken out of it.
+            if old.is_none_or(|old| old.n_parts > 1) {
+                self.remove(&tranches);
+            }
+            return;
+        };
         self.set(
             &tranches,
             &format!("{{ count = {}, every = {} }}", pledge.n_parts, quoted(every)),
