@@ -170,10 +170,11 @@ impl Operation {
         let attack =
             |session: &Session| session.pair.as_ref()?.sides[1].resolved.at("adversary").cloned();
         let before = attack(session);
+        let restores_events = matches!(self, Operation::Undo);
         self.carry_out(session, selection)?;
         // Whoever edits the attack wants to see it.
         let after = attack(session);
-        if after != before {
+        if after != before && !restores_events {
             session.show_assumed_attack(after.is_some());
         }
         Ok(())

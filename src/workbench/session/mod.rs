@@ -7,13 +7,15 @@
 //! of value and prices, so that their runs are comparable.
 //!
 //! `staging` then applies the chosen events to both sides, giving the `Staged` rule sets that are
-//! run. Events are never written into the session's texts.
+//! run. Events are never written into the session's texts. `history` has Undo, which covers the
+//! events and the kept amendments too.
 //!
 //! `what_ifs` is the table of ready-made changes. Their edits are in `proposals` and `terms` for
 //! changes of the rules, and in `events` and `overcharging` for events. `levers` finds the rules
 //! with a single value that a meeting can negotiate.
 
 pub(crate) mod events;
+mod history;
 pub(crate) mod levers;
 pub(crate) mod overcharging;
 mod proposals;
@@ -21,6 +23,7 @@ mod staging;
 mod terms;
 pub mod what_ifs;
 
+pub use history::SessionContent;
 pub use staging::{NamedProposal, Staged};
 pub use what_ifs::Settings;
 
@@ -40,9 +43,6 @@ use what_ifs::Offer;
 /// The number of runs after which the findings are checked under other assumptions. The meeting
 /// view shows no more runs than this.
 pub const TRIALS_BEFORE_CHECK: usize = 200;
-
-/// The most bytes of scenario text that the undo history keeps. The latest step is always kept.
-const MAX_HISTORY_BYTES: usize = 16_000_000;
 
 /// One valid rule set of a session, the baseline or the draft: its text and what is parsed from it.
 #[derive(Clone)]
@@ -88,7 +88,7 @@ impl Pair {
 }
 
 /// The answers to the questions of the start page, by the id of their field.
-#[derive(Clone, serde::Deserialize, serde::Serialize)]
+#[derive(Clone, PartialEq, serde::Deserialize, serde::Serialize)]
 pub struct Answers(pub BTreeMap<String, String>);
 
 pub struct Session {
@@ -111,7 +111,7 @@ pub struct Session {
     pub named: Vec<NamedProposal>,
     /// The id of the rule whose values the user has chosen to compare in the lever table; `None`
     /// for the default.
-    pub(crate) lever: Option<String>,
+    pub lever: Option<String>,
     /// The answers on the start page from which the scenario was written, if it was.
     pub answers: Option<Answers>,
     /// The errors of the draft; empty if it is valid.
@@ -119,7 +119,7 @@ pub struct Session {
     /// The key of the control that made the last edit; an empty string for the text editor. Further
     /// edits with that key join the same undo step. With `None`, the next edit starts a new step.
     pub last_key: Option<String>,
-    history: VecDeque<[String; 2]>,
+    history: VecDeque<SessionContent>,
     /// The stamps of the table files that `pair` uses, from when the texts were last loaded.
     stamps: Stamps,
 }
@@ -174,16 +174,15 @@ impl Session {
         self.texts[1] != self.file.text
     }
 
-    pub fn can_undo(&self) -> bool {
-        !self.history.is_empty()
-    }
-
     /// Returns the texts from before the latest consecutive edits of the control `key`, or the
     /// current texts if `key` is `None` or the last edit was of another control. An edit that
     /// starts from them leaves no trace of the values in between, such as a limit that moved along.
     pub(crate) fn before_edits_of(&self, key: Option<&str>) -> &[String; 2] {
         let is_repeated = key.is_some() && key == self.last_key.as_deref();
-        self.history.back().filter(|_| is_repeated).unwrap_or(&self.texts)
+        match self.history.back() {
+            Some(earlier) if is_repeated => &earlier.texts,
+            _ => &self.texts,
+        }
     }
 
     /// Replaces the texts of the baseline and the draft, and parses them again. Does nothing if
@@ -191,6 +190,16 @@ impl Session {
     /// with `None`, each change is its own step. Except in the text editor, an edit that reverses a
     /// control's last step restores the earlier texts, with their comments.
     pub fn change(&mut self, texts: [String; 2], key: Option<String>) {
+        self.change_with_amendments(texts, self.named.clone(), key);
+    }
+
+    /// Does as [`Session::change`], and replaces the kept amendments in the same step.
+    pub(crate) fn change_with_amendments(
+        &mut self,
+        texts: [String; 2],
+        named: Vec<NamedProposal>,
+        key: Option<String>,
+    ) {
         if texts == self.texts {
             return;
         }
@@ -209,54 +218,24 @@ impl Session {
         let texts = self
             .history
             .back()
+            .map(|earlier| &earlier.texts)
             .filter(|_| are_controls)
             .filter(is_reversed)
             .cloned()
             .unwrap_or(texts);
 
-        let before = std::mem::replace(&mut self.texts, texts);
+        let before = self.content();
+        (self.texts, self.named) = (texts, named);
         if key.is_none() || key != self.last_key {
             self.history.push_back(before);
         }
         self.last_key = key;
-        if self.history.back() == Some(&self.texts) {
+        if self.history.back() == Some(&self.content()) {
             (_, self.last_key) = (self.history.pop_back(), None);
         }
 
-        while self.history.len() > 1
-            && self.history.iter().flatten().map(String::len).sum::<usize>() > MAX_HISTORY_BYTES
-        {
-            self.history.pop_front();
-        }
-
+        self.trim_history();
         self.load();
-    }
-
-    /// Runs `work` so that all its changes form one undo step. If `work` fails, restores the texts
-    /// and the events.
-    pub fn as_one_step(
-        &mut self,
-        work: impl FnOnce(&mut Session) -> Result<(), Rejection>,
-    ) -> Result<(), Rejection> {
-        let texts = self.texts.clone();
-        let events = self.events.clone();
-        let history = self.history.clone();
-        let outcome = work(self);
-        (self.history, self.last_key) = (history, None);
-        if outcome.is_err() {
-            (self.texts, self.events) = (texts, events);
-            self.load();
-        } else if texts != self.texts {
-            self.history.push_back(texts);
-        }
-        outcome
-    }
-
-    pub fn undo(&mut self) {
-        if let Some(texts) = self.history.pop_back() {
-            (self.texts, self.last_key) = (texts, None);
-            self.load();
-        }
     }
 
     /// Returns the value at `path` in the most recent draft of the undo history that has one.
@@ -264,7 +243,7 @@ impl Session {
         self.history
             .iter()
             .rev()
-            .find_map(|[_, draft]| Tree::parse("", draft).ok()?.at(path).cloned())
+            .find_map(|earlier| Tree::parse("", &earlier.texts[1]).ok()?.at(path).cloned())
     }
 
     /// Parses and validates a scenario text as if the session's file contained it, reusing a loaded

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 /// An amendment kept under a name. Only its difference from its baseline counts, so it follows
 /// later corrections of the keys that it does not change.
-#[derive(Clone, Deserialize, Serialize)]
+#[derive(Clone, PartialEq, Deserialize, Serialize)]
 pub struct NamedProposal {
     pub name: String,
     /// The author's description of the amendment; may be empty.
@@ -124,11 +124,13 @@ impl Session {
         self.valid_pair().map(|_| self.staged.as_ref().expect("every valid pair is staged"))
     }
 
-    /// Replaces the chosen events. Fails, changing nothing, if they cannot be applied to both rule
-    /// sets.
+    /// Replaces the chosen events, as a step of Undo. Fails, changing nothing, if they cannot be
+    /// applied to both rule sets.
     pub fn set_events(&mut self, events: Settings) -> Result<(), Rejection> {
         self.with_events(&self.texts, &events)?;
+        let before = self.content();
         self.events = events;
+        self.record_step(before);
         self.load();
         Ok(())
     }
@@ -157,8 +159,11 @@ impl Session {
         }
     }
 
+    /// Replaces the kept amendments, as a step of Undo.
     pub fn set_named(&mut self, named: Vec<NamedProposal>) {
+        let before = self.content();
         self.named = named;
+        self.record_step(before);
         self.load();
     }
 

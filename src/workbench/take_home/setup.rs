@@ -9,7 +9,7 @@ use super::members::{with_lists, without_lists, without_names};
 use crate::edit::{Difference, Tree, differences, without_comments};
 use crate::editor::MAX_NAMED_PROPOSALS;
 use crate::rejection::Rejection;
-use crate::session::{NamedProposal, Session, Settings, Side};
+use crate::session::{NamedProposal, Session, SessionContent, Settings, Side};
 use crate::start::{Answers, scenario_text};
 use folkmoot_base::format::list;
 use folkmoot_base::text::visible;
@@ -228,13 +228,11 @@ impl Setup {
         self.notice()?;
         // A session would put the draft in the place of an invalid baseline.
         session.load_side(&self.texts[0], None)?;
-        session.change(self.texts.clone(), None);
+        let Setup { texts, events, named, lever, answers, .. } = self.clone();
+        session.continue_with(SessionContent { texts, events, named, answers }, lever);
         if !session.errors.is_empty() {
             return Err(Problems(session.errors.clone()).into());
         }
-        (session.named, session.answers) = (self.named.clone(), self.answers.clone());
-        session.lever.clone_from(&self.lever);
-        session.set_fitting_events(self.events.clone());
         // A page of 0.2.0 always showed its rules with their attack.
         if self.format.is_none()
             && session.valid_pair()?.sides[0].resolved.at("adversary").is_some()

@@ -10,4 +10,5 @@ mod saved_meetings;
 mod serve;
 mod slides;
 mod tables;
+mod undo;
 mod what_ifs;

@@ -140,8 +140,7 @@ pub(super) fn apply(
         named = editor.kept_proposals(&texts[0])?;
     }
 
-    session.named = named;
-    session.change(texts, control);
+    session.change_with_amendments(texts, named, control);
     *unwritten = Unwritten { tables: wanted, revision: session.revision };
     Ok(())
 }
