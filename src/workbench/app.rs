@@ -28,6 +28,9 @@ pub trait Host {
     /// Stops the running simulations and starts those of the session's new revision, whose scenario
     /// texts may be invalid.
     fn simulate(&self, session: &Session);
+    /// Stores the session after a request that may have changed it. `is_new` is set if it has just
+    /// been opened.
+    fn autosave(&self, session: &Session, is_new: bool);
     /// Opens a new scenario with this text, in a file of its own if the host has files.
     fn create(&self, stem: &str, text: &str, revision: u64) -> Result<Session, Rejection>;
 }
@@ -169,7 +172,9 @@ impl<H: Host> App<H> {
         open: impl FnOnce(u64) -> Result<Session, E>,
     ) -> Result<Value, E> {
         let mut state = self.state();
-        *state = State { session: Some(open(state.dispatched)?), ..State::default() };
+        let session = open(state.dispatched)?;
+        self.host.autosave(&session, true);
+        *state = State { session: Some(session), ..State::default() };
         self.publish(&mut state);
         Ok(json!({ "notice": notice, "revision": state.dispatched }))
     }
@@ -223,6 +228,7 @@ impl<H: Host> App<H> {
         view["hidden_contents"] =
             json!(describe_contents(&sides.map(|it| &it.scenario).collect::<Vec<_>>()));
         self.host.publish("editor", &view);
+        self.host.autosave(session, false);
     }
 }
 

@@ -105,7 +105,6 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   assert.ok([file, saved].every((it) => statSync(it).size < 6_000_000), `${statSync(saved).size} bytes`)
   shown = { expected, link, saved }
   await bench.click('Folkmoot')
-  bench.page.once('dialog', (question) => question.accept())
   await bench.page.locator('.entry', { hasText: 'twice.html' }).getByRole('button').click()
   assert.deepEqual(await screen(bench.page), expected)
 })

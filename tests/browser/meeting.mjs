@@ -259,7 +259,7 @@ task('start: by keyboard alone, with markup for a name, and the answers can be r
   await press(page.getByLabel('Amount of funder 2'), '300k', 'Enter')
   await page.locator('.map').getByText('€300 000').waitFor()
   assert.match(await text(page, '.map'), /^Our partnership .*<\/script><b> €1 200 000 .* above €4 000 .*Clean energy/)
-  assert.equal(bench.shell('ls'), 'our-rules.toml\n')
+  assert.equal(bench.shell('find * -type f'), 'our-rules.toml\noutput/workbench/our-rules.meeting.json\n')
   await press(button('Present'), 'Enter')
   await page.waitForSelector('.present .slide:focus')
   await page.keyboard.press('Escape')
@@ -397,4 +397,53 @@ task('a window that is too short is explained, and a button lengthens it', PARTN
   await page.getByRole('button', { name: /^Allow \d+ days/ }).click()
   await page.locator('.comparison .columns2').waitFor()
   await page.locator('.notes .problem').waitFor({ state: 'detached' })
+})
+
+task('autosave: a kept amendment comes back by Undo, and after its scenario was opened again', PARTNERSHIP, async (bench, page) => {
+  const name = 'A <week>'
+  const kept = page.locator('.kept', { hasText: name })
+  const reopen = async () => {
+    await bench.click('Folkmoot')
+    await page.locator('.entry', { has: page.getByText('partnership.toml', { exact: true }) }).getByRole('button').click()
+  }
+  await bench.call('edit', { op: 'what_if', id: 'time_to_object', values: ['7 days'] })
+  await bench.call('edit', { op: 'keep_proposal', name })
+  await bench.press('Take all back')
+  await page.locator('header').getByText('meeting autosaved').waitFor()
+  await bench.click('Save the rules')
+  await page.getByText('Kept amendments and events are no part of the rules').waitFor()
+
+  await bench.press(`Remove the amendment ${name}`)
+  await kept.waitFor({ state: 'detached' })
+  await bench.click('Undo')
+  await kept.waitFor()
+
+  await reopen()
+  await page.locator('.offer', { hasText: name }).waitFor()
+  assert.equal(await kept.count(), 0)
+  await inspect(bench, page, 'offer')
+  await bench.press('Continue it')
+  await kept.waitFor()
+
+  await reopen()
+  await bench.click('Not now')
+  await page.locator('.offer').waitFor({ state: 'detached' })
+  await bench.click('Folkmoot')
+  await page.getByText(`Continue partnership.toml, with \u2018${name}\u2019`).scrollIntoViewIfNeeded()
+  await inspect(bench, page, 'autosaves')
+  page.once('dialog', (question) => question.accept())
+  await bench.click('Forget it: partnership.meeting.json')
+  await page.getByText('Continue a meeting').waitFor({ state: 'detached' })
+})
+
+task('autosave: the page warns of a meeting that cannot be written, and asks before leaving it', PARTNERSHIP, async (bench, page) => {
+  bench.write('output', 'a file in the place of the folder')
+  await bench.call('edit', { op: 'what_if', id: 'twice_the_requests', values: [] })
+  await page.getByText('This meeting is only in memory').waitFor()
+
+  await bench.click('Folkmoot')
+  const asked = page.waitForEvent('dialog').then((question) => question.dismiss())
+  await Promise.all([asked, bench.click('From your bylaws')])
+  await bench.click('Back to partnership.toml')
+  assert.ok(await page.getByLabel('Twice the requests').isChecked())
 })

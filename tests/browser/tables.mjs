@@ -196,3 +196,11 @@ task('by keyboard alone, a wrong value is refused and a cell is set; a refused c
   await bench.click('Copy both tables')
   assert.match(await page.getByLabel('Text to copy').inputValue(), /^Purchase\t\tBoard\tabout 24\t€300\tmajority\tmajority$/m)
 })
+
+task('the tables are saved without leaving them', async ({ set, save }, page) => {
+  await set({ Organisation: 'Hill Farm' })
+  await page.locator('header').getByText('unsaved').waitFor()
+
+  assert.match(await save(), /Hill Farm/)
+  await page.locator('header').getByText('unsaved').waitFor({ state: 'detached' })
+})

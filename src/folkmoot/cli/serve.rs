@@ -12,8 +12,9 @@ Examples:
   folkmoot serve meeting.html       continue a saved meeting
 
 The workbench runs until you press Ctrl-C. It listens on 127.0.0.1 only and needs no internet. It
-reads files in the opened folder, and writes only scenarios and `output/` there. The printed link
-works once; when it has been used, a new one is printed for a further tab.
+reads files in the opened folder, and writes only scenarios and `output/` there. It keeps each edit
+in `output/workbench/`, and offers to continue that meeting. The printed link works once; when it
+has been used, a new one is printed for a further tab.
 
 With --out, nothing is served: the whole workbench is written as one HTML file, which opens on the
 given scenario or meeting, or else on the start page. That needs a build with the engine for

@@ -33,7 +33,7 @@ pub(crate) const FILES: &[(&str, &str)] = &embedded![
     "editor.js", "route.js", "results.js", "panels.js", "story.js", "toolbar.js", "dialogs.js", "start.js", "meeting.js", "map.js",
     "what_ifs.js", "figures.js", "requests.js", "forms.js", "jobs.js", "link.js", "memory.js", "refusal.js", "offline.js", "page.js",
     "form.js", "paging.js", "stored.js", "workers.js", "tables.css", "tables.js", "slides.css", "slides.js",
-    "requests.css", "clock.js", "frames.js", "saving.js", "lever.css", "lever.js"
+    "requests.css", "clock.js", "frames.js", "saving.js", "lever.css", "lever.js", "autosave.js"
 ];
 
 /// The WebAssembly module, compressed with gzip; empty if the build has none.

@@ -123,6 +123,9 @@ impl Host for Page {
         self.publish("task", &task);
     }
 
+    /// Does nothing: the page puts the meeting of each task into the browser's storage.
+    fn autosave(&self, _: &Session, _: bool) {}
+
     fn create(&self, stem: &str, text: &str, revision: u64) -> Result<Session, Rejection> {
         let has_table = |tree: Tree| {
             tree.at("people").is_some_and(|it| {

@@ -1,5 +1,7 @@
 //! The crate `folkmoot-workbench`, and its server.
 
+#[cfg(all(unix, feature = "serve"))]
+mod autosave;
 mod charters;
 mod levers;
 mod map;

@@ -1,6 +1,7 @@
 //! The server as a host of the workbench: its threads, and the requests that need the opened
 //! folder.
 
+use super::autosave::{self, Autosave, Continued, OwnFile};
 use super::board::Board;
 use super::folder;
 use super::jobs::{Jobs, job_folder};
@@ -42,6 +43,13 @@ enum Local {
     Example(String),
     /// A voting record in the folder, which is fitted.
     Record(String),
+    /// The name of an autosave, which is continued.
+    Autosave(String),
+}
+
+#[derive(Deserialize)]
+struct Forget {
+    name: String,
 }
 
 #[derive(Deserialize)]
@@ -78,6 +86,9 @@ pub(crate) struct Server {
     /// own.
     checks: Worker<Pair>,
     runner: results::Runner,
+    autosave: Mutex<Autosave>,
+    /// The autosave from which the session that is being opened comes.
+    continued: Mutex<Option<OwnFile>>,
 }
 
 impl Host for Server {
@@ -98,6 +109,21 @@ impl Host for Server {
         self.checks.replace(session.valid_pair().ok().cloned());
     }
 
+    fn autosave(&self, session: &Session, is_new: bool) {
+        let mut autosave = lock(&self.autosave);
+        let before = autosave.message();
+        if is_new {
+            *autosave = Autosave::new(Some(session), lock(&self.continued).take());
+        } else {
+            autosave.update(session);
+        }
+
+        let message = autosave.message();
+        if message != before {
+            self.publish("autosave", &message);
+        }
+    }
+
     fn create(&self, stem: &str, text: &str, revision: u64) -> Result<Session, Rejection> {
         Ok(Session::open(&folder::create(folder::checked_stem(stem)?, text)?, revision)?)
     }
@@ -116,6 +142,8 @@ impl Workbench {
     /// jobs.
     pub(crate) fn new(program: PathBuf, threads: usize) -> Workbench {
         let board = Board::default();
+        let autosave = Autosave::new(None, None);
+        board.publish("autosave", &autosave.message());
         board.publish("editor", &Value::Null);
         let runner = results::Runner::for_sharing(threads, || std::thread::sleep(SHARING_PAUSE));
         let shared = runner.clone();
@@ -138,7 +166,14 @@ impl Workbench {
 
         let jobs = Jobs::new(board.clone(), program, threads);
         Workbench {
-            app: App::new(Server { board, trials, checks, runner }),
+            app: App::new(Server {
+                board,
+                trials,
+                checks,
+                runner,
+                autosave: Mutex::new(autosave),
+                continued: Mutex::default(),
+            }),
             jobs,
             preparations: Mutex::default(),
             threads,
@@ -157,6 +192,31 @@ impl Workbench {
             .map_err(|rejection| take_home::failure(&path.display().to_string(), rejection))
     }
 
+    /// Returns the path of the file that holds the open meeting, if there is one.
+    pub(crate) fn autosave_path(&self) -> Option<String> {
+        lock(&self.app.host.autosave).path()
+    }
+
+    fn continue_autosave(&self, name: &str) -> Result<Value, Rejection> {
+        let mut told = String::new();
+        let mut answer = self.app.start("", |revision| {
+            let Continued { session, file, notice } = autosave::open(name, revision)?;
+            *lock(&self.app.host.continued) = Some(file);
+            told = notice;
+            Ok::<_, Rejection>(session)
+        })?;
+        answer["notice"] = told.into();
+        Ok(answer)
+    }
+
+    fn forget_autosave(&self, name: &str) -> Result<Value, Rejection> {
+        let server = &self.app.host;
+        let mut autosave = lock(&server.autosave);
+        autosave.forget(name)?;
+        server.publish("autosave", &autosave.message());
+        Ok(json!({}))
+    }
+
     /// Answers `POST /api/ACTION`.
     pub(crate) fn post(&self, action: &str, body: &[u8]) -> Result<Reply, Rejection> {
         let fitted = |(path, notice): start::record::Started| Ok(self.open_file(&path, &notice)?);
@@ -168,8 +228,10 @@ impl Workbench {
                     self.app.open(Source::Text { text: start::example_text(&stem)?, stem })
                 }
                 Ok(Local::Record(name)) => fitted(start::record::from_folder(&name, self.threads)?),
+                Ok(Local::Autosave(name)) => self.continue_autosave(&name),
                 Err(_) => self.app.post(action, body, &STOP),
             },
+            ["autosave", "forget"] => self.forget_autosave(&parse::<Forget>(body)?.name),
             ["import"] => {
                 fitted(start::record::from_uploads(parse::<Import>(body)?.files, self.threads)?)
             }

@@ -14,6 +14,9 @@ use folkmoot_workbench::take_home::is_page;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The folder for the results of jobs, and for autosaves.
+pub(crate) const OUTPUT: &str = "output/workbench";
+
 /// The largest size of a scenario file that a user has written.
 const MAX_SCENARIO_BYTES: usize = 2_000_000;
 
@@ -62,6 +65,14 @@ pub(crate) fn checked_stem(stem: &str) -> Result<&str, Rejection> {
     is_plain.then_some(stem).ok_or_else(|| {
         Rejection::forbidden("A scenario can only be written into the opened folder.")
     })
+}
+
+/// Checks a path below [`OUTPUT`], which a link could lead elsewhere.
+pub(crate) fn checked_output(path: &Path) -> Result<&Path, Rejection> {
+    if !contains(path) {
+        return Err(Rejection::forbidden("The folder `output` leads out of the opened folder."));
+    }
+    Ok(path)
 }
 
 /// Lists the scenarios and pages directly in the folder, by name.

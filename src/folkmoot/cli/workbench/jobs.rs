@@ -118,11 +118,10 @@ impl Jobs {
 
 /// Returns the result folder of a job. Its snapshots lie beside it.
 pub(crate) fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejection> {
-    let path = Path::new("output/workbench")
-        .join(pair.path.file_stem().unwrap_or_default())
-        .join(kind.name());
-    let outside = || Rejection::forbidden("The folder `output` leads out of the opened folder.");
-    folder::contains(&path.join("plots")).then_some(path).ok_or_else(outside)
+    let path =
+        Path::new(folder::OUTPUT).join(pair.path.file_stem().unwrap_or_default()).join(kind.name());
+    folder::checked_output(&path.join("plots"))?;
+    Ok(path)
 }
 
 fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {

@@ -8,12 +8,12 @@
 //! ```
 //!
 //! The requests, `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and
-//! compute every number and sentence. This module gives them a server and threads; `web/` only lays
-//! out.
+//! compute every number and sentence. This module gives them a server, threads and an `autosave`;
+//! `web/` only lays out.
 
 mod api;
+mod autosave;
 mod board;
-
 mod folder;
 mod http;
 mod jobs;
@@ -77,6 +77,12 @@ pub(crate) fn run(
         workbench.app.check_file();
     }
     workbench.jobs.stop_and_wait();
+    if let Some(path) = workbench.autosave_path() {
+        let path = folkmoot_base::text::visible(&path);
+        messages::say(&format!(
+            "The meeting is in {path}. The workbench will offer to continue it."
+        ));
+    }
     Ok(())
 }
 

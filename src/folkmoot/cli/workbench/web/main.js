@@ -2,6 +2,7 @@
 
 /** @import { Editor } from './types' */
 import { HOST, listen, logIn } from './api.js'
+import { offerView } from './autosave.js'
 import { stopAt } from './clock.js'
 import { dialogView } from './dialogs.js'
 import { button, h, update } from './dom.js'
@@ -45,7 +46,7 @@ onChange(() => {
   const around = ['.control', '.tables', '.editor', '.results', '.side', '.lever', '.request-picture', 'header'].map((selector) => focused?.closest(selector))
   update(document.body, [
     h('div.page', {}, page()),
-    noticeView(unkeptView()),
+    noticeView(unkeptView() || offerView()),
     dialog && editor && !state.disconnected && dialogView(dialog, editor),
   ])
   if (focused?.isConnected) return
@@ -114,7 +115,7 @@ function tabOf(editor) {
 showDetails(HOST !== 'stored' && Boolean(noted('details')))
 
 const STOPPED = 'The workbench has been stopped, or cannot be reached. If it still runs in its terminal, it has kept your work: try again. ' +
-  'Otherwise start it with \u2018folkmoot serve\u2019.'
+  'Otherwise start it with \u2018folkmoot serve\u2019, and continue the meeting there.'
 
 /** Shows the messages of the host for as long as it answers, and then says why the page is not connected. */
 function connect() {

@@ -2,6 +2,7 @@
 
 /** @import { Example, Field, Library, Rows } from './types' */
 import { HOST, call } from './api.js'
+import { autosavesView, mayLeaveMeeting } from './autosave.js'
 import { button, h, link, withValue } from './dom.js'
 import { fixedLeverView } from './lever.js'
 import { forget, keptNames } from './memory.js'
@@ -22,8 +23,7 @@ const MAX_UPLOAD_BYTES = 29_000_000
 
 /** @param {object} source */
 async function open(source, action = 'open') {
-  const { editor } = state.topics
-  if (HOST === 'server' && editor?.is_unsaved && !('revised_answers' in source) && !confirm(`Discard the unsaved edits of ${editor.file}?`)) return
+  if (!('revised_answers' in source) && !mayLeaveMeeting()) return
   const answer = await send(action, source)
   if (answer) change({ isAtStart: false, tab: 'Rules', notice: answer.notice })
   if (answer && ('answers' in source || 'tables' in source)) showDetails(false)
@@ -113,7 +113,7 @@ export function startView() {
     h('h1', {}, 'Try your rules before you adopt them'),
     h('p.lead', {}, 'See who really holds power, how much gets done, and what happens if a funder leaves.'),
     library && h('div.halves', {},
-      h('div', {}, bylawsView(), questions(library), HOST === 'server' ? recordView() : ownView()),
+      h('div', {}, autosavesView(), bylawsView(), questions(library), HOST === 'server' ? recordView() : ownView()),
       h('div', {},
         sampleView(),
         h('div.line.head', {}, h('h2', {}, 'Or start from an example'), h('small', {}, `You work on a copy${HOST === 'server' ? ' in this folder' : ''}.`)),

@@ -50,6 +50,8 @@ export const state = {
   /** Why the page has no server, if it has none. */
   disconnected: '',
   isAtStart: false,
+  /** The autosave that the user has chosen not to continue. */
+  declinedMeeting: '',
   showsDetails: false,
   /** Whether the map cannot be changed. */
   isLocked: HOST === 'stored',

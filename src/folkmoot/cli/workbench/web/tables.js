@@ -6,7 +6,7 @@ import { button, h, link, mark } from './dom.js'
 import { copyText, field, form } from './forms.js'
 import { showStart } from './start.js'
 import { change, current, send, showDetails, state } from './store.js'
-import { logo, warningsView } from './toolbar.js'
+import { fileView, logo, saveRulesView, warningsView } from './toolbar.js'
 
 /** @param {'none' | 'now' | 'proposed'} tables */
 export function showTables(tables) {
@@ -52,10 +52,12 @@ export function tablesView(editor, tables) {
     h('header', {},
       h('button.logo', { type: 'button', onclick: showStart, title: 'Start page' }, logo()),
       h('b.title', {}, editor.title),
+      fileView(editor),
       editor.can_undo && link('Undo', () => send('edit', { op: 'undo' })),
       h('span.spacer'),
       link('Paste from a spreadsheet', () => change({ dialog: { kind: 'paste' } })),
       link('Copy both tables', () => copyText(tables.text)),
+      saveRulesView(editor, false),
       button('Show what happens', () => showTables('none').then(() => showDetails(false)), { class: 'primary' })),
     h('main.tables', { 'aria-busy': !current(editor) },
       h('div.head', {},

@@ -23,7 +23,33 @@ export async function save(receipt) {
   /** @type {SavePreview | undefined} */
   const answer = await send('save', { receipt })
   if (answer?.receipt && answer.preview.lines.length > 0) change({ dialog: { kind: 'save', save: answer } })
-  else if (answer) change({ dialog: null, notice: answer.receipt ? 'The file has no unsaved edits.' : 'Saved.' })
+  else if (answer) change({ dialog: null, notice: `${answer.receipt ? 'The rules have no unsaved edits.' : 'Saved.'}${describeRest()}` })
+}
+
+/** Says where the parts of the meeting are that a scenario cannot hold. */
+function describeRest() {
+  const { meeting } = state.topics.editor ?? {}
+  const hasRest = meeting && (meeting.named.length > 0 || meeting.what_ifs.some(({ is_event, is_chosen }) => is_event && is_chosen))
+  return hasRest ? ' Kept amendments and events are no part of the rules: \u2018Save the meeting\u2019 downloads them.' : ''
+}
+
+/**
+ * The name of the scenario, and whether the meeting holds more than that file.
+ * @param {Editor} editor
+ */
+export function fileView({ file, is_unsaved }) {
+  const { path, error } = state.topics.autosave ?? {}
+  const mark = HOST === 'server' && (is_unsaved || error) ? ' \u00b7 unsaved' : path && ' \u00b7 meeting autosaved'
+  return h('span.small.file', { title: path && !error && `The meeting is in ${path}` }, file, mark)
+}
+
+/**
+ * @param {Editor} editor
+ * @param {boolean} isPrimary
+ */
+export function saveRulesView({ file, is_valid }, isPrimary) {
+  const saveRules = HOST === 'server' ? () => save() : () => attempt(download('scenario', file))
+  return button('Save the rules', saveRules, { class: isPrimary && 'primary', disabled: !is_valid })
 }
 
 /** @param {boolean} isPresenting */
@@ -40,11 +66,10 @@ export function headerView(editor) {
   const [disabled, { showsDetails }] = [!editor.is_valid, state]
   const present = button('Present', () => setPresenting(true), { disabled, id: 'present' })
   if (HOST === 'stored') return h('header', {}, h('span.logo', {}, logo()), h('b.title', {}, editor.title), h('span.spacer'), present)
-  const saveRules = HOST === 'server' ? () => save() : () => attempt(download('scenario', editor.file))
   return h('header', {},
     h('button.logo', { type: 'button', onclick: showStart, title: 'Start page' }, logo()),
     h('b.title', {}, editor.title),
-    h('span.small.file', {}, editor.file, HOST === 'server' && editor.is_unsaved && ' \u00b7 unsaved'),
+    fileView(editor),
     editor.answers && !showsDetails && link('Revise the answers', showStart),
     editor.can_undo && link('Undo', () => send('edit', { op: 'undo' })),
     h('span.spacer'),
@@ -55,7 +80,7 @@ export function headerView(editor) {
     showsDetails && button('Export', () => change({ dialog: { kind: 'export' } }), { disabled }),
     button(showsDetails ? 'Meeting view' : 'Details', () => showDetails(!showsDetails), { disabled }),
     present,
-    button('Save the rules', saveRules, { class: showsDetails && 'primary', disabled }),
+    saveRulesView(editor, showsDetails),
     !showsDetails && button('Save the meeting', () => change({ dialog: { kind: 'home' } }), { class: 'primary' }))
 }
 
@@ -96,9 +121,11 @@ export function warningsView(editor) {
 }
 
 export function unkeptView() {
-  return state.topics.unkept && !state.isPresenting && h('p.notice', {},
-    'The browser\u2019s storage is full, so this meeting is no longer kept there.',
-    link('Download it', () => change({ dialog: { kind: 'home' } })))
+  const { unkept, autosave } = state.topics
+  const why = unkept
+    ? 'The browser\u2019s storage is full, so this meeting is no longer kept there.'
+    : autosave?.error && `This meeting is only in memory. ${autosave.error}`
+  return why && !state.isPresenting && h('p.notice', {}, why, link('Download it', () => change({ dialog: { kind: 'home' } })))
 }
 
 /** @param {Editor} editor */

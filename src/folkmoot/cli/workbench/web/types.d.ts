@@ -142,6 +142,8 @@ export interface JobCard { title: string, text: string, plan?: string, edits?: [
 export type JobKind = 'stress' | 'brief' | 'suggest' | 'tactics'
 
 /** The latest message on each topic of the event stream. */
+export interface Autosaved { name: string, scenario: string, amendments: string[] }
+
 export interface Topics {
   editor?: Editor | null,
   warnings?: { revision: number, problems: Problem[] },
@@ -157,6 +159,8 @@ export interface Topics {
   meeting?: Summary,
   /** Whether the browser's storage has refused the meeting. */
   unkept?: boolean,
+  /** Under a server: the file of the open meeting, why its latest edits are not there, and the other meetings, the newest first. */
+  autosave?: { path: string | null, error: string | null, others: Autosaved[] },
   lever?: { revision: number, table: LeverTable | null },
   requests?: RequestPicture & { revision: number },
   /** How far the slides of a download are. */

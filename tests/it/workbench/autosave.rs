@@ -1,0 +1,193 @@
+//! The server writes the meeting to disk after each edit, and continues it.
+
+use crate::support::Place;
+use crate::support::server::Server;
+use serde_json::{Value, json};
+use std::fs;
+
+const NAME: &str = "small.meeting.json";
+const FILE: &str = "output/workbench/small.meeting.json";
+const COUNT: &str = "people.core.count";
+
+fn start() -> Server {
+    Server::open(Place::new(), "small.toml --threads 1")
+}
+
+/// Starts a further server on the folder of another.
+fn beside(first: &Server) -> Server {
+    Server::open(Place::new(), &format!("{} --threads 1", first.place.path("").display()))
+}
+
+#[track_caller]
+fn post(server: &Server, action: &str, body: &Value) -> Value {
+    let (status, reply) = server.post(action, body);
+    assert_eq!(status, 200, "{action} {body}: {reply}");
+    reply
+}
+
+/// Keeps an amendment, and chooses "Take all back".
+fn keep(server: &Server, name: &str) {
+    server.set(COUNT, "5");
+    server.edit(&json!({ "op": "keep_proposal", "name": name, "summary": "One more." }));
+    server.edit(&json!({ "op": "try", "edits": [] }));
+}
+
+fn autosave(server: &Server) -> Value {
+    server.message("autosave", |_| true)
+}
+
+/// Returns the amendments of each meeting that a new server offers, by the name of its file.
+fn offered(server: &Server) -> Value {
+    let others = autosave(&beside(server))["others"].take();
+    let entry =
+        |it: &Value| (it["name"].as_str().expect("a name").to_owned(), it["amendments"].clone());
+    Value::Object(others.as_array().expect("a list").iter().map(entry).collect())
+}
+
+#[test]
+fn another_server_continues_the_whole_meeting_on_its_scenario() {
+    let first = start();
+    let scenario = first.place.read("small.toml");
+    keep(&first, "Five");
+    first.edit(&json!({ "op": "what_if", "id": "twice_the_requests", "values": [] }));
+    first.edit(&json!({ "op": "lever", "id": "time_to_object", "value": "7 days" }));
+    assert_eq!(first.place.read("small.toml"), scenario);
+
+    let second = beside(&first);
+    assert_eq!(post(&second, "open", &json!({ "autosave": NAME }))["notice"], "");
+    assert_eq!(post(&second, "meeting", &json!({})), post(&first, "meeting", &json!({})));
+    let [before, after] = [&first, &second].map(Server::editor);
+    assert_eq!([&after["file"], &after["text"]], [&before["file"], &before["text"]]);
+    assert_eq!(after["can_undo"], false, "Undo would throw the meeting away");
+}
+
+#[test]
+fn a_draft_with_an_error_is_continued_too() {
+    let first = start();
+    first.edit(&json!({ "op": "text", "text": "half a thought" }));
+
+    let second = beside(&first);
+    post(&second, "open", &json!({ "autosave": NAME }));
+    assert_eq!(second.editor()["text"], "half a thought");
+}
+
+#[test]
+fn a_new_meeting_on_the_same_scenario_leaves_the_earlier_one() {
+    let server = start();
+    keep(&server, "First");
+    post(&server, "open", &json!({ "file": "small.toml" }));
+    assert_eq!(autosave(&server)["others"][0]["scenario"], "small.toml");
+    keep(&server, "Second");
+
+    assert_eq!(offered(&server), json!({ NAME: ["First"], "small-2.meeting.json": ["Second"] }));
+}
+
+#[test]
+fn a_continued_meeting_keeps_its_file_unless_another_server_has_changed_that() {
+    let first = start();
+    keep(&first, "A");
+    let second = beside(&first);
+    post(&second, "open", &json!({ "autosave": NAME }));
+    keep(&second, "B");
+    keep(&first, "C");
+
+    assert_eq!(offered(&first), json!({ NAME: ["A", "B"], "small-2.meeting.json": ["A", "C"] }));
+}
+
+#[test]
+fn a_meeting_that_holds_only_its_scenario_has_no_file() {
+    let server = start();
+    post(&server, "select", &json!({ "tables": "now" }));
+    assert!(!server.place.path("output").exists());
+
+    server.set(COUNT, "5");
+    assert_eq!(autosave(&server)["path"], FILE);
+    let preview = post(&server, "save", &json!({}));
+    post(&server, "save", &json!({ "receipt": preview["receipt"] }));
+    assert!(!server.place.path(FILE).exists() && autosave(&server)["path"].is_null());
+}
+
+#[test]
+fn a_scenario_that_has_changed_since_is_followed_unless_the_draft_was_edited() {
+    for has_draft in [false, true] {
+        let first = start();
+        keep(&first, "A");
+        if has_draft {
+            first.set(COUNT, "6");
+        }
+        let stored = first.place.read(FILE);
+
+        let place = Place::new();
+        place.write("small.toml", place.read("small.toml") + "# Later\n");
+        fs::create_dir_all(place.path("output/workbench")).expect("the folder can be made");
+        place.write(FILE, stored);
+        let second = Server::open(place, ". --threads 1");
+        let reply = post(&second, "open", &json!({ "autosave": NAME }));
+
+        let editor = second.editor();
+        assert_eq!(editor["text"].as_str().expect("a text").contains("# Later"), !has_draft);
+        assert_eq!(reply["notice"] != "", has_draft, "{reply}");
+        assert_eq!(editor["meeting"]["named"][0][0], "A");
+    }
+}
+
+#[test]
+fn a_scenario_that_is_gone_is_written_again() {
+    let server = start();
+    let scenario = server.place.read("small.toml");
+    keep(&server, "A");
+    fs::remove_file(server.place.path("small.toml")).expect("it can be removed");
+
+    post(&beside(&server), "open", &json!({ "autosave": NAME }));
+    assert_eq!(server.place.read("small.toml"), scenario);
+}
+
+#[test]
+fn only_a_meeting_that_is_not_open_is_forgotten() {
+    let server = start();
+    keep(&server, "A");
+    server.place.write("output/workbench/notes.meeting.json", "{}");
+    server.place.write("copy.meeting.json", server.place.read(FILE));
+    for name in [NAME, "notes.meeting.json", "../../copy.meeting.json"] {
+        assert_ne!(server.post("autosave/forget", &json!({ "name": name })).0, 200, "{name}");
+        assert!(server.place.path("output/workbench").join(name).exists(), "{name}");
+    }
+
+    post(&server, "open", &json!({ "file": "small.toml" }));
+    post(&server, "autosave/forget", &json!({ "name": NAME }));
+    assert!(!server.place.path(FILE).exists());
+    assert_eq!(autosave(&server)["others"], json!([]));
+}
+
+#[test]
+fn an_autosave_that_cannot_be_read_is_refused_and_the_open_meeting_stays() {
+    let server = start();
+    keep(&server, "A");
+    let stored = server.place.read(FILE);
+    for (text, expected) in [
+        (stored[..stored.len() / 2].to_owned(), "damaged"),
+        (stored.replace("\"format\":1", "\"format\":2"), "newer Folkmoot"),
+        (stored.replace("\"small.toml\"", "\"../small.toml\""), "inside the opened folder"),
+    ] {
+        server.place.write("output/workbench/other.meeting.json", text);
+        let (_, reply) = server.post("open", &json!({ "autosave": "other.meeting.json" }));
+        assert!(reply["error"].as_str().is_some_and(|it| it.contains(expected)), "{reply}");
+        assert_eq!(autosave(&server)["path"], FILE);
+    }
+}
+
+#[test]
+fn a_meeting_that_cannot_be_written_says_so_until_it_can() {
+    let server = start();
+    let outside = Place::new();
+    let link = server.place.path("output");
+    std::os::unix::fs::symlink(outside.path(""), &link).expect("a link can be made");
+    keep(&server, "A");
+    assert!(autosave(&server)["error"].is_string());
+    assert!(!outside.path("workbench").exists());
+
+    fs::remove_file(link).expect("it can be removed");
+    server.set(COUNT, "6");
+    assert_eq!(autosave(&server)["error"], Value::Null);
+    assert_eq!(offered(&server), json!({ NAME: ["A"] }));
+}
