@@ -447,3 +447,15 @@ task('autosave: the page warns of a meeting that cannot be written, and asks bef
   await bench.click('Back to partnership.toml')
   assert.ok(await page.getByLabel('Twice the requests').isChecked())
 })
+
+task('the button Print unfolds the notes by row before it prints', PARTNERSHIP, async (bench, page) => {
+  const folded = '[data-line=stop_share] details'
+  await page.locator(folded).first().waitFor()
+  await page.evaluate((selector) => (globalThis.print = () => (globalThis.nFolded = document.querySelectorAll(selector).length)), folded)
+
+  await bench.click('Save the meeting')
+  await bench.click('Print')
+  await page.waitForFunction(() => 'nFolded' in globalThis)
+  assert.equal(await page.evaluate(() => globalThis.nFolded), 0)
+  await page.locator(folded).first().waitFor()
+})

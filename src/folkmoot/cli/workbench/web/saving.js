@@ -54,7 +54,12 @@ export function homeContent(stem, { site: builtFor, has_engine: hasEngine, hidde
   ]
   const printView = () => {
     closeDialog()
-    requestAnimationFrame(() => print())
+    // The page cannot redraw for `beforeprint` until a call from a script has returned, which is too late.
+    change({ isPrinting: true })
+    requestAnimationFrame(() => {
+      print()
+      change({ isPrinting: false })
+    })
   }
   const actions = [
     button('Print', printView),
