@@ -198,6 +198,12 @@ task('a link of 0.5.0 opens with its amendment', async (open) => {
   await page.locator('.named').getByText('New terms').first().waitFor()
 })
 
+task('a link of 0.6.0 opens with its amendment', async (open) => {
+  const page = await open(site + sample('53f60fa2', 'link.txt'))
+
+  await page.locator('.named').getByText('Higher limit').first().waitFor()
+})
+
 task('a tab does not overwrite what another has made of the same meeting', async (open) => {
   const first = await open(site)
   await tools(first).click('Show what happens')

@@ -1,7 +1,7 @@
 //! A checkpoint of `compare` or `stress` is resumed by the model that wrote it, and by no other.
 
 use super::json_keys::words;
-use super::stored::{V0_2, V0_3, V0_4, V0_5, is_current, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, is_current, release};
 use crate::support::{Place, assert_same, code, stderr};
 use std::fs::{self, File};
 
@@ -170,15 +170,21 @@ fn the_checkpoints_of_0_4_are_resumed_only_by_their_own_model() {
 
 #[test]
 #[ignore = "gate"]
-fn the_checkpoints_of_0_5_are_resumed_only_by_their_own_model() {
+fn the_checkpoints_since_0_5_are_resumed_only_by_their_own_model() {
     let compare = Study {
         short: "compare fund.toml weaker.toml --replicates 10 --no-verdicts",
-        stored: &[(V0_5, "compare fund.toml weaker.toml --replicates 100")],
+        stored: &[
+            (V0_5, "compare fund.toml weaker.toml --replicates 100"),
+            (V0_6, "compare fund.toml weaker.toml --replicates 60"),
+        ],
         ..COMPARE
     };
     let stress = Study {
         short: "stress fund.toml --replicates 10 --no-mitigations",
-        stored: &[(V0_5, "stress fund.toml --replicates 20")],
+        stored: &[
+            (V0_5, "stress fund.toml --replicates 20"),
+            (V0_6, "stress fund.toml --replicates 20"),
+        ],
         ..STRESS
     };
 

@@ -1,20 +1,19 @@
 //! The commands that wrote the samples of earlier releases still write every table, with
 //! every column.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
 use super::stored_formats::EARLIER;
 use crate::support::{Place, copy};
-use std::collections::BTreeSet;
 use std::fs;
 
-fn header(place: &Place, table: &str) -> BTreeSet<String> {
+fn header(place: &Place, table: &str) -> Vec<String> {
     let mut reader = csv::Reader::from_path(place.path(table))
         .unwrap_or_else(|error| panic!("{table}: {error}"));
     reader.headers().expect("there is a header").iter().map(str::to_owned).collect()
 }
 
-/// Checks that the folder `new` has every table of a stored folder with all its columns, and every
-/// key of its manifest.
+/// Checks that the folder `new` has every table of a stored folder with all its columns in
+/// their order, and every key of its manifest.
 #[track_caller]
 fn assert_has_columns_of(place: &Place, stored: &str) {
     let names = fs::read_dir(place.path(stored))
@@ -26,8 +25,10 @@ fn assert_has_columns_of(place: &Place, stored: &str) {
         .collect();
     assert!(!tables.is_empty(), "{stored}");
     for table in tables {
-        let [old, new] = [stored, "new"].map(|folder| header(place, &format!("{folder}/{table}")));
-        assert!(old.is_subset(&new), "{stored}/{table} lost {:?}", old.difference(&new));
+        let [old, mut new] =
+            [stored, "new"].map(|folder| header(place, &format!("{folder}/{table}")));
+        new.retain(|column| old.contains(column));
+        assert_eq!(new, old, "{stored}/{table}");
     }
     if place.path(stored).join("manifest.json").exists() {
         let [old, new] = [stored, "new"].map(|folder| place.manifest(folder));
@@ -110,6 +111,20 @@ fn the_power_balance_and_the_lines_keep_the_columns_of_0_5() {
         &[
             ("run", "run fund.toml --plots none"),
             ("sweep", "sweep w.toml --honest --plots none"),
+            ("compare", "compare fund.toml weaker.toml --replicates 10 --plots none"),
+            ("stress", "stress fund.toml --replicates 10 --plots none"),
+        ],
+    );
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_measures_of_exit_and_the_bounds_of_rings_keep_the_columns_of_0_6() {
+    assert_columns_are_kept(
+        V0_6,
+        &[
+            ("run", "run fund.toml --plots none"),
+            ("sweep", "sweep sweep/experiment.toml --plots none"),
             ("compare", "compare fund.toml weaker.toml --replicates 10 --plots none"),
             ("stress", "stress fund.toml --replicates 10 --plots none"),
         ],

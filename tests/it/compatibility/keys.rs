@@ -1,13 +1,15 @@
 //! Compares the keys of JSON values with a stored list of their paths, such as `.rows[].id`.
+//! From 0.6.0 on a path ends in its type, as in `.rows[].id:text`, so a key that has become `null`
+//! everywhere is lost too.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6};
 use folkmoot::runs::MODEL_VERSION;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// Each release that has lists of keys, and the model with which they were made.
-const MODELS: [(&str, &str); 4] =
-    [(V0_2, "0.6.2"), (V0_3, "0.7.0"), (V0_4, "0.8.0"), (V0_5, "0.9.0")];
+const MODELS: [(&str, &str); 5] =
+    [(V0_2, "0.6.2"), (V0_3, "0.7.0"), (V0_4, "0.8.0"), (V0_5, "0.9.0"), (V0_6, "0.10.1")];
 
 /// The path of each part of some values, and whether that part was always `null` or an empty list.
 /// `[]` stands for the entries of a list, and `*` for the ids under `metrics`.
@@ -28,6 +30,7 @@ impl Keys {
     fn add_at(&mut self, path: &str, value: &Value) {
         let is_empty = value.is_null() || value.as_array().is_some_and(Vec::is_empty);
         *self.0.entry(path.to_owned()).or_insert(true) &= is_empty;
+        self.0.insert(format!("{path}:{}", type_name(value)), is_empty);
         for entry in value.as_array().into_iter().flatten() {
             self.add_at(&format!("{path}[]"), entry);
         }
@@ -60,6 +63,30 @@ impl Keys {
     pub fn assert_keeps(&self, commit: &str, stored: &str, subject: &str) {
         let lost = self.lost(stored, !MODELS.contains(&(commit, MODEL_VERSION)));
         assert!(lost.is_empty(), "{subject} lost the keys {lost:?} of {commit}");
+    }
+}
+
+fn type_name(value: &Value) -> &'static str {
+    match value {
+        Value::Null => "null",
+        Value::Bool(_) => "flag",
+        Value::Number(_) => "number",
+        Value::String(_) => "text",
+        Value::Array(_) => "list",
+        Value::Object(_) => "object",
+    }
+}
+
+#[test]
+fn a_key_with_a_type_is_lost_unless_some_entry_has_that_type() {
+    let stored = ".a:number .rows:list .rows[].is_gain:flag";
+    for (values, is_kept) in
+        [(json!([null, false]), true), (json!([null, null]), false), (json!(["yes"]), false)]
+    {
+        let entries = values.as_array().expect("it is a list").iter();
+        let rows: Value = entries.map(|value| json!({ "is_gain": value })).collect();
+        let keys = Keys::of(&json!({ "a": 0, "rows": rows }));
+        assert_eq!(keys.lost(stored, true).is_empty(), is_kept, "{rows}");
     }
 }
 

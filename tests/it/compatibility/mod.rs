@@ -4,6 +4,7 @@
 mod checkpoints;
 mod columns;
 mod flags;
+mod form;
 pub mod json_keys;
 mod keys;
 mod long_amounts;

@@ -1,8 +1,8 @@
 //! A client of the workbench's server that compares its requests and the replies with the lists of
-//! versions 0.2.0 to 0.5.0.
+//! versions 0.2.0 to 0.6.0.
 
 use super::keys::Keys;
-use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
 use crate::support::server::Server;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,9 +39,15 @@ fn keys_of_0_5() -> BTreeMap<String, String> {
         .expect("the list is valid")
 }
 
+/// Returns the paths and types of the keys of the slides and topics that are new in 0.6.0.
+fn keys_of_0_6() -> BTreeMap<String, String> {
+    serde_json::from_str(include_str!("../../releases/53f60fa2/route_keys.json"))
+        .expect("the list is valid")
+}
+
 /// Returns each released route, with the keys and the listed values of its requests.
 fn released_routes() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
-    let lines = include_str!("routes-26078bfb.txt").lines().filter(|line| !line.starts_with('#'));
+    let lines = include_str!("routes-53f60fa2.txt").lines().filter(|line| !line.starts_with('#'));
     let routes = lines.map(|line| {
         let (route, body) = line.split_once("  ").unwrap_or((line, ""));
         let words = body.split(|letter: char| letter != '_' && !letter.is_ascii_lowercase());
@@ -151,6 +157,7 @@ fn every_released_route_and_topic_has_a_test() {
     let mut tested: BTreeSet<_> = latest.into_values().flat_map(BTreeMap::into_keys).collect();
     tested.extend(exchanges_of_0_4().iter().map(|it| format!("POST /api/{}", it.action)));
     tested.extend(keys_of_0_5().into_keys());
+    tested.extend(keys_of_0_6().into_keys());
     // The test of the topic `saving` ends with this request.
     tested.insert("POST /api/export/cancel".to_owned());
     for subject in routes.chain(topics.iter().map(|topic| format!("topic {topic}"))) {
@@ -199,5 +206,32 @@ fn the_topics_and_slides_of_0_5_keep_their_keys() {
 
     for (subject, paths) in keys_of_0_5() {
         Keys::of(&replies[&subject]).assert_keeps(V0_5, &paths, &subject);
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_topics_and_slides_of_0_6_keep_their_keys_with_their_types() {
+    let server = Server::open(release(V0_6), "workbench --threads 1");
+    let text = server.place.read("run/scenario.toml");
+    server.post("open", &json!({ "text": { "stem": "fund", "text": text } }));
+    let revision =
+        server.edit(&json!({ "op": "lever", "id": "time_to_object", "value": "3 days" }));
+
+    let mut replies = BTreeMap::new();
+    for topic in ["form", "meeting", "lever"] {
+        let is_ready = |data: &Value| data["revision"] == revision && data["table"]["n_runs"] != 0;
+        replies.insert(format!("topic {topic}"), server.message(topic, is_ready));
+    }
+    let slide = |at| server.post("slide", &json!({ "at": at, "is_quick": true })).1;
+    let n_slides = slide(0)["outline"].as_array().expect("it is a list").len();
+    replies.insert("slides".to_owned(), (0..n_slides).map(slide).collect());
+
+    for (subject, paths) in keys_of_0_6() {
+        Keys::of(&replies[&subject]).assert_keeps(V0_6, &paths, &subject);
+    }
+    let rows = replies["topic lever"]["table"]["rows"].as_array().expect("it is a list");
+    for (role, value) in [("now", "14 days"), ("proposed", "3 days")] {
+        assert!(rows.iter().any(|row| row["role"] == role && row["value"] == value), "{role}");
     }
 }

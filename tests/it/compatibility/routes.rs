@@ -1,4 +1,4 @@
-//! The server of the workbench still carries out every request of commit 26078bfb, and replies with
+//! The server of the workbench still carries out every request of commit 53f60fa2, and replies with
 //! the same keys. It ignores a key that it does not know, so the tests check what each key does.
 
 use super::route_client::Client;
@@ -193,7 +193,10 @@ fn edits_of_a_meeting(settings: &Value) -> Vec<(Value, Value)> {
             json!({ "op": "what_if", "id": "team_limit", "values": ["6000"] }),
             json!({ "/meeting/settings/team_limit": ["6000"] }),
         ),
-        (json!({ "op": "keep_proposal", "name": "A" }), json!({ named: [["A", true]] })),
+        (
+            json!({ "op": "keep_proposal", "name": "A", "summary": "Less to ask." }),
+            json!({ named: [["A", true]] }),
+        ),
         (json!({ "op": "settings", "settings": settings }), json!({ chosen: settings })),
         (json!({ "op": "recall_proposal", "name": "A" }), json!({ named: [["A", true]] })),
         (json!({ "op": "forget_proposal", "name": "A" }), json!({ named: [] })),
@@ -201,6 +204,21 @@ fn edits_of_a_meeting(settings: &Value) -> Vec<(Value, Value)> {
         (
             json!({ "op": "try", "edits": [["cells.research.members", "3"]], "keeps_draft": true }),
             json!({ count: 8, members: 3 }),
+        ),
+    ]
+}
+
+/// Takes the rules as they are on disk.
+fn edits_of_the_lever_table() -> Vec<(Value, Value)> {
+    let window = "/draft/decisions/operational/route/2/optimistic/window";
+    vec![
+        (
+            json!({ "op": "lever", "id": "time_to_object", "value": "14 days" }),
+            json!({ window: "14 days" }),
+        ),
+        (
+            json!({ "op": "assume", "id": "time_to_object", "value": "1 per 7 days" }),
+            json!({ "/draft/people/city/attention": "1 per 7 days" }),
         ),
     ]
 }
@@ -241,6 +259,7 @@ fn every_edit_has_its_effect() {
     client.post("select", &json!({ "part": "bodies.panel" }));
     assert_effects(&mut client, "edit", &edits_of_the_map());
     assert_effects(&mut client, "edit", &edits_of_the_route_and_the_text(&text));
+    assert_effects(&mut client, "edit", &edits_of_the_lever_table());
     client.post("open", &json!({ "tables": "" }));
     assert_effects(&mut client, "edit", &edits_of_the_tables());
     client.assert_keeps_keys("edit");
@@ -360,12 +379,12 @@ fn every_job_answers_and_every_format_is_exported() {
 
 #[test]
 fn every_released_what_if_keeps_its_id() {
-    let lines = include_str!("routes-26078bfb.txt").lines();
-    let lines = lines.take_while(|line| !line.starts_with("# The op tables"));
+    let lines = include_str!("routes-53f60fa2.txt").lines();
+    let lines = lines.take_while(|line| !line.starts_with("# The ids of levers"));
     let lists = lines.filter_map(|line| line.strip_prefix("#   ")?.split_once(": "));
     let ids: Vec<&str> = lists.flat_map(|(_, ids)| ids.split(' ')).collect();
 
-    assert_eq!(ids.len(), 24);
+    assert_eq!(ids.len(), 25);
     for id in ids {
         assert!(what_ifs::find(id).is_some(), "{id}");
     }

@@ -33,6 +33,9 @@ pub const V0_4: &str = "1a26fae0";
 /// Version 0.5.0. It has samples only of what was new or changed in it.
 pub const V0_5: &str = "26078bfb";
 
+/// Version 0.6.0. It has samples only of what was new or changed in it.
+pub const V0_6: &str = "53f60fa2";
+
 pub fn release(commit: &str) -> Place {
     let place = Place::new();
     copy(&Path::new("tests/releases").join(commit), &place.path(""));
@@ -89,9 +92,13 @@ fn the_folders_since_0_3_are_read_and_repeated_by_their_own_model() {
         (V0_4, "sweep", "sweep sweep/experiment.toml"),
         (V0_5, "run", "run run/scenario.toml"),
         (V0_5, "sweep", "sweep sweep/experiment.toml"),
+        (V0_6, "run", "run run/scenario.toml"),
+        (V0_6, "sweep", "sweep sweep/experiment.toml"),
     ] {
         let place = release(commit);
-        assert!(!place.exits(&format!("summarize {folder}"), 0).contains("warning"));
+        // One run of 0.6.0 has no harmful request, and the summary of that metric rightly warns.
+        let metrics = if commit == V0_6 { " --metrics money_spent" } else { "" };
+        assert!(!place.exits(&format!("summarize {folder}{metrics}"), 0).contains("warning"));
 
         place.exits(&format!("{command} --plots none --out fresh"), 0);
         let verify = format!("verify {folder}");
@@ -106,11 +113,15 @@ fn the_folders_since_0_3_are_read_and_repeated_by_their_own_model() {
 
 #[test]
 fn the_interrupted_sweeps_since_0_4_are_resumed_only_by_their_own_model() {
-    for (commit, n_runs) in [(V0_4, 200), (V0_5, 100)] {
+    for (commit, input) in [
+        (V0_4, "w.toml --replicates 200"),
+        (V0_5, "w.toml --replicates 100"),
+        // A sweep of `--vary` goes on from a copy of its own draft, whatever is drafted today.
+        (V0_6, "copy/experiment.toml"),
+    ] {
         let place = release(commit);
-        let line = format!(
-            "sweep w.toml --replicates {n_runs} --plots none --resume --out sweep_interrupted"
-        );
+        copy(&place.path("sweep_interrupted"), &place.path("copy"));
+        let line = format!("sweep {input} --plots none --resume --out sweep_interrupted");
         if !is_current(&place) {
             assert_asks_for_release(&place, &line, commit);
             continue;
@@ -121,6 +132,19 @@ fn the_interrupted_sweeps_since_0_4_are_resumed_only_by_their_own_model() {
         let after = place.read("sweep_interrupted/runs.csv");
         assert!(after.len() > before.len() && after.starts_with(&before));
     }
+}
+
+#[test]
+fn the_draft_of_an_interrupted_sweep_starts_it_afresh_under_any_model() {
+    let place = release(V0_6);
+    let stored = place.rows("sweep_interrupted/points.csv");
+    let draft = "sweep_interrupted/experiment.toml";
+    place.exits(
+        &format!("sweep {draft} --replicates 1 --plots none --force --out sweep_interrupted"),
+        0,
+    );
+
+    assert_eq!(place.rows("sweep_interrupted/runs.csv").len(), stored.len());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Every format that earlier releases store still opens. Result folders, checkpoints and pages
 //! have modules of their own.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
 use crate::support::Place;
 use folkmoot::engine::Simulation;
 use folkmoot::plan::{Overrides, Plan};
@@ -58,6 +58,7 @@ fn every_stored_scenario_and_attack_plan_runs() {
     assert_scenarios_run(V0_3, 29);
     assert_scenarios_run(V0_4, 18);
     assert_scenarios_run(V0_5, 27);
+    assert_scenarios_run(V0_6, 30);
 }
 
 fn plan(place: &Place, file: &str) -> Plan {
@@ -91,6 +92,7 @@ fn stored_inputs_keep_their_ids() {
     assert_keep_their_ids(&release(V0_3), &["run"], &[]);
     assert_keep_their_ids(&release(V0_4), &["run"], &[sweeps[0], ("w.toml", "sweep_interrupted")]);
     assert_keep_their_ids(&release(V0_5), &["run"], &[]);
+    assert_keep_their_ids(&release(V0_6), &["run"], &[("sweep/experiment.toml", "sweep")]);
     let place = release(EARLIER);
     assert_keep_their_ids(&place, &["run", "shock"], &sweeps);
     let rule_sets = plan(&place, "rule_sets.toml");
@@ -269,21 +271,74 @@ fn the_keys_that_are_new_in_0_5_are_read_as_they_were() {
 }
 
 #[test]
-fn axes_with_no_insider_and_sampled_sums_keep_their_points() {
-    let place = release(V0_5);
-    place.exits("sweep axes.toml --plots none --out new", 0);
+fn the_keys_and_tables_that_are_new_in_0_6_are_read_as_they_were() {
+    let place = release(V0_6);
+    let parse = |text: &str| toml::from_str::<serde_json::Value>(text).expect("it is TOML");
+    let resolved = |file| parse(&Scenario::load(place.path(file)).expect("it is valid").resolved);
 
-    let [mut old, mut new] = ["axes/points.csv", "new/points.csv"].map(|table| place.rows(table));
+    let [old, new] = [parse(&place.read("run/scenario.toml")), resolved("fund.toml")];
+    for path in [
+        "/vigilance/second_look",
+        "/feelings/misfit",
+        "/exit/tranches_stay_due",
+        "/people/staff/diligence",
+        "/people/donors/members",
+    ] {
+        assert_eq!(new.pointer(path), Some(old.pointer(path).expect("it is stored")), "{path}");
+    }
+
+    let adversary = &resolved("attacked.toml")["adversary"];
+    assert_eq!(adversary["loyal"], true);
+    assert_eq!(adversary["plan"][0]["self_deal"]["kind"], "purchase");
+}
+
+/// Checks that an experiment has the points of a stored table.
+#[track_caller]
+fn assert_keeps_points(place: &Place, experiment: &str, stored: &str) {
+    place.exits(&format!("sweep {experiment} --replicates 1 --plots none --force --out new"), 0);
+
+    let [mut old, mut new] = [stored, "new/points.csv"].map(|table| place.rows(table));
     // The id of a point hashes the defaults too, which another model may correct.
     for row in old.iter_mut().chain(&mut new) {
         row.remove("point");
     }
-    assert_eq!(new, old);
+    assert_eq!(new, old, "{experiment}");
 }
 
 #[test]
-fn stored_measures_of_a_dispute_are_merged_and_summarised_by_any_model() {
-    let place = release(V0_5);
+fn axes_with_no_insider_and_sampled_sums_keep_their_points() {
+    assert_keeps_points(&release(V0_5), "axes.toml", "axes/points.csv");
+}
+
+#[test]
+#[ignore = "gate"]
+fn a_stored_draft_keeps_its_points_and_its_rule_is_still_drafted_into_the_same_folder() {
+    let place = release(V0_6);
+    for rule in ["veto", "quorum", "exit", "capture"] {
+        let [experiment, points] =
+            ["experiment.toml", "points.csv"].map(|file| format!("drafts/{rule}/{file}"));
+        assert_keeps_points(&place, &experiment, &points);
+
+        place.exits(&format!("sweep fund.toml --vary {rule} --replicates 1 --plots none"), 0);
+        assert!(place.path(&format!("output/fund-{rule}/experiment.toml")).exists(), "{rule}");
+    }
+}
+
+#[test]
+fn a_varied_path_names_its_column_and_gains_the_present_value() {
+    let place = release(V0_6);
+    let axis = "exit.notice.length=[\"30 days\"]";
+    place.printed(&["sweep", "fund.toml", "--vary", axis, "--replicates", "1", "--out", "new"]);
+
+    let points = place.rows("new/points.csv");
+    let lengths: Vec<&str> = points.iter().map(|row| row["exit.notice.length"].as_str()).collect();
+    assert_eq!(lengths, ["30 days", "60 days"]);
+}
+
+/// Merges the stored shards of a release, and checks the means of some metrics at the first point.
+#[track_caller]
+fn assert_merged_and_summarised(commit: &str, metrics: &[&str]) {
+    let place = release(commit);
     let parts = [0, 1].map(|at| place.rows(&format!("sharded/shards/{at}-of-2/runs.csv"))).concat();
     place.exits("merge sharded --plots none", 0);
     let mut rows = place.rows("sharded/runs.csv");
@@ -292,15 +347,30 @@ fn stored_measures_of_a_dispute_are_merged_and_summarised_by_any_model() {
     let first = &place.rows("sharded/points.csv")[0];
     rows.retain(|row| row["point"] == first["point"]);
     let summary = place.json(&["summarize", "sharded"]);
-    for metric in [
+    for &metric in metrics {
+        let sum: f64 = rows.iter().map(|row| row[metric].parse::<f64>().expect("a number")).sum();
+        let mean = summary["settings"][0]["metrics"][metric]["mean"].as_f64().expect("a number");
+        assert!((mean - sum / 3.0).abs() < 1e-9, "{metric}");
+    }
+    if cfg!(feature = "plots") {
+        place.exits("plot sharded", 0);
+    }
+}
+
+#[test]
+fn stored_measures_of_a_dispute_are_merged_and_summarised_by_any_model() {
+    let metrics = [
         "stop_share_funders",
         "stop_share_lead",
         "stop_share_staff",
         "leave_share_funders",
         "leave_share_lead",
-    ] {
-        let sum: f64 = rows.iter().map(|row| row[metric].parse::<f64>().expect("a number")).sum();
-        let mean = summary["settings"][0]["metrics"][metric]["mean"].as_f64().expect("a number");
-        assert!((mean - sum / 3.0).abs() < 1e-9, "{metric}");
-    }
+    ];
+    assert_merged_and_summarised(V0_5, &metrics);
+}
+
+#[test]
+fn stored_measures_of_exit_are_merged_and_summarised_by_any_model() {
+    let metrics = ["withdraw_share_funders", "withdraw_share_lead", "work_after_exit_share"];
+    assert_merged_and_summarised(V0_6, &metrics);
 }

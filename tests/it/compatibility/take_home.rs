@@ -1,6 +1,6 @@
 //! The pages to take home of 0.2.0 and the saved meetings of later releases open in the workbench.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -70,7 +70,7 @@ fn content_of(setup: &Value) -> Value {
     let mut proposals = Vec::new();
     for proposal in setup["named"].as_array().expect("a list") {
         let text = proposal.get("text").unwrap_or(&proposal["texts"][1]);
-        proposals.push(json!([proposal["name"], parse(text)]));
+        proposals.push(json!([proposal["name"], proposal["summary"], parse(text)]));
     }
     assert!(!proposals.is_empty());
 
@@ -78,6 +78,7 @@ fn content_of(setup: &Value) -> Value {
         "rules": [parse(&setup["texts"][0]), parse(&setup["texts"][1])],
         "proposals": proposals,
         "events": setup["events"],
+        "lever": setup["lever"],
         "answers": setup["answers"],
     })
 }
@@ -95,7 +96,7 @@ fn assert_opens_whole(commit: &str, request: &Value, stored: &Value) {
 
 #[test]
 fn a_saved_meeting_opens_whole() {
-    for commit in [V0_3, V0_4, V0_5] {
+    for commit in [V0_3, V0_4, V0_5, V0_6] {
         let data = data_of(&release(commit), "workbench/meeting.html");
         assert_opens_whole(commit, &json!({ "file": "meeting.html" }), &data["setup"]);
     }
@@ -104,10 +105,11 @@ fn a_saved_meeting_opens_whole() {
 #[test]
 #[ignore = "gate"]
 fn a_meeting_from_the_storage_of_a_browser_opens_whole() {
-    for (commit, stem) in [(V0_3, "our-rules"), (V0_4, "matched"), (V0_5, "our-rules")] {
+    for commit in [V0_3, V0_4, V0_5, V0_6] {
         let text = release(commit).read("workbench/local_storage.json");
         let storage: Value = serde_json::from_str(&text).expect("it is JSON");
-        let entry = storage[format!("folkmoot meeting {stem}")].as_str().expect("it is there");
+        let entry = storage.as_object().and_then(|entries| entries.values().next()?.as_str());
+        let entry = entry.expect("it has a meeting");
         let meeting: Value = serde_json::from_str(entry).expect("it is JSON");
         assert_opens_whole(commit, &json!({ "meeting": meeting }), &meeting["setup"]);
     }
@@ -115,12 +117,19 @@ fn a_meeting_from_the_storage_of_a_browser_opens_whole() {
 
 #[test]
 fn copied_tables_give_the_same_money_bodies_and_decisions() {
-    assert_tables_are_read_as_they_were(V0_4);
-    assert_tables_are_read_as_they_were(V0_5);
+    let sections = ["treasury", "bodies", "decisions"];
+    assert_tables_are_read_as_they_were(V0_4, &sections);
+    assert_tables_are_read_as_they_were(V0_5, &sections);
+    assert_tables_are_read_as_they_were(V0_6, &sections);
+}
+
+#[test]
+fn copied_tables_give_the_same_tranches_aims_applicants_and_terms_of_exit() {
+    assert_tables_are_read_as_they_were(V0_6, &["people", "proposals", "exit"]);
 }
 
 #[track_caller]
-fn assert_tables_are_read_as_they_were(commit: &str) {
+fn assert_tables_are_read_as_they_were(commit: &str, sections: &[&str]) {
     let server = Server::open(release(commit), "workbench --threads 1");
     let tables = server.place.read("workbench/tables.tsv");
     let (status, reply) = server.post("open", &json!({ "tables": tables }));
@@ -130,7 +139,7 @@ fn assert_tables_are_read_as_they_were(commit: &str) {
     let pasted = parse_rules(&setup["texts"][0], &setup);
     let stored: Value =
         toml::from_str(&server.place.read("workbench/from_tables.toml")).expect("it is TOML");
-    for section in ["treasury", "bodies", "decisions"] {
+    for &section in sections {
         assert_eq!(pasted[section], stored[section], "{section}");
     }
 }
@@ -156,4 +165,22 @@ fn the_what_ifs_that_are_new_in_0_5_make_the_same_edits() {
     let delegation = json!({ "op": "what_if", "id": "delegation", "values": ["4000"] });
     let draft = draft_after("two_votes.toml", delegation);
     assert_eq!(draft["decisions"]["grant"]["route"][1]["when"]["cost_above"], 4_000);
+}
+
+#[test]
+fn the_what_if_and_the_assumption_that_are_new_in_0_6_make_the_same_edits() {
+    let server = Server::open(release(V0_6), "workbench/from_tables.toml --threads 1");
+    let line = server.place.read("workbench/settings.json");
+    let settings: Value = serde_json::from_str(&line).expect("the line is JSON");
+    server.edit(&json!({ "op": "settings", "settings": settings }));
+    server.edit(&json!({ "op": "assume", "id": "time_to_object", "value": "1 per 7 days" }));
+
+    let (_, setup) = server.post("meeting", &json!({}));
+    let [baseline, draft] = [0, 1].map(|side| parse_rules(&setup["texts"][side], &setup));
+    for (at, key) in ["cost_at_most", "cost_above", "cost_above"].into_iter().enumerate() {
+        assert_eq!(draft["decisions"]["grant"]["route"][at]["when"][key], 6_000, "{at}");
+    }
+    for rules in [baseline, draft] {
+        assert_eq!(rules["people"]["companies"]["attention"], "1 per 7 days");
+    }
 }

@@ -1,4 +1,4 @@
-"""The package keeps the interface of 0.5.0, and may only add to it. It needs NumPy only.
+"""The package keeps the interface of 0.6.0, and may only add to it. It needs NumPy only.
 
 Fix a failure here in the package, not in the list.
 """
@@ -15,7 +15,7 @@ import pytest
 
 import folkmoot as fm
 
-TEXT = Path(__file__).with_name("python-26078bfb.txt").read_text(encoding="utf-8")
+TEXT = Path(__file__).with_name("python-53f60fa2.txt").read_text(encoding="utf-8")
 INTERFACE, WORDS = (
     [line for line in part.splitlines() if line and not line.startswith("#")]
     for part in TEXT.split("# Columns and words")
