@@ -17,9 +17,9 @@
 //! proposal goes that does not take it.
 //!
 //! One rule has many spellings: `accept` after a stage for small sums is the same as a lower limit
-//! on all later stages. Whoever asks where a proposal can go, which way it usually takes, or whether
-//! a stage binds anybody therefore asks `reachable`, `if_all_pass` or `is_advice`, which are built on
-//! those three functions, and does not read the fields of a stage.
+//! on all later stages. Whoever asks where a proposal can go, which way it usually takes, or
+//! whether a stage binds anybody therefore asks `reachable`, `if_all_pass` or `is_advice`, which
+//! are built on those three functions, and does not read the fields of a stage.
 
 use super::meeting_quorum::{MeetingQuorum, QuorumTerms};
 use super::{Asks, Facts, Mechanism, Side, Verdict};
@@ -464,7 +464,7 @@ pub struct MainWay<'r> {
     route: &'r Route,
     cost: Money,
     step: Step,
-    /// Ends the way on a route that loops, which the checks of a scenario meet before they reject it.
+    /// Ends the way on a route that loops: the checks of a scenario meet one before they refuse it.
     n_stages_left: usize,
 }
 

@@ -4,7 +4,7 @@
 use super::proposal_case::ProposalCase;
 use folkmoot_base::power::{Seat, Seating, passes};
 use folkmoot_base::rules::route::{self, Step};
-use folkmoot_base::rules::{Asks, Count, Ending, Facts, GameForm, Next, Side, Stage};
+use folkmoot_base::rules::{Asks, Count, Ending, Facts, GameForm, Side, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, Ticks};
 
@@ -94,8 +94,8 @@ fn get_past(
     Some((Ending::Pass, None))
 }
 
-/// Returns how a stage ends if only the supporters `yes` take part; `None` if it stays open, and for
-/// a stage at a meeting.
+/// Returns how a stage ends if only the supporters `yes` take part; `None` if it stays open, and
+/// for a stage at a meeting.
 fn silent_ending(stage: &Stage, electorate: Side, yes: Side) -> Option<Ending> {
     if stage.at_meeting {
         return None;

@@ -12,8 +12,8 @@
 //! - `controls.rs` adds controls on spending and theft, sized from the scenario's honest work.
 //! - `identity_checks.rs` counters an attacker with many names.
 //!
-//! `steps.rs` finds the steps that hold a right, and adds new ones, for these drafts, for `--vary` and
-//! for the workbench. `values.rs` has the values to try for a right.
+//! `steps.rs` finds the steps that hold a right, and adds new ones, for these drafts, for `--vary`
+//! and for the workbench. `values.rs` has the values to try for a right.
 //!
 //! `rounding.rs` rounds to two digits, so that drafted rules read as if written by hand.
 

@@ -1,7 +1,7 @@
 //! Where a right is written in a scenario, and where a new step goes.
 //!
 //! One right can stand in several places: in tiers by amount, and in several kinds of decision. The
-//! searches for remedies, `--vary` and the workbench all ask here, so that they move the same steps.
+//! searches for remedies, `--vary` and the workbench all ask here, so they move the same steps.
 
 use crate::command_line::Edit;
 use crate::plan::path_of;
@@ -185,8 +185,8 @@ pub fn veto_steps(mut steps: Vec<MoneyStep<'_>>) -> Vec<MoneyStep<'_>> {
 }
 
 /// Returns, body by body, the steps whose quorums move together, each with its key. First come the
-/// bodies that decide without a referral, then those that have a quorum, then those in which funders
-/// sit, then those that see most money.
+/// bodies that decide without a referral, then those that have a quorum, then those in which
+/// funders sit, then those that see most money.
 ///
 /// If a body has a quorum in some of its usual steps, its steps without one get none.
 pub fn quorum_steps(scenario: &Scenario) -> Vec<Vec<(MoneyStep<'_>, QuorumKey)>> {

@@ -99,7 +99,11 @@ pub(crate) fn for_writing<'p>(
     folder: &Path,
     manifest: &Manifest,
 ) -> Result<Cow<'p, Plan>, Error> {
-    ensure_same_disputes(plan, folder)?;
+    // The folder of another sweep gets a refusal of its own, which names that sweep.
+    let is_planned = |id: &String| plan.points.iter().any(|point| point.id == *id);
+    if plan.hash == manifest.scenario_hash || points_of(folder)?.iter().all(is_planned) {
+        ensure_same_disputes(plan, folder)?;
+    }
 
     if plan.hash == manifest.scenario_hash && folder.join(COLUMNS).is_file() {
         let mut unknown = None;

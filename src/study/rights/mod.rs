@@ -13,12 +13,13 @@
 //! scenario into a *calm* version, in which nobody is dishonest or leaves out of discontent, and
 //! into *staged* versions, in which one side refuses or leaves. `dispute` runs them, and `accounts`
 //! compares the money of each staged run with the calm run of the same replicate. `metrics`,
-//! `sweep_sides` and `point_runs` do this for sweeps. A *row* is one kind of decision in one band of cost.
+//! `sweep_sides` and `point_runs` do this for sweeps. A *row* is one kind of decision in one band
+//! of cost.
 //!
 //! The counts need no runs: `voting_power` and `holders` say who pays and who decides,
 //! `step_counts` how few members can approve or block a stage, `absence` how few can stop it by
-//! staying away, and `route_game` who can block a whole route. `side_lines` and `working` put results into words,
-//! `released_lines` fills the JSON key `lines`, and `file` stores `sides.csv`.
+//! staying away, and `route_game` who can block a whole route. `side_lines` and `working` put
+//! results into words, `released_lines` fills the JSON key `lines`, and `file` stores `sides.csv`.
 //!
 #![doc = include_str!("disputes.md")]
 

@@ -10,7 +10,7 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Body, Group, Scenario};
-use folkmoot_model::story::authority::{AuthorityTable, describe_rule};
+use folkmoot_model::story::authority::{AuthorityTable, describe_step};
 use serde::Serialize;
 
 /// The most parts that a row of the map shows before it folds the rest away.
@@ -159,7 +159,7 @@ fn name_all_requests(scenario: &Scenario) -> String {
 
 fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
     let [baseline, scenario] = pair.scenarios();
-    let detail = describe_step(scenario, stage, table, 1);
+    let detail = describe_with_terms(scenario, stage, table, 1);
     let route = main_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
     let earlier = route.into_iter().find(|other| other.name == stage.name);
 
@@ -185,7 +185,7 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
     let path = body.map(|it| join(if is_cell(&it) { "cells" } else { "bodies" }, &it.name));
     Step {
         earlier_rule: earlier
-            .map(|it| describe_step(baseline, it, table, 0))
+            .map(|it| describe_with_terms(baseline, it, table, 0))
             .filter(|old| *old != detail),
         part: Part { path, name: capital(&name), detail, bar: None },
         dots: if n_seats <= MAX_DOTS { [n_seats, n_new] } else { [0, 0] },
@@ -205,8 +205,14 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
 /// Describes a stage's rule as the table of who decides what does. Adds the terms of the body's
 /// meetings if the stage waits for one, and who elects the body. `set` is the index of `scenario`
 /// among the rule sets of `table`.
-fn describe_step(scenario: &Scenario, stage: &Stage, table: &AuthorityTable, set: usize) -> String {
-    let mut parts = vec![describe_rule(scenario, stage)];
+fn describe_with_terms(
+    scenario: &Scenario,
+    stage: &Stage,
+    table: &AuthorityTable,
+    set: usize,
+) -> String {
+    let route = main_kind(scenario).map_or(&[][..], |kind| &kind.route);
+    let mut parts = vec![describe_step(scenario, route, stage)];
     let Some(body) = body_of(scenario, stage) else { return parts.concat() };
 
     if stage.at_meeting {

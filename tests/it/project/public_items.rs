@@ -107,11 +107,11 @@ fn no_public_item_is_added_by_accident() {
         format!("{name} {}\n", count_file(&folder.join("lib.rs"), &folder))
     });
     expect![[r#"
-        base 1777
+        base 1780
         parser 1330
-        engine 1361
+        engine 1367
         model 206
-        study 2030
+        study 2026
         records 209
         validate 59
         folkmoot 432

@@ -90,7 +90,9 @@ fn the_numbers_in_the_power_plot_are_those_of_the_table_of_sides() {
     let place = Place::new();
     place.exits("run small.toml --replicates 3 --out one --honest", 0);
     let drawn = texts(&place.read("one/plots/power.svg"));
-    let sides = place.rows("one/sides.csv");
+    // The objectors are the funders again, and are drawn once.
+    let mut sides = place.rows("one/sides.csv");
+    sides.retain(|row| row["role"] != "objectors");
     assert_eq!(sides.len(), 3);
 
     for (heading, column) in

@@ -728,6 +728,7 @@ fn a_control_is_paired_with_every_value_of_the_levers_inside_its_missing_part() 
 
     let arguments = ["summarize", "control", "--by", WINDOW, "--metrics", "request_wait_days"];
     let told = stdout(&place.folkmoot(&arguments));
+    let told = told.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(told.contains("highest with time to object = 14 days"), "{told}");
     assert!(!told.contains("no paired runs"), "{told}");
 }

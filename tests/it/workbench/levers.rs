@@ -212,7 +212,7 @@ fn a_quorum_counts_absentees_and_a_club_has_no_column_on_funders() {
     choose(&mut session, "quorum", None);
     let table = table(&session, 1);
 
-    assert_eq!(list(&table["columns"]).len(), 2);
+    assert!(!table["columns"].to_string().contains("funders"), "{table}");
     assert!(column(&table, 0).ends_with(&[5.0, 4.0, 3.0, 2.0, 1.0]), "{table}");
 }
 
@@ -291,7 +291,7 @@ fn the_present_quorum_has_its_own_words_and_its_place_among_the_others() {
     for (quorum, expected) in [
         (r#""> 50%""#, "10 %, 25 %, 50 %, more than half now, 75 %, 100 %"),
         (r#""2/3""#, "10 %, 25 %, 50 %, two thirds now, 75 %, 100 %"),
-        ("{ members = 3 }", "10 %, 25 %, 3 members now, 50 %, 75 %, 100 %"),
+        ("{ members = 3 }", "10 %, 25 %, three members now, 50 %, 75 %, 100 %"),
         (r#"{ share = "50%" }"#, "10 %, 25 %, 50 % now, 75 %, 100 %"),
     ] {
         let mut session = open_committee(&place, [r#""50%""#, quorum]);

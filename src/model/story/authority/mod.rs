@@ -16,7 +16,7 @@ mod way;
 pub use accounts::Account;
 pub use bodies::BodyLine;
 pub(in crate::story) use course::{Course, Waypoint};
-pub use rule_words::describe_rule;
+pub use rule_words::{describe_rule, describe_step};
 pub use scope::seat_name;
 
 use crate::control::{CostBand, bands};

@@ -4,10 +4,27 @@ use crate::scenario::Scenario;
 use crate::story::rule_summary::with_article;
 use folkmoot_base::rules::deadline::Early;
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
-use folkmoot_base::rules::route::Stage;
+use folkmoot_base::rules::route::{self, Route, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Article, Asks, Mechanism};
 use folkmoot_base::text::exact_part;
+use folkmoot_base::units::StageId;
+
+/// Words what a stage of this route does, without its body: `advises`, or how it decides.
+#[doc(hidden)]
+pub fn describe_step(scenario: &Scenario, route: &Route, stage: &Stage) -> String {
+    let place = route.iter().position(|it| it.name == stage.name);
+    if place.is_some_and(|at| route::only_advises(route, StageId::at(at))) {
+        describe_advice(scenario, stage)
+    } else {
+        describe_rule(scenario, stage)
+    }
+}
+
+/// Words a stage that binds nobody, without its body.
+pub(super) fn describe_advice(scenario: &Scenario, stage: &Stage) -> String {
+    "advises".to_owned() + &describe_weights_and_terms(scenario, stage)
+}
 
 /// Words how a stage decides, without its body: `two thirds, without the proposer`.
 pub fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
@@ -17,7 +34,7 @@ pub fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
 }
 
 /// Words how the votes of a stage are weighted, and its conditions, each after a comma.
-pub(super) fn describe_weights_and_terms(scenario: &Scenario, stage: &Stage) -> String {
+fn describe_weights_and_terms(scenario: &Scenario, stage: &Stage) -> String {
     let rule = &stage.mechanism;
     let mut words = String::new();
     if rule.counts_weight() && rule.asks() != Asks::Nothing {

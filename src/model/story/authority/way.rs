@@ -1,6 +1,6 @@
 //! The way of a request: its stages in order, each as a body and a few words.
 
-use super::rule_words::{describe_rule, describe_terms, describe_weights_and_terms};
+use super::rule_words::{describe_advice, describe_rule, describe_terms};
 use super::{Cell, Course, Waypoint, only_in, streams};
 use crate::scenario::Scenario;
 use crate::story::constitution::{body_name, plain, stage_sentences};
@@ -219,7 +219,7 @@ impl Walker<'_, '_> {
         self.passage.terms.push(terms_of(self.scenario, &stage));
 
         let words = if is_advice {
-            "advises".to_owned() + &describe_weights_and_terms(self.scenario, &stage)
+            describe_advice(self.scenario, &stage)
         } else if self.is_one_of_several_signatures(waypoint, &stage) {
             "signs".to_owned() + &describe_terms(self.scenario, &stage)
         } else {

@@ -24,7 +24,7 @@ pub(super) fn add_attack(draft: &mut Draft, scenario: &Scenario) -> Result<(), P
         let applicants = &scenario.bodies[paying_streams(scenario, kind)[0].body.idx()];
 
         for body in deciders.chain([applicants]) {
-            let mut edits = vec![("adversary".to_owned(), overcharging(kind, body))];
+            let mut edits = vec![("adversary".to_owned(), overcharging(scenario, kind, body))];
             if draft.present_value("captured.drained_above").is_none() {
                 edits.push(("captured.drained_above".to_owned(), toml_string("10%")));
             }
@@ -37,11 +37,14 @@ pub(super) fn add_attack(draft: &mut Draft, scenario: &Scenario) -> Result<(), P
     Ok(())
 }
 
-/// Writes an attack by one member of a body, whichever groups sit there.
-fn overcharging(kind: &Kind, body: &Body) -> String {
+/// Writes an attack by one member of a cell, or of another body, whichever groups sit there.
+fn overcharging(scenario: &Scenario, kind: &Kind, body: &Body) -> String {
+    let is_cell = scenario.cells.iter().any(|cell| cell.name == body.name);
+    let key = if is_cell { "group" } else { "office" };
+
     let [kind, body] = [&kind.name, &body.name].map(|name| toml_string(name));
     format!(
-        "{{ kind = {kind}, insiders = {{ office = {body}, seats = 1 }}, plan = {OVERCHARGING} }}"
+        "{{ kind = {kind}, insiders = {{ {key} = {body}, seats = 1 }}, plan = {OVERCHARGING} }}"
     )
 }
 

@@ -1,5 +1,5 @@
-//! Chooses the sides of a dispute, from the rules alone. Reports, sweeps and the lever table all ask
-//! [`Side::all_of`].
+//! Chooses the sides of a dispute, from the rules alone. Reports, sweeps and the lever table all
+//! ask [`Side::all_of`].
 //!
 //! 1. The *sides* are the funders, the lead funder, the others who decide, those who may only
 //!    object, and each declared bloc (`roles`).

@@ -14,7 +14,7 @@ use folkmoot_base::format::{distinct, exact_money};
 use folkmoot_base::rules::Stage;
 use folkmoot_base::text::capital;
 use folkmoot_model::control::CostBand;
-use folkmoot_model::story::authority::{AuthorityTable, describe_band, describe_rule};
+use folkmoot_model::story::authority::{AuthorityTable, describe_band, describe_step};
 use serde::Serialize;
 
 /// The number of seats assumed for a team when choosing the rules that its column offers.
@@ -199,7 +199,10 @@ impl Viewer<'_> {
     fn fixed_stage(&self, kind: &Kind, name: &str) -> Option<FixedStage> {
         let stage = self.stages(kind).iter().find(|stage| stage.name == name)?;
         let path = stage_path(key_of(&kind.row.path), name);
-        Some(FixedStage { text: describe_rule(&self.side.scenario, stage), path })
+        Some(FixedStage {
+            text: describe_step(&self.side.scenario, self.stages(kind), stage),
+            path,
+        })
     }
 
     fn decision(&self, kind: &Kind, at: usize) -> Decision {

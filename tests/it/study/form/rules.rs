@@ -57,7 +57,9 @@ fn a_dropped_step_leaves_the_next_one_beside_itself() {
     let lines = lines(&[&now, &proposed]);
     let steps = texts(&lines, "step");
     assert_eq!(steps[0][1], "no such step");
-    assert_eq!(steps[1], ["31 of 60 approve (19 at the lowest turnout); 30 block"; 2]);
+    let ballot =
+        "31 of 60 approve (19 at the lowest turnout); 25 block by staying away, or 30 by voting";
+    assert_eq!(steps[1], [ballot; 2]);
 
     let rights = folkmoot_study::rights::Rights::of_rules(&[&now, &proposed]);
     assert!(

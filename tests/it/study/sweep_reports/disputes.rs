@@ -63,7 +63,7 @@ fn only_those_named_are_appended_and_no_other_cell_changes() {
 fn without_staff_they_stop_nothing() {
     let place = experiment(
         "'club.toml'",
-        "metrics = ['stop_share_staff']\nset = { 'people.manager.pledge' = 100 }",
+        "metrics = ['stop_share_staff']\nset = { 'people.manager.pledge' = 100_000 }",
     );
     place.exits("sweep e.toml --out out", 0);
     assert!(place.rows("out/runs.csv").iter().all(|row| row["stop_share_staff"] == "0"));

@@ -20,7 +20,7 @@ fn sweep_and_summarize_both_say_where_nothing_is_spent() {
     for line in ["sweep e.toml --out out", "summarize out"] {
         let text = report(&place, line);
         assert_has(&text, "Under 2 of 4 settings hardly anything is spent");
-        assert_has(&text, "All who decide also pay");
+        assert_has(&text, "The funders are the members.");
     }
 }
 
@@ -86,7 +86,7 @@ fn without_budgets_different_sums_get_no_alert_and_the_side_is_named() {
         "sweep e.toml",
     );
     assert!(!text.contains("blocked anyway"), "{text}");
-    assert_has(&text, "The funders are all who pay: the members.");
+    assert_has(&text, "The funders are the members.");
 }
 
 #[cfg(feature = "plots")]

@@ -127,10 +127,16 @@ fn an_added_attack_is_by_members_who_may_ask_for_money() {
 }
 
 #[test]
-fn a_quorum_that_moves_no_power_gets_its_reason_and_the_absentees() {
+fn a_quorum_of_everybody_lets_one_member_stop_everything() {
     let text = report(&with_board(), "sweep board.toml --vary quorum --replicates 2");
-    assert_has(&text, "The funders can stop everything");
-    assert_has(&text, "Fewest absentees who can stop the board: 1 to 4 (3 now).");
+    assert_has(&text, "Spending that one of the funders can stop: 0 % to 100 % (0 % now)");
+}
+
+#[test]
+fn a_quorum_that_moves_no_power_gets_the_absentees() {
+    let quorums = r#"bodies.board.meets.quorum=["25%","50%","75%"]"#;
+    let text = report(&with_board(), &format!("sweep board.toml --vary {quorums} --replicates 2"));
+    assert_has(&text, "Fewest absentees who can stop the board: 2 to 4 (3 now).");
 }
 
 #[cfg(feature = "plots")]

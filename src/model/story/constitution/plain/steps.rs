@@ -95,7 +95,8 @@ pub(in crate::story) fn changed_details(
 }
 
 /// Returns the stage of another rule set in which the same body decides on requests of this cost by
-/// the same mechanism. Among several, the name breaks the tie, and then the order.
+/// the same mechanism. Among several, the name breaks the tie, and then the order. Without any, it
+/// is the stage of the same name that such requests can reach.
 fn counterpart(own: KindIn, id: StageId, other: KindIn, cost: Money) -> Option<StageId> {
     let stage =
         |(set, kind): KindIn<'_>, id: StageId| set.kinds[kind.idx()].route[id.idx()].clone();
@@ -103,13 +104,19 @@ fn counterpart(own: KindIn, id: StageId, other: KindIn, cost: Money) -> Option<S
         let stage = stage(kind, id);
         (TextRenderer { scenario: kind.0 }.who_decides(&stage), stage.mechanism.key())
     };
+    let reachable =
+        |(set, kind): KindIn| route::reachable_or_referred(&set.kinds[kind.idx()].route, cost);
     let [own_alike, candidates] = [own, other].map(|kind| {
-        let mut stages = route::reachable_or_referred(&kind.0.kinds[kind.1.idx()].route, cost);
+        let mut stages = reachable(kind);
         stages.retain(|it| question(kind, *it) == question(own, id));
         stages
     });
 
-    let namesake = candidates.iter().find(|it| stage(other, **it).name == stage(own, id).name);
+    let is_namesake = |it: &StageId| stage(other, *it).name == stage(own, id).name;
+    if candidates.is_empty() {
+        return reachable(other).into_iter().find(is_namesake);
+    }
+    let namesake = candidates.iter().find(|it| is_namesake(it));
     let place = own_alike.iter().position(|it| *it == id)?;
     namesake.or(candidates.get(place)).or(candidates.last()).copied()
 }

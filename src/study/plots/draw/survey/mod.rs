@@ -87,7 +87,7 @@ pub(crate) fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error>
         let head = arrange_heading(survey, &mut page, &remarks);
         Some(scenario_page::draw(&head, page))
     };
-    first_fitting((survey.drawn.min(1)..=survey.drawn.min(MAX_METRICS)).rev().map_while(version))
+    first_fitting((ordered.len().min(1)..=ordered.len().min(MAX_METRICS)).rev().map_while(version))
 }
 
 /// Makes the question the title of a page. Returns a heading with what stands below that title: the

@@ -13,7 +13,7 @@ use folkmoot_base::format::{distinct, fixed, whole_percent, with_noun};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_model::control::CostBand;
-use folkmoot_model::story::authority::{Row, describe_band, describe_rule};
+use folkmoot_model::story::authority::{Row, describe_band, describe_step};
 use folkmoot_study::quantity::duration_words;
 use folkmoot_study::requests::{End, Log, LoggedRun, Place, Selection, Waits, whole_days};
 use marks::{Level, Mark, ShownRun};
@@ -293,7 +293,10 @@ fn body_box(
     let ways = selection.rows.iter().flat_map(|row| Selection::way(run.scenario, row));
     let stages: Vec<_> =
         ways.filter(|(place, _)| places.contains(place)).map(|(_, stage)| stage).collect();
-    let rules = distinct(stages.iter().map(|stage| describe_rule(run.scenario, stage)));
+    let rules = distinct(stages.iter().map(|stage| {
+        let kind = run.scenario.kinds.iter().find(|kind| kind.route.contains(stage));
+        describe_step(run.scenario, kind.map_or(&[], |kind| &kind.route), stage)
+    }));
 
     let part_days = run.waits.sides[side].parts[column];
     let is_visited =
