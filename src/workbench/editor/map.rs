@@ -211,8 +211,8 @@ fn describe_with_terms(
     table: &AuthorityTable,
     set: usize,
 ) -> String {
-    let route = main_kind(scenario).map_or(&[][..], |kind| &kind.route);
-    let mut parts = vec![describe_step(scenario, route, stage)];
+    let kind = main_kind(scenario).map_or("", |kind| &kind.name);
+    let mut parts = vec![describe_step(scenario, kind, stage)];
     let Some(body) = body_of(scenario, stage) else { return parts.concat() };
 
     if stage.at_meeting {

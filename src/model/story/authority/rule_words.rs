@@ -4,21 +4,23 @@ use crate::scenario::Scenario;
 use crate::story::rule_summary::with_article;
 use folkmoot_base::rules::deadline::Early;
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
-use folkmoot_base::rules::route::{self, Route, Stage};
+use folkmoot_base::rules::route::{self, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Article, Asks, Mechanism};
 use folkmoot_base::text::exact_part;
 use folkmoot_base::units::StageId;
 
-/// Words what a stage of this route does, without its body: `advises`, or how it decides.
+/// Words what a stage of the kind of this name does, without its body: `advises`, or how it
+/// decides.
 #[doc(hidden)]
-pub fn describe_step(scenario: &Scenario, route: &Route, stage: &Stage) -> String {
-    let place = route.iter().position(|it| it.name == stage.name);
-    if place.is_some_and(|at| route::only_advises(route, StageId::at(at))) {
-        describe_advice(scenario, stage)
-    } else {
-        describe_rule(scenario, stage)
+pub fn describe_step(scenario: &Scenario, kind: &str, stage: &Stage) -> String {
+    if let Some(kind) = scenario.kinds.iter().find(|it| it.name == kind)
+        && let Some(at) = kind.route.iter().position(|it| it.name == stage.name)
+        && route::only_advises(&kind.route, StageId::at(at))
+    {
+        return describe_advice(scenario, stage);
     }
+    describe_rule(scenario, stage)
 }
 
 /// Words a stage that binds nobody, without its body.

@@ -200,7 +200,7 @@ impl Viewer<'_> {
         let stage = self.stages(kind).iter().find(|stage| stage.name == name)?;
         let path = stage_path(key_of(&kind.row.path), name);
         Some(FixedStage {
-            text: describe_step(&self.side.scenario, self.stages(kind), stage),
+            text: describe_step(&self.side.scenario, key_of(&kind.row.path), stage),
             path,
         })
     }

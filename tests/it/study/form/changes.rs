@@ -54,17 +54,19 @@ fn lines(edits: &[(&str, &str)]) -> Vec<String> {
 
 /// Checks for every pair of edits that a report differs from that of either edit alone.
 fn assert_complete<T: PartialEq>(report: fn(&[&Scenario]) -> T) {
-    let base = edited(HOUSING, &[]);
+    // Without a time limit the step could not lapse, and `on_lapse` would change nothing.
+    let limit = ("decisions.repair.route.committee.lapses_after", "\"60 days\"");
+    let base = edited(HOUSING, &[limit]);
     for (table, edits) in [(BODY, BODY_EDITS), (STEP, STEP_EDITS)] {
         let paths: Vec<String> = edits.iter().map(|(key, _)| format!("{table}.{key}")).collect();
         let edits: Vec<_> =
             paths.iter().zip(edits).map(|(path, it)| (path.as_str(), it.1)).collect();
         let singles: Vec<T> =
-            edits.iter().map(|it| report(&[&base, &edited(HOUSING, &[*it])])).collect();
+            edits.iter().map(|it| report(&[&base, &edited(HOUSING, &[limit, *it])])).collect();
 
         for first in 0..edits.len() {
             for second in 0..first {
-                let pair = [edits[first], edits[second]];
+                let pair = [limit, edits[first], edits[second]];
                 let Ok(both) = try_edited(HOUSING, &pair) else { continue };
                 let double = report(&[&base, &both]);
                 assert!(double != singles[first] && double != singles[second], "{pair:?}");

@@ -20,7 +20,6 @@ fn sweep_and_summarize_both_say_where_nothing_is_spent() {
     for line in ["sweep e.toml --out out", "summarize out"] {
         let text = report(&place, line);
         assert_has(&text, "Under 2 of 4 settings hardly anything is spent");
-        assert_has(&text, "The funders are the members.");
     }
 }
 

@@ -290,13 +290,15 @@ fn body_box(
     column: usize,
 ) -> BodyBox {
     let places = &run.waits.columns[column].places;
-    let ways = selection.rows.iter().flat_map(|row| Selection::way(run.scenario, row));
-    let stages: Vec<_> =
-        ways.filter(|(place, _)| places.contains(place)).map(|(_, stage)| stage).collect();
-    let rules = distinct(stages.iter().map(|stage| {
-        let kind = run.scenario.kinds.iter().find(|kind| kind.route.contains(stage));
-        describe_step(run.scenario, kind.map_or(&[], |kind| &kind.route), stage)
-    }));
+    let mut rules = Vec::new();
+    for row in &selection.rows {
+        for (place, stage) in Selection::way(run.scenario, row) {
+            if places.contains(&place) {
+                rules.push(describe_step(run.scenario, &row.kind, stage));
+            }
+        }
+    }
+    let rules = distinct(rules);
 
     let part_days = run.waits.sides[side].parts[column];
     let is_visited =
@@ -309,7 +311,7 @@ fn body_box(
     };
 
     BodyBox {
-        is_used: !stages.is_empty() || is_visited || part_days > 0.0,
+        is_used: !rules.is_empty() || is_visited || part_days > 0.0,
         rule: if rules.len() == 1 { rules.concat() } else { String::new() },
         part: whole_days(part_days),
         part_days,
