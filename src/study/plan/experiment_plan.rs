@@ -8,6 +8,7 @@ use super::replicates::Replicates;
 use crate::runs::{Identity, MODEL_VERSION};
 use folkmoot_model::metrics::{Column, Columns, is_dispute_metric};
 use folkmoot_model::scenario::{Problem, Scenario};
+use std::collections::BTreeMap;
 
 /// A checked experiment: its design points, each with its scenario, and the replicates and metrics
 /// to run.
@@ -59,6 +60,9 @@ pub struct Plan {
     /// Warnings on settings that do not mean what their labels say, each with its fix.
     #[doc(hidden)]
     pub caveats: Vec<Caveat>,
+    /// The further paths that an axis moves, by the axis's own path.
+    #[doc(hidden)]
+    pub linked_paths: BTreeMap<String, Vec<String>>,
     /// `base` without a step or an attack that `set` adds and a lever takes out, if there is one.
     #[doc(hidden)]
     pub without_added_parts: Option<Scenario>,
@@ -117,6 +121,7 @@ impl Plan {
             present_setting: None,
             further_scenarios: Vec::new(),
             caveats: Vec::new(),
+            linked_paths: BTreeMap::new(),
             without_added_parts: None,
             asked: Analysis::default(),
             hash: String::new(),

@@ -97,6 +97,7 @@ impl Plan {
             warnings: experiment.warnings().into_iter().chain(warnings).collect(),
             lists_worlds: !experiment.worlds.design.samples(),
             copies,
+            linked_paths: linked_paths(experiment),
             without_added_parts: without_added_parts(experiment),
             has_short_summary: experiment.top.summary == super::file::SummaryRows::Reported,
             ..Plan::without_points(base, experiment.top.replicates.clone())
@@ -261,4 +262,11 @@ fn axis_headers(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead
             role,
         })
         .collect())
+}
+
+fn linked_paths(experiment: &Experiment) -> BTreeMap<String, Vec<String>> {
+    let axes = experiment.levers.axes.iter().chain(&experiment.worlds.axes);
+    axes.filter(|axis| !axis.linked.is_empty())
+        .map(|axis| (axis.path.clone(), axis.linked.iter().map(|it| it.path.clone()).collect()))
+        .collect()
 }

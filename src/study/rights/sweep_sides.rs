@@ -4,7 +4,7 @@ use super::metrics::{Action, parse};
 use super::sides::{group_name, is_stop_share_settled};
 use super::{DisputeMetrics, DisputeRunner, Side, SidePower, SideRole};
 use folkmoot_base::format::{count_of, distinct, list};
-use folkmoot_model::metrics::{SideAction, SideMetric, id};
+use folkmoot_model::metrics::{SideAction, id};
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
@@ -73,10 +73,11 @@ pub(crate) fn side_measures(sets: &[&Scenario], ids: &[&String]) -> Vec<SideMeas
     let mut measures = Vec::new();
     for id in ids {
         let Some((action, side)) = parse(sets, id) else { continue };
-        let has_own_name = SideMetric::parse(id).is_some();
+        // The released measure of the largest funder's exit has a name of its own.
+        let is_named_by_side = *id != id::WITHDRAW_SHARE_LEAD;
         let label = match action {
-            Action::Refuse if has_own_name => Some(SideAction::Stop.name(&side.who())),
-            Action::Withdraw if has_own_name => Some(SideAction::Withdraw.name(&side.who())),
+            Action::Refuse => Some(SideAction::Stop.name(&side.who())),
+            Action::Withdraw if is_named_by_side => Some(SideAction::Withdraw.name(&side.who())),
             _ => None,
         };
 

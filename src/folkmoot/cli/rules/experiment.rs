@@ -37,7 +37,7 @@ const KEYS: &[(&str, &str, &str)] = &[
     ("report_every", r#"report_every = "30 days""#,
         "Records the reported metrics over time at this interval, in `series.csv` and a plot."),
     ("names", r#"names = { window = "days to object" }"#, "Labels for levers in plots."),
-    ("linked", r#"linked = { window = ["decisions.grant.route.large.optimistic.window"] }"#,
+    ("linked", r#"linked = { window = ["decisions.strategy.route.review.optimistic.window"] }"#,
         "Further paths that take the values of an axis, for a right that is written in several places. The axis's own path \
          names the column."),
     ("levers", r#"levers = { "people.core.count" = [4, 5] }"#,

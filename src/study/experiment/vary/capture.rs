@@ -82,7 +82,7 @@ pub(super) fn vary(draft: &mut Draft) -> Result<(), Problems> {
     {
         draft.question += &format!(", with and without {}", veto.description);
         if let Some(threshold) = veto.threshold {
-            try_requests_below(draft, threshold);
+            try_requests_up_to(draft, threshold);
         }
     }
 
@@ -115,8 +115,9 @@ fn counts_of_thieves(
         .collect()
 }
 
-/// Lets the thieves also keep their requests small enough to avoid a veto, as real ones would.
-fn try_requests_below(draft: &mut Draft, threshold: f64) {
+/// Lets the thieves also keep their requests within a veto's threshold, so that the sweep has
+/// thefts on either side of it.
+fn try_requests_up_to(draft: &mut Draft, threshold: f64) {
     let Some(Value::Array(plan)) = draft.present_value("adversary.plan") else { return };
     if let Some(at) = plan.iter().position(|tactic| tactic.get("self_deal").is_some()) {
         let sum = Value::from(threshold.floor() as i64);

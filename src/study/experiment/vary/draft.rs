@@ -18,7 +18,7 @@ const N_REPLICATES: u32 = 40;
 /// as `unchanged`.
 const MAX_VALUE_LENGTH: usize = 40;
 
-/// The most values of a list that all count in choosing the sides. Of more, the two ends count.
+/// The most values of a user's list that all count in choosing the sides. Of more, the two ends count.
 const MAX_COMPARED_VALUES: usize = 5;
 
 pub(super) struct Draft {
@@ -36,6 +36,8 @@ pub(super) struct Draft {
 struct Lever {
     paths: Vec<String>,
     axis: Value,
+    /// The values that count in choosing the sides.
+    compared: Vec<Value>,
 }
 
 impl Draft {
@@ -121,7 +123,8 @@ impl Draft {
         if values.len() < 2 {
             return false;
         }
-        self.levers.push(Lever { paths: paths.to_vec(), axis: Value::Array(values) });
+        let axis = Value::Array(values.clone());
+        self.levers.push(Lever { paths: paths.to_vec(), axis, compared: values });
         true
     }
 
@@ -140,9 +143,10 @@ impl Draft {
             self.insert_present_value(&paths, values);
         }
 
+        let lever = Lever { paths, compared: compared_values(&axis), axis };
         match drafted {
-            Some(at) => self.levers[at] = Lever { paths, axis },
-            None => self.levers.push(Lever { paths, axis }),
+            Some(at) => self.levers[at] = lever,
+            None => self.levers.push(lever),
         }
     }
 
@@ -157,10 +161,8 @@ impl Draft {
     /// Returns the metrics of the sides, or voting power where no dispute can be staged.
     fn measures_of_power(&self) -> Vec<String> {
         let mut others = Vec::new();
-        for Lever { paths, axis } in &self.levers {
-            others.extend(
-                compared_values(axis).iter().filter_map(|value| self.load_at(paths, value)),
-            );
+        for Lever { paths, compared, .. } in &self.levers {
+            others.extend(compared.iter().filter_map(|value| self.load_at(paths, value)));
         }
         let sets: Vec<&Scenario> = [&self.scenario].into_iter().chain(&others).collect();
 
@@ -215,7 +217,7 @@ impl Draft {
         }
 
         lines.push("\n[levers]".to_owned());
-        for Lever { paths, axis } in &self.levers {
+        for Lever { paths, axis, .. } in &self.levers {
             lines.push(format!("{} = {axis}", toml_edit::Key::new(&paths[0])));
         }
 
@@ -234,7 +236,7 @@ impl Draft {
     }
 }
 
-/// Returns the values of an axis that count in choosing the sides: those of a short list, or else
+/// Returns the values of a user's axis that count in choosing the sides: those of a short list, or else
 /// its two ends.
 fn compared_values(axis: &Value) -> Vec<Value> {
     match axis {

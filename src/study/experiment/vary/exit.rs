@@ -18,6 +18,12 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
             "give the funders a `pledge` or `dues`",
         ));
     }
+    if scenario.organisation.exit.lock_up >= scenario.horizon {
+        return Err(draft.refusal(
+            "expected funders who could leave for `--vary exit`, found a lock-up for the whole run",
+            "shorten `exit.lock_up`, or lengthen the `horizon`",
+        ));
+    }
     "What can the largest funder withdraw by leaving, and how much work is lost?"
         .clone_into(&mut draft.question);
 

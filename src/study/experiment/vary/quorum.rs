@@ -18,7 +18,15 @@ const ATTENDANCE_STEP: f64 = 20.0;
 
 pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
     for mut keyed in quorum_steps(scenario) {
-        // One lever writes the same value at all its paths.
+        // One lever writes the same value at all its paths, so votes get the same form of quorum.
+        if keyed.iter().any(|(_, key)| key.table_key != keyed[0].1.table_key) {
+            for (step, key) in &mut keyed {
+                if matches!(key.quorum, StepQuorum::OfVote(_)) {
+                    key.path = step.path() + ".vote.quorum";
+                    key.table_key = Some("participation");
+                }
+            }
+        }
         let table_key = keyed[0].1.table_key;
         keyed.retain(|(_, key)| key.table_key == table_key);
 
@@ -34,7 +42,7 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
 
     Err(draft.refusal(
         "expected a meeting or a vote on money for `--vary quorum`, found none: \
-         no quorum binds one person's decision or a right to object, so none changes power here",
+         signatures, rights to object, rounds and one person's decisions have no quorum",
         "give a route a step with `vote` by a body of several members",
     ))
 }
@@ -84,35 +92,39 @@ fn try_shares(draft: &mut Draft, keys: &[QuorumKey]) -> bool {
     draft.try_lever(&distinct(keys.iter().map(|key| key.path.clone())), &values)
 }
 
-/// Varies the attendance and the turnouts by which members take part in some steps, as far as the
-/// scenario states them.
+/// Varies the attendance or the turnout by which most members take part in some steps, wherever the
+/// scenario states that value.
 fn vary_attendance(draft: &mut Draft, scenario: &Scenario, steps: &[MoneyStep]) {
-    let mut paths = Vec::new();
+    let mut stated = Vec::new();
     for MoneyStep { stage, body, .. } in steps {
         for group in body.groups.iter().map(|id| &scenario.groups[id.idx()]) {
             // A group's own turnout overrides the attendance, except in an elected body.
-            if stage.at_meeting && (group.turnout.is_none() || body.elected.is_some()) {
-                paths.push(meetings_path(scenario, body) + ".attendance");
+            let path = if stage.at_meeting && (group.turnout.is_none() || body.elected.is_some()) {
+                meetings_path(scenario, body) + ".attendance"
             } else {
-                paths.push(group_path(scenario, &group.name, "turnout"));
+                group_path(scenario, &group.name, "turnout")
+            };
+            if let Some(share) = draft.present_value(&path).and_then(|it| number(&shown(&it))) {
+                stated.push(Participation { path, percent: 100.0 * share, n_members: group.count });
             }
         }
     }
 
-    let mut stated = Vec::new();
-    for path in distinct(paths) {
-        if let Some(share) = draft.present_value(&path).and_then(|it| number(&shown(&it))) {
-            stated.push((path, 100.0 * share));
-        }
-    }
-    if stated.is_empty() {
-        return;
-    }
+    // One lever gives all its paths the same value, which would level unequal turnouts.
+    let alike =
+        |percent: f64| stated.iter().filter(move |it| it.percent.total_cmp(&percent).is_eq());
+    let n_alike = |percent: &f64| alike(*percent).map(|it| it.n_members).sum::<u32>();
+    let Some(present) = stated.iter().map(|it| it.percent).max_by_key(n_alike) else { return };
 
-    let (paths, percentages): (Vec<String>, Vec<f64>) = stated.into_iter().unzip();
-    let mean = percentages.iter().sum::<f64>() / percentages.len() as f64;
-    let step = ATTENDANCE_STEP.min(mean / 2.0);
-    let values =
-        [mean - step, mean + step].map(|it| percentage(((10.0 * it).round() / 10.0).min(100.0)));
-    draft.try_lever(&paths, &values);
+    let step = ATTENDANCE_STEP.min(present / 2.0);
+    let values = [present - step, present + step]
+        .map(|it| percentage(((10.0 * it).round() / 10.0).min(100.0)));
+    draft.try_lever(&distinct(alike(present).map(|it| it.path.clone())), &values);
+}
+
+/// The stated attendance or turnout of one group.
+struct Participation {
+    path: String,
+    percent: f64,
+    n_members: u32,
 }

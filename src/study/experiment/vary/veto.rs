@@ -11,8 +11,10 @@ use crate::command_line::Edit;
 use crate::plan::{group_path, path_of};
 use crate::quantity::quoted;
 use folkmoot_base::format::{distinct, list};
+use folkmoot_base::rules::route;
 use folkmoot_base::units::Money;
 use folkmoot_model::control::by_body::funding_groups;
+use folkmoot_model::control::{CostBand, bands};
 use folkmoot_model::scenario::{Body, Kind, NONE, Problems, Scenario, UNCHANGED, number};
 use toml::{Table, Value};
 
@@ -27,7 +29,8 @@ pub(super) struct Veto {
     n_seats: u32,
     /// The time to object in each step, in days.
     windows: Vec<f64>,
-    /// The largest request that bypasses the veto, in currency units.
+    /// The cost at which the veto begins or, if it covers the smallest requests, ends; in currency
+    /// units.
     pub threshold: Option<f64>,
     /// The words for the veto in the experiment's question.
     pub description: String,
@@ -92,11 +95,7 @@ impl Veto {
             paths: distinct(steps.iter().map(MoneyStep::path)),
             n_seats: steps.iter().map(|step| step.body.seats(&scenario.groups)).min()?,
             windows: steps.iter().map(|step| scenario.clock.days(window(step))).collect(),
-            threshold: steps
-                .iter()
-                .map(|step| step.stage.guard.cost_above)
-                .min()?
-                .map(Money::major),
+            threshold: threshold(&steps).map(Money::major),
             description: format!("the veto at {}", describe_steps(scenario, &steps)),
         })
     }
@@ -203,4 +202,19 @@ fn unused_name(wanted: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
         name.insert_str(0, "new_");
     }
     name
+}
+
+/// Returns the cost above which requests can reach some steps, or else the cost up to which they
+/// can; `None` if all requests can.
+fn threshold(steps: &[MoneyStep]) -> Option<Money> {
+    let mut covered = Vec::new();
+    for MoneyStep { kind, id, .. } in steps {
+        let is_covered =
+            |band: &CostBand| route::reachable_or_referred(&kind.route, band.cost()).contains(id);
+        covered.extend(bands(&kind.route).into_iter().filter(is_covered));
+    }
+
+    let lowest = covered.iter().map(|band| band.above).min()?;
+    let tops: Option<Vec<Money>> = covered.iter().map(|band| band.at_most).collect();
+    lowest.or_else(|| tops?.into_iter().max())
 }

@@ -155,6 +155,12 @@ fn notes(plan: &Plan) -> Vec<String> {
         }
     }
     notes.extend(describe_empty_seats(plan));
+
+    for axis in &plan.axes {
+        let Some(linked) = plan.linked_paths.get(&axis.path) else { continue };
+        let paths = list(&Vec::from_iter(linked.iter().map(|path| format!("`{path}`"))));
+        notes.push(format!("The lever {} also moves {paths}.", quoted(&axis.name)));
+    }
     distinct(notes)
 }
 

@@ -108,6 +108,12 @@ impl Survey {
         self.settings.len() > 1 && side.range().is_some() && self.movement(side) <= 1.0
     }
 
+    /// Returns whether the rules leave open what any of the measured sides can stop.
+    #[doc(hidden)]
+    pub fn has_contested_side(&self) -> bool {
+        self.leading_side().is_some_and(|at| !self.is_omitted(&self.metrics[at]))
+    }
+
     /// Returns the fewest absentees, where they stand in for a power to stop that does not move.
     pub fn shown_absentees(&self) -> Option<&Response> {
         if self.is_power_fixed() { self.absentees.as_ref() } else { None }

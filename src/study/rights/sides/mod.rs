@@ -37,6 +37,7 @@ impl Side {
         if sets.len() > 1 {
             changes::add_holders(&mut sides, sets);
         }
+        side::make_names_unique(&mut sides, sets);
         shown::mark(&mut sides, sets);
         sides
     }

@@ -195,13 +195,26 @@ fn name_of(sets: &[&Scenario], role: SideRole, groups: &[String]) -> String {
         (SideRole::Objectors, None) => "objectors".to_owned(),
         (SideRole::Staff, None) if has_funders => "non-funders who decide".to_owned(),
         (SideRole::Staff, None) => "approvers".to_owned(),
-        (SideRole::Lead | SideRole::Groups | SideRole::Member, None) => {
-            let mut names: Vec<String> = groups.iter().map(|it| group_name(sets, it)).collect();
-            if names.len() > MAX_NAMED_GROUPS {
-                let n_others = names.split_off(MAX_NAMED_GROUPS - 1).len();
-                names.push(format!("{n_others} other groups"));
-            }
-            list(&names)
+        (SideRole::Lead | SideRole::Groups | SideRole::Member, None) => list_groups(sets, groups),
+    }
+}
+
+fn list_groups(sets: &[&Scenario], groups: &[String]) -> String {
+    let mut names: Vec<String> = groups.iter().map(|it| group_name(sets, it)).collect();
+    if names.len() > MAX_NAMED_GROUPS {
+        let n_others = names.split_off(MAX_NAMED_GROUPS - 1).len();
+        names.push(format!("{n_others} other groups"));
+    }
+    list(&names)
+}
+
+/// Calls a side of several groups by those groups if other people have its name, as when a body is
+/// named after one of its groups.
+pub(super) fn make_names_unique(sides: &mut [Side], sets: &[&Scenario]) {
+    let originals = sides.to_vec();
+    for side in sides.iter_mut().filter(|side| side.groups.len() > 1) {
+        if originals.iter().any(|other| other.name == side.name && !other.has_same_people(side)) {
+            side.name = list_groups(sets, &side.groups);
         }
     }
 }

@@ -130,6 +130,11 @@ fn every_example_loads() {
         };
         let lines = match (parent.as_str(), name.as_str()) {
             ("", "levers") => example,
+            ("", "linked") => {
+                let veto = "optimistic = { body = 'stakeholders', window = '3 days' }";
+                let route = format!("'decisions.strategy.route' = [{{ name = 'review', {veto} }}]");
+                format!("{example}\nset = {{ {route} }}\n[levers]\n{window}")
+            }
             ("", _) => format!("{example}\n[levers]\n{window}"),
             ("replicates", _) => {
                 let rest: String = others(&[

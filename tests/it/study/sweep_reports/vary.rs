@@ -195,3 +195,40 @@ fn the_honest_control_is_not_given_as_the_theft_under_the_present_rules() {
     assert_has(&screen, "Money stolen: 0 % to ");
     assert!(!screen.contains("(0 % now)"), "{screen}");
 }
+
+#[test]
+fn unequal_turnouts_are_not_levelled() {
+    let plan = drafted(Path::new("scenarios/library/settings/university_fund.toml"), &["quorum"]);
+    assert!(plan.axes.iter().any(|axis| axis.path == "people.students.turnout"));
+    assert!(!plan.linked_paths.contains_key("people.students.turnout"));
+}
+
+#[test]
+fn an_exit_that_is_locked_for_the_whole_run_is_refused() {
+    let place = with_board();
+    place.write("locked.toml", &format!("{BOARD}exit.lock_up = '180 days'"));
+    assert_has(&place.exits("sweep locked.toml --vary exit", 2), "exit.lock_up");
+}
+
+#[test]
+fn a_veto_has_its_threshold_however_the_route_is_spelled() {
+    let sums = |first: &str, veto: &str| {
+        let route = format!(
+            "[{{ vote.body = 'board', {first} }}, \
+             {{ {veto} optimistic = {{ body = 'board', window = '3 days' }} }}]"
+        );
+        let place = Place::new();
+        place.write(
+            "tiers.toml",
+            BOARD.replace(r#"[{ name = "art. 5", vote = { body = "board" } }]"#, &route),
+        );
+        let plan = drafted(&place.path("tiers.toml"), &["capture"]);
+        assert!(plan.axes.last().is_some_and(|axis| axis.path.ends_with("sum")), "{route}");
+        plan.points.iter().map(|it| it.values.last().cloned()).collect::<Vec<_>>()
+    };
+    let small = "when.cost_at_most = 2000";
+    assert_eq!(
+        sums(small, "when.cost_above = 2000,"),
+        sums(&format!("{small}, on_pass = 'accept'"), "")
+    );
+}

@@ -201,7 +201,10 @@ fn spelling_faults(one: &Scenario, other: &Scenario) -> Vec<String> {
     let mut faults = Vec::new();
     let [own, others] = [one, other].map(reports);
     if own != others {
-        faults.push(format!("the reports differ: {:?} and {:?}", own.0, others.0));
+        let [own_lines, other_lines] =
+            [&own, &others].map(|it| it.1.iter().flat_map(|it| &it.lines));
+        let differing = own_lines.zip(other_lines).find(|(one, other)| one != other);
+        faults.push(format!("the reports differ: {:?} and {:?}; {differing:?}", own.0, others.0));
     }
 
     let [changes, _] = sections_from_rules(&[one, other]);
