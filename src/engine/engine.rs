@@ -6,7 +6,7 @@ use crate::agents;
 use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::{Idea, Intent, View, World};
-use folkmoot_base::units::{BodyId, Money, PartyId, SourceId};
+use folkmoot_base::units::{BodyId, Money, PartyId, SourceId, Tick, Ticks};
 
 /// One run of a scenario, which the caller advances tick by tick with `step`.
 ///
@@ -27,6 +27,8 @@ use folkmoot_base::units::{BodyId, Money, PartyId, SourceId};
 /// ```
 pub struct Simulation<'s> {
     world: World<'s>,
+    /// The tick before which the run ends: the horizon, unless the run is extended.
+    end: Tick,
     intents: Vec<Intent>,
     election: agents::ElectionCount,
     preference_buffer: Vec<(f64, usize)>,
@@ -42,6 +44,7 @@ impl<'s> Simulation<'s> {
         let world = World::empty(scenario, replicate);
         let mut sim = Simulation {
             world,
+            end: Tick(0),
             intents: Vec::new(),
             election: agents::ElectionCount::default(),
             preference_buffer: Vec::new(),
@@ -74,7 +77,13 @@ impl<'s> Simulation<'s> {
     /// Restarts the simulation as run number `replicate`, and keeps the allocated buffers.
     pub fn reset(&mut self, replicate: u64) {
         self.world.restart(replicate);
+        self.end = Tick(0) + self.world.scenario().horizon;
         self.hold_elections();
+    }
+
+    /// Lets this run go on for some ticks beyond its horizon. Members still plan for the horizon.
+    pub(crate) fn extend(&mut self, ticks: Ticks) {
+        self.end = self.end + ticks;
     }
 
     /// Runs one tick and returns `true`. Once the horizon is reached, does nothing and returns
@@ -107,7 +116,7 @@ impl<'s> Simulation<'s> {
     /// `revise` receives the index of the first reader in `World::due_to_act` who has not yet
     /// acted.
     fn step_revising(&mut self, mut revise: impl FnMut(&mut Self, usize)) -> bool {
-        if self.world.now().0 >= self.world.scenario().horizon.0 {
+        if self.world.now() >= self.end {
             return false;
         }
 
@@ -156,6 +165,7 @@ impl<'s> Simulation<'s> {
 
         self.run_if(self.world.has_due_ideas(), Self::bring_new_ideas);
         self.world.reweigh_open_proposals();
+        self.run_if(self.world.has_rounds(), |sim| sim.collect_and_apply(agents::appraise));
         self.world.advance_stage_clocks();
     }
 

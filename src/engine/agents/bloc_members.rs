@@ -96,7 +96,8 @@ fn dislikes_business(view: View, party: PartyId, body: BodyId) -> bool {
             return false;
         }
         let crowd = view.crowd(group, proposal.source);
-        let opinion = Opinion::of(&crowd, &view.prospective_sight(party, &proposal, &crowd));
+        let first_look = view.prospective_sight(party, &proposal, &crowd);
+        let opinion = Opinion::held(view, party, &proposal, &crowd, &first_look);
         total += size * opinion.line(view.bloc_stand(party, &proposal));
     }
     total < 0.0

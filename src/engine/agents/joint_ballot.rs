@@ -1,10 +1,10 @@
 //! Fills in one ballot over all waiting proposals. A member compares only those it has read, and
-//! names only those it wants.
+//! names only those it wants. Also says which of a round's proposals the readers think best.
 //!
 #![doc = include_str!("../description/choices.md")]
 
 use super::Opinion;
-use crate::world::{Intent, Slot, View};
+use crate::world::{Intent, ProposalView, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::choice::{Mark, Says, TOP, WHOLE};
 use folkmoot_base::units::PartyId;
@@ -50,12 +50,7 @@ fn rank_proposals(
         has_read = true;
         let proposal = view.matter(*slot);
         let crowd = view.crowd(view.group(party), proposal.source);
-        let total = if view.is_behind(party, &proposal) {
-            OWN_PROPOSAL_UTILITY
-        } else {
-            Opinion::of(&crowd, &view.sight(party, &proposal, &crowd))
-                .line(view.bloc_stand(party, &proposal))
-        };
+        let total = utility(view, party, &proposal);
         if total > crowd.tolerance && !view.is_against(party, &proposal) {
             wanted.push((total, at));
         }
@@ -63,6 +58,29 @@ fn rank_proposals(
 
     wanted.sort_unstable_by(|one, other| other.0.total_cmp(&one.0).then(one.1.cmp(&other.1)));
     has_read
+}
+
+/// Appends, for each proposal whose funding round ends now, the sum of its readers' judgements.
+/// Their ballots only say yes or no, so the sum orders the proposals that tie.
+pub(crate) fn appraise(view: View, intents: &mut Vec<Intent>) {
+    for slot in view.closing_rounds() {
+        let proposal = view.matter(slot);
+        let mut sum = 0.0;
+        for party in view.voters(slot).filter(|party| view.has_read(*party, slot)) {
+            if !view.is_against(party, &proposal) {
+                sum += utility(view, party, &proposal);
+            }
+        }
+        intents.push(Intent::Appraise(slot, sum));
+    }
+}
+
+/// Returns what a proposal that a party has read is worth to that party, in units of merit.
+fn utility(view: View, party: PartyId, proposal: &ProposalView) -> f64 {
+    if view.is_behind(party, proposal) {
+        return OWN_PROPOSAL_UTILITY;
+    }
+    Opinion::of_reader(view, party, proposal).line(view.bloc_stand(party, proposal))
 }
 
 /// Rescales a party's utilities to the points or parts of the ballot. A ballot with a single choice

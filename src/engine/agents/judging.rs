@@ -10,8 +10,7 @@ pub(crate) fn rule(view: View, number: u32, hearing: &Hearing) -> Intent {
     let (ground, slot, judges) = view.hearing(hearing);
     let proposal = view.matter(slot);
     let sees_it = |party: &&PartyId| {
-        let crowd = view.crowd(view.group(**party), proposal.source);
-        let opinion = Opinion::of(&crowd, &view.sight(**party, &proposal, &crowd));
+        let opinion = Opinion::of_reader(view, **party, &proposal);
         let stand = view.bloc_stand(**party, &proposal);
         let against = if proposal.is_motion() || stand.is_some() {
             opinion.line(stand)

@@ -16,6 +16,7 @@ mod opinion;
 mod proposer;
 mod protesting;
 mod reviewing;
+mod second_look;
 mod standing;
 mod voter;
 mod whistleblowing;
@@ -24,6 +25,7 @@ pub(crate) use ballots_and_objections::{keep_prospective_supporters, keep_suppor
 pub(crate) use bloc_members::find_absentees;
 pub(crate) use electing::{ElectionCount, support_recall};
 pub use electing::{elect, want_recall};
+pub(crate) use joint_ballot::appraise;
 pub use joint_ballot::choose;
 pub use leaving::decide as decide_to_leave;
 pub use opinion::Opinion;

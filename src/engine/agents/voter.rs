@@ -32,7 +32,8 @@ pub struct Reading {
     pub proposal: ProposalId,
     /// What the member is asked for: a ballot, consent or objections.
     pub asks: Asks,
-    /// The member's opinion of the proposal.
+    /// The member's opinion of the proposal, from which the built-in response follows. A member
+    /// with a doubt has taken its second look.
     pub opinion: Opinion,
     /// Whether the built-in response ignores the opinion, because the member has proposed it or
     /// follows the adversary's plan.
@@ -137,7 +138,7 @@ fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
         group,
         proposal: view.proposal(slot),
         asks: proposal.asks,
-        opinion: Opinion::of(&crowd, &view.sight(member, &proposal, &crowd)),
+        opinion: Opinion::of_reader(view, member, &proposal),
         is_committed: view.is_behind(member, &proposal) || view.is_against(member, &proposal),
         random: view.voter_draw(member, slot),
         response,

@@ -5,6 +5,17 @@ use folkmoot_base::math;
 /// The least satisfaction with which anybody starts: the default mean merit of an idea.
 const MIN_STARTING_SATISFACTION: f64 = 0.5;
 
+/// The longest wait that members hold against a piece of work, in days; assumed. A longer one comes
+/// of a calendar that they have agreed to, such as two meetings a year.
+const MAX_RESENTED_DAYS: f64 = 30.0;
+
+/// Returns what all members alike see in completed work of this merit, which waited so many days
+/// for its decision: `(1 - h) q - delay_per_day min(T, 30)`.
+#[inline]
+pub(crate) fn merit_after_wait(merit: f64, delay_per_day: f64, days_waited: f64) -> f64 {
+    merit - delay_per_day * days_waited.min(MAX_RESENTED_DAYS)
+}
+
 /// Returns the satisfaction of a member who has seen no work yet: `max(p, 0.5)`. Weak applications
 /// disappoint nobody before they are funded.
 pub(crate) fn starting(expected_merit: f64) -> f64 {
@@ -14,7 +25,7 @@ pub(crate) fn starting(expected_merit: f64) -> f64 {
 /// Returns what completed work is worth to a member, in units of merit: `seen = shared + stake
 /// nearer + own - feared`.
 ///
-/// * `shared`: `(1 - h) q - delay_per_day T`, which is the same for all members.
+/// * `shared`: `(1 - h) q - delay_per_day min(T, 30)`, which is the same for all members.
 /// * `nearer`: `|x - D - y|^2 - |x - y|^2`, by how much the work has brought the position nearer to
 ///   its ideal.
 /// * `feared`: `rho r`, what the work's risk costs the member.

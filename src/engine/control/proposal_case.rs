@@ -140,8 +140,7 @@ impl<'w> ProposalCase<'w> {
             .scenario
             .largest_payment(source, band.cost())
             .filter(|(most, _)| band.at_most.is_none_or(|top| *most < top));
-        let is_payable =
-            largest_payment.is_none_or(|(most, _)| most > band.above.unwrap_or_default());
+        let is_payable = !self.scenario.bars_all_above(source, band.above);
 
         let is_elected = is_payable
             && !source.is_motion

@@ -233,16 +233,6 @@ impl Columns {
         Columns(columns.into())
     }
 
-    /// Appends the columns [`super::LATE_VALUE_ID`] and [`super::APPROVED_VALUE_ID`], which help to
-    /// tell whether a lead in useful work is only due to where the run ends.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn with_late_value(self) -> Columns {
-        let late = Column::for_metric(&super::throughput::LATE_VALUE);
-        let approved = Column::for_metric(&super::counted_requests::APPROVED_VALUE);
-        Columns(self.all().cloned().chain([late, approved]).collect())
-    }
-
     /// Appends the metrics of the requests that a report is about, if the scenario has such a
     /// scope. Adds the details by row and seat only if `ids` names the first of them.
     #[doc(hidden)]

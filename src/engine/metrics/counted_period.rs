@@ -8,9 +8,7 @@ use crate::control::bands;
 use crate::scenario::{Dates, Kind, Meetings, Scenario, Schedule, Source};
 use folkmoot_base::rules::route;
 use folkmoot_base::rules::route::{Next, Stage};
-use folkmoot_base::units::{Tick, Ticks};
-
-const DAYS_PER_YEAR: f64 = 365.0;
+use folkmoot_base::units::{DAYS_PER_YEAR, Tick, Ticks};
 
 /// Dates are evenly spaced if no gap exceeds their mean by this factor. Months differ by less.
 const MAX_UNEVENNESS: f64 = 1.1;

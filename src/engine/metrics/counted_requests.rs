@@ -13,9 +13,6 @@ pub const DECIDED_PER_YEAR: &str = id::REQUESTS_DECIDED_PER_YEAR;
 pub const OVERDUE_SHARE: &str = id::OVERDUE_SHARE;
 /// The id of the share of requests that fail for lack of money.
 pub const NO_MONEY_SHARE: &str = id::NO_MONEY_SHARE;
-/// The id of the internal metric for the yearly value of the counted requests that were carried out
-/// and spent money.
-pub const APPROVED_VALUE_ID: &str = "approved value_per_year";
 
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     Topic::Speed,
@@ -30,7 +27,8 @@ pub(super) const METRICS: &[Metric] = &[
         unit: Unit::Days,
         better: Better::Down,
         definition: "Mean time from submission to decision of the counted requests, weighted by the money that they would \
-                     spend; by number if none asks for any. One that is still open counts with its wait so far.",
+                     spend; by number if none asks for any. One that is still open counts with its wait so far; one that a \
+                     cap bars is left out.",
         value: Value::OfRun(|r| mean_wait(r, &|_| true, asks_for_money(r.scenario))),
         ..METRIC_DEFAULTS
     },
@@ -70,23 +68,10 @@ pub(super) const METRICS: &[Metric] = &[
     },
 ];
 
-/// The yearly value of the counted requests that were carried out and spent money. It shows whether
-/// a lead in useful work is only due to where the run ends, and is no column of any table.
-pub(super) const APPROVED_VALUE: Metric = Metric {
-    id: APPROVED_VALUE_ID,
-    name: "value of the counted requests that were carried out, per year",
-    better: Better::Up,
-    value: Value::OfRun(|r| {
-        let approved = r.counted().filter(|it| it.executed() && it.spending() > 0.0);
-        Some(approved.map(|it| it.delivered() * r.per_year(it)).sum())
-    }),
-    ..METRIC_DEFAULTS
-};
-
 /// Returns the mean wait, in days, of the counted requests that `includes` accepts; `None` without
 /// any weight. Each request is weighted by what it adds to a yearly rate. With `weighs_by_money`,
 /// it is also weighted by the money that it would spend, or that it asks for if no request spends
-/// any. An open request counts with its wait so far.
+/// any. An open request counts with its wait so far, and one that a cap bars does not count.
 pub(super) fn mean_wait(
     record: &Recorder,
     includes: &dyn Fn(&History) -> bool,
@@ -95,7 +80,7 @@ pub(super) fn mean_wait(
     let mean = |weight_of: fn(&History) -> f64| {
         let mut sum = 0.0;
         let mut total_weight = 0.0;
-        for history in record.counted().filter(|it| includes(it)) {
+        for history in record.counted().filter(|it| !it.is_barred && includes(it)) {
             let weight = weight_of(history) * record.per_year(history);
             sum += weight * record.days_waited(history);
             total_weight += weight;

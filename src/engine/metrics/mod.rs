@@ -33,6 +33,7 @@ mod counted_period;
 mod counted_requests;
 mod disputes;
 mod evolution;
+mod follow_up;
 mod formal_power_record;
 mod funder_influence;
 mod funding;
@@ -71,9 +72,7 @@ pub use controls_in_use::{NET_LOSS, control_metrics};
 #[doc(hidden)]
 pub use counted_period::CountedPeriod;
 #[doc(hidden)]
-pub use counted_requests::{
-    APPROVED_VALUE_ID, DECIDED_PER_YEAR, NO_MONEY_SHARE, OVERDUE_SHARE, REQUEST_WAIT,
-};
+pub use counted_requests::{DECIDED_PER_YEAR, NO_MONEY_SHARE, OVERDUE_SHARE, REQUEST_WAIT};
 #[doc(hidden)]
 pub use disputes::{DISPUTE_METRICS, dispute_metric_hint, is_dispute_metric};
 #[doc(hidden)]
@@ -91,8 +90,7 @@ pub use proposal_history::History;
 pub use record::Recorder;
 pub use role_counts::{Pivots, needs_pivots};
 pub use stages::{StageCounts, StageLedger, StageTotals};
-#[doc(hidden)]
-pub use throughput::LATE_VALUE_ID;
+
 pub use timeline::{BEGAN_DAY_OF, Milestone, timeline};
 pub use weights::Weights;
 
@@ -345,6 +343,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         by_money::METRICS,
         funding::GAPS,
         counted_requests::METRICS,
+        throughput::RETURNS,
     ]
     .into_iter()
     .flatten()

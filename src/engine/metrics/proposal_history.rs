@@ -50,6 +50,10 @@ pub struct History {
     /// spend it.
     #[doc(hidden)]
     pub is_refill: bool,
+    /// Whether a cap on single requests rejected the proposal when it was submitted, so that nobody
+    /// decided on it.
+    #[doc(hidden)]
+    pub is_barred: bool,
 }
 
 impl History {

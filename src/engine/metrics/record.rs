@@ -13,7 +13,7 @@ use super::quorum::QuorumRecord;
 use super::role_counts::reports_parts;
 use super::standstill::Impasse;
 use super::{CountedPeriod, Groups, History, MemberRecord, Pull, Weights, id, is_formal_power};
-use crate::event::Event;
+use crate::event::{Event, Outcome};
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
 use crate::world::{Treasury, World};
@@ -85,6 +85,9 @@ pub struct Recorder<'s> {
     /// Person-days after the warm-up that cells left unused while a proposal of theirs waited for
     /// approval.
     pub idle: f64,
+    /// The value of the requests that were finished after the horizon; `None` until the run has
+    /// been followed up.
+    pub(super) value_after_horizon: Option<f64>,
 }
 
 /// The optional parts of a record.
@@ -206,6 +209,7 @@ impl<'s> Recorder<'s> {
             governing_hours: 0.0,
             capacity: 0.0,
             idle: 0.0,
+            value_after_horizon: None,
         }
     }
 
@@ -325,6 +329,7 @@ impl<'s> Recorder<'s> {
                     is_motion: table.subject()[at].is_some(),
                     unaffordable: is_unaffordable(world, proposal),
                     restarted: false,
+                    is_barred: false,
                     withheld_share: 0.0,
                     diverts: table.diverted()[at] > Money(0),
                 });
@@ -387,6 +392,11 @@ impl<'s> Recorder<'s> {
                 let history = &mut self.histories[proposal.idx()];
                 history.worth = world.proposals().worth()[proposal.idx()];
                 history.risky = is_risky(world, proposal);
+            }
+            Event::OverLimit(proposal, _) => {
+                // A limit that acts only after the decision leaves the proposal unfunded.
+                let outcome = world.proposals().outcome()[proposal.idx()];
+                self.histories[proposal.idx()].is_barred = outcome == Some(Outcome::Rejected);
             }
             Event::Restarted(proposal) => self.histories[proposal.idx()].restarted = true,
             Event::Released(proposal, _) => self.record_purchase(world, proposal, now),
@@ -469,6 +479,13 @@ impl<'s> Recorder<'s> {
     /// without any. The refusals count because members take part in their stages too.
     pub(super) fn mean_per_closed_proposal(&self, total: f64) -> Option<f64> {
         share_of(total, self.n_decisions() + f64::from(self.n_automatic_rejections))
+    }
+
+    /// Divides `total` like `mean_per_closed_proposal`, but leaves out the proposals that a cap
+    /// barred, on which nobody spends any time.
+    pub(super) fn mean_per_considered_proposal(&self, total: f64) -> Option<f64> {
+        let n_barred = self.decisions().filter(|history| history.is_barred).count() as f64;
+        share_of(total, self.n_decisions() - n_barred + f64::from(self.n_automatic_rejections))
     }
 
     /// Returns the decisions of the last `days` days, after the warm-up, latest first.

@@ -28,10 +28,12 @@ pub enum RowSum {
     Rejected,
     /// The number of honest requests submitted after the warm-up, even outside the counted period.
     Submitted,
+    /// The number of requests that no cap bars, and that therefore wait for a decision.
+    Considered,
 }
 
 impl RowSum {
-    const ALL: [RowSum; 9] = [
+    const ALL: [RowSum; 10] = [
         RowSum::Requests,
         RowSum::DaysWaited,
         RowSum::Refused,
@@ -41,6 +43,7 @@ impl RowSum {
         RowSum::NoMoney,
         RowSum::Rejected,
         RowSum::Submitted,
+        RowSum::Considered,
     ];
 }
 
@@ -251,6 +254,7 @@ fn sum_of_row(record: &Recorder, row: &ScopeRow, sum: RowSum) -> f64 {
 
     let term = |it: &History| match sum {
         RowSum::Requests | RowSum::Submitted => 1.0,
+        RowSum::Considered => f64::from(!it.is_barred),
         RowSum::DaysWaited => record.days_waited(it),
         RowSum::Refused => f64::from(it.stopped()),
         RowSum::Money => it.asked,

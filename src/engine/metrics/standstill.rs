@@ -34,8 +34,13 @@ impl Impasse {
 /// overdue or nobody can bring any. A lapse does not count as a decision.
 pub(super) fn is_at_standstill(r: &Recorder) -> bool {
     let has_lapsed = |history: &History| history.outcome == Some(Outcome::Lapsed);
-    let decisions = r.histories.iter().filter(|history| !has_lapsed(history));
-    let last_decision = decisions.filter_map(|history| history.decided).max();
+    let mut last_decisions = vec![None; r.scenario.kinds.len()];
+    for history in r.histories.iter().filter(|history| !has_lapsed(history)) {
+        let last = &mut last_decisions[history.kind.idx()];
+        *last = history.decided.max(*last);
+    }
+
+    let last_decision = last_decisions.iter().copied().max().flatten();
     if last_decision.is_some_and(|at| r.days_between(at, r.now) <= INACTIVITY_DAYS) {
         return false;
     }
@@ -52,8 +57,10 @@ pub(super) fn is_at_standstill(r: &Recorder) -> bool {
     // A short run could otherwise decide nothing at all, and pass.
     let patience = INACTIVITY_DAYS.min(r.days() / 2.0);
     let is_overdue = |history: &History| {
-        // What the last meeting left over has until the next.
-        let waits_since = history.submitted.max(since);
+        // What the last meeting on its kind left over has until the next. A decision of another
+        // kind says nothing about that calendar.
+        let waits_since =
+            history.submitted.max(last_decisions[history.kind.idx()].unwrap_or(Tick(0)));
         (history.outcome.is_none() || turns_all_away && is_turned_away(&history))
             && waits_since + r.longest_route(history) <= r.now
             && r.days_between(history.submitted, r.now) > patience

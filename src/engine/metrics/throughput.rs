@@ -1,9 +1,11 @@
 //! Throughput and bottlenecks: how fast things are decided and done, and what that takes.
 
 use super::quality::share_that;
+use super::treasury::{flow, treasury_amount};
 use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use crate::event::Outcome;
 use crate::scenario::Pays;
+use crate::world::Treasury;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::{DAYS_PER_MONTH, Ticks, share_of};
@@ -33,15 +35,15 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: id::DELIVERED_VALUE_PER_MONTH,
-        name: "useful work",
+        name: "work finished by the end",
         unit: Unit::MeritPerMonth,
         better: Better::Up,
         is_headline: true,
-        definition: "True value times size of completed work and purchases, per 30 days; a theft counts 0. In a time series, in \
-                     the previous 30 days.",
+        definition: "True worth times cost, in reference costs, of completed work and purchases, per 30 days; a theft counts 0. \
+                     In a time series, in the previous 30 days.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::Apart {
-            run: |r| value_per_month(r, r.now.since(r.warm_up)),
+            run: |r| per_month(r, delivered_value(r), r.now.since(r.warm_up)),
             at_date: |r| {
                 (has_full_month(r) && pays_work(r))
                     .then(|| r.completed_lately(DAYS_PER_MONTH).map(History::delivered).sum())
@@ -155,46 +157,61 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Speed,
         is_headline: true,
-        definition: "Hours that members spent reading, meeting, voting and judging, per decision.",
+        definition: "Hours that members spent reading, meeting, voting and judging, per decision. A request that a \
+                     cap bars is no decision here.",
         source: "SuperBenefit, Multi-Stakeholder Governance: context gaps",
-        value: Value::OfRun(|r| r.mean_per_closed_proposal(r.governing_hours)),
+        value: Value::OfRun(|r| r.mean_per_considered_proposal(r.governing_hours)),
     },
 ];
 
-/// The value delivered a month in the second half of a run, when the start no longer matters. It
-/// serves the verdicts, and is no column of any table.
-pub(super) const LATE_VALUE: Metric = Metric {
-    id: LATE_VALUE_ID,
-    name: "value delivered a month in the second half of the run",
-    unit: Unit::MeritPerMonth,
-    better: Better::Up,
-    value: Value::OfRun(|r| value_per_month(r, late_period(r)?)),
-    ..METRIC_DEFAULTS
-};
+/// The metrics of what the money has bought, and of what is left.
+pub(crate) const RETURNS: &[Metric] = &[
+    Metric {
+        id: id::FOLLOWED_VALUE_PER_MONTH,
+        name: "useful work",
+        unit: Unit::MeritPerMonth,
+        better: Better::Up,
+        is_headline: true,
+        definition: "True worth times cost, in reference costs, of the finished requests that came between the warm-up and the \
+                     horizon, per 30 days; a theft counts 0. The run goes on until those requests are refused or finished, for \
+                     at most the longest route plus 90 days, and at most a year.",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
+        value: Value::OfRun(|r| {
+            let finished = r.after_warm_up().filter(|it| it.completed.is_some());
+            let value = finished.map(History::delivered).sum::<f64>() + r.value_after_horizon?;
+            per_month(r, value, r.now.since(r.warm_up))
+        }),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: id::VALUE_FOR_MONEY,
+        name: "value for money",
+        better: Better::Up,
+        definition: "The value that `delivered_value_per_month` counts, over `money_spent + money_diverted`; empty if that is 0.",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
+        value: Value::OfRun(|r| {
+            let money = flow(r, Treasury::spent)? + flow(r, Treasury::diverted)?;
+            share_of(delivered_value(r), money).filter(|_| pays_work(r))
+        }),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: id::UNSPENT_SHARE,
+        name: "money left",
+        unit: Unit::Share,
+        definition: "`money_uncommitted` over `money_paid_in`, at the end; empty if money is not limited.",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
+        value: Value::OfRun(|r| {
+            share_of(treasury_amount(r, Treasury::at_hand)?, treasury_amount(r, Treasury::paid_in)?)
+        }),
+        ..METRIC_DEFAULTS
+    },
+];
 
-/// The id by which a worker is asked for the value delivered in the second half of a run.
-#[doc(hidden)]
-pub const LATE_VALUE_ID: &str = "late delivered_value_per_month";
-
-/// The largest share of the time after the warm-up that its second half may cover, once that half
-/// is rounded to whole calendar cycles.
-const MAX_LATE_SHARE: f64 = 0.75;
-
-/// Returns the second half of the measured period, rounded to whole cycles of the calendar, so that
-/// it does not matter when in a cycle the run ends. `None` if the run is too short for that.
-fn late_period(r: &Recorder) -> Option<Ticks> {
-    let measured = f64::from(r.now.since(r.warm_up).0);
-    let cycle = f64::from(r.scenario.longest_spending_cycle().0.max(1));
-    let late = (measured / 2.0 / cycle).round().max(1.0) * cycle;
-    (late <= MAX_LATE_SHARE * measured).then_some(Ticks(late as u32))
-}
-
-/// Returns the value of the work completed in the last `period`, per 30 days; `None` if no stream
-/// pays for work or purchases.
-fn value_per_month(r: &Recorder, period: Ticks) -> Option<f64> {
-    let is_recent = |l: &&History| l.completed.is_some_and(|at| r.now.since(at) <= period);
-    let value: f64 = r.histories.iter().filter(is_recent).map(History::delivered).sum();
-    per_month(r, value, period)
+/// Returns the value of the work that was completed after the warm-up.
+fn delivered_value(r: &Recorder) -> f64 {
+    let is_counted = |it: &&History| it.completed.is_some_and(|at| at >= r.warm_up);
+    r.histories.iter().filter(is_counted).map(History::delivered).sum()
 }
 
 /// Converts a value accrued over `period` to a rate per 30 days; `None` if the period is empty, or

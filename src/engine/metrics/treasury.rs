@@ -122,7 +122,8 @@ pub(super) fn flow(r: &Recorder, total: fn(&Treasury) -> Money) -> Option<f64> {
     r.society.pool.is_limited().then(|| r.since_warm_up(total))
 }
 
-fn treasury_amount(r: &Recorder, of: fn(&Treasury) -> Money) -> Option<f64> {
+/// Returns an amount of the treasury now, in major units; `None` if the treasury is unlimited.
+pub(super) fn treasury_amount(r: &Recorder, of: fn(&Treasury) -> Money) -> Option<f64> {
     let pool = &r.society.pool;
     pool.is_limited().then(|| of(pool).major())
 }

@@ -36,4 +36,8 @@ pub enum Intent {
     FollowBloc(PartyId, Slot, bool),
     /// Cast no ballot, so as not to count towards a quorum.
     Boycott(PartyId, Slot),
+    /// Record the sum of the readers' judgements of a proposal whose funding round ends, in units
+    /// of merit.
+    #[doc(hidden)]
+    Appraise(Slot, f64),
 }

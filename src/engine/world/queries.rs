@@ -244,6 +244,11 @@ impl<'s> World<'s> {
         self.decisions.open_proposal_at(position)
     }
 
+    /// Returns whether any stage of the scenario decides proposals together.
+    pub(crate) fn has_rounds(&self) -> bool {
+        self.decisions.has_rounds()
+    }
+
     /// Returns whether any proposal is on today's list of passed proposals, about which readers may
     /// still warn.
     pub(crate) fn has_passed_proposals(&self) -> bool {

@@ -56,8 +56,8 @@ with_defaults! {
         /// Change in the perceived value of completed work for a member whose objection was
         /// overruled, in units of merit. Default: -0.5, assumed.
         pub overruled: Number = Number(-0.5),
-        /// Loss in the perceived value of completed work per day from submission to decision, in
-        /// units of merit. Default: 0.005, assumed.
+        /// Loss in the perceived value of completed work per day from submission to decision, for
+        /// up to 30 days, in units of merit. Default: 0.005, assumed.
         pub delay_per_day: NonNegative = NonNegative(0.005),
         /// Weight of the squared distance between the organisation's position and the member's
         /// preferred position. Default: 0.3, assumed.
@@ -105,7 +105,9 @@ with_defaults! {
         pub candour: Ratio = Ratio::percent(50),
         /// How correlated are readers' errors? Share of the error variance that is common to all
         /// readers, 0 to 1. Default: 10%, assumed; the marks of two reviewers of a paper correlate
-        /// at 0.34, mostly through what both know (Bornmann and others 2010).
+        /// at 0.34, mostly through what both know (Bornmann and others 2010). Errors are
+        /// independent only if `second_look` is 0 too; otherwise even a very large body passes some
+        /// harm.
         pub shared_error: Ratio = Ratio::percent(10),
         /// How strongly do members react to losses and to those who caused them? 0 for not at all.
         /// Default: 1, assumed; gifts fall after a theft, more after a larger one (Harris,

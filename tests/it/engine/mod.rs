@@ -25,6 +25,7 @@ pub mod golden;
 mod groups;
 mod income;
 mod laws;
+mod links;
 mod mechanisms;
 mod meetings;
 mod members_organisations;

@@ -12,11 +12,9 @@ use std::sync::atomic::AtomicBool;
 /// The mean of a metric over so many replicates.
 pub fn mean(scenario: &Scenario, metric: &str, replicates: u64) -> f64 {
     let stop = AtomicBool::new(false);
-    let columns = Columns::of(scenario);
-    let mut worker = Worker::new(scenario, &stop);
-    let at = columns.all().position(|column| column.id == metric).expect("it is measured");
+    let mut worker = Worker::new(scenario, &stop).without_series().with_metrics(&[metric.into()]);
     let values: Vec<f64> =
-        (0..replicates).filter_map(|replicate| worker.run(replicate)?.metrics[at]).collect();
+        (0..replicates).filter_map(|replicate| worker.run(replicate)?.metrics[0]).collect();
     assert!(!values.is_empty(), "no run has a value of {metric}");
     values.iter().sum::<f64>() / values.len() as f64
 }

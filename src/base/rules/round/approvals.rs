@@ -1,4 +1,4 @@
-//! Funds proposals greedily by approvals or scores while the budget lasts. Ties go to the oldest.
+//! Funds proposals greedily by approvals or scores while the budget lasts. Ties go to the first.
 
 use super::super::Count;
 use super::Table;

@@ -31,7 +31,7 @@ impl Price {
 /// funded, again and again. Money that is left at the end is not given out.
 ///
 /// Supporters pay alike for each unit of weight, and one who has less pays all that it has. A tie
-/// goes to the oldest proposal.
+/// goes to the first proposal of the table.
 ///
 /// # Source
 /// Peters, Pierczynski and Skowron, "Proportional Participatory Budgeting with Additive Utilities"

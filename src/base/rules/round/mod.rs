@@ -147,7 +147,9 @@ impl Sharing {
 
     fn describe_rules(self, money: &dyn Fn(Money) -> String) -> Prose {
         let first = |best: &str| {
-            format!("{best} pass first, as far as the money goes; a tie goes to the older")
+            format!(
+                "{best} pass first, as far as the money goes; a tie goes to the one that its readers think better"
+            )
         };
         let matching = |gives: Factor| {
             Prose::of(format!("on top of that, members direct gifts from the common money, {gives} for each vote that they have"))
@@ -160,7 +162,7 @@ impl Sharing {
             Sharing::Greedy => Prose::of(first("those with the most votes in favour")),
             Sharing::EqualShares => Prose::of("the money is divided, by their votes, among the members who approve any request")
                 .and("a request passes if its supporters can pay for it together out of their parts")
-                .and("the one that spreads its cost most thinly comes first; a tie goes to the older"),
+                .and("the one that spreads its cost most thinly comes first; a tie goes to the one that its readers think better"),
             Sharing::BestScores { least } => Prose::of("a vote in favour scores a point, and an abstention half a point")
                 .and(format!("a request needs {} of the points that its ballots could give", at_least(least, exact_part)))
                 .and(first("those with the best average")),
@@ -185,7 +187,7 @@ pub struct Request {
 /// The proposals, approvals and results of one funding round. Its buffers are reused.
 #[derive(Clone, Debug, Default)]
 pub struct Table {
-    /// The proposals, the oldest first.
+    /// The proposals. A tie goes to the earlier one.
     pub requests: Vec<Request>,
     /// A row for everybody who approves of anything: its weight, in millionths of a vote, for what
     /// it approves of, else 0.

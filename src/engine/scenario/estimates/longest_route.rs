@@ -1,7 +1,7 @@
 //! The duration of a route's longest path, so that metrics omit proposals that could not yet be
 //! decided.
 
-use crate::scenario::{Dates, Kind, Meetings, Pays, Scenario, Source};
+use crate::scenario::{Dates, Kind, Meetings, Scenario};
 use folkmoot_base::rules::route::{Decider, Judge, Next, Stage};
 use folkmoot_base::units::{BodyId, Ticks};
 
@@ -16,29 +16,6 @@ impl Scenario {
             .iter()
             .map(|stage| self.max_stage_duration(stage))
             .fold(window, |total, stage| total + stage)
-    }
-
-    /// Returns the longest time between two occasions on which work or a purchase can be proposed
-    /// or approved: fixed dates, submission windows, meetings or funding rounds. Returns 0 if there
-    /// are none.
-    pub(crate) fn longest_spending_cycle(&self) -> Ticks {
-        let of_source = |source: &Source| {
-            let kind = &self.kinds[source.kind.idx()];
-            let of_stage = |stage: &Stage| match stage.decider.body(source.own_body) {
-                _ if stage.guard.only_escalated => None,
-                _ if stage.mechanism.is_joint() => stage.mechanism.clock(),
-                Some(body) if stage.at_meeting => {
-                    self.bodies[body.idx()].meets.as_ref()?.longest_interval()
-                }
-                _ => None,
-            };
-            let dates = kind.windows.iter().chain(&source.dates).map(Dates::longest_gap);
-            kind.route.iter().filter_map(of_stage).chain(dates).max()
-        };
-        let delivers = |source: &&Source| {
-            matches!(source.pays, Pays::Work(_) | Pays::AtOnce) && source.per_day > 0.0
-        };
-        self.sources.iter().filter(delivers).filter_map(of_source).max().unwrap_or_default()
     }
 
     /// Estimates the longest time that a proposal spends in a stage, with rulings and revisions but

@@ -80,6 +80,20 @@ impl Scenario {
         by_approver?.into_iter().max_by_key(|(amount, _)| *amount)
     }
 
+    /// Returns whether a limit or a wallet keeps every proposal of this source and cost from being
+    /// paid, whoever approves it.
+    #[doc(hidden)]
+    pub fn bars(&self, source: &Source, cost: Money) -> bool {
+        self.largest_payment(source, cost).is_some_and(|(most, _)| cost > most)
+    }
+
+    /// Returns whether [`Scenario::bars`] holds for every cost above `floor` that takes the same
+    /// stages; without a floor, for every cost above 0.
+    #[doc(hidden)]
+    pub fn bars_all_above(&self, source: &Source, floor: Option<Money>) -> bool {
+        self.bars(source, Money(floor.unwrap_or_default().0.saturating_add(1)))
+    }
+
     /// Returns whether budgets, refills or its own funders can raise a body's wallet above its
     /// `amount`.
     pub(crate) fn wallet_can_exceed_amount(&self, body: BodyId) -> bool {

@@ -57,6 +57,20 @@ impl Discussion {
     }
 }
 
+/// Returns how well a member who examines a proposal understands it after hearing these speakers:
+/// the context that corresponds to the pooled variance `v'`.
+pub(in crate::world) fn context_after(
+    speakers: &[Speaker],
+    members: &Members,
+    party: PartyId,
+) -> f64 {
+    pooled(members.table.context()[party.idx()], 0.0, statements_of_others(speakers, party)).context
+}
+
+fn statements_of_others(speakers: &[Speaker], party: PartyId) -> impl Iterator<Item = Statement> {
+    speakers.iter().filter(move |speaker| speaker.party != party).filter_map(|it| it.statement)
+}
+
 impl Readers {
     /// Returns a member's evidence on a proposal's merit and loss after hearing these speakers.
     ///
@@ -74,9 +88,8 @@ impl Readers {
         merit: f64,
         loss: f64,
     ) -> Evidence {
-        let others = speakers.iter().filter(|speaker| speaker.party != party);
         let Pooled { context, error, deceived } =
-            pooled(self.context_of(members, party), error, others.filter_map(|it| it.statement));
+            pooled(self.context_of(members, party), error, statements_of_others(speakers, party));
         let alpha = run.in_force.groups[members.table.group()[party.idx()].idx()].alpha;
         let (grasp, blur, unease) =
             evidence_weights(context, alpha, run.in_force.value.prior_variance.0);

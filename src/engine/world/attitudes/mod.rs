@@ -24,7 +24,7 @@ mod funder_influence;
 mod objectors;
 mod protest;
 mod satisfaction;
-mod vigilance;
+pub(super) mod vigilance;
 
 use crate::behaviour::amendments::gain_from_purpose;
 use crate::reuse::emptied;

@@ -6,6 +6,7 @@
 use crate::behaviour;
 use crate::reuse::reusable;
 use crate::world::{Attitudes, Decisions, Finance, Members, Run, Slot};
+use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, VersionId};
 
 /// The satisfaction that a party has lost for fear of a pending proposal.
@@ -16,12 +17,21 @@ struct ExpectedLoss {
     felt_loss: f64,
 }
 
+/// A proposal that a body has let pass today.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::world) struct Passed {
+    pub slot: Slot,
+    pub body: BodyId,
+    /// The response that the stage asked of the body's members.
+    pub asks: Asks,
+}
+
 /// The losses that members fear, and the proposals that passed a body in this tick.
 #[derive(Default)]
 pub(in crate::world) struct Concerns {
     /// The losses that members expect from proposals, in order of proposal and party.
     expected_losses: Vec<ExpectedLoss>,
-    passed_today: Vec<(Slot, BodyId)>,
+    passed_today: Vec<Passed>,
     /// The treasury's revision and the rules' version at which the scrutiny of open proposals was
     /// last computed; `None` once the distrust of any member has changed.
     weighed_by: Option<(u64, VersionId)>,
@@ -35,14 +45,14 @@ impl Concerns {
         self.passed_today.clear();
     }
 
-    /// Returns the proposals that passed a body today, each with that body.
-    pub(crate) fn passed(&self) -> &[(Slot, BodyId)] {
+    /// Returns the proposals that passed a body today.
+    pub(crate) fn passed(&self) -> &[Passed] {
         &self.passed_today
     }
 
-    /// Records that `body` has let a proposal pass today.
-    pub(crate) fn note_passed(&mut self, slot: Slot, body: BodyId) {
-        self.passed_today.push((slot, body));
+    /// Records that a body has let a proposal pass today.
+    pub(crate) fn note_passed(&mut self, passed: Passed) {
+        self.passed_today.push(passed);
     }
 }
 

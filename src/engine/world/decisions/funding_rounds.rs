@@ -63,6 +63,19 @@ impl Decisions<'_> {
             .map_or(&[], |rounds| &rounds.swings)
     }
 
+    /// Returns whether any stage of the scenario decides proposals together.
+    pub(crate) fn has_rounds(&self) -> bool {
+        self.rounds.is_some()
+    }
+
+    /// Returns whether a proposal waits in a funding round that ends at the start of this tick.
+    pub(crate) fn is_in_closing_round(&self, run: &Run, slot: Slot) -> bool {
+        let stage_state = self.stage_state(slot);
+        stage_state.live
+            && matches!(&self.stage(slot).mechanism,
+                Mechanism::Round(round) if round.ends(stage_state.opened) <= run.now)
+    }
+
     /// Decides the funding rounds and joint ballots that end at the start of this tick. Each stage
     /// of each route is a round of its own.
     ///
@@ -200,6 +213,13 @@ impl Decisions<'_> {
         let free = Money(free.0.saturating_sub(promised_money.0));
         let budget =
             if finance.treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
+
+        // A tie goes to the first in the table.
+        waiting_proposals.sort_unstable_by(|one, other| {
+            let [one, other] = [one, other].map(|slot| &self.states[slot.idx()]);
+            let by_readers = other.stage_state.appraisal.total_cmp(&one.stage_state.appraisal);
+            by_readers.then(one.proposal.cmp(&other.proposal))
+        });
 
         self.fill_table(rule, waiting_proposals, &(0..0), allocation_table);
         rule.share_out(budget, allocation_table);

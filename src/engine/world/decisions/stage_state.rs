@@ -47,6 +47,8 @@ pub(in crate::world) struct StageState {
     /// Whether a funding round or a joint ballot has chosen the proposal; `None` before the round
     /// ends.
     pub chosen: Option<bool>,
+    /// The sum of the readers' judgements when a funding round ends, in units of merit.
+    pub appraisal: f64,
     /// Each party's mark for the proposal on a joint ballot; empty under other rules.
     pub ballots: Vec<Mark>,
     /// The state of the bonded claim on the proposal, and of the answers to it.
@@ -144,7 +146,7 @@ impl StageState {
         with_defaults!(StageState {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
             row, shared_row, live, opened, stopped, touched, tabled, has_deputies, for_hat, by_group, takes_vetoes, chosen,
-            ballots, claim, memory, accusers, took_part,
+            appraisal, ballots, claim, memory, accusers, took_part,
             electorate, count, own_ballots, objections, pending, groups, mandates, expected
         })
     }

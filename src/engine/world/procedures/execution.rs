@@ -179,7 +179,9 @@ impl World<'_> {
             None,
             !stopped,
         );
-        if let Some(cell) = source.cell() {
+        if let Some(cell) = source.cell()
+            && !self.decisions.proposals.adversary()[at]
+        {
             self.work.cells[cell.idx()]
                 .record_decision(self.decisions.proposals.local()[at], stopped);
         }

@@ -35,6 +35,9 @@ impl World<'_> {
                     slot,
                     bad,
                 ),
+                Intent::Appraise(slot, sum) => {
+                    self.decisions.states[slot.idx()].stage_state.appraisal = sum;
+                }
                 Intent::Tell(party, slot) => self.spread_theft_warning(party, slot),
                 Intent::Rule(hearing, upheld, struck) => {
                     self.rule_on_objection(hearing, upheld, struck)

@@ -116,7 +116,10 @@ impl World<'_> {
         }
 
         self.decisions.inform_originators(&self.run, &self.members, slot);
-        if let Some(cell) = source.cell() {
+        // A cell does not wait for a thief's request, or feel overruled by its refusal.
+        if let Some(cell) = source.cell()
+            && !adversary
+        {
             self.work.cells[cell.idx()].note_submission();
         }
 

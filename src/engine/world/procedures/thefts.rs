@@ -2,8 +2,9 @@
 
 use crate::behaviour;
 use crate::event::Event;
+use crate::world::attitudes::vigilance::Passed;
 use crate::world::{Slot, World};
-use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId};
+use folkmoot_base::units::{Money, PartyId, ProposalId};
 
 impl World<'_> {
     /// Pays for a due audit and examines the hidden thefts. Where meetings order audits, it waits
@@ -78,13 +79,20 @@ impl World<'_> {
     }
 
     /// Lets a body's members hear that it has passed a proposal, so that they can warn of a theft.
-    /// If `at_meeting`, members who missed the meeting read the minutes. Does nothing if
-    /// `vigilance.candour` is 0.
-    pub(super) fn announce_passed_proposal(&mut self, slot: Slot, body: BodyId, at_meeting: bool) {
-        if self.run.in_force.organisation.vigilance.candour.num == 0 {
-            return;
+    /// Does nothing if `vigilance.candour` is 0.
+    pub(super) fn announce_passed_proposal(&mut self, passed: Passed) {
+        if self.run.in_force.organisation.vigilance.candour.num > 0 {
+            self.attitudes.concerns.note_passed(passed);
         }
-        if at_meeting {
+    }
+
+    /// Lets the members who missed a meeting read in its minutes that a proposal has passed its
+    /// last stage there, so that they too can warn of a theft. What goes on to a further stage is
+    /// read there, at each member's usual pace.
+    pub(super) fn publish_minutes(&mut self, slot: Slot) {
+        if let Some(body) = self.decisions.states[slot.idx()].audience
+            && self.run.in_force.organisation.vigilance.candour.num > 0
+        {
             self.attention.read_minutes(
                 &self.run,
                 &self.members,
@@ -95,6 +103,5 @@ impl World<'_> {
                 body,
             );
         }
-        self.attitudes.concerns.note_passed(slot, body);
     }
 }

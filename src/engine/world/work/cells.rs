@@ -32,7 +32,7 @@ pub struct CellState {
     /// The share of the gap to its target that motivation closes in a tick.
     motivation_adjust_rate: f64,
     work_queue: VecDeque<WorkPackage>,
-    /// The number of the cell's proposals that wait for a decision.
+    /// The number of the cell's honest proposals that wait for a decision.
     pub waiting: u32,
     n_decided: u32,
     n_decided_locally: u32,

@@ -158,14 +158,44 @@ fn the_page_on_the_model_has_every_description_of_the_engine() {
     const SECTIONS: &str = "entities schedule=One_tick symbols initialisation proposals accommodation aims vigilance attention \
         participation=Salience_and_rally meetings convening windows judgement discussion hearings choices elections blocs routes \
         inactivity money dues work drift satisfaction leverage protest reputation sanctions audits changes=Changes_of_the_rules \
-        membership training identity adversary concepts=Design_concepts";
+        membership training identity adversary observation concepts=Design_concepts";
     let mut page = read("docs/model.md").split_inclusive(MARK).next().unwrap().to_owned();
     for section in SECTIONS.split(' ') {
         let (file, heading) = section.split_once('=').unwrap_or((section, section));
         let heading = folkmoot::text::capital(&heading.replace('_', " "));
         page += &format!("\n## {heading}\n\n{}", read(format!("src/engine/description/{file}.md")));
+        if file == "initialisation" {
+            page += &table_of_archetypes();
+        }
     }
     assert_eq!(SECTIONS.split(' ').count(), files(Path::new("src/engine/description"), "md").len());
     page += &format!("\n## Staged disputes\n\n{}", read("src/study/rights/disputes.md"));
     expect_test::expect_file!["../../../../docs/model.md"].assert_eq(&page);
+}
+
+/// Returns the default traits of each archetype, as the resolved scenario states them.
+fn table_of_archetypes() -> String {
+    const ARCHETYPES: &str = "hands_off_funder institutional_funder strategic_partner domain_expert \
+        community_representative core_team_member cell_member community_member";
+    const TRAITS: &str =
+        "attention context theta alpha rho stake own_benefit exit_threshold omega diligence";
+
+    let mut table = "\nA trait that a group does not state comes from its `archetype`. All values are assumed; \
+        `exit_threshold` is normal, with this mean and standard deviation.\n\n"
+        .to_owned();
+    table += &format!("| archetype | {} |\n|{}\n", TRAITS.replace(' ', " | "), "---|".repeat(11));
+
+    for archetype in ARCHETYPES.split_whitespace() {
+        let edit = [("people.core.archetype", archetype)];
+        let scenario = crate::support::load("scenarios/all_honest.toml", &edit);
+        let resolved: toml::Table = scenario.resolved.parse().unwrap();
+        let cell = |name: &str| match &resolved["people"]["core"][name] {
+            toml::Value::String(text) => text.clone(),
+            toml::Value::Table(it) => format!("{}, {}", it["normal"]["mean"], it["normal"]["sd"]),
+            number => number.to_string(),
+        };
+        let cells: Vec<String> = TRAITS.split(' ').map(cell).collect();
+        table += &format!("| `{archetype}` | {} |\n", cells.join(" | "));
+    }
+    table
 }

@@ -1,0 +1,80 @@
+//! Follows the requests of a run beyond its horizon, so that a delay does not count as a loss.
+//!
+//! A clinical trial stops enrolling, and then follows its patients. Likewise the run goes on
+//! unchanged, with new requests, so that rounds keep their competition. Only the value of the
+//! earlier requests is recorded; every other metric stays as it was at the horizon.
+//!
+#![doc = include_str!("../description/observation.md")]
+
+use super::{History, Recorder};
+use crate::engine::Simulation;
+use crate::event::Outcome;
+use crate::scenario::Pays;
+use crate::world::World;
+use folkmoot_base::units::{DAYS_PER_YEAR, Tick, Ticks, share_of};
+
+/// The days that work gets beyond the longest way through a route. With much more, an overloaded
+/// team would catch up, and its backlog would cost nothing.
+const DAYS_TO_FINISH: f64 = 90.0;
+
+impl Recorder<'_> {
+    /// Lets a run that has reached its horizon go on, until its honest requests for money are
+    /// refused or finished, or their time is up. Without this, `followed_value_per_month` has no
+    /// value.
+    ///
+    /// `step` runs one tick, and returns `false` if it has run none.
+    #[doc(hidden)]
+    pub fn follow_up<'w>(
+        &mut self,
+        simulation: &mut Simulation<'w>,
+        step: &mut dyn FnMut(&mut Simulation<'w>) -> bool,
+    ) {
+        let mut unfinished: Vec<usize> = (0..self.histories.len()).collect();
+        unfinished.retain(|at| {
+            self.histories[*at].submitted >= self.warm_up && is_under_way(simulation.world(), *at)
+        });
+
+        simulation.extend(self.longest_follow_up(&unfinished));
+        let is_awaited =
+            |world: &World, at: usize| !self.histories[at].adversary && is_under_way(world, at);
+        while unfinished.iter().any(|at| is_awaited(simulation.world(), *at)) {
+            if !step(simulation) {
+                break;
+            }
+        }
+
+        let values = unfinished.iter().map(|at| self.value_by_now(simulation.world(), *at));
+        self.value_after_horizon = Some(values.sum());
+    }
+
+    /// Returns the time that the requests at these places get after the horizon.
+    fn longest_follow_up(&self, requests: &[usize]) -> Ticks {
+        let clock = self.scenario.clock;
+        let routes = requests.iter().map(|at| self.longest_route(&self.histories[*at]));
+        let days = clock.days(routes.max().unwrap_or_default()) + DAYS_TO_FINISH;
+        Ticks((days.min(DAYS_PER_YEAR) / clock.days_per_tick()).round() as u32)
+    }
+
+    /// Returns the value of the request at this place, as revised and reviewed by now; 0 unless it
+    /// is finished.
+    fn value_by_now(&self, world: &World, at: usize) -> f64 {
+        let table = world.proposals();
+        if table.completed()[at] == Tick::NEVER {
+            return 0.0;
+        }
+
+        let withheld = share_of(table.withheld()[at].major(), table.cost()[at].major());
+        let worth = table.worth()[at];
+        History { worth, withheld_share: withheld.unwrap_or(0.0), ..self.histories[at] }.delivered()
+    }
+}
+
+/// Returns whether the proposal at this place pays for work or a purchase, and is neither finished
+/// nor stopped.
+fn is_under_way(world: &World, at: usize) -> bool {
+    let table = world.proposals();
+    let source = &world.scenario().version(table.version()[at]).sources[table.source()[at].idx()];
+    matches!(source.pays, Pays::AtOnce | Pays::Work(_))
+        && matches!(table.outcome()[at], None | Some(Outcome::Executed))
+        && table.completed()[at] == Tick::NEVER
+}
