@@ -18,7 +18,7 @@ Examples:
 `when`: `run` metrics have one value per run, `run and series` metrics also have one at each
 reporting date. An id with `<group>`, `<kind>` or `<change>` becomes one column for each group, kind
 of decision or change. The metrics from `amendments` on are columns only of scenarios in which rules
-or members change. The last five take a staged dispute, and are columns only of sweeps that
+or members change; `passed_share_<kind>` and the four after it need `[facts]`. The last five take a staged dispute, and are columns only of sweeps that
 name them.";
 
 /// List the metrics with their units, preferred directions and definitions

@@ -102,8 +102,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// folder.
 pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<ExitCode, Failure> {
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
-    let context = context
-        .unwrap_or_else(|| stored_context(sweep_origin(&args.folder, &tables).as_ref(), &tables));
+    let context = context.unwrap_or_else(|| {
+        stored_context(&args.folder, sweep_origin(&args.folder, &tables).as_ref(), &tables)
+    });
     let command = reproducing_command(args, &tables);
     let data =
         plot_data_in(context, &tables, [&args.metrics, &args.by], args.front.as_deref(), command)?

@@ -201,7 +201,7 @@ pub(crate) fn plot_data_in(
     };
 
     if let Some(work) =
-        all.iter().position(|at| tables.metrics[*at].id == RuleSetSummary::THROUGHPUT)
+        all.iter().position(|at| RuleSetSummary::WORK.contains(&tables.metrics[*at].id.as_str()))
     {
         let sights = &survey.metrics[work].sights;
         survey.work_intervals =

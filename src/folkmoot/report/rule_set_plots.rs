@@ -8,6 +8,7 @@ use crate::folder::LEVEL;
 use crate::scenario::Scenario;
 use crate::stats::Summary;
 use crate::tables::Tables;
+use folkmoot_study::experiment::finding::attack_notice;
 use std::path::{Path, PathBuf};
 
 /// Returns the plots of these folders with their file stems; `command` goes into their
@@ -55,12 +56,13 @@ pub(crate) fn rule_set_plots<'c>(
         (fewest, most) => format!("{fewest} to {most} runs of each rule set."),
     };
 
+    let attack = attack_notice(&Vec::from_iter(&scenarios));
     let has_one_currency =
         scenarios.iter().all(|scenario| scenario.shares_currency_with(&scenarios[0]));
     let unit = scenarios.first().filter(|_| has_one_currency).map(Scenario::describe_value_unit);
     let unit = unit.as_deref().unwrap_or("Value delivered cannot be compared between currencies.");
 
-    Ok(Picture::of_rule_sets(&sets, &format!("{note} {unit}"), command))
+    Ok(Picture::of_rule_sets(&sets, &format!("{note} {attack} {unit}"), command))
 }
 
 fn read_scenario(folder: &Path, tables: &Tables) -> Result<Scenario, Error> {
@@ -99,7 +101,8 @@ fn read_rule_set(
         .collect();
     let summarise = |(&metric, values): (&usize, Vec<Option<f64>>)| {
         let measure = &tables.metrics[metric];
-        let factor = if measure.id == RuleSetSummary::THROUGHPUT { to_first_unit } else { 1.0 };
+        let is_work = RuleSetSummary::WORK.contains(&measure.id.as_str());
+        let factor = if is_work { to_first_unit } else { 1.0 };
         let values: Vec<f64> = values.into_iter().flatten().map(|value| value * factor).collect();
         Some((
             measure.id.clone(),

@@ -6,6 +6,7 @@ use crate::export::survey::{Response, Survey, SweepContext};
 use crate::metrics::is_dispute_metric;
 use crate::stats::mean;
 use crate::tables::{Settings, Tables};
+use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -14,10 +15,20 @@ pub(crate) fn sweep_origin(folder: &Path, tables: &Tables) -> Option<Origin> {
     if tables.axes.is_empty() { None } else { Origin::of(folder).ok() }
 }
 
-/// Rebuilds the context of a sweep from its stored plan and tables. Without an `origin`, returns an
-/// empty context, since the rest of a report needs only the tables.
-pub(crate) fn stored_context(origin: Option<&Origin>, tables: &Tables) -> SweepContext {
-    let Some(origin) = origin else { return SweepContext::default() };
+/// Rebuilds the context of a sweep from its stored plan and tables. Without an `origin`, the
+/// context has at most the attack of the folder's scenario: the rest of a report needs only the
+/// tables.
+pub(crate) fn stored_context(
+    folder: &Path,
+    origin: Option<&Origin>,
+    tables: &Tables,
+) -> SweepContext {
+    let Some(origin) = origin else {
+        return match Scenario::load_of_any_size(&folder.join("scenario.toml"), &[]) {
+            Ok(scenario) if tables.axes.is_empty() => SweepContext::of_scenario(&scenario),
+            _ => SweepContext::default(),
+        };
+    };
     let is_asked = |id: &str| SweepContext::METRICS.contains(&id) || is_dispute_metric(id);
     let metrics: Vec<usize> =
         (0..tables.metrics.len()).filter(|at| is_asked(&tables.metrics[*at].id)).collect();

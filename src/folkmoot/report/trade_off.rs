@@ -31,7 +31,7 @@ pub(super) struct TradeOff {
 /// do not call for a trade-off plot.
 pub(crate) fn reported_power<'i>(ids: &[&'i str]) -> Option<&'i str> {
     let has_throughput =
-        ids.iter().any(|id| *id == RuleSetSummary::THROUGHPUT || WAITS[..2].contains(id));
+        ids.iter().any(|id| RuleSetSummary::WORK.contains(id) || WAITS[..2].contains(id));
     let is_right = |id: &str| is_dispute_metric(id) && id != id::WORK_AFTER_EXIT_SHARE;
     let first = ids.iter().find(|id| is_right(id) || has_throughput && THEFTS.contains(id));
 
@@ -48,8 +48,9 @@ impl TradeOff {
 
         // Useful work comes first: a shorter wait is no gain in throughput if less work is done.
         let mut waits = ids.iter().copied().filter(|id| WAITS.contains(id)).chain(WAITS);
+        let reported_work = ids.iter().copied().filter(|id| RuleSetSummary::WORK.contains(id));
         let along = [
-            usual_objective(tables, RuleSetSummary::THROUGHPUT),
+            reported_work.chain(RuleSetSummary::WORK).find_map(|id| usual_objective(tables, id)),
             waits.find_map(|id| usual_objective(tables, id)),
         ];
         let along: Vec<Objective> = along.into_iter().flatten().collect();

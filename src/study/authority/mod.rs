@@ -168,7 +168,7 @@ impl RowFigures {
             n_requests: (mean(RowSum::Submitted)? * n_runs as f64).round() as u64,
             requests_per_year: share_of(n, years)?,
             money_per_year: share_of(mean(RowSum::Money)?, years)?,
-            wait_days: share_of(mean(RowSum::DaysWaited)?, n),
+            wait_days: share_of(mean(RowSum::DaysWaited)?, mean(RowSum::Considered)?),
             refused_share: share_of(mean(RowSum::Refused)?, n_decided),
             decided_per_year: share_of(n_decided, years),
             rejected_share: share_of(mean(RowSum::Rejected)?, n_decided),

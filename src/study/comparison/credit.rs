@@ -117,7 +117,7 @@ impl Evidence<'_> {
         Criterion::Quorum,
         Criterion::RunsOut,
         Criterion::Open,
-        Criterion::Value,
+        Criterion::Work,
         Criterion::StoppedByMoney,
     ];
 
@@ -258,7 +258,7 @@ mod tests {
             [(0.9, false, Some(NoCredit::SpendsLess)), (0.9, true, None), (0.5, false, None)]
         {
             let evidence = Evidence {
-                is_behind: &|row, [of, _]| delivers_more && row == Criterion::Value && of == 1,
+                is_behind: &|row, [of, _]| delivers_more && row == Criterion::Work && of == 1,
                 mean: &|_, row| (row == Criterion::RunsOut).then_some(runs_out),
                 fundings: &[],
             };
@@ -273,7 +273,7 @@ mod tests {
             mean: &|set, _| Some([0.75, 0.76][set]),
             fundings: &[],
         };
-        for row in [Some(Criterion::Power), Some(Criterion::Value), None] {
+        for row in [Some(Criterion::Power), Some(Criterion::Work), None] {
             assert_eq!(
                 [[0, 1], [1, 0]].map(|pair| evidence.no_credit(row, pair)),
                 [None, Some(NoCredit::MissesQuorum)]

@@ -13,7 +13,7 @@ use folkmoot_model::metrics::{REQUEST_WAIT, id};
 
 /// The ids of the metrics that a table shows even if they do not differ.
 const ALWAYS_SHOWN: [&str; 3] = [id::SCOPE_WAIT_DAYS, REQUEST_WAIT, USEFUL_WORK];
-pub(super) const USEFUL_WORK: &str = id::DELIVERED_VALUE_PER_MONTH;
+pub(super) const USEFUL_WORK: &str = id::FOLLOWED_VALUE_PER_MONTH;
 
 /// The findings from one comparison.
 pub struct Block {

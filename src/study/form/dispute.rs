@@ -30,6 +30,7 @@ pub(super) fn section(results: &Results) -> Option<FormSection> {
     let mut basis = "simulated".to_owned();
     if !lines.is_empty() {
         basis += ": one side opposes every request, or leaves";
+        basis.extend(results.rights.describe_sample().map(|sample| format!("; {sample}")));
     }
     lines.extend(theft(results));
 

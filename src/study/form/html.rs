@@ -33,8 +33,9 @@ fn typeset(text: &str) -> String {
 }
 
 /// Groups the neighbouring lines that share a heading.
-fn by_heading(section: &FormSection) -> impl Iterator<Item = &[FormLine]> {
-    section.lines.chunk_by(|one, other| one.heading == other.heading)
+fn by_heading(section: &FormSection) -> Vec<Vec<&FormLine>> {
+    let lines = section.shown_lines();
+    lines.chunk_by(|one, other| one.heading == other.heading).map(<[_]>::to_vec).collect()
 }
 
 /// Returns the cells to print. What the rules have in common is printed once, across all columns.

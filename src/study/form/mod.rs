@@ -61,7 +61,13 @@ pub const RECORDS: &str = "Check against your records:";
 const MAX_WITHOUT_OVERALL: usize = 2;
 
 /// The lines that "Overall" repeats.
-const OVERALL: [&str; 4] = ["stop_share", "mean_wait", "useful_work", "money_stolen"];
+const OVERALL: [&str; 5] = ["stop_share", "mean_wait", FINISHED_WORK, USEFUL_WORK, "money_stolen"];
+
+/// The id of the line on the value that comes of the run's requests.
+const USEFUL_WORK: &str = "followed_work";
+/// The id of the line on the work that is finished when the run ends. It counts a delay as a loss,
+/// so only the JSON has it.
+const FINISHED_WORK: &str = "useful_work";
 
 /// One rule set or several, as every report lays them out.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -220,5 +226,13 @@ impl FormLine {
     fn simulated(id: &str, label: impl Into<String>, cells: Vec<FormCell>) -> FormLine {
         let line = FormLine::new(id, label, cells);
         FormLine { differs: (1..line.cells.len()).any(|set| line.differs_in(set)), ..line }
+    }
+}
+
+impl FormSection {
+    /// Returns the lines that a screen or a page shows.
+    #[doc(hidden)]
+    pub fn shown_lines(&self) -> Vec<&FormLine> {
+        self.lines.iter().filter(|line| line.id != FINISHED_WORK).collect()
     }
 }

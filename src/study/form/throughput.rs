@@ -1,7 +1,7 @@
 //! Section 4 of the form: speed and effort, in a fixed order.
 
 use super::results::Results;
-use super::{FormCell, FormLine, FormSection, Subject, quorums};
+use super::{FINISHED_WORK, FormCell, FormLine, FormSection, Subject, USEFUL_WORK, quorums};
 use crate::authority::Authority;
 use crate::comparison::Criterion;
 use crate::comparison::authority::count_in_words;
@@ -219,12 +219,23 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
 
     // Useful work has no unit that a reader knows, so a single rule set has no such line.
     if results.sets.len() > 1 {
-        let mut work = runs.line("useful_work", "Useful work", id::DELIVERED_VALUE_PER_MONTH);
-        work.note = "the value of all that gets done".to_owned();
-        if runs.is_index(id::DELIVERED_VALUE_PER_MONTH) {
-            work.note += "; now = 100";
+        let index = |id, label: &str, metric, note: &str| {
+            let base = if runs.is_index(metric) { "; now = 100" } else { "" };
+            FormLine { note: format!("{note}{base}"), ..runs.line(id, label, metric) }
+        };
+        let period = horizon(results);
+        let of_requests = format!("the value that comes of the requests of {period}");
+        let finished = "the value of all that is done on the last day";
+        let delivered = id::DELIVERED_VALUE_PER_MONTH;
+        lines.push(index(FINISHED_WORK, "Work finished by the end", delivered, finished));
+        lines.push(index(USEFUL_WORK, "Useful work", id::FOLLOWED_VALUE_PER_MONTH, &of_requests));
+
+        if runs.has(id::UNSPENT_SHARE) {
+            let per_money = "the value of what is done, for the money spent";
+            lines.push(index("value_for_money", "Value for money", id::VALUE_FOR_MONEY, per_money));
+            let label = format!("Money left after {period}");
+            lines.push(runs.line("money_left", &label, id::UNSPENT_SHARE));
         }
-        lines.push(work);
     }
 
     if results.sets[0].facts.iter().all(|(_, facts)| facts.passed.is_none()) {

@@ -66,6 +66,9 @@ pub struct Plan {
     /// `base` without a step or an attack that `set` adds and a lever takes out, if there is one.
     #[doc(hidden)]
     pub without_added_parts: Option<Scenario>,
+    /// Whether `--vary` has taken the scenario's attack out, unasked.
+    #[doc(hidden)]
+    pub omits_attack: bool,
 }
 
 impl Plan {
@@ -123,6 +126,7 @@ impl Plan {
             caveats: Vec::new(),
             linked_paths: BTreeMap::new(),
             without_added_parts: None,
+            omits_attack: false,
             asked: Analysis::default(),
             hash: String::new(),
             copies: [String::new(), String::new()],

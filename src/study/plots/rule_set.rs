@@ -25,8 +25,11 @@ impl RuleSetSummary {
     pub const MAX_PER_PLOT: usize = 16;
     /// The id of the metric for power balance.
     pub const BALANCE: &str = id::FORMAL_POWER_TOP;
-    /// The id of the metric for throughput.
+    /// The id of the metric for throughput that every result folder has.
     pub const THROUGHPUT: &str = id::DELIVERED_VALUE_PER_MONTH;
+    /// The ids of the metrics of work, the preferred one first. Older folders have only the last.
+    #[doc(hidden)]
+    pub const WORK: [&str; 2] = [id::FOLLOWED_VALUE_PER_MONTH, Self::THROUGHPUT];
     /// The id of the metric for the typical wait.
     pub const WAIT: &str = id::DELAY_MEDIAN_DAYS;
 
@@ -89,7 +92,8 @@ impl RuleSetSummary {
             "dependency_",
             "decisive_share_",
         ];
-        [Self::THROUGHPUT, id::FUNDER_DEPENDENCE, id::FUNDER_SHORTFALL].contains(&id)
+        [id::FUNDER_DEPENDENCE, id::FUNDER_SHORTFALL].contains(&id)
+            || Self::WORK.contains(&id)
             || Self::WAITS.contains(&id)
             || families.iter().any(|family| id.starts_with(family))
     }

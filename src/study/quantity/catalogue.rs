@@ -102,12 +102,33 @@ pub(super) const CATALOGUE: &[Entry] = &[
         ..Entry::HEADLINE
     },
     Entry {
-        id: id::DELIVERED_VALUE_PER_MONTH,
+        id: id::FOLLOWED_VALUE_PER_MONTH,
         article: Some(""),
-        note: "what the money achieves",
+        note: "what comes of the run\u{2019}s requests",
         threshold: ThresholdRule::Relative,
-        credit_like: Some(Criterion::Value),
+        credit_like: Some(Criterion::Work),
         ..Entry::HEADLINE
+    },
+    // A body that funds one excellent request scores highest, so this is never a headline.
+    Entry {
+        id: id::VALUE_FOR_MONEY,
+        article: Some(""),
+        note: "of the money that is spent or stolen",
+        threshold: ThresholdRule::Relative,
+        ..Entry::SHOWN
+    },
+    Entry {
+        id: id::UNSPENT_SHARE,
+        article: Some(SHARE_OF),
+        note: "at the end, of all that was paid in",
+        ..Entry::SHOWN
+    },
+    Entry {
+        id: id::DELIVERED_VALUE_PER_MONTH,
+        article: Some(THE),
+        threshold: ThresholdRule::Relative,
+        credit_like: Some(Criterion::Work),
+        ..Entry::SHOWN
     },
     Entry {
         id: id::GOOD_BLOCKED_BY_MONEY_SHARE,
@@ -123,12 +144,10 @@ pub(super) const CATALOGUE: &[Entry] = &[
         credit_like: Some(Criterion::Harmful),
         ..Entry::HEADLINE
     },
-    // Whoever is slower has more open on any day, so the threshold is wide.
     Entry {
         id: id::OVERDUE_SHARE,
         article: Some(SHARE_OF),
         note: "of those that had time for their steps",
-        threshold: ThresholdRule::Absolute(0.15),
         credit_like: Some(Criterion::Open),
         ..Entry::HEADLINE
     },
@@ -136,7 +155,6 @@ pub(super) const CATALOGUE: &[Entry] = &[
         id: id::UNFUNDED_SHARE,
         article: Some(SHARE_OF),
         note: "of all approved requests",
-        threshold: ThresholdRule::Absolute(0.15),
         credit_like: Some(Criterion::Unpaid),
         ..Entry::HEADLINE
     },
@@ -251,6 +269,7 @@ pub(super) const CATALOGUE: &[Entry] = &[
         credit_like: Some(Criterion::WaitByMoney),
         ..Entry::SHOWN
     },
+    // Whoever is slower has more open on any day, so the threshold is wide.
     Entry {
         id: id::OPEN_AT_HORIZON_SHARE,
         article: Some(SHARE_OF),
@@ -328,7 +347,8 @@ pub(super) const CATALOGUE: &[Entry] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::metrics::{self, report_scope::ScopeMetric};
+    use folkmoot_model::metrics::report_scope::ScopeMetric;
+    use folkmoot_model::metrics::{self};
 
     #[test]
     fn each_entry_names_a_metric_and_is_its_only_one() {

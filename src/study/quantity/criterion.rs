@@ -4,8 +4,8 @@ use crate::quantity::{Threshold, failures};
 use folkmoot_model::metrics::report_scope::ScopeMetric;
 use folkmoot_model::metrics::{OVERDUE_SHARE, REQUEST_WAIT, Unit, id};
 
-/// A measure on which a brief compares rule sets. Less is better, except for [`Criterion::Value`]
-/// and [`Criterion::Autonomy`].
+/// A measure on which a brief compares rule sets. Less is better, except for [`Criterion::Work`],
+/// [`Criterion::Value`] and [`Criterion::Autonomy`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Criterion {
     /// Money that was lost, major units: stolen and not recovered, or paid for audits.
@@ -36,7 +36,7 @@ pub enum Criterion {
     /// Spending planned within `leverage.horizon` that would be unfunded if the most important
     /// funder left, share of all.
     Dependence,
-    /// Value delivered per 30 days; may be negative.
+    /// Value of the work that was finished by the end of the run, per 30 days; may be negative.
     Value,
     /// Funders who left, share of all.
     Left,
@@ -52,13 +52,15 @@ pub enum Criterion {
     WaitByMoney,
     /// Good requests that were stopped, share of the money that good requests asked for.
     StoppedByMoney,
+    /// Useful work: the value that comes of the run's requests, per 30 days; may be negative.
+    Work,
 }
 
 #[rustfmt::skip]
-pub(crate) const EVERY_CRITERION: [Criterion; 20] = [
+pub(crate) const EVERY_CRITERION: [Criterion; 21] = [
     Criterion::Taken, Criterion::Paid, Criterion::Harmful, Criterion::Stopped, Criterion::Open, Criterion::Unpaid, Criterion::Wait, Criterion::Long, Criterion::Failed,
     Criterion::Power, Criterion::Blockers, Criterion::Autonomy, Criterion::Dependence, Criterion::Value, Criterion::Left, Criterion::Shortfall, Criterion::RunsOut, Criterion::Quorum,
-    Criterion::WaitByMoney, Criterion::StoppedByMoney,
+    Criterion::WaitByMoney, Criterion::StoppedByMoney, Criterion::Work,
 ];
 
 impl Criterion {
@@ -87,7 +89,7 @@ impl Criterion {
 
     /// Whether a higher value is better.
     pub fn is_more_better(self) -> bool {
-        matches!(self, Criterion::Value | Criterion::Autonomy)
+        matches!(self, Criterion::Work | Criterion::Value | Criterion::Autonomy)
     }
 
     /// Returns the criterion's name in JSON: the id of its metric, unless the brief derives the
@@ -129,8 +131,8 @@ impl Criterion {
     }
 
     /// Returns the largest difference that is too small to count. `scale` is the largest mean of
-    /// the money paid in for [`Criterion::Taken`], and of the value delivered for
-    /// [`Criterion::Value`]; other criteria ignore it.
+    /// the money paid in for [`Criterion::Taken`], and of the criterion itself for
+    /// [`Criterion::Work`] and [`Criterion::Value`]; other criteria ignore it.
     #[doc(hidden)]
     pub fn threshold(self, scale: f64) -> f64 {
         // Every criterion that is no share states its threshold in the catalogue.
@@ -154,6 +156,7 @@ impl Criterion {
             Criterion::Autonomy => id::TEAM_AUTONOMY_SHARE,
             Criterion::Dependence => id::FUNDER_DEPENDENCE,
             Criterion::Value => id::DELIVERED_VALUE_PER_MONTH,
+            Criterion::Work => id::FOLLOWED_VALUE_PER_MONTH,
             Criterion::Left => id::FUNDERS_LEFT_SHARE,
             Criterion::Shortfall => id::FUNDER_SHORTFALL,
             Criterion::RunsOut => failures::ENDED_WITHOUT_MONEY,

@@ -157,7 +157,11 @@ impl Quantity {
             },
             note,
             // The label of the hours names their unit.
-            scale: if id == HOURS { Scale::Number } else { Scale::of(unit, &scenario.currency) },
+            scale: match id {
+                HOURS => Scale::Number,
+                id::VALUE_FOR_MONEY => Scale::Index,
+                _ => Scale::of(unit, &scenario.currency),
+            },
             is_more_better: better.more().or(side),
             theme,
             role,

@@ -96,7 +96,14 @@ impl Accounts {
                 continue;
             }
 
+            // Nobody can stop what a cap bars anyway.
             let cost = table.cost()[at];
+            let rules = world.scenario().version(table.version()[at]);
+            if table.outcome()[at] != Some(Outcome::Executed)
+                && rules.bars(&rules.sources[id.0], cost)
+            {
+                continue;
+            }
             let kind = source.kind.idx();
             let band = bands[kind]
                 .iter()

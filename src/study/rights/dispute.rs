@@ -7,9 +7,10 @@ use super::staging::{group_edit, stage, way_to_leave, ways_to_refuse, ways_to_wi
 use super::working::mean_rows;
 use super::{Side, SideFigures};
 use crate::command_line::Edit;
+use crate::comparison::LEVEL;
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
-use folkmoot_base::stats::mean;
+use folkmoot_base::stats::{mean, sd, student_quantile};
 use folkmoot_base::units::PartyId;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
@@ -87,6 +88,7 @@ impl DisputeRunner<'_> {
             if side.leaves {
                 dispute.leave(side, &mut all[at])?;
             }
+            all[at].n_runs = n_replicates;
         }
         Ok(all)
     }
@@ -164,6 +166,7 @@ impl Dispute<'_> {
             shares = self.stop_more(side, calm, &shares, way, ways.lone_member)?;
         }
         figures.stop_share = mean_of(&totals(&shares));
+        figures.stop_share_margin = margin(&totals(&shares), 1);
         figures.rows = mean_rows(self.scenario, side, &shares);
 
         let notable = figures.stop_share.unwrap_or(1.0) + MIN_GAIN_OF_TURNOUT;
@@ -199,7 +202,9 @@ impl Dispute<'_> {
         let n_days = days.len() as u64;
         let later = self.run_in_turn(&days, None, (self.n_replicates / n_days).max(1) * n_days)?;
         figures.withdraw_money = mean_of(&compare(&self.calm_runs, &later, &sum));
-        figures.withdraw_share = mean_of(&compare(&self.calm_runs, &later, &share));
+        let shares = compare(&self.calm_runs, &later, &share);
+        figures.withdraw_share = mean_of(&shares);
+        figures.withdraw_share_margin = margin(&shares, days.len());
 
         let refund = |calm: &Accounts, staged: &Accounts| {
             Some(staged.refunds_of(&groups).min(sum(calm, staged)?))
@@ -226,4 +231,19 @@ fn totals(replicates: &[Vec<RowShare>]) -> Vec<Option<f64>> {
 
 fn mean_of(values: &[Option<f64>]) -> Option<f64> {
     mean(&values.iter().flatten().copied().collect::<Vec<f64>>())
+}
+
+/// Returns half the width of the 95 % interval of the mean of runs that cycle through `n_turns`
+/// fixed cases, such as the days to leave. Only the spread within a case is chance. Returns `None`
+/// unless every case has two values.
+fn margin(values: &[Option<f64>], n_turns: usize) -> Option<f64> {
+    let mut variance = 0.0;
+    let mut freedom = 0.0;
+    for turn in 0..n_turns {
+        let own: Vec<f64> = values.iter().skip(turn).step_by(n_turns).flatten().copied().collect();
+        let n = own.len() as f64;
+        variance += sd(&own)?.powi(2) / n;
+        freedom += n - 1.0;
+    }
+    Some(student_quantile(LEVEL, freedom) * variance.sqrt() / n_turns as f64)
 }

@@ -23,6 +23,8 @@ impl Rights {
 
             let mut row = vec![side.role.key().to_owned(), side.name.clone()];
             row.extend(figures.map(cell));
+            row.push(own.n_runs.to_string());
+            row.extend([own.stop_share_margin, own.withdraw_share_margin].map(cell));
             row.push(side.id.clone());
             rows.push(row);
         }
@@ -54,10 +56,13 @@ impl Rights {
                 leave_money: number(5),
                 withdraw_share: number(6),
                 withdraw_money: number(7),
+                n_runs: row.get(8).and_then(|it| it.parse().ok()).unwrap_or(0),
+                stop_share_margin: number(9),
+                withdraw_share_margin: number(10),
                 ..SideFigures::default()
             };
             // An older file has no ids.
-            let is_own = |side: &&Side| match row.get(8) {
+            let is_own = |side: &&Side| match row.get(11) {
                 Some(id) => id == side.id && row.get(0) == Some(side.role.key()),
                 None => row.get(0) == Some(side.role.key()),
             };

@@ -116,6 +116,11 @@ pub struct SideFigures {
     /// on an ordinary day of the first year. `withdraw_money` is the amount.
     pub withdraw_share: Option<f64>,
     pub withdraw_money: Option<f64>,
+    /// The number of replicates in which the disputes were staged; 0 if that is not known.
+    pub n_runs: u64,
+    /// Half the width of the 95 % interval of `stop_share`, and of `withdraw_share`.
+    pub stop_share_margin: Option<f64>,
+    pub withdraw_share_margin: Option<f64>,
     /// The part of `withdraw_money` that is refunded. The rest is never paid in.
     #[serde(skip)]
     pub(crate) refund_money: Option<f64>,

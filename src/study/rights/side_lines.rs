@@ -4,7 +4,7 @@ use super::staging::days_to_decide;
 use super::{Rights, SidePower, SideRole};
 use crate::authority::Authority;
 use crate::quantity::duration_words;
-use folkmoot_base::format::whole_percent;
+use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_model::scenario::Scenario;
 
@@ -123,5 +123,30 @@ impl Rights {
             }
         }
         (!sentences.is_empty()).then(|| sentences.join(". "))
+    }
+}
+
+impl Rights {
+    /// Says what the shown figures of a dispute rest on: `20 runs, ±3 points`, with the widest
+    /// of their 95 % intervals. Returns `None` without such figures.
+    #[doc(hidden)]
+    pub fn describe_sample(&self) -> Option<String> {
+        let mut n_runs = Vec::new();
+        let mut margins = Vec::new();
+        for SidePower { side, by_rule_set } in &self.sides {
+            for figures in by_rule_set.iter().filter(|_| side.shows_stopping || side.shows_leaving)
+            {
+                n_runs.push(figures.n_runs);
+                margins.extend(figures.stop_share_margin.filter(|_| side.shows_stopping));
+                margins.extend(figures.withdraw_share_margin.filter(|_| side.shows_leaving));
+            }
+        }
+
+        let fewest = n_runs.into_iter().min().filter(|n| *n > 0)?;
+        let runs = count_of(fewest, "run");
+        Some(match margins.into_iter().reduce(f64::max).map(|it| (100.0 * it).ceil() as u64) {
+            Some(points @ 1..) => format!("{runs}, \u{b1}{}", count_of(points, "point")),
+            Some(0) | None => runs,
+        })
     }
 }

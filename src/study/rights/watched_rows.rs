@@ -16,8 +16,6 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
 use std::collections::BTreeMap;
 
-/// The number of honest runs in which quorums are counted.
-const N_HONEST_RUNS: u64 = 40;
 /// The number of runs in which the attack is followed.
 const N_ATTACKED_RUNS: u64 = 5;
 
@@ -101,7 +99,9 @@ impl WatchedRows {
             .any(|(stage, body)| has_quorum(scenario, stage, body))
         {
             let honest = if has_attack { without_attack(scenario) } else { None };
-            for run in watch(honest.as_ref().unwrap_or(scenario), scope, N_HONEST_RUNS, runner)? {
+            for run in
+                watch(honest.as_ref().unwrap_or(scenario), scope, runner.max_replicates, runner)?
+            {
                 for (forum, calls) in run.calls {
                     let sum = watched.calls.entry(forum).or_default();
                     sum.meetings.add(calls.meetings);

@@ -8,8 +8,7 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{GroupBalance, Milestone, PowerBalance};
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::indirect_leader;
-use folkmoot_model::story::plan_in_words;
+use folkmoot_model::story::{indirect_leader, plan_in_words};
 use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
 use folkmoot_study::experiment::finding::{Finding, Findings, Scale};
 use folkmoot_study::export::brief::alerts::describe_alerts;
@@ -22,7 +21,7 @@ use serde_json::{Value, json};
 const USUAL_ROWS: [Criterion; 6] = [
     Criterion::Power,
     Criterion::Shortfall,
-    Criterion::Value,
+    Criterion::Work,
     Criterion::Taken,
     Criterion::StoppedByMoney,
     Criterion::WaitByMoney,
@@ -79,12 +78,12 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
     );
 
     // The room must see a clear change in the value delivered, whatever else changes.
-    let value = findings.get(Criterion::Value.id()).filter(|it| it.counts()).and_then(row_of);
+    let value = findings.get(Criterion::Work.id()).filter(|it| it.counts()).and_then(row_of);
     let presented = distinct(
         leading
             .into_iter()
             .chain(value)
-            .chain([Criterion::Power, Criterion::Value, Criterion::Taken, Criterion::WaitByMoney])
+            .chain([Criterion::Power, Criterion::Work, Criterion::Taken, Criterion::WaitByMoney])
             .filter(|it| rows.contains(it))
             .chain(rows.clone()),
     );
@@ -186,7 +185,7 @@ fn table_row(
         json!({ "mean": mean, "text": text, "bar": (shown.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
     };
     let note = match row {
-        Criterion::Value if trials.value_base(0).is_some() => "baseline = 100".to_owned(),
+        Criterion::Work if trials.value_base(0).is_some() => "baseline = 100".to_owned(),
         Criterion::Shortfall => describe_shortfall_period(&[scenario]),
         _ => quantity.note.to_owned(),
     };

@@ -39,6 +39,7 @@ mod sweep;
 mod sweep_reports;
 mod sweep_size;
 mod tactics;
+mod throughput;
 mod value_unit;
 mod verdicts;
 mod without;

@@ -4,7 +4,7 @@ use super::robustness::judged;
 use crate::cli::Output;
 use crate::cli::number_format::header_row;
 use crate::experiment::compare::{Change, contrasts};
-use crate::experiment::robustness::{SampleSize, SecondHalf, Verdict};
+use crate::experiment::robustness::{SampleSize, Verdict};
 use crate::export::{Arrow, Chart, FindingSpread, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
 use crate::report::CompareReport;
@@ -235,7 +235,7 @@ fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
         name: row_name(view, finding),
         size: finding.span(),
         verdict: finding.remark(),
-        counts: found.second_half.map_or_else(|| found.describe_sets(), SecondHalf::describe),
+        counts: found.describe_sets(),
         stated: finding.paired.difference,
         differences: found.differences.iter().copied().zip(found.are_leads.clone()).collect(),
         is_more_better: side_of(finding).and(finding.quantity.is_more_better),

@@ -66,7 +66,7 @@ impl Layout {
             text += &wrapped(&title, "");
         }
 
-        for lines in section.lines.chunk_by(|one, other| one.heading == other.heading) {
+        for lines in section.shown_lines().chunk_by(|one, other| one.heading == other.heading) {
             text += &paragraph(&lines[0].heading, " ");
             text.extend(lines.iter().map(|line| self.render_line(line)));
         }

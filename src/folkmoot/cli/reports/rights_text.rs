@@ -114,6 +114,7 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: D
         let who = name(&funders.side.name);
         notes.extend(funders.describe_leaving(scenario).map(|it| format!("The {who} can {it}.")));
     }
+    notes.extend(rights.describe_sample().map(|sample| format!("From {sample}.")));
     notes.extend(describe_election(scenario));
     notes.extend(rights.voting_power.listed_lead.as_deref().map(message_line));
     if !rights.has_dispute() {

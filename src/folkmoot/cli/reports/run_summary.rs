@@ -180,13 +180,17 @@ fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> 
     let failed = (runs.failed() > 0)
         .then(|| format!("{} of them failed and are not counted.\n", runs.failed()));
     let plots = out.join("plots");
-    let is_attacked = scenario.organisation.adversary.is_some();
-    let attack = if is_attacked && !plots.is_dir() { " (with the attack)" } else { "" };
-    let (what, folder) = if plots.is_dir() { ("Plots", plots.as_path()) } else { ("Tables", out) };
+    let mut files = String::new();
+    if plots.is_dir() {
+        files += &format!("Plots: {}\n", message_line(&plots.to_string_lossy()));
+    }
+    files += &format!("Tables: {}", message_line(&out.to_string_lossy()));
+    if scenario.organisation.adversary.is_some() {
+        files += " (with the attack; `--honest` for the figures above)";
+    }
     format!(
-        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}{what}: {}{attack}\nTo reproduce: {again}\nMore: --resume --all (every metric and step, with intervals)\n",
+        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}{files}\nTo reproduce: {again}\nMore: --resume --all (every metric and step, with intervals)\n",
         count_of(runs.total(), "run"),
         failed.unwrap_or_default(),
-        message_line(&folder.to_string_lossy())
     )
 }

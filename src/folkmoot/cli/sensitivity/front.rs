@@ -205,7 +205,7 @@ fn table(request: &FrontRequest, front: &Front) -> Vec<u8> {
 
 /// Returns the plot of the front and the present rules; `None` if they differ on neither axis.
 fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<Picture<'t>> {
-    let axes = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT];
+    let axes = [RuleSetSummary::BALANCE, RuleSetSummary::WORK[0]];
     let differs = |set: &Finalist| {
         findings(request, set)
             .iter()

@@ -133,7 +133,7 @@ pub(crate) fn analyse(args: &Args, context: Option<SweepContext>) -> Result<Stri
     // A sweep tells of the habits itself, and JSON has neither them nor the context.
     let origin =
         if context.is_some() || args.json { None } else { sweep_origin(&args.folder, &tables) };
-    let context = context.unwrap_or_else(|| stored_context(origin.as_ref(), &tables));
+    let context = context.unwrap_or_else(|| stored_context(&args.folder, origin.as_ref(), &tables));
 
     let mut habits = String::new();
     if let Some(origin) = origin

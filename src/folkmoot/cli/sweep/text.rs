@@ -51,6 +51,9 @@ impl SweepScreen<'_> {
         // The analysis of a baseline has its own conditions and table.
         if answers.is_empty() || plan.asked.baseline.is_empty() {
             text += &render_conditions(survey);
+            if plan.omits_attack {
+                text += "The scenario\u{2019}s attack is left out. Add `--vary capture` to include it.\n";
+            }
             if answers.is_empty() || !plan.asked.depends {
                 text += &format!("\n{}", settings_table(survey));
             }

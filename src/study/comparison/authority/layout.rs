@@ -226,7 +226,7 @@ fn figures_in_words(all: &[Option<RowFigures>], outcomes: &[OutcomeColumn]) -> V
         column(
             |it| Some(it.requests_per_year),
             count_in_words,
-            Criterion::Value.threshold(n_a_year).max(1.0),
+            Criterion::Work.threshold(n_a_year).max(1.0),
         ),
         column(|it| it.wait_days, |days| rounded(days, 0), Criterion::Wait.threshold(0.0)),
     ];

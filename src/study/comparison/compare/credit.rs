@@ -2,7 +2,7 @@
 
 use super::{LEVEL, Pair};
 use crate::comparison::credit::{Evidence, Funding, criterion_like};
-use crate::comparison::{Criterion, NoCredit, end_of_run, significant_increase};
+use crate::comparison::{Criterion, significant_increase};
 use crate::rights::watched_rows::{has_quorum, steps_in_scope};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::{Kind, mean};
@@ -16,7 +16,7 @@ pub(crate) fn evidence_metrics() -> impl Iterator<Item = String> {
         .into_iter()
         .map(Criterion::id)
         .chain([MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE])
-        .chain(end_of_run::METRICS)
+        .chain([Criterion::WaitByMoney, Criterion::Open].map(Criterion::finding_id))
         .map(str::to_owned)
 }
 
@@ -29,7 +29,7 @@ pub(super) fn withhold_credit(
 ) {
     let typical = |set: usize, row: Criterion| mean(&samples[set].values(row.id()));
     let largest_value = (0..samples.len())
-        .filter_map(|set| typical(set, Criterion::Value))
+        .filter_map(|set| typical(set, Criterion::Work))
         .fold(0.0, |most, it| it.abs().max(most));
     let is_behind = |row: Criterion, [of, than]: [usize; 2]| {
         let [less, more] = if row.is_more_better() { [of, than] } else { [than, of] };
@@ -50,7 +50,6 @@ pub(super) fn withhold_credit(
     let evidence = Evidence { is_behind: &is_behind, mean: &in_scope, fundings: &fundings };
 
     for Pair { of: [a, b], contrasts, .. } in pairs {
-        let has_long_cycle = [*a, *b].iter().any(|set| end_of_run::has_long_cycle(scenarios[*set]));
         for contrast in contrasts {
             let metric = &metrics[contrast.metric];
             let differing = contrast.paired.filter(|paired| paired.difference.abs() > 0.0);
@@ -60,13 +59,6 @@ pub(super) fn withhold_credit(
             let lead =
                 if (paired.difference > 0.0) == is_more_better { [*b, *a] } else { [*a, *b] };
             contrast.no_credit = evidence.no_credit(criterion_like(&metric.id), lead);
-
-            if has_long_cycle
-                && metric.id == Criterion::Value.id()
-                && end_of_run::explains_lead(Criterion::Value, lead.map(|set| &samples[set]))
-            {
-                contrast.no_credit = Some(NoCredit::EndOfRun);
-            }
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{CompareRequest, Comparison};
 use crate::comparison::robustness::{
-    Batch, Checker, SampleSize, StatedDifference, Threshold, Worlds, with_late_value,
+    Batch, Checker, SampleSize, StatedDifference, Threshold, Worlds,
 };
 use crate::comparison::significance::SignificanceTest;
 use crate::error::Error;
@@ -50,9 +50,9 @@ impl RangeCheck<'_> {
         seen: &mut dyn FnMut(usize),
     ) -> Result<(), Halt> {
         let CompareRequest { scenarios, threads, .. } = *request;
-        let all_metrics = with_late_value(request.metrics);
+
         let measure = |batch: &Batch| {
-            let metrics = batch.metrics.unwrap_or(&all_metrics);
+            let metrics = batch.metrics.unwrap_or(request.metrics);
             let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario).collect();
             Evaluator { metrics, threads: batch.threads, stop }.run(
                 scenarios,

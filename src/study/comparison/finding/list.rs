@@ -23,7 +23,7 @@ impl Finding {
     /// Returns whether the second rule set works so much worse that nothing makes up for it.
     fn is_collapse(&self) -> bool {
         let is_grave = match self.quantity.id.as_str() {
-            id::DELIVERED_VALUE_PER_MONTH => self.size() > COLLAPSE_OF_WORK,
+            id::FOLLOWED_VALUE_PER_MONTH => self.size() > COLLAPSE_OF_WORK,
             id => [STANDSTILL, id::MISSED_QUORUM_SHARE].contains(&id),
         };
         is_grave && self.is_gain() == Some(false)
@@ -116,7 +116,7 @@ mod tests {
     use folkmoot_model::scenario::{PRESETS, Scenario};
 
     const WAIT: &str = id::REQUEST_WAIT_DAYS;
-    const WORK: &str = "delivered_value_per_month";
+    const WORK: &str = "followed_value_per_month";
 
     fn finding(&(id, before, after): &(&str, f64, f64)) -> Finding {
         let scenario = Scenario::parse("test", PRESETS[0].text).expect("it is shipped");

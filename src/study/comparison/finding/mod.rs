@@ -105,7 +105,7 @@ impl Finding {
         }
 
         let ratio = match ScopeMetric::finding(&self.quantity.id) {
-            Some(ScopeMetric::Wait) => [RowSum::DaysWaited, RowSum::Requests],
+            Some(ScopeMetric::Wait) => [RowSum::DaysWaited, RowSum::Considered],
             Some(ScopeMetric::Refused) => [RowSum::Refused, RowSum::Decided],
             _ => return self,
         };

@@ -44,8 +44,8 @@ use crate::runs::variants::{Halt, Sample};
 use crate::runs::{Pool, in_order};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
-use folkmoot_base::stats::{Kind, Paired, paired};
-use folkmoot_model::metrics::{LATE_VALUE_ID, id};
+use folkmoot_base::stats::{Kind, Paired};
+
 use folkmoot_model::scenario::{Problems, Scenario};
 use span::Position;
 use std::ops::Range;
@@ -56,7 +56,6 @@ use verdict::Gap;
 const FIRST_REPLICATE: u64 = 1 << 40;
 
 /// The metric whose leads must outlast the start of a run.
-const VALUE: &str = id::DELIVERED_VALUE_PER_MONTH;
 
 /// The most assumptions that are named for a finding.
 const MAX_CAUSES: usize = 3;
@@ -118,7 +117,7 @@ impl StatedDifference {
 pub(crate) struct Batch<'a> {
     /// The index of each rule set, and its scenario under the changed assumptions.
     pub scenarios: &'a [(usize, Scenario)],
-    /// The metrics that are needed; `None` for all, with [`LATE_VALUE_ID`] beside the value.
+    /// The metrics that are needed; `None` for all.
     pub metrics: Option<&'a [String]>,
     pub replicates: Range<u64>,
     pub threads: usize,
@@ -136,13 +135,6 @@ pub(crate) struct Checker<'a> {
 
 /// The draw of each assumption, and a sample of each rule set.
 type World = (Vec<f64>, Vec<Sample>);
-
-/// Returns `metrics`, plus the value delivered in the second half of a run if they include the
-/// delivered value.
-pub(crate) fn with_late_value(metrics: &[String]) -> Vec<String> {
-    let late = metrics.iter().any(|id| id == VALUE).then(|| LATE_VALUE_ID.to_owned());
-    metrics.iter().cloned().chain(late).collect()
-}
 
 /// The runs of the rule sets in every set of assumptions.
 #[doc(hidden)]
@@ -334,16 +326,7 @@ impl Worlds {
 
     /// Returns the verdict on a finding; `None` if fewer than half of the worlds have a value.
     pub(crate) fn judge(&self, finding: &StatedDifference) -> Option<Robustness> {
-        let (draws, mut found) = self.judge_whole_run(finding)?;
-        if found.verdict == Verdict::Holds && finding.metric == VALUE {
-            let late = self.judge_second_half(finding);
-            if late.as_ref().is_none_or(|late| late.verdict != Verdict::Holds) {
-                found.verdict = Verdict::MayVanish;
-                found.second_half =
-                    Some(SecondHalf { change: self.change_in_second_half(finding) });
-                return Some(found);
-            }
-        }
+        let (draws, mut found) = self.judge_by_worlds(finding)?;
         if found.verdict.is_unsettled() {
             found.depends_on = self.strongest_causes(&draws, &found.differences);
         }
@@ -352,7 +335,7 @@ impl Worlds {
 
     /// Returns the draws of the worlds in which a finding has a value, and its verdict across those
     /// worlds; `None` if they are fewer than half.
-    fn judge_whole_run(&self, finding: &StatedDifference) -> Option<(Vec<&Vec<f64>>, Robustness)> {
+    fn judge_by_worlds(&self, finding: &StatedDifference) -> Option<(Vec<&Vec<f64>>, Robustness)> {
         let [a, b] = finding.pair;
         let gap = |(draws, samples): &World| {
             let gap = finding.gap_between(&samples[a], &samples[b])?;
@@ -365,42 +348,6 @@ impl Worlds {
             return None;
         }
         Some((draws, Robustness::judge(finding.stated(), &gaps)?))
-    }
-
-    /// Returns the verdict on a lead in value by the second half of the runs alone.
-    fn judge_second_half(&self, finding: &StatedDifference) -> Option<Robustness> {
-        let [a, b] = finding.pair;
-        let gaps = if self.ranges.assumptions.is_empty() {
-            // All runs are then of the same world.
-            Vec::from_iter(self.late_difference(finding).map(|all| finding.gap_of(&all)))
-        } else {
-            self.runs
-                .iter()
-                .filter_map(|(_, samples)| finding.gap_in(LATE_VALUE_ID, &samples[a], &samples[b]))
-                .collect::<Vec<_>>()
-        };
-        Robustness::judge(finding.stated(), &gaps)
-    }
-
-    /// Returns the difference in value in the second half of the runs, over all worlds.
-    fn late_difference(&self, finding: &StatedDifference) -> Option<Paired> {
-        let [first, second] = finding.pair.map(|set| {
-            let values =
-                self.runs.iter().flat_map(|(_, samples)| samples[set].column(LATE_VALUE_ID));
-            values.collect::<Vec<_>>()
-        });
-        let (first, second): (Vec<f64>, Vec<f64>) =
-            first.into_iter().zip(second).filter_map(|(a, b)| a.zip(b)).unzip();
-        paired(&first, &second, LEVEL)
-    }
-
-    fn change_in_second_half(&self, finding: &StatedDifference) -> Option<f64> {
-        let Paired { a, difference, .. } = self.late_difference(finding)?;
-        Some(if a.abs() > 0.0 {
-            difference / a.abs()
-        } else {
-            difference.signum() * f64::from(difference.abs() > 0.0)
-        })
     }
 
     fn strongest_causes(&self, draws: &[&Vec<f64>], differences: &[f64]) -> Vec<Cause> {

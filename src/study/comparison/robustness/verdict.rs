@@ -85,7 +85,7 @@ pub struct Robustness {
     /// The three assumptions with which the difference varies most, the strongest first; empty
     /// unless the verdict is unsettled.
     pub depends_on: Vec<Cause>,
-    /// Set if a lead in value would hold, but for the second half of the run.
+    /// Always `None`: useful work does not depend on where the run ends.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub second_half: Option<SecondHalf>,
     /// The difference in each set.
@@ -116,23 +116,6 @@ pub struct SecondHalf {
     /// The mean difference over the sets, as a share of the first rule set's value; `None` if the
     /// run is too short for its calendar.
     pub change: Option<f64>,
-}
-
-impl SecondHalf {
-    /// Says `in the second half of the run, 1 % higher`.
-    #[doc(hidden)]
-    pub fn describe(self) -> String {
-        let Some(change) = self.change else {
-            return "the run is too short to tell that from its start".to_owned();
-        };
-        let percent = (100.0 * change).round();
-        let size = match percent {
-            1.0.. => format!("{percent} % higher"),
-            ..=-1.0 => format!("{} % lower", -percent),
-            _ => "the same".to_owned(),
-        };
-        format!("in the second half of the run, {size}")
-    }
 }
 
 /// An assumption on which a finding depends. Values are those of its first path: shares from 0 to
@@ -279,13 +262,9 @@ impl Robustness {
         [self.kept, self.reversed].map(|share| (share * self.n as f64).round() as usize)
     }
 
-    /// Words the evidence for the verdict, as in `true in 29 of 160, reversed in 11`, or the result
-    /// in the second half of the run if that decided the verdict.
+    /// Words the evidence for the verdict, as in `true in 29 of 160, reversed in 11`.
     #[doc(hidden)]
     pub fn describe_counts(&self) -> String {
-        if let Some(late) = self.second_half {
-            return late.describe();
-        }
         format!("true in {}", self.describe_sets())
     }
 
@@ -301,9 +280,7 @@ impl Robustness {
     /// Says what stands beside the verdict in a table: `141 of 160, 4 reversed`.
     pub(crate) fn describe_briefly(&self) -> String {
         let [kept, reversed] = self.counts();
-        if self.second_half.is_some() {
-            "not firm in the second half".to_owned()
-        } else if reversed == 0 || self.verdict == Verdict::Holds {
+        if reversed == 0 || self.verdict == Verdict::Holds {
             format!("{kept} of {}", self.n)
         } else {
             format!("{kept} of {}, {reversed} reversed", self.n)

@@ -17,7 +17,7 @@ pub struct Shortlist {
     /// The rule sets that no criterion eliminates; at least one.
     pub sets: Vec<usize>,
     /// The rule sets that are out whatever the priorities, each with the reason:
-    /// [`Criterion::Quorum`], [`Criterion::Failed`] or [`Criterion::Value`].
+    /// [`Criterion::Quorum`], [`Criterion::Failed`] or [`Criterion::Work`].
     pub unworkable: Vec<(usize, Criterion)>,
     /// The last criterion that eliminated any, and the best rule set that it eliminated.
     pub(super) last_out: Option<(Criterion, usize)>,
@@ -61,7 +61,7 @@ pub(super) fn eliminate(
     let evidence = Evidence { is_behind: &is_behind, mean: &mean, fundings };
 
     let preconditions =
-        [Criterion::Quorum, Criterion::Failed, Criterion::Value].map(|row| (row, true));
+        [Criterion::Quorum, Criterion::Failed, Criterion::Work].map(|row| (row, true));
     for (row, is_precondition) in
         preconditions.into_iter().chain(priorities.rows().map(|row| (row, false)))
     {
@@ -72,7 +72,7 @@ pub(super) fn eliminate(
             let is_worse = match row {
                 Criterion::Quorum => hardly_ever_has_quorum(Some(own)),
                 // The cost of value is its negative.
-                Criterion::Value if is_precondition => {
+                Criterion::Work if is_precondition => {
                     least < 0.0 && own > MIN_VALUE_SHARE * least && is_behind(row, [set, leader])
                 }
                 _ => is_behind(row, [set, leader]),
@@ -103,7 +103,7 @@ mod tests {
         let of = |power: f64, value: f64, wait: f64| {
             let mut values: EveryValue = [None; Criterion::EVERY.len()];
             for (row, value) in
-                [(Criterion::Power, power), (Criterion::Value, value), (Criterion::Wait, wait)]
+                [(Criterion::Power, power), (Criterion::Work, value), (Criterion::Wait, wait)]
             {
                 values[row as usize] = Some(value);
             }
@@ -123,11 +123,11 @@ mod tests {
         let sets = [of(0.20, 3.0, 9.0), of(0.70, 5.0, 8.0), of(0.24, 4.0, 30.0)];
         assert_eq!(
             winner("power", &sets),
-            Some((2, Criterion::Value)),
+            Some((2, Criterion::Work)),
             "two tie on power, and more value is better"
         );
         assert_eq!(winner("power,speed", &sets), Some((0, Criterion::Wait)));
-        assert_eq!(winner("delivery", &sets), Some((1, Criterion::Value)));
+        assert_eq!(winner("delivery", &sets), Some((1, Criterion::Work)));
         assert_eq!(
             winner("safety", &sets[..2]),
             Some((0, Criterion::Power)),

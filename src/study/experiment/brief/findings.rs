@@ -88,7 +88,9 @@ impl Trials {
         SimulatedForm {
             form: form.with_results(&compared, rights),
             useful_work: (0..sets.len()).map(|set| self.typical(set, Criterion::Value)).collect(),
-            base: self.value_base(0),
+            base: self.index_base(Criterion::Value, 0),
+            followed_work: (0..sets.len()).map(|set| self.typical(set, Criterion::Work)).collect(),
+            followed_base: self.value_base(0),
         }
     }
 

@@ -40,7 +40,7 @@ impl Priority {
             // A rule set that leaves requests undecided or unpaid rejects few, so those come before
             // the rejections.
             Priority::Delivery => &[
-                Criterion::Value,
+                Criterion::Work,
                 Criterion::Open,
                 Criterion::Unpaid,
                 Criterion::StoppedByMoney,
@@ -60,7 +60,7 @@ impl Priority {
     pub fn further_rows(self) -> &'static [Criterion] {
         match self {
             Priority::Power => &[Criterion::Blockers, Criterion::Dependence],
-            Priority::Delivery => &[Criterion::Quorum, Criterion::Stopped],
+            Priority::Delivery => &[Criterion::Quorum, Criterion::Stopped, Criterion::Value],
             Priority::Safety => &[Criterion::Paid],
             Priority::Speed => &[Criterion::Long],
         }

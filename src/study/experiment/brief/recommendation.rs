@@ -5,8 +5,7 @@ use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
 use super::trials::Trials;
 use crate::comparison::credit::{Evidence, NoCredit};
-use crate::comparison::end_of_run;
-use crate::comparison::{LEVEL, bounds, significant_increase};
+use crate::comparison::{LEVEL, bounds, end_of_run, significant_increase};
 use crate::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
@@ -47,7 +46,9 @@ impl Trials {
         let largest = |of: &dyn Fn(usize) -> f64| (0..self.sets()).map(of).fold(0.0, f64::max);
         row.threshold(match row {
             Criterion::Taken => largest(&|set| self.paid_in(set)),
-            Criterion::Value => largest(&|set| self.typical(set, row).unwrap_or(0.0).abs()),
+            Criterion::Work | Criterion::Value => {
+                largest(&|set| self.typical(set, row).unwrap_or(0.0).abs())
+            }
             _ => 0.0,
         })
     }
@@ -216,9 +217,11 @@ impl Trials {
     #[doc(hidden)]
     pub fn is_for_pages(&self, row: Criterion) -> bool {
         match row {
-            Criterion::Blockers | Criterion::Dependence | Criterion::Long | Criterion::Stopped => {
-                false
-            }
+            Criterion::Blockers
+            | Criterion::Dependence
+            | Criterion::Long
+            | Criterion::Stopped
+            | Criterion::Value => false,
             Criterion::Wait => self.measures.is_wait_named,
             Criterion::WaitByMoney => self.measures.pools_waits,
             Criterion::Quorum => (0..self.sets()).any(|set| self.lacks_quorum(set)),
@@ -235,10 +238,16 @@ impl Trials {
     /// percentage of it.
     #[doc(hidden)]
     pub fn value_base(&self, base: usize) -> Option<f64> {
+        self.index_base(Criterion::Work, base)
+    }
+
+    /// Returns the mean of a criterion under one rule set, if the others can be shown as
+    /// percentages of that mean.
+    pub(super) fn index_base(&self, row: Criterion, base: usize) -> Option<f64> {
         let mut pairs = (0..self.sets())
             .filter(|set| *set != base)
-            .filter_map(|set| self.apart(Criterion::Value, [base, set]));
-        self.typical(base, Criterion::Value)
+            .filter_map(|set| self.apart(row, [base, set]));
+        self.typical(base, row)
             .filter(|value| *value > 0.0 && pairs.all(|paired| paired.percentage_base().is_some()))
     }
 

@@ -177,7 +177,7 @@ impl Trials {
 
     fn difference(&self, id: &str, pair @ [a, b]: [usize; 2]) -> Option<StatedDifference> {
         let threshold = match Criterion::EVERY.iter().find(|row| row.metric_id() == id) {
-            Some(Criterion::Value) => Threshold::Relative,
+            Some(Criterion::Work | Criterion::Value) => Threshold::Relative,
             Some(row) => Threshold::Absolute(self.matters(*row)),
             None if id == HOURS => Threshold::of(id, Unit::Hours, 0.0),
             None => Threshold::of(

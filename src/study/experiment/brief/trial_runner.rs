@@ -7,7 +7,7 @@ use crate::comparison::authority::Authority;
 use crate::comparison::compare::evidence_metrics;
 use crate::comparison::credit::Funding;
 use crate::comparison::end_of_run;
-use crate::comparison::robustness::with_late_value;
+
 use crate::comparison::view::{finding_metrics, honest_rule_sets};
 use crate::quantity::criterion::{Criterion, EVERY_CRITERION};
 use crate::quantity::{Quantity, Role, moves_money, scope_metrics};
@@ -17,9 +17,9 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::snake_case;
 use folkmoot_model::attack;
-use folkmoot_model::metrics::is_formal_power;
 use folkmoot_model::metrics::{
-    BEGAN_DAY_OF, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance, id, waits_by_kind,
+    BEGAN_DAY_OF, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance, id, is_formal_power,
+    waits_by_kind,
 };
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
@@ -224,7 +224,7 @@ impl<'a> TrialRunner<'a> {
         // Some metrics are costly, so the attacked runs measure only those that are read.
         let mut needed = THEFT_METRICS.map(str::to_owned).to_vec();
         if self.keeps_runs {
-            needed.extend(with_late_value(&self.measures.of_findings));
+            needed.extend(self.measures.of_findings.iter().cloned());
             needed.extend(evidence_metrics());
             let of_table = Authority::metric_ids(scenarios[0]).into_iter();
             needed.extend(of_table.filter(|id| metrics.contains(id)));

@@ -27,7 +27,7 @@ use attacks::{Attack, attacks};
 use candidates::{Candidate, front};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Paired, Summary, mean};
-use folkmoot_model::metrics::LATE_VALUE_ID;
+
 use folkmoot_model::metrics::{Column, Columns, NET_LOSS, PowerBalance, id};
 use folkmoot_model::scenario::{NONE, Scenario, knobs};
 use screening::{MAX_CANDIDATES, Screening};
@@ -36,7 +36,9 @@ use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
 const POWER: &str = id::FORMAL_POWER_TOP;
-const VALUE: &str = id::DELIVERED_VALUE_PER_MONTH;
+const VALUE: &str = id::FOLLOWED_VALUE_PER_MONTH;
+/// No goal, but the output of `--front` is released with this metric.
+const DELIVERED: &str = id::DELIVERED_VALUE_PER_MONTH;
 /// Screens show `request_wait_days`, but the output of `--front` is released with this metric.
 const WAIT: &str = id::WAIT_BY_MONEY_DAYS;
 const OPEN: &str = id::OPEN_AT_HORIZON_SHARE;
@@ -130,7 +132,8 @@ impl Measurement {
     ) -> Result<Measurement, Halt> {
         // The loss comes first: the attacked runs measure it alone, and replace it in the honest
         // ones.
-        let mut metrics = [NET_LOSS, POWER, VALUE, WAIT, OPEN].map(str::to_owned).to_vec();
+        let mut metrics =
+            [NET_LOSS, POWER, DELIVERED, WAIT, OPEN, VALUE].map(str::to_owned).to_vec();
         metrics.extend(further.iter().filter(|id| *id != POWER).cloned());
 
         let edits = ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()));
@@ -283,7 +286,7 @@ fn judge(
             Ok(Measurement::of(
                 scenario,
                 worst,
-                &[LATE_VALUE_ID.to_owned()],
+                &[],
                 batch.replicates.clone(),
                 batch.threads,
                 stop,

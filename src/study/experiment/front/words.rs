@@ -32,7 +32,7 @@ pub fn findings(request: &FrontRequest, set: &Finalist) -> Findings {
 /// Returns the goals of a rule set with their verdicts, its long wait, hours and largest veto.
 pub fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[String; 3]> {
     let findings = findings(request, set);
-    let base = mean(&front.present, id::DELIVERED_VALUE_PER_MONTH).filter(|base| *base > 0.0);
+    let base = mean(&front.present, id::FOLLOWED_VALUE_PER_MONTH).filter(|base| *base > 0.0);
     let row = |id: &str| {
         let quantity = Quantity::of(id, request.scenario);
         let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));

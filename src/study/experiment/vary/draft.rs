@@ -30,6 +30,8 @@ pub(super) struct Draft {
     /// The experiment's `set`.
     fixed: Vec<Edit>,
     levers: Vec<Lever>,
+    /// Whether the scenario has an attack that the draft takes out.
+    pub omits_attack: bool,
 }
 
 /// An axis of the draft. Its first path names it, and the others take the same values.
@@ -52,10 +54,12 @@ impl Draft {
             metrics: Vec::new(),
             fixed: Vec::new(),
             levers: Vec::new(),
+            omits_attack: false,
         };
 
         if !has_attack && draft.scenario.organisation.adversary.is_some() {
             draft.set(&honest_edits().map(|(part, _)| (part, toml_string(NONE))))?;
+            draft.omits_attack = true;
         }
         Ok(draft)
     }
@@ -155,7 +159,9 @@ impl Draft {
     pub(super) fn choose_metrics(&mut self, has_attack: bool) {
         self.metrics =
             if has_attack { vec![id::DRAINED_SHARE.to_owned()] } else { self.measures_of_power() };
-        self.metrics.extend([id::DELIVERED_VALUE_PER_MONTH, REQUEST_WAIT].map(str::to_owned));
+        self.metrics.extend([id::FOLLOWED_VALUE_PER_MONTH, REQUEST_WAIT].map(str::to_owned));
+        // Only the tables have the work after an exit.
+        self.metrics.sort_by_key(|metric| metric == id::WORK_AFTER_EXIT_SHARE);
     }
 
     /// Returns the metrics of the sides, or voting power where no dispute can be staged.

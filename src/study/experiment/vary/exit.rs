@@ -24,8 +24,7 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
             "shorten `exit.lock_up`, or lengthen the `horizon`",
         ));
     }
-    "What can the largest funder withdraw by leaving, and how much work is lost?"
-        .clone_into(&mut draft.question);
+    "What can the funders withdraw by leaving?".clone_into(&mut draft.question);
 
     // A notice that ends after the run would seem to cancel the refund.
     let exit = &scenario.organisation.exit;

@@ -63,9 +63,10 @@ impl Plan {
             return Err(option_problem(message, "omit `--honest`"));
         }
 
-        let text = variations.draft(file)?.text();
+        let draft = variations.draft(file)?;
         let path = file.with_file_name(format!("{}.toml", variations.experiment_name(file)));
-        Plan::load_draft(&path, DRAFT_NAME, &text, instead)
+        let plan = Plan::load_draft(&path, DRAFT_NAME, &draft.text(), instead)?;
+        Ok(Plan { omits_attack: draft.omits_attack && !is_honest, ..plan })
     }
 }
 

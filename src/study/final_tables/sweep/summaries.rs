@@ -4,10 +4,11 @@ use crate::error::Error;
 use crate::folder::pooled::{self, Decisiveness};
 use crate::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
 use crate::plan::{Plan, Role};
+use crate::plots::RuleSetSummary;
 use crate::plots::survey::paired_intervals;
 use crate::tables::{Settings, Values};
 use folkmoot_base::stats::{Interval, Kind, RankedSetting, Summary, of_means, rank_settings};
-use folkmoot_model::metrics::{Column, id};
+use folkmoot_model::metrics::Column;
 use rayon::ThreadPool;
 use rayon::prelude::*;
 use std::collections::BTreeMap;
@@ -158,7 +159,9 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
 
 /// Returns the place of useful work among the reported metrics.
 fn place_of_work(plan: &Plan) -> Option<usize> {
-    plan.reported.iter().position(|at| plan.columns[*at].id == id::DELIVERED_VALUE_PER_MONTH)
+    plan.reported
+        .iter()
+        .position(|at| RuleSetSummary::WORK.contains(&plan.columns[*at].id.as_str()))
 }
 
 /// Reads from `runs.csv` the point of each row, and the values of each reported metric.

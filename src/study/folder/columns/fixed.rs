@@ -303,6 +303,9 @@ pub(crate) const OF_SIDES: &[Definition] = &[
         "As `leave_share`, if it decides to leave during the first year, or the first half of a shorter run than two years.",
     ),
     statistic("withdraw_money", MONEY, "The sum of `withdraw_share`."),
+    statistic("n_runs", ["count", "1 and up"], "Replicates in which the disputes were staged."),
+    statistic("stop_share_margin", SHARE, "Half the width of the 95 % interval of `stop_share`."),
+    statistic("withdraw_share_margin", SHARE, "The same for `withdraw_share`."),
     note_column(
         "id",
         "Who is on the side: `staff`, `funders`, `lead`, or `of_` and its groups, joined by `+`.",

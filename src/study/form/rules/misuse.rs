@@ -10,7 +10,7 @@ use crate::stress::{Ring, Rings};
 use folkmoot_base::format::{count, exact_money};
 use folkmoot_base::units::Money;
 use folkmoot_model::control::Total;
-use folkmoot_model::scenario::{Period, Scenario, Source};
+use folkmoot_model::scenario::{Period, Scenario};
 use folkmoot_model::story::authority::Row;
 use folkmoot_model::story::period_in_words;
 use std::cmp::Reverse;
@@ -72,8 +72,8 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
     let is_uncounted = rings.uncounted.contains(&row.kind);
     let Some(smallest) = own.first() else {
         // Only a limit shows that no ring exists, and not just that none was found.
-        if way.streams.is_empty() || !way.streams.iter().all(|it| is_barred(way, it.source, floor))
-        {
+        let is_barred = |source| way.world.scenario().bars_all_above(source, Some(floor));
+        if way.streams.is_empty() || !way.streams.iter().all(|it| is_barred(it.source)) {
             return (FormCell::not_computed(), FormCell::not_computed());
         }
         return (FormCell::of_text("nobody"), FormCell::of_value(0.0, "nothing"));
@@ -155,17 +155,6 @@ fn splitting_limits_cell(
         cell.note += &format!("; for {} people: {more}", count(own.n_members()));
     }
     cell
-}
-
-/// Returns whether a limit refuses all of a stream's requests above a cost.
-fn is_barred(way: &RowWay, source: &Source, floor: Money) -> bool {
-    let scenario = way.world.scenario();
-    let of_approver =
-        scenario.approver(source, way.cost).and_then(|it| scenario.bodies[it.idx()].limit);
-    let others = scenario.limits_on(source, Default::default()).map(|(_, limit)| limit);
-
-    let mut limits = others.chain(of_approver).filter(|limit| limit.beyond.is_none());
-    limits.any(|limit| limit.largest_cost().is_some_and(|most| most <= floor))
 }
 
 fn describe_ring(way: &RowWay, ring: &Ring) -> String {

@@ -31,7 +31,7 @@ const PANEL_HEIGHT: f64 = 260.0;
 const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
     (id::MONEY_UNCOMMITTED, "free", LineStyle { ink: TEAL, dash: &[] }),
     (id::MONEY_COMMITTED, "promised", LineStyle { ink: SKY, dash: &[] }),
-    (id::MONEY_SPENT, "spent on work", LineStyle { ink: GREEN, dash: &[] }),
+    (id::MONEY_SPENT, "spent", LineStyle { ink: GREEN, dash: &[] }),
     (id::MONEY_DIVERTED, "stolen", LineStyle { ink: AMBER, dash: &[] }),
     (id::MONEY_WITHDRAWN, "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];

@@ -8,10 +8,9 @@ use super::frame::Frame;
 use super::interval_rows::ends;
 use super::labels::shortened;
 use super::number::{days, percent, typeset};
-use super::panel;
-use super::point_labels;
 use super::scenario_page::Page;
 use super::style::{Font, GREY, NAME, NOTE, STRONG, THICK, THIN, WHITE};
+use super::{panel, point_labels};
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::math::{exp, ln};
@@ -49,12 +48,14 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
         (DECISIVE, "Decisive role of the most decisive group")
     };
 
+    // All points must be on one scale.
+    let [followed, finished] = RuleSetSummary::WORK;
+    let work = if n_with(followed) >= n_with(finished) { followed } else { finished };
+
     let estimate = |set: &RuleSetSummary, id: &str| {
         set.metrics.get(id).map(|one| [ends(one).0, one.mean, ends(one).1])
     };
-    let point = |set| {
-        Some(Point { set, at: [estimate(set, RuleSetSummary::THROUGHPUT)?, estimate(set, id)?] })
-    };
+    let point = |set| Some(Point { set, at: [estimate(set, work)?, estimate(set, id)?] });
     let points: Vec<Point> = sets.iter().filter_map(point).collect();
 
     let missing: Vec<&str> =

@@ -46,6 +46,7 @@ pub(super) fn caption(rights: &Rights, scenario: &Scenario) -> String {
         let verb = capital(leaving_verb(&[scenario]));
         text += &format!(". {verb}: by deciding to leave {}", describe_time_to_decide(scenario));
     }
+    text.extend(rights.describe_sample().map(|sample| format!(". Disputes: {sample}")));
     text + "."
 }
 

@@ -69,6 +69,16 @@ impl SweepContext {
         id::DELIVERED_VALUE_PER_MONTH,
     ];
 
+    /// Returns the context of the runs of one scenario, which says only whether they are attacked.
+    #[doc(hidden)]
+    pub fn of_scenario(scenario: &Scenario) -> SweepContext {
+        SweepContext {
+            attack: attack_notice(&[scenario]),
+            is_honest: scenario.organisation.adversary.is_none(),
+            ..SweepContext::default()
+        }
+    }
+
     /// Builds the context of a sweep. `mean_at` gives a metric's mean by the index of a point in
     /// the plan.
     pub fn new(plan: &Plan, mean_at: MeanOf) -> SweepContext {

@@ -138,7 +138,7 @@ impl Survey {
 
         let mut text = format!("{label}: {span}");
         if let Some(mean) = present.and_then(|at| seen.mean(at))
-            && !(seen.is_index() && seen.measure.id == id::DELIVERED_VALUE_PER_MONTH)
+            && !(seen.is_index() && seen.measure.id != id::WORK_AFTER_EXIT_SHARE)
         {
             text += &format!(" ({} {})", self.level(seen, mean), self.context.present_word);
         }

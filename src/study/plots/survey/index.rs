@@ -49,7 +49,7 @@ pub fn paired_intervals(
 }
 
 impl Survey {
-    /// Turns useful work, and useful work after an exit, into indices.
+    /// Turns useful work, value for money and useful work after an exit into indices.
     pub(super) fn make_indices(&mut self) {
         for seen in &mut self.metrics {
             if seen.measure.id == id::WORK_AFTER_EXIT_SHARE {
@@ -57,29 +57,39 @@ impl Survey {
             }
         }
 
-        let is_work = |seen: &&mut Response| seen.measure.id == RuleSetSummary::THROUGHPUT;
-        let Some(work) = self.metrics.iter_mut().find(is_work) else { return };
-        let Some(base) = base_setting(&work.sights, self.present) else { return };
+        // Only the first metric of work has intervals of its paired differences.
+        let mut intervals = self.work_intervals.as_slice();
+        for seen in self.metrics.iter_mut().filter(|seen| is_relative(&seen.measure.id)) {
+            let is_work = RuleSetSummary::WORK.contains(&seen.measure.id.as_str());
+            let paired = if is_work { std::mem::take(&mut intervals) } else { &[] };
+            let Some(base) = base_setting(&seen.sights, self.present) else { continue };
 
-        for (sight, interval) in work.sights.iter_mut().zip(&self.work_intervals) {
-            if let Some(summary) = &mut sight.summary {
-                summary.interval = *interval;
+            for (sight, interval) in seen.sights.iter_mut().zip(paired) {
+                if let Some(summary) = &mut sight.summary {
+                    summary.interval = *interval;
+                }
+            }
+            let word =
+                if Some(base) == self.present { self.context.present_word } else { "at most" };
+            seen.rescale(seen.mean(base).expect("the base has a positive mean"), word);
+
+            for (set, sight) in self.rule_sets.iter_mut().zip(&seen.sights) {
+                set.metrics.extend(sight.summary.map(|summary| (seen.measure.id.clone(), summary)));
             }
         }
-        let word = if Some(base) == self.present { self.context.present_word } else { "at most" };
-        work.rescale(work.mean(base).expect("the base has a positive mean"), word);
-
-        for (set, sight) in self.rule_sets.iter_mut().zip(&work.sights) {
-            set.metrics.extend(sight.summary.map(|summary| (work.measure.id.clone(), summary)));
-        }
     }
+}
+
+/// Returns whether a metric has no unit that a reader knows, so that one setting stands for 100.
+fn is_relative(id: &str) -> bool {
+    RuleSetSummary::WORK.contains(&id) || id == id::VALUE_FOR_MONEY
 }
 
 impl Response {
     /// Returns whether the values are an index around 100.
     #[doc(hidden)]
     pub fn is_index(&self) -> bool {
-        [RuleSetSummary::THROUGHPUT, id::WORK_AFTER_EXIT_SHARE].contains(&self.measure.id.as_str())
+        (is_relative(&self.measure.id) || self.measure.id == id::WORK_AFTER_EXIT_SHARE)
             && self.measure.unit == Some(Unit::Score)
     }
 

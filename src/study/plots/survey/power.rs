@@ -8,7 +8,7 @@ use crate::rights::absence::absentees_under_quorum;
 use crate::tables::Measure;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Summary, rank_settings};
-use folkmoot_model::metrics::{SideAction, Unit, is_dispute_metric};
+use folkmoot_model::metrics::{SideAction, Unit, id, is_dispute_metric};
 use std::collections::BTreeMap;
 
 /// The fewest absentees who can stop the body whose quorum a sweep varies.
@@ -122,6 +122,10 @@ impl Survey {
     /// Returns whether a measure of a side is left to the tables: it repeats another, or the rules
     /// alone keep it still.
     pub(super) fn is_omitted(&self, seen: &Response) -> bool {
+        // While money is left, an exit costs no work by the end of the run, but only later.
+        if seen.measure.id == id::WORK_AFTER_EXIT_SHARE {
+            return self.metrics.len() > 1;
+        }
         let measure = self.context.side_measure(&seen.measure.id);
         measure.is_some_and(|it| it.is_repeated || it.is_settled && !seen.counts())
     }

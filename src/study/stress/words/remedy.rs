@@ -4,12 +4,11 @@ use super::summary::{goes_on_after_discovery, leading, leading_attack, removes_t
 use super::{Wording, row_label};
 use crate::comparison::authority::{Authority, ShownTable};
 use crate::quantity::quoted;
-use crate::stress::TheftBasis;
 use crate::stress::lines::largest;
 use crate::stress::obstruction_checks::MAX_OBSTRUCTORS;
 use crate::stress::remedy_drafts::DAYS_OF_SUSPENSION;
 use crate::stress::rows::{attack_of, worst};
-use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, Vulnerabilities};
+use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, TheftBasis, Vulnerabilities};
 use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::math::sqrt;
 use folkmoot_base::text::{capital, count};
@@ -177,7 +176,7 @@ pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
     let mut drawbacks: Vec<String> = remedy.authority.iter().flat_map(stopped_requests).collect();
     for finding in super::largest_drawbacks(&remedy.findings) {
         let mut finding = finding.clone();
-        if finding.quantity.id == id::DELIVERED_VALUE_PER_MONTH {
+        if finding.quantity.id == id::FOLLOWED_VALUE_PER_MONTH {
             finding.quantity.label = "the value of what gets done".into();
         }
         drawbacks.push(finding.clause());

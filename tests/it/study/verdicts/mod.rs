@@ -5,7 +5,6 @@ mod agreement;
 mod front;
 mod pages;
 mod ranges;
-mod start_of_run;
 
 use crate::support::{Place, assert_same};
 use serde_json::Value;

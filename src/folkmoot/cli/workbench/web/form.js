@@ -7,6 +7,9 @@ import { state } from './store.js'
 const FROM_RULES = ['changes', 'rules']
 const BADGES = { no_vote: 'none', elects: 'votes', advises: 'votes', votes: 'votes', can_block: 'blocks', can_approve: 'approves' }
 
+// The lines that only `compare` and the brief show, or only their JSON.
+const UNSHOWN = ['useful_work', 'value_for_money', 'money_left']
+
 /** @param {Form} form */
 export function formView({ columns, sections }) {
   const heads = columns.map(({ side, name }, set) => h(`p.set${set}`, {}, h('b', {}, side), name))
@@ -29,7 +32,7 @@ function sectionView({ id, title, basis, lines, notes }, sides) {
     h('div.form-title', {}, h('h2', {}, title), ' ', h('small', {}, basis)),
     lines.length > 0 && h('table', {},
       h('thead', {}, h('tr', {}, h('td'), sides.map((side) => h('th', { scope: 'col' }, side)))),
-      byHeading(lines).map(body)),
+      byHeading(lines.filter((line) => !UNSHOWN.includes(line.id))).map(body)),
     h('div.form-notes', {}, notes.map((note) => note && h('p.form-note', {}, note))))
 }
 

@@ -126,7 +126,7 @@ impl Screening<'_> {
             trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > trials.matters(row) / 2.0)
         };
         !(self.seems_to_reverse(trials)
-            || is_behind(Criterion::Value)
+            || is_behind(Criterion::Work)
             || is_behind(Criterion::Taken) && !self.baseline.loses(self.pair))
     }
 

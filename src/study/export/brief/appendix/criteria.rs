@@ -29,7 +29,7 @@ pub(crate) fn is_shown(context: &Context, row: Criterion) -> bool {
     };
     match row {
         _ if !trials.is_for_pages(row) => false,
-        Criterion::Value => reaches(row, f64::MIN),
+        Criterion::Work | Criterion::Value => reaches(row, f64::MIN),
         Criterion::Power | Criterion::Wait | Criterion::WaitByMoney | Criterion::Quorum => true,
         // Without funders, nobody is counted among those who leave.
         Criterion::Shortfall => reaches(Criterion::Left, 0.0) && differs(),
@@ -55,10 +55,10 @@ pub(crate) fn note(context: &Context, row: Criterion) -> String {
                 format::short(first.organisation.leverage.horizon.in_days())
             )
         }
-        Criterion::Value if value_base(context).is_some() => {
+        Criterion::Work if value_base(context).is_some() => {
             format!("{} = 100", context.name(0))
         }
-        Criterion::Value => "monthly score; below 0 is harm".to_owned(),
+        Criterion::Work | Criterion::Value => "monthly score; below 0 is harm".to_owned(),
         Criterion::Taken if !context.has_attack() => "spent on audits".to_owned(),
         Criterion::Taken => {
             let recovers = loss_metric(&Vec::from_iter(context.scenarios)) == NET_LOSS;

@@ -35,8 +35,10 @@ fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
 
 /// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.
 fn format_value(row: Criterion, value: f64) -> String {
-    let value = if matches!(row, Criterion::Taken | Criterion::Value | Criterion::Blockers)
-        || row.is_wait()
+    let value = if matches!(
+        row,
+        Criterion::Taken | Criterion::Work | Criterion::Value | Criterion::Blockers
+    ) || row.is_wait()
     {
         value
     } else {

@@ -71,11 +71,6 @@ impl LeverColumn {
                     Measure::Dispute(side.metric_id(SideAction::Withdraw, sets)),
                 ));
             }
-            let work = Measure::Dispute(id::WORK_AFTER_EXIT_SHARE.to_owned());
-            columns.push(LeverColumn::new(
-                "Useful work that remains if the largest funder leaves",
-                work,
-            ));
         }
 
         // The terms of exit move no request.

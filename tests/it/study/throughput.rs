@@ -1,0 +1,158 @@
+//! Useful work does not count a delay as a loss, and still shows a real bottleneck.
+
+use crate::engine::people::mean;
+use crate::support::{Place, edited, load, shipped_scenarios, stdout};
+use folkmoot::runs::Worker;
+use folkmoot::scenario::Scenario;
+use std::path::Path;
+use std::sync::atomic::AtomicBool;
+
+const WORK: &str = "followed_value_per_month";
+const PARTNERSHIP: &str = "scenarios/partnership.toml";
+const HONEST: [(&str, &str); 2] = [("adversary", "none"), ("captured", "none")];
+
+/// Requests are paid at once, money is ample, and nobody leaves.
+const FUND: &str = r#"
+schema   = 1
+question = "What does a delay cost?"
+horizon  = "1 year"
+
+treasury.balance = 90_000_000
+people.trustees  = { archetype = "domain_expert", count = 5, seats = ["board"], exit_threshold = -100 }
+bodies.board     = { kind = "council", meets = { every = "30 days" } }
+
+proposals.grants = { body = "board", kind = "grant", pays = "at_once", arrivals = "5 per month", size = { lognormal = { median = 10_000, sigma = 0.7 } } }
+decisions.grant.route = [{ vote = { body = "board" } }]
+"#;
+
+fn index(changed: &Scenario, plain: &Scenario, metric: &str, n_runs: u64) -> f64 {
+    100.0 * mean(changed, metric, n_runs) / mean(plain, metric, n_runs)
+}
+
+#[test]
+fn a_timelock_costs_no_useful_work_at_any_horizon_though_less_is_finished_by_the_end() {
+    for horizon in ["200 days", "1 year", "2 years"] {
+        let plain = edited(FUND, &[("horizon", horizon)]);
+        for delay in ["14 days", "60 days"] {
+            let timelock = format!("{{ timelock = {{ delay = '{delay}' }} }}");
+            let edits = [("horizon", horizon), ("decisions.grant.route.+", &timelock)];
+            let delayed = edited(FUND, &edits);
+
+            let work = index(&delayed, &plain, WORK, 10);
+            assert!((work - 100.0).abs() < 3.0, "{delay} in {horizon}: {work}");
+            if delay == "60 days" {
+                assert!(index(&delayed, &plain, "delivered_value_per_month", 10) < 95.0);
+            }
+        }
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn a_slow_team_and_an_overloaded_body_still_cost_useful_work() {
+    let plain = load(PARTNERSHIP, &HONEST);
+    for edit in
+        [("cells.*.skill", "0.5"), ("bodies.core.meets", "{ every = '30 days', slots = 3 }")]
+    {
+        let strained = load(PARTNERSHIP, &[HONEST[0], HONEST[1], edit]);
+        let work = index(&strained, &plain, WORK, 30);
+        assert!(work < 90.0, "{edit:?}: {work}");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn three_weeks_more_or_less_do_not_change_what_a_veto_costs_in_the_library() {
+    for path in shipped_scenarios(Path::new("scenarios/library/settings")) {
+        let scenario = load(&path, &[]);
+        let source = scenario.sources.iter().find(|it| !it.is_attack() && !it.is_motion).unwrap();
+        let route = format!("decisions.{}.route.+", scenario.kinds[source.kind.idx()].name);
+        let veto = format!(
+            "{{ name = 'added', optimistic = {{ body = '{}', window = '14 days', objections.weight = '50%' }} }}",
+            scenario.bodies[0].name
+        );
+
+        let indices = |more_days: f64| {
+            let horizon = format!("{} days", scenario.clock.days(scenario.horizon) + more_days);
+            let mut edits = vec![("horizon", horizon.as_str())];
+            if scenario.organisation.adversary.is_some() {
+                edits.extend(HONEST);
+            }
+            let plain = load(&path, &edits);
+            edits.push((&route, &veto));
+            [WORK, "value_for_money"].map(|metric| index(&load(&path, &edits), &plain, metric, 12))
+        };
+
+        let shipped = indices(0.0);
+        for other in [indices(-21.0), indices(21.0)] {
+            for (one, other) in shipped.into_iter().zip(other) {
+                assert!((one - other).abs() <= 5.0, "{}: {one} and {other}", path.display());
+            }
+        }
+    }
+}
+
+#[test]
+fn following_the_requests_changes_no_other_metric() {
+    let scenario = load(PARTNERSHIP, &[("horizon", "200 days")]);
+    let never = AtomicBool::new(false);
+    let columns = folkmoot::metrics::Columns::of(&scenario);
+    let mut ids: Vec<String> = columns.all().map(|column| column.id.clone()).collect();
+    let mut all = Worker::new(&scenario, &never).run(0).unwrap().metrics;
+
+    let work = ids.iter().position(|id| id == WORK).unwrap();
+    ids.remove(work);
+    assert!(all.remove(work).is_some());
+    assert_eq!(Worker::new(&scenario, &never).with_metrics(&ids).run(0).unwrap().metrics, all);
+}
+
+#[test]
+fn value_for_money_and_the_money_left_follow_from_other_columns() {
+    let place = Place::new().with_plots("none");
+    place.exits("run small.toml --replicates 3 --out out", 0);
+    for row in place.rows("out/runs.csv") {
+        let of = |id: &str| row[id].parse::<f64>().unwrap();
+        let left = of("money_uncommitted") / of("money_paid_in");
+        assert!((of("unspent_share") - left).abs() < 1e-12);
+
+        // The ratio is the number of months in a run.
+        let value = of("value_for_money") * (of("money_spent") + of("money_diverted"));
+        let days = 30.0 * value / of("delivered_value_per_month");
+        assert!(days > 1.0 && (days - days.round()).abs() < 1e-6, "{days}");
+    }
+}
+
+#[test]
+fn a_side_that_must_approve_stops_everything_under_a_cap_too() {
+    let place = Place::new().with_plots("none");
+    let staff = "people.funder = { archetype = 'institutional_funder', count = 1, pledge = 90_000_000 }\n\
+        exit.takes = 'own_uncommitted'\ndecisions.grant.limit.request = 10_000";
+    place.write("fund.toml", format!("{FUND}{staff}"));
+    place.exits("run fund.toml --replicates 4 --out out", 0);
+
+    let sides = place.rows("out/sides.csv");
+    assert_eq!((&sides[0]["role"][..], &sides[0]["stop_share"][..]), ("staff", "1"));
+}
+
+#[test]
+fn the_power_balance_states_its_own_runs_and_the_tables_their_attack() {
+    let place = Place::new().with_plots("none");
+    place.exits("run small.toml --replicates 24 --out out --json", 0);
+    let screen = stdout(&place.folkmoot(&[
+        "run",
+        "small.toml",
+        "--replicates",
+        "24",
+        "--out",
+        "out",
+        "--resume",
+    ]));
+    let screen = screen.split_whitespace().collect::<Vec<_>>().join(" ");
+
+    assert!(
+        screen.contains("From 20 runs, \u{b1}") && screen.contains("Means of 24 runs"),
+        "{screen}"
+    );
+    assert!(screen.contains("Tables: out (with the attack;"), "{screen}");
+    assert!(stdout(&place.folkmoot(&["summarize", "out"])).contains("With an attack"));
+}
