@@ -200,7 +200,7 @@ pub(crate) const STUDIES: &[Study] = &[
                 unit: Unit::Share,
                 source: "ACFE 2024",
                 measured: Mean(tips),
-                standing: Far("insiders who speak talk witnesses out of their suspicion"),
+                standing: Near,
             },
             Anchor {
                 what: "median time from the first theft until one is found",

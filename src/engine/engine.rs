@@ -82,7 +82,8 @@ impl<'s> Simulation<'s> {
     }
 
     /// Lets this run go on for some ticks beyond its horizon. Members still plan for the horizon.
-    pub(crate) fn extend(&mut self, ticks: Ticks) {
+    #[doc(hidden)]
+    pub fn extend(&mut self, ticks: Ticks) {
         self.end = self.end + ticks;
     }
 

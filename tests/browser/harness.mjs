@@ -251,6 +251,6 @@ export function linesOnScreen(page, selector = '.comparison') {
 export async function assertShowsForm(page, { sections }) {
   const expected = sections.flatMap(({ lines }) => lines).map(({ id, label, cells }) => [id, label, ...cells.map(({ text }) => text)])
   const hasEvent = Boolean(await page.$('.under-event'))
-  const comparable = (lines) => (hasEvent ? new Set(lines.filter(([id]) => id !== 'useful_work').map(String)) : lines)
+  const comparable = (lines) => (hasEvent ? new Set(lines.filter(([id]) => id !== 'followed_work').map(String)) : lines)
   assert.deepEqual(comparable(await linesOnScreen(page)), comparable(expected))
 }

@@ -741,8 +741,8 @@ mod tests {
         let route = vec![shortcut, small, plain(ON_APPEAL), plain(ALWAYS)];
 
         let way = |cost| if_all_pass(&route, Money(cost)).map(|it| (it.id.0, it.is_optional));
-        assert_eq!(Vec::from_iter(way(50)), [(0, true), (1, false)]);
-        assert_eq!(Vec::from_iter(way(51)), [(0, true), (3, false)]);
+        assert_eq!(way(50).collect::<Vec<_>>(), [(0, true), (1, false)]);
+        assert_eq!(way(51).collect::<Vec<_>>(), [(0, true), (3, false)]);
     }
 
     #[test]

@@ -43,9 +43,7 @@ impl Opinion {
         let opinion = Opinion::of(crowd, first_look);
         let has_doubt = match proposal.asks {
             Asks::Ballot => judge(&opinion) < -crowd.tolerance,
-            Asks::Objection | Asks::Consent => {
-                is_worth_objecting(view, party, proposal, judge(&opinion))
-            }
+            Asks::Objection | Asks::Consent => would_object(view, party, proposal, judge(&opinion)),
             Asks::Nothing => judge(&opinion) < 0.0,
             Asks::Choice(_) => false,
         };
@@ -63,7 +61,7 @@ impl Opinion {
 /// Objecting has a social price: the party puts up with what is only a little bad, and with less of
 /// it the more there is to lose.
 #[inline(always)]
-pub(super) fn is_worth_objecting(
+pub(super) fn would_object(
     view: View,
     party: PartyId,
     proposal: &ProposalView,

@@ -7,7 +7,7 @@
 #![doc = include_str!("../description/observation.md")]
 
 use super::{History, Recorder};
-use crate::engine::Simulation;
+
 use crate::event::Outcome;
 use crate::scenario::Pays;
 use crate::world::World;
@@ -17,33 +17,38 @@ use folkmoot_base::units::{DAYS_PER_YEAR, Tick, Ticks, share_of};
 /// team would catch up, and its backlog would cost nothing.
 const DAYS_TO_FINISH: f64 = 90.0;
 
+/// The requests for money that are neither finished nor stopped when a run reaches its horizon.
+#[doc(hidden)]
+pub struct FollowUp {
+    /// The requests' places among the proposals.
+    requests: Vec<usize>,
+    /// The longest time for which the run goes on.
+    pub limit: Ticks,
+}
+
+impl FollowUp {
+    /// Returns whether any of the honest requests is still under way.
+    pub fn is_open(&self, world: &World) -> bool {
+        let is_honest = |at: usize| !world.proposals().adversary()[at];
+        self.requests.iter().any(|at| is_honest(*at) && is_under_way(world, *at))
+    }
+}
+
 impl Recorder<'_> {
-    /// Lets a run that has reached its horizon go on, until its honest requests for money are
-    /// refused or finished, or their time is up. Without this, `followed_value_per_month` has no
-    /// value.
-    ///
-    /// `step` runs one tick, and returns `false` if it has run none.
+    /// Returns the requests to follow in a world that has reached its horizon.
     #[doc(hidden)]
-    pub fn follow_up<'w>(
-        &mut self,
-        simulation: &mut Simulation<'w>,
-        step: &mut dyn FnMut(&mut Simulation<'w>) -> bool,
-    ) {
-        let mut unfinished: Vec<usize> = (0..self.histories.len()).collect();
-        unfinished.retain(|at| {
-            self.histories[*at].submitted >= self.warm_up && is_under_way(simulation.world(), *at)
-        });
+    pub fn begin_follow_up(&self, world: &World) -> FollowUp {
+        let mut requests: Vec<usize> = (0..self.histories.len()).collect();
+        requests
+            .retain(|at| self.histories[*at].submitted >= self.warm_up && is_under_way(world, *at));
+        FollowUp { limit: self.longest_follow_up(&requests), requests }
+    }
 
-        simulation.extend(self.longest_follow_up(&unfinished));
-        let is_awaited =
-            |world: &World, at: usize| !self.histories[at].adversary && is_under_way(world, at);
-        while unfinished.iter().any(|at| is_awaited(simulation.world(), *at)) {
-            if !step(simulation) {
-                break;
-            }
-        }
-
-        let values = unfinished.iter().map(|at| self.value_by_now(simulation.world(), *at));
+    /// Records what the followed requests have delivered by now. Until then,
+    /// `followed_value_per_month` has no value.
+    #[doc(hidden)]
+    pub fn end_follow_up(&mut self, follow_up: &FollowUp, world: &World) {
+        let values = follow_up.requests.iter().map(|at| self.value_by_now(world, *at));
         self.value_after_horizon = Some(values.sum());
     }
 

@@ -197,8 +197,6 @@ struct Visit {
 pub struct HabitCounts<'s> {
     pub kinds: Vec<KindCounts>,
     pub bodies: Vec<MeetingCounts>,
-    /// The state of the treasury at the horizon.
-    pub money: MoneyTotals,
     /// By kind, the names of the [`vote_stage`] and the [`objection_stage`].
     counted_stages: Vec<[Option<&'s str>; 2]>,
     /// What has happened to each proposal in the stage whose objections are counted.
@@ -225,7 +223,6 @@ impl<'s> HabitCounts<'s> {
         HabitCounts {
             kinds: vec![KindCounts::default(); scenario.kinds.len()],
             bodies: vec![MeetingCounts::default(); scenario.bodies.len()],
-            money: MoneyTotals::default(),
             counted_stages: scenario.kinds.iter().map(names).collect(),
             visits: Vec::new(),
             periods: Vec::new(),
@@ -241,39 +238,19 @@ impl<'s> HabitCounts<'s> {
             sum.n_regular += counts.n_regular;
             sum.n_special += counts.n_special;
         }
-
-        self.money.paid_in += other.money.paid_in;
-        self.money.spent += other.money.spent;
-        self.money.left += other.money.left;
     }
 
     /// Drops the state needed to follow a run, so that the counts can outlive the scenario. The
     /// result can be passed to [`Self::add`], but can observe no further tick.
     pub fn into_totals(self) -> HabitCounts<'static> {
-        let HabitCounts { kinds, bodies, money, periods, .. } = self;
-        HabitCounts {
-            kinds,
-            bodies,
-            money,
-            periods,
-            counted_stages: Vec::new(),
-            visits: Vec::new(),
-        }
+        let HabitCounts { kinds, bodies, periods, .. } = self;
+        HabitCounts { kinds, bodies, periods, counted_stages: Vec::new(), visits: Vec::new() }
     }
 
     /// Counts the meetings, votes, objections and decisions of the tick that has just run.
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         let today = Tick(world.now().0 - 1);
         let counts = today.0 >= world.scenario().warm_up.0;
-
-        let treasury = world.treasury();
-        if world.now().0 == world.scenario().horizon.0 && treasury.is_limited() {
-            self.money = MoneyTotals {
-                paid_in: treasury.paid_in().major(),
-                spent: treasury.spent().major(),
-                left: treasury.at_hand().major(),
-            };
-        }
 
         for event in events {
             match *event {
@@ -370,13 +347,4 @@ impl<'s> HabitCounts<'s> {
             self.kinds[kind].n_objected += u32::from(is_first_objection);
         }
     }
-}
-
-/// What became of the money of some runs, in major units; 0 where money is not limited.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct MoneyTotals {
-    pub paid_in: f64,
-    pub spent: f64,
-    /// The uncommitted money.
-    pub left: f64,
 }

@@ -77,6 +77,8 @@ pub use counted_requests::{DECIDED_PER_YEAR, NO_MONEY_SHARE, OVERDUE_SHARE, REQU
 pub use disputes::{DISPUTE_METRICS, dispute_metric_hint, is_dispute_metric};
 #[doc(hidden)]
 pub use disputes::{SideAction, SideMetric};
+#[doc(hidden)]
+pub use follow_up::FollowUp;
 pub use funder_influence::Pull;
 #[doc(hidden)]
 pub use funding::MONEY_GAP_SHARE;

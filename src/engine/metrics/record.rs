@@ -305,35 +305,7 @@ impl<'s> Recorder<'s> {
 
     fn record_event(&mut self, world: &World, event: &Event, now: Tick) {
         match *event {
-            Event::Submitted(proposal) => {
-                let table = world.proposals();
-                let at = proposal.idx();
-                let rules = self.scenario.version(table.version()[at]);
-                let source = &rules.sources[table.source()[at].idx()];
-                let pays = source.pays != Pays::Nothing;
-                self.histories.push(History {
-                    asked: if pays { table.cost()[at].major() } else { 0.0 },
-                    cost: table.cost()[at],
-                    is_refill: source.pays == Pays::Budgets || source.refills.is_some(),
-                    kind: world.kind_of(proposal),
-                    submitted: now,
-                    decided: None,
-                    completed: None,
-                    outcome: None,
-                    worth: table.worth()[at],
-                    size: self.scenario.value.in_unit(table.size()[at]),
-                    risky: is_risky(world, proposal),
-                    adversary: table.adversary()[at],
-                    local: true,
-                    intervened: false,
-                    is_motion: table.subject()[at].is_some(),
-                    unaffordable: is_unaffordable(world, proposal),
-                    restarted: false,
-                    is_barred: false,
-                    withheld_share: 0.0,
-                    diverts: table.diverted()[at] > Money(0),
-                });
-            }
+            Event::Submitted(proposal) => self.record_submission(world, proposal, now),
             Event::StageEnded(proposal, stage, Ending::Block) => {
                 let source = world.proposals().source()[proposal.idx()];
                 let row = world.stage_row_of(proposal, stage);
@@ -410,6 +382,36 @@ impl<'s> Recorder<'s> {
             Event::Completed(proposal, _) => self.record_completion(world, proposal, now),
             _ => {}
         }
+    }
+
+    fn record_submission(&mut self, world: &World, proposal: ProposalId, now: Tick) {
+        let table = world.proposals();
+        let at = proposal.idx();
+        let rules = self.scenario.version(table.version()[at]);
+        let source = &rules.sources[table.source()[at].idx()];
+        let pays = source.pays != Pays::Nothing;
+        self.histories.push(History {
+            asked: if pays { table.cost()[at].major() } else { 0.0 },
+            cost: table.cost()[at],
+            is_refill: source.pays == Pays::Budgets || source.refills.is_some(),
+            kind: world.kind_of(proposal),
+            submitted: now,
+            decided: None,
+            completed: None,
+            outcome: None,
+            worth: table.worth()[at],
+            size: self.scenario.value.in_unit(table.size()[at]),
+            risky: is_risky(world, proposal),
+            adversary: table.adversary()[at],
+            local: true,
+            intervened: false,
+            is_motion: table.subject()[at].is_some(),
+            unaffordable: is_unaffordable(world, proposal),
+            restarted: false,
+            is_barred: false,
+            withheld_share: 0.0,
+            diverts: table.diverted()[at] > Money(0),
+        });
     }
 
     /// Records a purchase as completed if its last instalment was paid today, or a review stopped

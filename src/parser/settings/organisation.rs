@@ -104,10 +104,9 @@ with_defaults! {
         /// 43 % of frauds are detected through a tip (ACFE 2024).
         pub candour: Ratio = Ratio::percent(50),
         /// How correlated are readers' errors? Share of the error variance that is common to all
-        /// readers, 0 to 1. Default: 10%, assumed; the marks of two reviewers of a paper correlate
-        /// at 0.34, mostly through what both know (Bornmann and others 2010). Errors are
-        /// independent only if `second_look` is 0 too; otherwise even a very large body passes some
-        /// harm.
+        /// readers, 0 to 1. Errors are independent only if `second_look` is 0 too; otherwise even a
+        /// very large body passes some harm. Default: 10%, assumed; the marks of two reviewers of a
+        /// paper correlate at 0.34, mostly through what both know (Bornmann and others 2010).
         pub shared_error: Ratio = Ratio::percent(10),
         /// How strongly do members react to losses and to those who caused them? 0 for not at all.
         /// Default: 1, assumed; gifts fall after a theft, more after a larger one (Harris,

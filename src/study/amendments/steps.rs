@@ -162,7 +162,7 @@ fn by_decider(steps: Vec<MoneyStep<'_>>) -> Vec<Vec<MoneyStep<'_>>> {
     let mut gathered = Vec::new();
     for decider in distinct(steps.iter().map(|step| step.stage.decider)) {
         let own = steps.iter().filter(|step| step.stage.decider == decider);
-        gathered.push(Vec::from_iter(own.copied()));
+        gathered.push(own.copied().collect::<Vec<_>>());
     }
 
     let total = |steps: &[MoneyStep]| {

@@ -44,11 +44,6 @@ impl<'s> Tally<'s> {
         share_of(self.counts.kinds[kind].n_decided(), years * f64::from(self.n_runs))
     }
 
-    /// Returns the mean of a run, given the sum over all runs.
-    pub(super) fn per_run(&self, sum: f64) -> f64 {
-        sum / f64::from(self.n_runs.max(1))
-    }
-
     /// Returns how often an event happens in `days` days, if the runs had `n` of them in all.
     pub(super) fn rate(&self, n: f64, days: f64) -> Option<f64> {
         share_of(n * days, self.days)

@@ -1,12 +1,9 @@
-//! The sentence of "Check against your records:" on how many requests are decided, how many fail,
-//! and what becomes of the money.
+//! The sentence of "Check against your records:" on how many requests are decided, and how many
+//! fail.
 
 use super::tally::Tally;
 use super::words::{odds, requests, yearly};
-use crate::amendments::two_digits;
 use crate::authority::{Authority, MIN_NOTABLE_FAILURES};
-use crate::quantity::rounded_money;
-use folkmoot_base::format::whole_percent;
 use folkmoot_base::units::share_of;
 use folkmoot_model::scenario::Scenario;
 
@@ -20,21 +17,12 @@ pub(super) struct Workload {
     /// somebody turns down on its merits.
     failed: f64,
     rejected: f64,
-    money: Option<Spending>,
-}
-
-/// The mean spending of a run in major units, and the share of the money that is left at its end.
-#[derive(Clone, Copy, Debug)]
-struct Spending {
-    spent: f64,
-    left_share: f64,
 }
 
 impl Workload {
     /// Returns the simulated workload of a kind of decision; `None` if no request of it is decided.
     pub(super) fn of(tally: &Tally, kind: usize, is_count_stated: bool) -> Option<Workload> {
         let counts = &tally.counts.kinds[kind];
-        let money = tally.counts.money;
         Some(Workload {
             kind,
             is_count_stated,
@@ -42,8 +30,6 @@ impl Workload {
             failed: 1.0 - counts.passed_share()?,
             // Only the table knows why they failed.
             rejected: 0.0,
-            money: share_of(money.left, money.paid_in)
-                .map(|left_share| Spending { spent: tally.per_run(money.spent), left_share }),
         })
     }
 
@@ -56,22 +42,11 @@ impl Workload {
             decided_per_year: n,
             failed: share_of(table.decided_per_year(kind, |it| it.refused_share)?, n)?,
             rejected: share_of(table.decided_per_year(kind, |it| it.rejected_share)?, n)?,
-            // A report with the table states the money itself.
-            money: None,
             ..self
         })
     }
 
     pub(super) fn describe(&self, scenario: &Scenario) -> String {
-        let requests = self.describe_requests(scenario);
-        let Some(Spending { spent, left_share }) = self.money else { return requests };
-
-        let spent = rounded_money(&scenario.currency, two_digits(spent) as f64);
-        let left = whole_percent(left_share);
-        format!("{requests} It spends {spent}, and ends with {left} of the money left.")
-    }
-
-    fn describe_requests(&self, scenario: &Scenario) -> String {
         let requests = requests(scenario, self.kind);
         let are_rejected =
             self.rejected > 0.0 && self.failed - self.rejected < MIN_NOTABLE_FAILURES;

@@ -87,11 +87,6 @@ impl Runs<'_> {
         FormLine::simulated(id, label, cells)
     }
 
-    /// Returns whether a metric has a value under the first rule set.
-    pub(super) fn has(&self, metric: &str) -> bool {
-        self.comparison.mean(0, metric).is_some()
-    }
-
     /// Returns whether the first rule set's level of a metric can be shown as 100.
     pub(super) fn is_index(&self, metric: &str) -> bool {
         self.findings.iter().all(|all| all.get(metric).is_some_and(|it| it.base.is_some()))

@@ -11,6 +11,7 @@ use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, share_of};
+use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::{Pays, Scenario};
 use folkmoot_model::story::authority::Row;
@@ -230,7 +231,7 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
         lines.push(index(FINISHED_WORK, "Work finished by the end", delivered, finished));
         lines.push(index(USEFUL_WORK, "Useful work", id::FOLLOWED_VALUE_PER_MONTH, &of_requests));
 
-        if runs.has(id::UNSPENT_SHARE) {
+        if results.sets.iter().all(|set| Simulation::new(set, 0).world().treasury().is_limited()) {
             let per_money = "the value of what is done, for the money spent";
             lines.push(index("value_for_money", "Value for money", id::VALUE_FOR_MONEY, per_money));
             let label = format!("Money left after {period}");

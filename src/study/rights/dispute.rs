@@ -7,7 +7,7 @@ use super::staging::{group_edit, stage, way_to_leave, ways_to_refuse, ways_to_wi
 use super::working::mean_rows;
 use super::{Side, SideFigures};
 use crate::command_line::Edit;
-use crate::comparison::LEVEL;
+use crate::folder::summary::LEVEL;
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
 use folkmoot_base::stats::{mean, sd, student_quantile};
@@ -242,7 +242,8 @@ fn margin(values: &[Option<f64>], n_turns: usize) -> Option<f64> {
     for turn in 0..n_turns {
         let own: Vec<f64> = values.iter().skip(turn).step_by(n_turns).flatten().copied().collect();
         let n = own.len() as f64;
-        variance += sd(&own)?.powi(2) / n;
+        let spread = sd(&own)?;
+        variance += spread * spread / n;
         freedom += n - 1.0;
     }
     Some(student_quantile(LEVEL, freedom) * variance.sqrt() / n_turns as f64)

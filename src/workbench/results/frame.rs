@@ -18,9 +18,10 @@ use serde_json::{Value, json};
 /// The criteria that the results table shows if they have a value; theft must be above zero, and
 /// the shortfall needs funders. Other criteria are added when the rule sets differ in them, or
 /// money or quorums often fail.
-const USUAL_ROWS: [Criterion; 6] = [
+const USUAL_ROWS: [Criterion; 7] = [
     Criterion::Power,
     Criterion::Shortfall,
+    Criterion::Value,
     Criterion::Work,
     Criterion::Taken,
     Criterion::StoppedByMoney,

@@ -81,7 +81,7 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     assert!(!found.iter().all(|row| under_attack.contains(row)));
     assert!(
         !place.path("out/without_honest.csv").exists()
-            && attacked.contains("Tables: out (with the attack)\n")
+            && attacked.contains("Tables: out (with the attack;")
     );
     assert!(!honest.contains("attack"), "{honest}");
 

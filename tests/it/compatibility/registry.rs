@@ -299,6 +299,8 @@ fn no_metric_leaves_the_range_of_its_unit() {
                     money_and_power_add_up(&columns, |column| column.at_date(&record));
                 }
             }
+            let follow_up = record.begin_follow_up(sim.world());
+            record.end_follow_up(&follow_up, sim.world());
             money_and_power_add_up(&columns, |column| column.value(&record));
             for column in columns.all() {
                 let Some(value) = column.value(&record) else { continue };

@@ -3,7 +3,7 @@
 use crate::engine::people::mean;
 use crate::support::edited;
 use folkmoot::engine::Simulation;
-use folkmoot::event::Event;
+use folkmoot::event::{Event, Outcome};
 use folkmoot::rules::optimistic::Ground;
 use folkmoot::scenario::Scenario;
 use std::collections::BTreeSet;
@@ -80,7 +80,9 @@ fn whoever_objects_to_self_dealing_and_is_outvoted_reports_it() {
         each_event(&scenario, 0, &mut |_, event| match *event {
             Event::Objected(_, proposal, Ground::SelfDealing) => _ = accused.insert(proposal),
             Event::Warned(_, proposal) => _ = accused.remove(&proposal),
-            Event::Decided(proposal, _) => n_unreported += u32::from(accused.contains(&proposal)),
+            Event::Decided(proposal, Outcome::Executed) => {
+                n_unreported += u32::from(accused.contains(&proposal))
+            }
             _ => {}
         });
         n_unreported

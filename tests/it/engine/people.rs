@@ -218,7 +218,7 @@ by_harm = true
 #[test]
 fn a_right_to_protest_defends_against_what_is_pending() {
     let captured = |sets: &[(&str, &str)]| mean(&edited(PENDING, sets), "captured", 60);
-    let short = captured(&[]);
+    let short = captured(&[("decisions.operational.route.1.timelock.delay", "\"1 day\"")]);
     let long = captured(&[("decisions.operational.route.1.timelock.delay", "\"30 days\"")]);
     assert!(short < 0.95 && long < short, "{short} {long}");
     // Of requests that are made: a protest over something else may have closed the door on that

@@ -3,8 +3,7 @@
 use crate::support::{folkmoot, load, printed};
 use expect_test::expect;
 use folkmoot::engine::Simulation;
-use folkmoot::event::{Ballot, Event, Outcome};
-use folkmoot::event::{Means, Reason};
+use folkmoot::event::{Ballot, Event, Means, Outcome, Reason};
 use folkmoot::metrics::{self, Recorder};
 use folkmoot::rules::optimistic::Ground;
 use folkmoot::rules::route::Ending;
@@ -306,8 +305,8 @@ fn a_run_is_described_day_by_day() {
                     took part, nobody objected; it has consent.
 
         In the whole run
-          127 proposals: 89 carried out, 37 rejected, 1 still open; 85 delivered.
-          Harmful: 45, of which 14 carried out. Good: 77, of which 4 stopped (counting, as the metrics do,
+          127 proposals: 92 carried out, 34 rejected, 1 still open; 85 delivered.
+          Harmful: 46, of which 14 carried out. Good: 76, of which 0 stopped (counting, as the metrics do,
           only those with time to be decided).
           Money: €1 000 000 paid in; €714 878 spent, €38 083 committed to work, €0 diverted, €0 refunded,
           €247 039 left.
@@ -325,8 +324,7 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         Day 48.   Cell research asks for €12 249 (research-3, good: worth 1.59 on the merit scale); core
                     opens: core must consent at a meeting.
         Day 55.   core 2 reads it; core considers it, one of those present may take part; core 2 consents;
-                    stage core ends after 7 days: one of four took part, nobody objected; it has consent;
-                    core 1, core 3 and core 4 read it.
+                    stage core ends after 7 days: one of four took part, nobody objected; it has consent.
         Day 56.   review opens: stakeholders may object until day 59.
         Day 57.   domain_expert reads it.
         Day 58.   strategic_partners 2 reads it.
@@ -401,7 +399,7 @@ fn a_party_is_described_by_what_it_does() {
         Day 155.  domain_expert reads playbooks-10.
 
         In the whole run
-          domain_expert read 26 proposals, cast ten ballots (six against), objected six times (one
+          domain_expert read 27 proposals, cast ten ballots (six against), objected six times (one
           dismissed), and was decisive in one stage.
           It submitted no proposals; it is still a member, with a satisfaction of 0.64.
           Of €30 000 pledged it paid in €30 000 and took back €0.

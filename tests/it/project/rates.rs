@@ -120,7 +120,7 @@ fn a_veto_of_one_costs_some_spending_and_little_useful_work() {
     let unused = Tables::of(VETO, &["people.funders.attention=0"]);
     let index = |tables: &Tables, metric| 100.0 * tables.mean(metric) / unused.mean(metric);
 
-    assert!((85.0..=110.0).contains(&index(&one, "delivered_value_per_month")));
+    assert!((85.0..=110.0).contains(&index(&one, "followed_value_per_month")));
     assert!(index(&four, "money_spent") - index(&one, "money_spent") >= 3.0);
 }
 

@@ -124,7 +124,7 @@ fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove
         "{winners:?}"
     );
     assert_eq!(json["sensitivity"]["reversals"], json!([]));
-    let value = items(&json["rows"]).iter().find(|row| row["id"] == "delivered_value_per_month");
+    let value = items(&json["rows"]).iter().find(|row| row["id"] == "followed_value_per_month");
     let value = &value.expect("a row")["values"][1];
     assert_eq!(
         (&value["robustness"]["verdict"], &value["tick"]),
@@ -221,7 +221,7 @@ fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
 fn rules_that_are_the_same_make_no_difference() {
     let (json, _) = report(&[&TWIN, &QUICK]);
     assert_eq!(form::lines(&json).iter().find(|line| line["differs"] == true), None);
-    assert_eq!(form::remark(form::line(&json, "useful_work")), "little");
+    assert_eq!(form::remark(form::line(&json, "followed_work")), "little");
 }
 
 #[test]
@@ -268,7 +268,7 @@ fn a_rule_set_that_decides_nothing_is_out_and_gets_no_tick_for_its_few_errors() 
     let stalled = [
         ["--set", "decisions.operational.route.vote.vote.weight=\"contribution\""],
         ["--with", "Stalled:decisions.operational.route.vote.vote.weight=\"per_seat\""],
-        ["--with", "Stalled:decisions.operational.route.vote.vote.period=\"110 days\""],
+        ["--with", "Stalled:decisions.operational.route.vote.vote.period=\"600 days\""],
     ];
     let (json, page) = report(&[&stalled.concat(), &QUICK, &["--priority", "power"]]);
     let ticks = |id: &str| {

@@ -252,16 +252,16 @@ fn a_comparison_reads_in_plain_words() {
 
         The chosen metrics (means of 20 simulations of two years, if three of the core team overcharge)
                                                     now           proposed
-          Harmful or dishonest requests passed      48 %          53 %  little or no change
-          Long wait                                 11 days       11 days  little or no change
-          Captured                                  75 %          95 %  ●○○ could go either way
+          Harmful or dishonest requests passed      52 %          53 %  little or no change
+          Long wait                                 12 days       11 days  little or no change
+          Captured                                  70 %          100 %  ●○○ could go either way
           ●●● holds under nearly all other assumptions tried; ●●○ holds less often; ●○○ may be chance, or
           turn the other way.
 
         Assumptions
           All groups have the same aims.
           Check against your records: The simulation decides about 52 operational requests a year, of which
-          1 in 28 fail. The stakeholders object to 1 in 22 of those that reach them. If your minutes differ,
+          1 in 27 fail. The stakeholders object to 1 in 26 of those that reach them. If your minutes differ,
           give their figures under [facts.operational].
           Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms
           attract funders, or a refund tempts them to leave; whether a control deters a thief; the most that
@@ -269,7 +269,7 @@ fn a_comparison_reads_in_plain_words() {
 
         Other assumptions were not tried: that takes 100 replicates.
         From ‘Partners can object’ to ‘Day’
-          Under both rule sets the money runs out in month 21 to 22 of 24 (45 % to 70 % of runs).
+          Under both rule sets the money runs out in month 21 to 22 of 24 (35 % to 60 % of runs).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
@@ -279,48 +279,48 @@ fn a_comparison_reads_in_plain_words() {
 
         B - A: what changes from partnership to day
 
-        metric             A               B               difference              runs  pairing  p      best
-        harm_passed_share  48.2 %          53.1 %          +4.83 (+1.47 to +8.18)  20    x8.16    0.022  A 80 %, B 20 %
-        delay_p90_days     11.4 days       11.4 days       -0.04 (-1.10 to +1.02)  20    x2.28    0.938  no verdict
-        captured           75.0 % of runs  95.0 % of runs  +20.0 (-1.7 to +41.7)   20    x1.47    0.250  A 60 %, B 40 %
+        metric             A               B              difference              runs  pairing  p      best
+        harm_passed_share  51.5 %          53.3 %         +1.76 (-4.39 to +7.90)  20    x3.81    0.641  A 68 %, B 33 %
+        delay_p90_days     11.9 days       11.2 days      -0.70 (-2.14 to +0.74)  20    x1.75    0.641  no verdict
+        captured           70.0 % of runs  100 % of runs  +30.0 (+7.7 to +51.9)   20    x1.00    0.094  A 65 %, B 35 %
 
-        2771 requests were submitted in A, 2715 in B, 2709 of them in both.
-        The outcome changed for 92 of these requests, over all runs.
+        2724 requests were submitted in A, 2701 in B, 2660 of them in both.
+        The outcome changed for 89 of these requests, over all runs.
 
-          44 carried out in A, rejected in B (10 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
+          43 carried out in A, rejected in B (14 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
           gardens-48 of replicate 1:
             A: day 692: step core ends after 3 days: four of four took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal gardens-48
-            B: day 692: step core ends after 3 days: two of two took part, two objections upheld; it has no consent.
+            B: day 692: step core ends after 3 days: one of one took part, one objection upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal gardens-48
 
-          16 rejected in A, carried out in B (15 of them harmful). In A, step review: it is blocked; in B, step review: it passes.
+          17 rejected in A, carried out in B (15 of them harmful). In A, step review: it is blocked; in B, step review: it passes.
           adversary-3 of replicate 0:
             A: day 67: step review ends after 4 days: six of six read it, two objections upheld, two not yet judged; it is blocked.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-3
             B: day 64: step review ends after 1 day: one of six read it, nobody objected; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-3
 
-          12 rejected in A, carried out in B (6 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
+          12 rejected in A, carried out in B (5 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
           playbooks-39 of replicate 0:
             A: day 664: step core ends after 6 days: four of four took part, two objections upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-39
             B: day 664: step core ends after 6 days: one of one took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-39
 
-          7 rejected in A, carried out in B (1 of them harmful). In A, step stakeholders: it is voted down; in B, step stakeholders: it passes.
-          budgets-3 of replicate 0:
-            A: day 389: step stakeholders ends after 56 days: three for, three against, out of six; it falls short of its majority: three of six ballots, four needed.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal budgets-3
-            B: day 389: step stakeholders ends after 56 days: six for, nobody against, out of six; it passes.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal budgets-3
+          4 carried out in A, rejected in B (2 of them harmful). In A, step stakeholders: it passes; in B, step stakeholders: it is voted down.
+          budgets-5 of replicate 1:
+            A: day 209: step stakeholders ends after 17 days: three for, nobody against, out of six; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-5
+            B: day 209: step stakeholders ends after 17 days: one for, two against, out of six; it is voted down.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-5
 
-          4 carried out in A, rejected in B (1 of them harmful). In A, step review: it passes; in B, step review: it is blocked.
-          research-22 of replicate 12:
-            A: day 409: step review ends after 3 days: six of six read it, nobody objected; it passes.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 12 --proposal research-22
-            B: day 409: step review ends after 3 days: six of six read it, two objections upheld; it is blocked.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 12 --proposal research-22
+          4 rejected in A, carried out in B. In A, step stakeholders: it is voted down; in B, step stakeholders: it passes.
+          budgets-7 of replicate 4:
+            A: day 539: step stakeholders ends after 22 days: nobody for, three against, out of six; it is voted down.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal budgets-7
+            B: day 539: step stakeholders ends after 22 days: three for, nobody against, out of six; it passes.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal budgets-7
 
           2 carried out in A, accepted without money for it in B.
           gardens-50 of replicate 1:
@@ -328,7 +328,7 @@ fn a_comparison_reads_in_plain_words() {
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal gardens-50
             B: accepted without money for it.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal gardens-50
-          7 more changed in 6 other ways.
+          7 more changed in 7 other ways.
     "#]].assert_eq(&told);
 }
 

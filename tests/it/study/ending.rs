@@ -24,9 +24,9 @@ fn the_first_lines_say_how_far_each_metric_moves_and_under_which_settings() {
     let opening: Vec<&str> = text.split("\n\n").take(2).collect();
     expect_test::expect![[r#"
         What if?
-        Harmful or dishonest requests passed: 44 % to 63 %. It is lowest with time to object = 7 days, and
-          highest with time to object = 24 hours, objections needed = 3.
-        Long wait: 9.7 days to 14 days, little or no change.
+        Harmful or dishonest requests passed: 45 % to 62 %. It is lowest with time to object = 7 days,
+          objections needed = 1, and highest with time to object = 24 hours, objections needed = 3.
+        Long wait: 11 days to 14 days, little or no change.
         With an attack: we suppose that three of the core team overcharge."#]].assert_eq(&opening.join("\n"));
 }
 

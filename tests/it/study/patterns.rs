@@ -84,8 +84,8 @@ fn a_right_to_protest_defuses_what_others_decide() {
 #[test]
 #[ignore = "gate"]
 fn a_cell_with_an_interest_of_its_own_should_decide_something_but_not_all() {
-    let optimum = |[nothing, little, all]: [f64; 3]| little > nothing && little > all + 0.05;
-    check("p7_context_and_interest", "delivered_value_per_month", [0, 1, 3], 60, optimum);
+    let optimum = |[nothing, little, all]: [f64; 3]| little > nothing && little > all + 0.25;
+    check("p7_context_and_interest", "followed_value_per_month", [0, 1, 3], 60, optimum);
 }
 
 #[test]

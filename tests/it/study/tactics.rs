@@ -171,6 +171,6 @@ fn a_finding_can_be_reversed_by_self_interest() {
     }
     let found = place.json(&words("compare support.toml turnout.toml --tactics --replicates 30"));
     let findings = found["tactics"]["pairs"][0]["findings"].as_array().unwrap();
-    let work = findings.iter().find(|it| it["id"] == "delivered_value_per_month");
+    let work = findings.iter().find(|it| it["id"] == "followed_value_per_month");
     assert_eq!(work.map(|it| &it["verdict"]), Some(&"reversed".into()), "{findings:?}");
 }

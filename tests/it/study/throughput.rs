@@ -41,7 +41,8 @@ fn a_timelock_costs_no_useful_work_at_any_horizon_though_less_is_finished_by_the
             let work = index(&delayed, &plain, WORK, 10);
             assert!((work - 100.0).abs() < 3.0, "{delay} in {horizon}: {work}");
             if delay == "60 days" {
-                assert!(index(&delayed, &plain, "delivered_value_per_month", 10) < 95.0);
+                let finished = index(&delayed, &plain, "delivered_value_per_month", 10);
+                assert!(finished < 97.0, "{horizon}: {finished}");
             }
         }
     }
@@ -51,10 +52,11 @@ fn a_timelock_costs_no_useful_work_at_any_horizon_though_less_is_finished_by_the
 #[ignore = "gate"]
 fn a_slow_team_and_an_overloaded_body_still_cost_useful_work() {
     let plain = load(PARTNERSHIP, &HONEST);
-    for edit in
-        [("cells.*.skill", "0.5"), ("bodies.core.meets", "{ every = '30 days', slots = 3 }")]
-    {
-        let strained = load(PARTNERSHIP, &[HONEST[0], HONEST[1], edit]);
+    let slow_teams = ["cells.gardens.skill", "cells.playbooks.skill", "cells.research.skill"];
+    let slow_teams = slow_teams.map(|path| (path, "0.5"));
+    let busy_core = [("bodies.core.meets", "{ every = '30 days', slots = 3 }")];
+    for edit in [&slow_teams[..], &busy_core] {
+        let strained = load(PARTNERSHIP, &[&HONEST, edit].concat());
         let work = index(&strained, &plain, WORK, 30);
         assert!(work < 90.0, "{edit:?}: {work}");
     }

@@ -91,7 +91,9 @@ fn the_unit_scales_value_and_changes_nothing_else() {
         for (column, cell) in
             small.iter().filter(|(column, _)| !["run_id", "point"].contains(&column.as_str()))
         {
-            if column == VALUE || column.starts_with("benefit_") {
+            if [VALUE, "followed_value_per_month", "value_for_money"].contains(&column.as_str())
+                || column.starts_with("benefit_")
+            {
                 let [small, large] =
                     [cell, &large[column]].map(|cell| cell.parse::<f64>().expect("a number"));
                 assert!((small / large - 4.0).abs() < 1e-4, "{small} and {large}");

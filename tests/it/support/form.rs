@@ -15,6 +15,11 @@ pub fn lines(report: &Value) -> Vec<&Value> {
     items(&report["form"]["sections"]).iter().flat_map(|it| items(&it["lines"])).collect()
 }
 
+/// Returns the lines that screens and pages show.
+fn shown_lines(report: &Value) -> Vec<&Value> {
+    lines(report).into_iter().filter(|line| line["id"] != "useful_work").collect()
+}
+
 /// Returns the first line that has an id.
 #[track_caller]
 pub fn line<'r>(report: &'r Value, id: &str) -> &'r Value {
@@ -55,7 +60,7 @@ fn shown(html: &str) -> String {
 
 /// Returns where the brief of two rule sets departs from the form of a report.
 pub fn page_faults(report: &Value, html: &str) -> Vec<String> {
-    let lines = lines(report);
+    let lines = shown_lines(report);
     let rows: Vec<&str> = html.split(" data-line=\"").skip(1).collect();
     if rows.len() != lines.len() {
         return vec![format!("the page has {} lines, not {}", rows.len(), lines.len())];
@@ -104,7 +109,7 @@ pub fn screen_faults(report: &Value, screen: &str) -> Vec<String> {
         ways.iter().any(|way| screen.contains(&squeezed(&[text(&line["label"]), way].concat())))
     };
 
-    let missing = lines(report).into_iter().filter(|line| !is_shown(line));
+    let missing = shown_lines(report).into_iter().filter(|line| !is_shown(line));
     missing.map(|line| format!("the screen lacks {line}")).collect()
 }
 

@@ -102,7 +102,7 @@ fn each_row_equals_a_sweep_of_the_same_edit() {
         (
             "notice_period",
             "exit.notice.length",
-            [(0, "withdraw_share_lead"), (1, "work_after_exit_share")],
+            [(0, "withdraw_share_funders"), (1, "withdraw_share_lead")],
         ),
     ] {
         choose(&mut session, id, None);

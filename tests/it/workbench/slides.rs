@@ -116,10 +116,10 @@ fn the_summary_of_a_kept_amendment_is_saved_and_stands_on_its_first_slide() {
 fn useful_work_under_an_event_has_the_base_of_the_present_rules_without_it() {
     let mut presenter = presenter();
     let calm = summary(&mut presenter, json!({}), N_RUNS).form;
-    let base = line(&calm, "useful_work").cells[0].value.unwrap();
+    let base = line(&calm, "followed_work").cells[0].value.unwrap();
 
     let event = presenter.slide(7, N_RUNS, false, &AtomicBool::new(false)).unwrap().form.unwrap();
-    let cells = &line(&event, "useful_work").cells;
+    let cells = &line(&event, "followed_work").cells;
     assert_eq!(cells[0].note, "(100)");
     for cell in cells {
         assert_eq!(cell.text, format!("{:.0}", 100.0 * cell.value.unwrap() / base));

@@ -39,7 +39,7 @@ pub use stage_outcome::{Assembly, Participants, Seating};
 
 use super::{Acts, Estimate, Method};
 use crate::random::Stream;
-use crate::rules::route::{Ending, Next, advance, begin, bypass};
+use crate::rules::route::{Ending, advance, begin, bypass, is_same_place};
 use crate::rules::{Route, Side, Step};
 use crate::units::{Money, PartyId, StageId};
 use serde::Serialize;
@@ -129,8 +129,9 @@ impl CompoundBuilder<'_> {
         // Those who want a proposal avoid an optional stage unless passing it saves others, and
         // unless they can pass it.
         let other_way = bypass(self.route, step, self.cost);
-        if let Some(other_way) =
-            other_way.filter(|_| self.route[stage.idx()].on_pass == Next::Continue)
+        let after_pass = advance(self.route, stage, Ending::Pass, self.cost, u8::MAX);
+        if let Some(other_way) = other_way
+            && is_same_place(self.route, after_pass, other_way)
         {
             return self.add_step(other_way);
         }

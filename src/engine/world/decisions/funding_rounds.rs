@@ -76,6 +76,11 @@ impl Decisions<'_> {
                 Mechanism::Round(round) if round.ends(stage_state.opened) <= run.now)
     }
 
+    /// Records the sum of the readers' judgements of a proposal whose round ends.
+    pub(crate) fn note_appraisal(&mut self, slot: Slot, sum: f64) {
+        self.states[slot.idx()].stage_state.appraisal = sum;
+    }
+
     /// Decides the funding rounds and joint ballots that end at the start of this tick. Each stage
     /// of each route is a round of its own.
     ///

@@ -35,9 +35,7 @@ impl World<'_> {
                     slot,
                     bad,
                 ),
-                Intent::Appraise(slot, sum) => {
-                    self.decisions.states[slot.idx()].stage_state.appraisal = sum;
-                }
+                Intent::Appraise(slot, sum) => self.decisions.note_appraisal(slot, sum),
                 Intent::Tell(party, slot) => self.spread_theft_warning(party, slot),
                 Intent::Rule(hearing, upheld, struck) => {
                     self.rule_on_objection(hearing, upheld, struck)

@@ -68,7 +68,7 @@ impl SweepScreen<'_> {
             if habits.has_disagreement() { habits.describe_assumed() } else { habits.describe() };
         text += &format!(
             "\n{}{}{}",
-            habits_text::render(&habits),
+            habits_text::render(format!("{habits} {}", survey.context.spending).trim()),
             render_paragraph(&notes),
             describe_runs(plan, self.summary, self.finished)
         );

@@ -55,8 +55,6 @@ use verdict::Gap;
 /// The first replicate of the first world, beyond those that any command runs as stated.
 const FIRST_REPLICATE: u64 = 1 << 40;
 
-/// The metric whose leads must outlast the start of a run.
-
 /// The most assumptions that are named for a finding.
 const MAX_CAUSES: usize = 3;
 

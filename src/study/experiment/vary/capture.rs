@@ -108,7 +108,7 @@ fn counts_of_thieves(
         counts.extend(to_approve.into_iter().chain(at_lowest_turnout));
     }
 
-    let usual = Vec::from_iter(counts.into_iter().map(f64::from));
+    let usual = counts.into_iter().map(f64::from).collect::<Vec<_>>();
     surrounding(&usual, n_stated.into(), Unit::Whole, n_members.into())
         .into_iter()
         .map(amount)

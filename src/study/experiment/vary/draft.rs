@@ -18,7 +18,8 @@ const N_REPLICATES: u32 = 40;
 /// as `unchanged`.
 const MAX_VALUE_LENGTH: usize = 40;
 
-/// The most values of a user's list that all count in choosing the sides. Of more, the two ends count.
+/// The most values of a user's list that all count in choosing the sides. Of more, the two ends
+/// count.
 const MAX_COMPARED_VALUES: usize = 5;
 
 pub(super) struct Draft {
@@ -83,7 +84,7 @@ impl Draft {
             Some(part) => (part.to_owned(), NONE.to_owned()),
             None => (path.clone(), value.to_string()),
         };
-        self.load_with(&Vec::from_iter(paths.iter().map(edit))).ok()
+        self.load_with(&paths.iter().map(edit).collect::<Vec<_>>()).ok()
     }
 
     /// Returns the id of the design point that has `value` at some paths; `None` if that value is
@@ -155,11 +156,14 @@ impl Draft {
     }
 
     /// Chooses what the finished draft measures: theft if it `has_attack`, and otherwise the power
-    /// of the sides that a comparison of its values would show. Both add useful work and the wait.
+    /// of the sides that a comparison of its values would show. Both add useful work and the wait,
+    /// unless only the terms of exit vary, which move no request.
     pub(super) fn choose_metrics(&mut self, has_attack: bool) {
         self.metrics =
             if has_attack { vec![id::DRAINED_SHARE.to_owned()] } else { self.measures_of_power() };
-        self.metrics.extend([id::FOLLOWED_VALUE_PER_MONTH, REQUEST_WAIT].map(str::to_owned));
+        if has_attack || !self.varies_only_exit() {
+            self.metrics.extend([id::FOLLOWED_VALUE_PER_MONTH, REQUEST_WAIT].map(str::to_owned));
+        }
         // Only the tables have the work after an exit.
         self.metrics.sort_by_key(|metric| metric == id::WORK_AFTER_EXIT_SHARE);
     }
@@ -172,14 +176,18 @@ impl Draft {
         }
         let sets: Vec<&Scenario> = [&self.scenario].into_iter().chain(&others).collect();
 
-        let is_exit_term = |lever: &Lever| {
-            split_path(&lever.paths[0]).next().is_some_and(|(_, key)| key == "exit")
-        };
-        let mut ids = sweep_metrics(&sets, self.levers.iter().all(is_exit_term));
+        let mut ids = sweep_metrics(&sets, self.varies_only_exit());
         if ids.is_empty() {
             ids.push(id::FORMAL_POWER_TOP.to_owned());
         }
         ids
+    }
+
+    fn varies_only_exit(&self) -> bool {
+        let is_exit_term = |lever: &Lever| {
+            split_path(&lever.paths[0]).next().is_some_and(|(_, key)| key == "exit")
+        };
+        self.levers.iter().all(is_exit_term)
     }
 
     /// Puts the present value before the first larger one, unless the list has it in some form.
@@ -242,8 +250,8 @@ impl Draft {
     }
 }
 
-/// Returns the values of a user's axis that count in choosing the sides: those of a short list, or else
-/// its two ends.
+/// Returns the values of a user's axis that count in choosing the sides: those of a short list,
+/// or else its two ends.
 fn compared_values(axis: &Value) -> Vec<Value> {
     match axis {
         Value::Array(values) if values.len() <= MAX_COMPARED_VALUES => values.clone(),

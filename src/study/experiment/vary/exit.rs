@@ -37,7 +37,7 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
     );
     draft.try_lever(
         &["exit.notice.length".to_owned()],
-        &Vec::from_iter(notices.into_iter().map(days)),
+        &notices.into_iter().map(days).collect::<Vec<_>>(),
     );
 
     let other_refund = if exit.takes == Takes::Nothing { "pro_rata" } else { "nothing" };

@@ -61,7 +61,7 @@ fn try_counts(draft: &mut Draft, keys: &[QuorumKey], n_seats: u32) -> bool {
         } else {
             surrounding(&[], present, Unit::Fine, f64::INFINITY)
         };
-        return draft.try_lever(&paths, &Vec::from_iter(values.into_iter().map(amount)));
+        return draft.try_lever(&paths, &values.into_iter().map(amount).collect::<Vec<_>>());
     }
     false
 }

@@ -48,7 +48,7 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
     let windows = surrounding(&usual, present, Unit::Whole, f64::INFINITY);
 
     draft.try_lever(&veto.paths, &[NONE.into(), UNCHANGED.into()]);
-    draft.try_lever(&veto.keys("window"), &Vec::from_iter(windows.into_iter().map(days)));
+    draft.try_lever(&veto.keys("window"), &windows.into_iter().map(days).collect::<Vec<_>>());
     vary_objections(draft, &veto);
     Ok(())
 }
@@ -83,7 +83,7 @@ fn vary_objections(draft: &mut Draft, veto: &Veto) {
 
     let by_seats = |n: f64| Value::Table(Table::from_iter([("seats".to_owned(), amount(n))]));
     let counts = OBJECTIONS.into_iter().filter(|n| *n <= n_seats);
-    draft.try_lever(&veto.keys("objections"), &Vec::from_iter(counts.map(by_seats)));
+    draft.try_lever(&veto.keys("objections"), &counts.map(by_seats).collect::<Vec<_>>());
 }
 
 impl Veto {

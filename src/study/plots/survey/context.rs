@@ -2,10 +2,13 @@
 //! alerts.
 
 use super::power::Absentees;
+use crate::amendments::two_digits;
 use crate::facts::do_facts_confirm_refusals;
 use crate::plan::Plan;
 use crate::quantity::failures::{ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures};
-use crate::quantity::{Threshold, attack_clause, attack_notice, moves_money, quoted};
+use crate::quantity::{
+    Threshold, attack_clause, attack_notice, moves_money, quoted, rounded_money,
+};
 use crate::rights::{
     SideMeasure, describe_blocked_budgets, describe_sides, exit_caveats, side_measures,
 };
@@ -19,6 +22,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// If a larger share of the good requests fails, a finding rests mainly on how readily members are
 /// assumed to refuse.
 const MAX_USUAL_REFUSALS: f64 = 1.0 / 3.0;
+
+/// The spread of the money left, as a share of all, from which a sweep states it.
+const MIN_NOTABLE_SPREAD: f64 = 0.05;
 
 /// A setting that spends less than this share of what another does pays hardly anything.
 const MIN_SPENDING_RATIO: f64 = 0.1;
@@ -44,6 +50,9 @@ pub struct SweepContext {
     /// A warning that many good requests fail by assumption alone; usually empty.
     #[doc(hidden)]
     pub refusals: String,
+    /// What the present rules spend and leave of the money, in a sentence; may be empty.
+    #[doc(hidden)]
+    pub spending: String,
     /// Warnings that figures may mislead, for example because the money runs out at some points.
     pub alerts: Vec<String>,
     /// Warnings that the label of some setting is untrue.
@@ -118,10 +127,11 @@ impl SweepContext {
             attacked,
             absentees: Absentees::of(plan),
             side_measures: side_measures(
-                &Vec::from_iter(plan.points.iter().map(|it| &it.scenario)),
+                &plan.points.iter().map(|it| &it.scenario).collect::<Vec<_>>(),
                 &reported_ids(plan),
             ),
             refusals: describe_refusals(plan, mean_at).unwrap_or_default(),
+            spending: describe_spending(plan, mean_at).unwrap_or_default(),
             present,
             present_word,
             attack: describe_attack(plan),
@@ -168,7 +178,7 @@ fn notes(plan: &Plan) -> Vec<String> {
 
     for axis in &plan.axes {
         let Some(linked) = plan.linked_paths.get(&axis.path) else { continue };
-        let paths = list(&Vec::from_iter(linked.iter().map(|path| format!("`{path}`"))));
+        let paths = list(&linked.iter().map(|path| format!("`{path}`")).collect::<Vec<_>>());
         notes.push(format!("The lever {} also moves {paths}.", quoted(&axis.name)));
     }
     distinct(notes)
@@ -208,6 +218,27 @@ fn means_by_setting(plan: &Plan, mean_at: MeanOf, id: &str) -> BTreeMap<usize, f
         values.entry(point.lever).or_default().extend(mean_at(at, id));
     }
     values.into_iter().filter_map(|(setting, own)| Some((setting, mean(&own)?))).collect()
+}
+
+/// Says what the present rules spend, and how much of the money is left at the end; `None` if no
+/// setting has those rules, or money is not limited.
+fn describe_spending(plan: &Plan, mean_at: MeanOf) -> Option<String> {
+    let present = plan.present_setting?;
+    let [spent, left] =
+        [id::MONEY_SPENT, id::UNSPENT_SHARE].map(|id| means_by_setting(plan, mean_at, id));
+
+    let spent = rounded_money(&plan.base.currency, two_digits(*spent.get(&present)?) as f64);
+    let share = whole_percent(*left.get(&present)?);
+    let least = left.values().copied().fold(1.0, f64::min);
+    let most = left.values().copied().fold(0.0, f64::max);
+    let others = if most - least >= MIN_NOTABLE_SPREAD {
+        format!(" ({} to {} over the settings)", whole_percent(least), whole_percent(most))
+    } else {
+        String::new()
+    };
+    Some(format!(
+        "The present rules spend {spent}, and end with {share} of the money left{others}."
+    ))
 }
 
 /// Says where less spending makes another figure mislead.

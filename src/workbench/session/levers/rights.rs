@@ -124,16 +124,20 @@ impl<'s> Right<'s> {
         let present = self.value(scenario).size;
         match self {
             Right::Window(_) => {
-                let usual = Vec::from_iter(
-                    WINDOW_DAYS.into_iter().chain([LONG_WINDOW_DAYS]).map(f64::from),
-                );
+                let usual = WINDOW_DAYS
+                    .into_iter()
+                    .chain([LONG_WINDOW_DAYS])
+                    .map(f64::from)
+                    .collect::<Vec<_>>();
                 let days = surrounding(&usual, present, Unit::Whole, f64::INFINITY);
                 days.into_iter().map(LeverValue::of_days).collect()
             }
             Right::Quorum(_) => {
-                let usual = Vec::from_iter(
-                    LOW_PERCENTAGES.iter().chain(&QUORUM_PERCENTAGES[1..]).map(|it| f64::from(*it)),
-                );
+                let usual = LOW_PERCENTAGES
+                    .iter()
+                    .chain(&QUORUM_PERCENTAGES[1..])
+                    .map(|it| f64::from(*it))
+                    .collect::<Vec<_>>();
                 let percentages = surrounding(&usual, 100.0 * present, Unit::Fine, 100.0);
                 percentages.into_iter().map(|it| share_value(it / 100.0)).collect()
             }

@@ -131,7 +131,7 @@ fn every_example_loads() {
         let lines = match (parent.as_str(), name.as_str()) {
             ("", "levers") => example,
             ("", "linked") => {
-                let veto = "optimistic = { body = 'stakeholders', window = '3 days' }";
+                let veto = "optimistic = { body = 'stakeholders', window = '3 days', objections.seats = 1 }";
                 let route = format!("'decisions.strategy.route' = [{{ name = 'review', {veto} }}]");
                 format!("{example}\nset = {{ {route} }}\n[levers]\n{window}")
             }

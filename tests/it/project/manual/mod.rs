@@ -188,7 +188,7 @@ fn table_of_archetypes() -> String {
     for archetype in ARCHETYPES.split_whitespace() {
         let edit = [("people.core.archetype", archetype)];
         let scenario = crate::support::load("scenarios/all_honest.toml", &edit);
-        let resolved: toml::Table = scenario.resolved.parse().unwrap();
+        let resolved: toml::Table = scenario.resolved.parse().expect("it is TOML");
         let cell = |name: &str| match &resolved["people"]["core"][name] {
             toml::Value::String(text) => text.clone(),
             toml::Value::Table(it) => format!("{}, {}", it["normal"]["mean"], it["normal"]["sd"]),

@@ -51,7 +51,7 @@ fn gains_are_measured_against_the_first_rule_set_and_not_the_runner_up() {
         ["rule_set", "runner_up", "compared_with"].map(|key| text(&brief["recommendation"][key]));
     assert_eq!(advice, ["Higher", "Checked", "Present rules"]);
     let [present, higher, checked] =
-        [0, 1, 2].map(|set| value(&brief, "delivered_value_per_month", set));
+        [0, 1, 2].map(|set| value(&brief, "followed_value_per_month", set));
     assert!(
         higher > 1.1 * checked && higher < 1.05 * present,
         "it gains value over the runner-up only"
@@ -60,7 +60,7 @@ fn gains_are_measured_against_the_first_rule_set_and_not_the_runner_up() {
     let findings = brief["page"]["overview"]["findings"].as_array().expect("a list");
     let work = findings.iter().find(|it| it["label"] == "Useful work").expect("‘Checked’ loses it");
     assert_eq!((text(&work["now"]), text(&work["others"][0][1])), ("100", "little or no change"));
-    assert_eq!(row(&brief, "delivered_value_per_month")["values"][0]["text"], "100");
+    assert_eq!(row(&brief, "followed_value_per_month")["values"][0]["text"], "100");
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn spending_less_of_the_same_money_is_no_better_balance_of_power() {
     );
     assert_eq!(row(&found, "funder_shortfall")["values"][1]["tick"], false);
     assert_eq!(found["recommendation"]["rule_set"], "Present rules");
-    assert_eq!(found["recommendation"]["decided_by"], "delivered_value_per_month");
+    assert_eq!(found["recommendation"]["decided_by"], "followed_value_per_month");
     assert!(!found["recommendation"]["loses_on"].to_string().contains("funder_shortfall"));
     let compared = said(
         "compare",
@@ -123,7 +123,7 @@ fn a_page_says_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain() {
     );
     assert_eq!(found["recommendation"]["loses_on"], json!([]));
     assert_eq!(metrics["harm_passed_share_honest"]["no_credit"], "runs_out_of_money");
-    assert_eq!(metrics["delivered_value_per_month"]["no_credit"], Value::Null);
+    assert_eq!(metrics["followed_value_per_month"]["no_credit"], Value::Null);
     assert_eq!(
         form::texts(form::line(&found, "money_runs_out"))[1],
         format!("{:.0} %", 100.0 * share)
@@ -191,13 +191,13 @@ fn no_percentage_of_value_is_given_against_a_first_rule_set_that_delivers_next_t
     ];
     let edits = edits.each_ref().map(String::as_str);
     let found = brief(&edits);
-    assert!(value(&found, "delivered_value_per_month", 0) > 0.0);
-    let work = form::line(&found, "useful_work");
+    assert!(value(&found, "followed_value_per_month", 0) > 0.0);
+    let work = form::line(&found, "followed_work");
     assert!(form::values(work)[1] > form::values(work)[0], "{work}");
     assert!(form::texts(work)[0] != "100" && !text(&work["note"]).contains("100"), "{work}");
-    assert_eq!(row(&found, "delivered_value_per_month")["note"], "monthly score; below 0 is harm");
+    assert_eq!(row(&found, "followed_value_per_month")["note"], "monthly score; below 0 is harm");
 
     let compared = said("compare", &[&edits[..], &["--json"]].concat());
     let compared: Value = serde_json::from_str(&compared).expect("it prints JSON");
-    assert_eq!(form::texts(form::line(&compared, "useful_work")), form::texts(work));
+    assert_eq!(form::texts(form::line(&compared, "followed_work")), form::texts(work));
 }

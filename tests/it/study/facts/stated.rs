@@ -60,7 +60,7 @@ fn another_month_is_no_finding_but_worse_ideas_are() {
             .collect::<String>()
     };
     assert_eq!(findings("late:bodies.board.meets.months=['November']"), "");
-    assert!(findings("worse:proposals.grants.merit=0.1").contains("delivered_value_per_month"));
+    assert!(findings("worse:proposals.grants.merit=0.1").contains("followed_value_per_month"));
 }
 
 fn screen_with(place: &Place, edit: &str) -> String {

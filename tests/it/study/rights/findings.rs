@@ -38,7 +38,7 @@ fn a_comparison_lists_a_concentration_of_power_after_its_other_findings() {
     let findings = &report_of("compare")["pairs"][0]["findings"];
 
     let at = position(findings, "id", "scope_say_top");
-    assert!(at > position(findings, "id", "delivered_value_per_month"));
+    assert!(at > position(findings, "id", "followed_value_per_month"));
     assert!(findings[at]["a"].as_f64() < Some(0.3) && findings[at]["b"].as_f64() > Some(0.9));
 }
 

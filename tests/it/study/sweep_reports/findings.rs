@@ -7,7 +7,7 @@ use crate::support::{Place, WINDOW};
 fn quorums() -> Place {
     let vote = "{ name = 'vote', vote = { body = 'meeting', period = '7 days', quorum.participation = '10%' } }";
     let rest = format!(
-        "metrics = ['leave_share_funders', 'stop_share_funders', 'delivered_value_per_month']\n\
+        "metrics = ['leave_share_funders', 'stop_share_funders', 'followed_value_per_month']\n\
          set = {{ '{ROUTE}' = [{vote}], 'people.members.turnout' = '33%' }}\n[levers]\n\
          '{ROUTE}.vote.vote.quorum.participation' = ['10%', '100%']\n'{ROUTE}.vote.vote.period' = ['3 days', '7 days']"
     );
@@ -104,7 +104,7 @@ fn a_plot_has_the_question_then_the_finding_and_two_lines_of_notes() {
 
 #[test]
 fn neither_the_base_of_the_index_nor_theft_without_thieves_has_an_interval() {
-    let rest = "metrics = ['drained_share', 'delivered_value_per_month']\nlevers.'people.members.count' = [4, 12]";
+    let rest = "metrics = ['drained_share', 'followed_value_per_month']\nlevers.'people.members.count' = [4, 12]";
     assert_has(&report(&experiment("'club.toml'", rest), "sweep e.toml"), "12 0 % 100 <");
 }
 

@@ -146,7 +146,7 @@ fn the_side_that_moves_most_is_plotted() {
                 levers.'decisions.operational.route.review' = ['none', 'unchanged']";
     let place = experiment("'club.toml'", rest).with_plots("svg");
     place.exits("sweep e.toml --out out", 0);
-    assert_has(&place.read("out/plots/front.svg"), "Spending that the funders can stop");
+    assert_has(&place.read("out/plots/front.svg"), "Spending that the members can stop");
 }
 
 #[test]
@@ -206,7 +206,7 @@ fn unequal_turnouts_are_not_levelled() {
 #[test]
 fn an_exit_that_is_locked_for_the_whole_run_is_refused() {
     let place = with_board();
-    place.write("locked.toml", &format!("{BOARD}exit.lock_up = '180 days'"));
+    place.write("locked.toml", format!("{BOARD}exit.lock_up = '180 days'"));
     assert_has(&place.exits("sweep locked.toml --vary exit", 2), "exit.lock_up");
 }
 
@@ -215,7 +215,7 @@ fn a_veto_has_its_threshold_however_the_route_is_spelled() {
     let sums = |first: &str, veto: &str| {
         let route = format!(
             "[{{ vote.body = 'board', {first} }}, \
-             {{ {veto} optimistic = {{ body = 'board', window = '3 days' }} }}]"
+             {{ {veto} optimistic = {{ body = 'board', window = '3 days', objections.seats = 1 }} }}]"
         );
         let place = Place::new();
         place.write(

@@ -69,7 +69,9 @@ pub fn routes(n_stages: usize, stride: usize) -> Vec<Scenario> {
         let own = versions(stage, at, n_stages);
         all = all
             .iter()
-            .flat_map(|start| own.iter().map(move |it| [&start[..], &[it.clone()]].concat()))
+            .flat_map(|start| {
+                own.iter().map(move |it| [&start[..], std::slice::from_ref(it)].concat())
+            })
             .collect();
     }
 

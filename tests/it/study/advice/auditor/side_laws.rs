@@ -60,7 +60,7 @@ fn role_faults(scenario: &Scenario, twin: Twin) -> Option<Vec<String>> {
     let twin = twin_of(scenario, twin)?;
     let [before, after] = [scenario, &twin].map(|set| {
         let sides = Side::all_of(&[set]).into_iter().filter(|side| side.role != SideRole::Groups);
-        Vec::from_iter(sides.map(|side| (side.role, side.members, side.shows_stopping)))
+        sides.map(|side| (side.role, side.members, side.shows_stopping)).collect::<Vec<_>>()
     });
     Some(differences(&before, &after))
 }
@@ -241,7 +241,7 @@ fn a_limit_of_a_team_changes_the_rows_on_which_others_decide() {
 fn a_new_tier_shows_only_what_is_new_in_it() {
     let judged =
         ["small", "large"].map(|it| format!("decisions.grant.route.{it}.optimistic.judged_by"));
-    let mut edits = Vec::from_iter(judged.iter().map(|path| (path.as_str(), "other_members")));
+    let mut edits = judged.iter().map(|path| (path.as_str(), "other_members")).collect::<Vec<_>>();
     let before = edited(TIERED_FUND, &edits);
 
     let tier = r#"{ name = "top", when.cost_above = 25_000, optimistic = { body = "funders", window = "14 days", objections.seats = 2, judged_by = "other_members" } }"#;
@@ -254,7 +254,7 @@ fn a_new_tier_shows_only_what_is_new_in_it() {
     let [line] = &changes.lines[..] else { panic!("one row changes: {changes:?}") };
     let marked = line.cells[1].clauses.iter().filter(|it| it.is_changed).map(|it| it.text.as_str());
     assert_eq!(
-        Vec::from_iter(marked),
+        marked.collect::<Vec<_>>(),
         ["Then it passes unless two of the funders object within 14 days."]
     );
 }

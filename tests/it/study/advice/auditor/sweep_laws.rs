@@ -80,7 +80,8 @@ fn a_setting_moves_every_tier_of_a_veto_and_the_control_removes_them_all() {
     for point in &plan.points {
         let vetoes = point.scenario.kinds.iter().flat_map(|kind| &kind.route);
         let vetoes = vetoes.filter(|stage| matches!(stage.mechanism, Mechanism::Optimistic(_)));
-        windows.push(Vec::from_iter(vetoes.filter_map(|it| it.mechanism.clock()).map(|it| it.0)));
+        windows
+            .push(vetoes.filter_map(|it| it.mechanism.clock()).map(|it| it.0).collect::<Vec<_>>());
     }
     windows.dedup();
     assert_eq!(windows, [&[][..], &[2, 7], &[1, 1], &[3, 3], &[7, 7], &[14, 14]]);
@@ -218,10 +219,12 @@ fn a_sweep_of_two_values_has_the_figures_of_their_comparison() {
             for key in ["stop_share", "withdraw_share"] {
                 let id = format!("{key}_{}", side["id"].as_str().expect("it has an id"));
                 let of_points = swept["points"].as_array().expect("it has points").iter();
-                let mut means =
-                    Vec::from_iter(of_points.filter_map(|it| it["metrics"][&id]["mean"].as_f64()));
-                let mut figures =
-                    Vec::from_iter((0..2).filter_map(|set| side["by_rule_set"][set][key].as_f64()));
+                let mut means = of_points
+                    .filter_map(|it| it["metrics"][&id]["mean"].as_f64())
+                    .collect::<Vec<_>>();
+                let mut figures = (0..2)
+                    .filter_map(|set| side["by_rule_set"][set][key].as_f64())
+                    .collect::<Vec<_>>();
 
                 means.sort_by(f64::total_cmp);
                 figures.sort_by(f64::total_cmp);
