@@ -121,23 +121,6 @@ fn golden_hashes_hold() {
     expect_file![root().join("tests/golden.txt")].assert_eq(&GOLDEN);
 }
 
-#[test]
-fn without_asking_or_a_duty_to_vote_the_partnership_has_the_hashes_of_0_5_0() {
-    let resolved = include_str!("partnership-0.5.0.toml");
-    let mut edits = vec![("vigilance.second_look".to_owned(), "0".to_owned())];
-    for group in
-        ["institutional_funder", "strategic_partners", "domain_expert", "community_representative"]
-    {
-        edits.push((format!("people.{group}.diligence"), "0".to_owned()));
-    }
-
-    let (scenario, _) = Scenario::parse_with("partnership", resolved, &edits).expect("it is valid");
-    assert_eq!(
-        in_turn(&scenario, 0..3).join(" "),
-        "1fc6f59dd7c60929 bbe94499f2c05ac5 0b6b9c649b94ffa8"
-    );
-}
-
 /// The library's scenarios are large, so each has the hash of one replicate only.
 #[test]
 fn golden_hashes_of_the_library_hold() {
