@@ -109,7 +109,7 @@ fn no_public_item_is_added_by_accident() {
     expect![[r#"
         base 1780
         parser 1330
-        engine 1366
+        engine 1367
         model 206
         study 2026
         records 209
