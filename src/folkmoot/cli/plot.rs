@@ -24,6 +24,7 @@ Examples:
   folkmoot plot attacked honest --out both   power, and power against throughput
 
 Kinds:
+  curves     a numeric lever across and the outcomes up, with a line for each other setting
   map        a heat map of two levers; framed cells are the best, or close to it
   ribbon     along one numeric lever: the mean, its interval, and a band that contains most runs
   multiples  small ribbons, one for each value of a second lever; for a sampled design, one per axis
@@ -33,9 +34,9 @@ Kinds:
   time       a time series for each setting; needs `report_every` in the experiment
 
 Plots are drawn from the result tables and written to DIR/plots as SVG and PNG, replacing
-existing files. The title is the sweep's question, and the finding is below it. Map, ribbon,
-multiples and intervals show the same means, so without --kind at most one is drawn. Metrics that do
-not fit on a page are left out. --front names two metrics, each with :up or :down if columns.csv
+existing files. The title is the sweep's question, and the finding is below it. Curves, map,
+ribbon, multiples and intervals show the same means, so without --kind at most one is drawn. Metrics
+that do not fit on a page are left out. --front names two metrics, each with :up or :down if columns.csv
 gives no direction; clearly dominated settings are then grey.
 
 Given up to 16 folders written by `run`, or --out, it compares their rule sets: plots/power shows
@@ -82,8 +83,9 @@ pub(crate) struct Args {
 }
 
 fn parse_plot_kind(text: &str) -> Result<Kind, String> {
-    let found = Kind::ALL.into_iter().find(|kind| kind.word() == text);
-    found.ok_or_else(|| format!("expected one of {}", Kind::ALL.map(|kind| kind.word()).join(", ")))
+    let found = Kind::EVERY.iter().copied().find(|kind| kind.word() == text);
+    let words: Vec<&str> = Kind::EVERY.iter().map(|kind| kind.word()).collect();
+    found.ok_or_else(|| format!("expected one of {}", words.join(", ")))
 }
 
 /// Draws the plots.

@@ -75,12 +75,9 @@ impl PlotReport {
         };
 
         let mut report = PlotReport::default();
-        let of_means = survey.kinds_of_means();
+        let of_means = [&[Kind::Curves], &survey.kinds_of_means()[..]].concat();
         let mut shown_in = means_shown_in;
-        let all: Vec<Kind> = of_means
-            .into_iter()
-            .chain(Kind::ALL.into_iter().filter(|kind| !of_means.contains(kind)))
-            .collect();
+        let all = distinct(of_means.iter().chain(Kind::EVERY).copied());
 
         for &kind in if kinds.is_empty() { &all } else { kinds } {
             if let Some(drawn) = survey.draw(kind).transpose() {

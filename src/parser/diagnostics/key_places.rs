@@ -24,7 +24,7 @@ const MAX_PLACES: usize = 3;
 /// Words that mean something else elsewhere in the schema, or nothing: how the path of their table
 /// ends, the words, and the hint.
 #[rustfmt::skip]
-const OTHER_WORDS: [(&str, &str, &str); 16] = [
+const OTHER_WORDS: [(&str, &str, &str); 17] = [
     ("bodies.*", "members size count seats",
         "a body has the members of the groups that list it in their `seats`: set `count` under `[people.NAME]`, or for an \
          elected body `seats` in `elected = { ... }`"),
@@ -38,6 +38,7 @@ const OTHER_WORDS: [(&str, &str, &str); 16] = [
     ("when", "cost_at_least cost_from cost_over", "write `cost_above`, which leaves out the sum itself"),
     ("vote", "window", "did you mean `period`?"),
     ("vote", "threshold supermajority", "did you mean `majority`?"),
+    ("optimistic.objections", "share percent", "did you mean `weight`, a share of the votes? `seats` counts members"),
     ("optimistic", "period", "did you mean `window`?"),
     ("vote.quorum", "members seats count votes", "did you mean `participation_weight`?"),
     ("vote.quorum", "share", "did you mean `participation`?"),

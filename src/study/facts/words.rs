@@ -46,7 +46,9 @@ pub struct Habits {
     workload: Option<Workload>,
     /// The sentences of `assumed` after that on the workload.
     #[serde(skip)]
-    further: Vec<String>,
+    objections: Option<String>,
+    #[serde(skip)]
+    special_meetings: Option<String>,
 }
 
 /// A rate that the simulation has, and that `[facts]` could state.
@@ -121,7 +123,8 @@ impl Habits {
             facts: checks,
             rates: assumed.rates(),
             workload: assumed.workload(),
-            further: assumed.describe_objections().into_iter().chain(special).collect(),
+            objections: assumed.describe_objections(),
+            special_meetings: special,
             ..Habits::default()
         };
         habits.put_into_words(&first);
@@ -161,9 +164,18 @@ impl Habits {
         Ok(())
     }
 
+    /// Leaves the rate of objections out of the assumed habits.
+    pub fn omit_objections(&mut self, scenario: &Scenario) {
+        self.objections = None;
+        self.put_into_words(scenario);
+    }
+
     fn put_into_words(&mut self, scenario: &Scenario) {
         let workload = self.workload.map(|it| it.describe(scenario));
-        self.assumed = [workload.as_slice(), &self.further].concat().join(" ");
+        self.assumed =
+            [workload.as_slice(), self.objections.as_slice(), self.special_meetings.as_slice()]
+                .concat()
+                .join(" ");
         self.agreement = describe_agreement(scenario, &self.facts);
         self.rows = self.facts.iter().map(|check| row(scenario, check)).collect();
     }

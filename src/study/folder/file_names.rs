@@ -99,11 +99,25 @@ pub enum Kind {
     Ecdf,
     /// Over time, the same small panel for each setting.
     Time,
+    /// The rule across and the outcomes up, with a line for each setting of the other levers.
+    Curves,
 }
 
 impl Kind {
     /// All kinds of plot, in the order in which they are drawn.
     pub const ALL: [Kind; 7] = [
+        Kind::Map,
+        Kind::Ribbon,
+        Kind::Multiples,
+        Kind::Intervals,
+        Kind::Front,
+        Kind::Ecdf,
+        Kind::Time,
+    ];
+
+    /// Every kind, with those that are newer than [`Kind::ALL`].
+    pub const EVERY: &'static [Kind] = &[
+        Kind::Curves,
         Kind::Map,
         Kind::Ribbon,
         Kind::Multiples,
@@ -123,12 +137,14 @@ impl Kind {
             Kind::Front => "front",
             Kind::Ecdf => "ecdf",
             Kind::Time => "time",
+            Kind::Curves => "curves",
         }
     }
 
     /// Describes the design that a sweep needs for this kind of plot.
     pub fn needs(self) -> &'static str {
         match self {
+            Kind::Curves => "one numeric lever, and up to six settings of the others",
             Kind::Map => "two levers whose values are combined",
             Kind::Ribbon => "one numeric lever with three or more values",
             Kind::Multiples => "two levers, one of them numeric, or a sampled design",

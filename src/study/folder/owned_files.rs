@@ -39,7 +39,10 @@ static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
 /// and gone with them.
 pub(crate) static DERIVED_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let tables = ["boxes.csv", CONTRASTS, "peeling.csv", SENSITIVITY, SETTINGS].map(str::to_owned);
-    sorted_file_names(tables, Kind::ALL.map(Kind::word).into_iter().chain(["boxes", "sensitivity"]))
+    sorted_file_names(
+        tables,
+        Kind::EVERY.iter().map(|kind| kind.word()).chain(["boxes", "sensitivity"]),
+    )
 });
 
 /// Returns the sorted names of `files` and of the PNG and SVG file of each plot in `pictures`.

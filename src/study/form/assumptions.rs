@@ -4,7 +4,7 @@ use super::results::Results;
 use super::{FormSection, RECORDS};
 use crate::comparison::alerts::describe_suppositions;
 use crate::rights::watched_rows::steps_in_scope;
-use crate::rights::{describe_taking_part_in, differ_in_time_to_retract};
+use crate::rights::{TakingPart, differ_in_time_to_retract};
 use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_base::text::capital;
 
@@ -47,15 +47,19 @@ pub(super) fn set_records(section: &mut FormSection, habits: &str) {
 
 /// Words the attendance and the reading of the bodies on the changed rows, alike bodies together.
 fn describe_taking_part(results: &Results) -> Vec<String> {
-    let mut by_body = Vec::new();
+    let mut habits: Vec<(String, TakingPart)> = Vec::new();
     for set in results.sets {
-        let steps = steps_in_scope(set);
-        for body in distinct(steps.iter().map(|(_, body)| *body)) {
-            let own: Vec<_> = steps.iter().copied().filter(|(_, id)| *id == body).collect();
+        for (stage, body) in steps_in_scope(set) {
             let name = set.called(&set.bodies[body.idx()].name);
-            by_body.extend(describe_taking_part_in(set, &own).map(|habit| (name, habit)));
+            let at = habits.iter().position(|(known, _)| *known == name).unwrap_or(habits.len());
+            if at == habits.len() {
+                habits.push((name, TakingPart::default()));
+            }
+            habits[at].1.add_body(set, stage, body);
         }
     }
+    let by_body: Vec<(String, String)> =
+        habits.into_iter().filter_map(|(name, habit)| Some((name, habit.describe()?))).collect();
 
     let mut sentences = Vec::new();
     for habit in distinct(by_body.iter().map(|(_, habit)| habit)) {

@@ -25,6 +25,8 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("bodies.*.meets.quorum.at_most", "largest quorum of the {}"),
     ("meeting_quorum.members", "members for a quorum"),
     ("vote.quorum.for", "quorum of votes in favour"),
+    ("vote.quorum.for_weight", "quorum of votes in favour"),
+    ("vote.quorum.participation_weight", "quorum of the vote"),
     ("vote.quorum.for_and_abstain", "quorum of the vote"),
     ("vote.quorum.for_and_against", "quorum of the vote"),
     ("vote.quorum.participation", "quorum of the vote"),

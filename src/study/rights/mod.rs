@@ -67,8 +67,8 @@ pub use staging::leaving_edit;
 pub(crate) use staging::longest_notice_in_run;
 pub use step_counts::counts_of_step;
 pub use voting_power::VotingPower;
-pub(crate) use working::describe_taking_part_in;
 pub use working::{StoppedRow, describe_blocked_budgets};
+pub(crate) use working::{TakingPart, describe_taking_part_in};
 
 use crate::runs::variants::Halt;
 use folkmoot_model::scenario::Scenario;

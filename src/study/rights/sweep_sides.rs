@@ -137,10 +137,9 @@ pub(crate) fn describe_sides(scenario: &Scenario, ids: &[&String]) -> Vec<String
 
         match side.role {
             _ if names.is_empty() => {}
-            SideRole::Funders if side.name != "funders" || names.len() > 1 => {
-                sentences.push(format!("The funders are {who}."))
+            SideRole::Funders | SideRole::Staff if names.len() > 1 => {
+                sentences.push(format!("The {} are {who}.", side.name))
             }
-            SideRole::Staff => sentences.push(format!("The non-funders who decide are {who}.")),
             SideRole::Lead if side.name != "lead funder" => {
                 sentences.push(format!("The lead funder is {who}."))
             }

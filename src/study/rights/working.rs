@@ -165,7 +165,7 @@ pub fn describe_blocked_budgets(sets: &[&Scenario]) -> Option<&'static str> {
 
 /// The inputs that decide whether the members of a side take part in its steps.
 #[derive(Default)]
-struct TakingPart {
+pub(crate) struct TakingPart {
     attendances: Vec<f64>,
     turnouts: Vec<f64>,
     diligences: Vec<f64>,
@@ -176,7 +176,7 @@ struct TakingPart {
 
 impl TakingPart {
     /// Words the inputs, to follow "each member"; `None` if there are none.
-    fn describe(&self) -> Option<String> {
+    pub(crate) fn describe(&self) -> Option<String> {
         let shares = |values: &[f64]| describe_range(values, &whole_percent);
         let reading = describe_range(&self.days_per_reading, &|days| trimmed(days, 1));
         let clauses: Vec<String> = [
@@ -200,6 +200,12 @@ impl TakingPart {
         } else {
             format!("reads a request in {time}")
         }
+    }
+
+    /// Adds how all members of a body take part in a stage.
+    pub(crate) fn add_body(&mut self, scenario: &Scenario, stage: &Stage, id: BodyId) {
+        let body = &scenario.bodies[id.idx()];
+        body.groups.iter().for_each(|group| self.add(scenario, stage, body, *group));
     }
 
     fn add(&mut self, scenario: &Scenario, stage: &Stage, body: &Body, id: GroupId) {
@@ -268,8 +274,7 @@ pub(crate) fn describe_taking_part_in(
 ) -> Option<String> {
     let mut inputs = TakingPart::default();
     for (stage, id) in steps {
-        let body = &scenario.bodies[id.idx()];
-        body.groups.iter().for_each(|group| inputs.add(scenario, stage, body, *group));
+        inputs.add_body(scenario, stage, *id);
     }
     inputs.describe()
 }

@@ -10,6 +10,8 @@ use crate::scenario::Scenario;
 use crate::stress::Halt;
 use crate::text::{message_line, visible};
 use folkmoot_base::format::count_of;
+use folkmoot_model::metrics::habits::objection_stage;
+use folkmoot_study::amendments::steps::money_steps;
 use folkmoot_study::facts::{Counter, Habits, check_against_rules};
 use folkmoot_study::form::RECORDS;
 use std::num::NonZeroUsize;
@@ -70,7 +72,13 @@ pub(crate) fn count_for_sweep(
     if plan.model_version != MODEL_VERSION || !can_count(present) {
         return Ok(Habits::default());
     }
-    count(&[present], plan.replicates.most() * plan.points.len() as u64, threads)
+    let mut habits = count(&[present], plan.replicates.most() * plan.points.len() as u64, threads)?;
+
+    // The objections that facts count are those of one step, which may be another right to object.
+    if varies_uncounted_veto(plan) {
+        habits.omit_objections(present);
+    }
+    Ok(habits)
 }
 
 fn can_count(scenario: &Scenario) -> bool {
@@ -129,4 +137,13 @@ pub(crate) fn render_facts(habits: &Habits, fit: &str) -> String {
         text += &format!("To match them, or to see why not: {fit}\n");
     }
     text
+}
+
+/// Returns whether a lever changes a right to object other than the last of its route.
+fn varies_uncounted_veto(plan: &Plan) -> bool {
+    money_steps(&plan.base).iter().any(|step| {
+        let rule = step.path() + ".optimistic.";
+        plan.axes.iter().any(|axis| axis.path.starts_with(&rule))
+            && objection_stage(step.kind).is_some_and(|last| last.name != step.stage.name)
+    })
 }

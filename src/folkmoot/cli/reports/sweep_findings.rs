@@ -1,19 +1,19 @@
 //! The sentences with which `sweep` and `summarize` open.
 
 use crate::cli::trace_text::{wrapped, wrapped_after};
-use crate::export::survey::{Response, Survey};
+use crate::export::survey::Survey;
 use crate::report::evidence::{Evidence, coverage_warning};
 use crate::text::visible;
 
 /// Renders what the levers do to a metric, and a warning if some runs have no value.
-pub(crate) fn render_effect(survey: &Survey, seen: &Response, evidence: &Evidence) -> String {
+pub(crate) fn render_effect(sentence: &str, evidence: &Evidence) -> String {
     let has_values = evidence.runs.iter().any(|[n_known, _]| *n_known > 0);
     let warning = if has_values {
         coverage_warning(evidence).map(|warning| format!("warning: {warning}"))
     } else {
         None
     };
-    let lines = [survey.describe_effect(seen)].into_iter().chain(warning);
+    let lines = [sentence.to_owned()].into_iter().chain(warning);
     lines.map(|line| wrapped_after("", &visible(&line), "  ")).collect()
 }
 

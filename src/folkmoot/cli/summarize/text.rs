@@ -25,7 +25,7 @@ pub(crate) fn render(report: &SummaryReport, context: SweepContext) -> String {
     let mut text = render_refusals(&survey);
     if report.settings.along.is_empty() {
         for (answer, seen) in report.answers.iter().zip(&survey.metrics) {
-            text += &render_effect(&survey, seen, &report.metric_evidence(answer));
+            text += &render_effect(&survey.describe_effect(seen), &report.metric_evidence(answer));
             text += &regret_note(report, answer);
         }
     } else {

@@ -20,8 +20,9 @@ use crate::export::sweep::SweepSummary;
 use crate::folder::{Kind, Mode};
 use crate::metrics::Unit;
 use crate::plan::Plan;
+use crate::report::SweepReport;
+use crate::report::discovery::condition::Condition;
 use crate::report::trade_off::reported_power;
-use crate::report::{SweepReport, discovery::condition::Condition};
 use folkmoot_study::facts::Habits;
 use std::path::Path;
 use std::process::ExitCode;
@@ -152,6 +153,7 @@ fn analyse(
         notes: notices::notes(request, survey),
         fixed_power: notices::explain_fixed_power(request, survey),
         habits,
+        folder,
     }
     .render(again))
 }

@@ -51,6 +51,7 @@ mod text;
 
 use super::command_line::{Line, file_name};
 use super::run_options::{self, WorkArgs};
+use super::scenario::Edit;
 use super::{EXIT_CODES, Failure, Output, messages};
 use crate::experiment::RunOptions;
 use crate::experiment::sweep::{self, SweepRequest};
@@ -158,6 +159,9 @@ pub(crate) struct Args {
     /// What to vary in a scenario: one of veto, quorum, exit and capture, and any number of keys
     #[arg(long, value_name = "RULE|PATH=AXIS")]
     vary: Vec<String>,
+    /// With --vary: override the scenario value at a dotted path; may be repeated
+    #[arg(long, value_name = "PATH=VALUE", value_parser = super::scenario::edit, requires = "vary")]
+    set: Vec<Edit>,
     /// Replicates of each design point [default: from the experiment]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MOST_RUNS))]
     replicates: Option<u64>,
@@ -239,6 +243,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     let out = args.shard.map_or(whole.clone(), |shard| whole.join(SHARDS).join(shard.folder()));
     let command = Line::sweep(&file_name(&args.experiment), args.seed, args.replicates)
+        .sets(&args.set)
         .option("--vary", &args.vary)
         .flag("--honest", args.honest)
         .0;
@@ -253,6 +258,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         how: RunOptions { mode, ..how },
     };
     let again = Line::sweep(&args.experiment.to_string_lossy(), args.seed, args.replicates)
+        .sets(&args.set)
         .option("--vary", &args.vary)
         .flag("--honest", args.honest)
         .out(args.out.as_deref())
@@ -263,7 +269,13 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 fn load_plan(args: &Args) -> Result<Plan, Failure> {
     let overrides = Overrides { seed: args.seed, replicates: args.replicates };
     if !args.vary.is_empty() {
-        return Ok(Plan::vary(&args.experiment, &args.vary, overrides, args.honest)?);
+        return Ok(Plan::vary_edited(
+            &args.experiment,
+            &args.set,
+            &args.vary,
+            overrides,
+            args.honest,
+        )?);
     }
 
     let load = if args.honest { Plan::load_honest } else { Plan::load };

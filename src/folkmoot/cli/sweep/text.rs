@@ -2,9 +2,7 @@
 
 use crate::cli::habits_text;
 use crate::cli::number_format::{aligned_table, more_line, n_listed, with_unit};
-use crate::cli::reports::sweep_findings::{
-    render_conditions, render_effect, render_paragraph, render_refusals,
-};
+use crate::cli::reports::sweep_findings::{render_effect, render_paragraph, render_refusals};
 use crate::cli::trace_text::wrapped_after;
 use crate::experiment::sweep::SweepResults;
 use crate::export::brief::alerts::describe_suppositions;
@@ -18,9 +16,13 @@ use crate::text::{visible, width};
 use folkmoot_base::format::{self, count_of};
 use folkmoot_study::facts::Habits;
 use std::collections::BTreeSet;
+use std::path::Path;
 
 /// A heading is broken into lines no wider than its column, or than this.
 const MIN_HEADING_WIDTH: usize = 12;
+
+/// The most rows of a table in which a reader finds the lowest and the highest figure unaided.
+const MAX_ROWS_AT_A_GLANCE: usize = 24;
 
 /// A finished sweep, with all that its screen tells.
 pub(super) struct SweepScreen<'a> {
@@ -35,6 +37,8 @@ pub(super) struct SweepScreen<'a> {
     /// Sentences on why no side's power moves, if none does.
     pub fixed_power: Vec<String>,
     pub habits: &'a Habits,
+    /// The result folder.
+    pub folder: &'a Path,
 }
 
 impl SweepScreen<'_> {
@@ -49,17 +53,23 @@ impl SweepScreen<'_> {
         }
 
         // The analysis of a baseline has its own conditions and table.
+        let mut notes = Vec::new();
         if answers.is_empty() || plan.asked.baseline.is_empty() {
-            text += &render_conditions(survey);
-            if plan.omits_attack {
-                text += "The scenario\u{2019}s attack is left out. Add `--vary capture` to include it.\n";
-            }
             if answers.is_empty() || !plan.asked.depends {
                 text += &format!("\n{}", settings_table(survey));
             }
+            notes.push(survey.context.attack.clone());
+            if plan.omits_attack {
+                let hint = "`--vary capture` adds the attack.";
+                notes.push(hint.to_owned());
+            }
+            notes.extend(survey.context.alerts.clone());
+        }
+        if answers.is_empty() {
+            text += &self.render_still();
         }
 
-        let mut notes = vec![survey.describe_measures()];
+        notes.extend(survey.describe_assumptions());
         notes.extend(self.notes.clone());
         notes.extend(describe_suppositions(&[&plan.base], &[]));
 
@@ -68,11 +78,18 @@ impl SweepScreen<'_> {
             if habits.has_disagreement() { habits.describe_assumed() } else { habits.describe() };
         text += &format!(
             "\n{}{}{}",
+            render_paragraph(&format::distinct(notes)),
             habits_text::render(format!("{habits} {}", survey.context.spending).trim()),
-            render_paragraph(&notes),
             describe_runs(plan, self.summary, self.finished)
         );
-        text + &format!("All points and metrics are in summary.csv.\nTo reproduce: {again}\n")
+
+        let plot = self.folder.join("plots/levers.svg");
+        let (what, file) = if plot.exists() {
+            ("Plot", plot)
+        } else {
+            ("All points and metrics", self.folder.join("summary.csv"))
+        };
+        text + &format!("{what}: {}\nTo reproduce: {again}\n", visible(&file.to_string_lossy()))
     }
 
     fn render_findings(&self) -> String {
@@ -85,18 +102,35 @@ impl SweepScreen<'_> {
         text += &render_refusals(survey);
         text += &render_paragraph(&self.fixed_power);
         if let Some(absentees) = survey.shown_absentees() {
-            text += &wrapped_after("", &visible(&survey.describe_effect(absentees)), "  ");
+            text += &wrapped_after("", &visible(&self.describe_effect(absentees)), "  ");
         }
 
-        for seen in survey.metrics_by_effect() {
+        for seen in survey.metrics_by_effect().into_iter().filter(|seen| !survey.is_still(seen)) {
             let Some(column) = plan.column(&seen.measure.id) else { continue };
             let runs: Vec<[usize; 2]> =
                 (0..settings.len()).map(|setting| run_counts(summary, setting, column)).collect();
             let evidence =
                 Evidence { name: &seen.label, runs: &runs, levers: levers.clone(), settings };
-            text += &render_effect(survey, seen, &evidence);
+            let sentence = self.describe_effect(seen);
+            text += &render_effect(&sentence, &evidence);
         }
-        text
+        text.trim_end().to_owned() + "\n"
+    }
+
+    /// Says how far a metric moves, and where it is lowest and highest unless a short table shows
+    /// that.
+    fn describe_effect(&self, seen: &Response) -> String {
+        if self.survey.settings.len() <= MAX_ROWS_AT_A_GLANCE {
+            return self.survey.describe_range(seen) + ".";
+        }
+        self.survey.describe_effect(seen)
+    }
+
+    /// Renders the line that names the metrics which do not move; nothing if all do.
+    fn render_still(&self) -> String {
+        let mut still = self.survey.metrics_by_effect();
+        still.retain(|seen| self.survey.is_still(seen));
+        render_paragraph(&[self.survey.describe_still(&still)])
     }
 }
 
@@ -127,14 +161,12 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
         .flatten()
         .any(|sight| sight.summary.is_some_and(|summary| summary.interval.is_some()))
     {
-        text += &format!(
-            " In brackets: 95 % intervals of the mean over {}.",
-            swept.settings.over.word()
-        );
+        text += &match swept.settings.over.word() {
+            "runs" => " Brackets: 95 % intervals.".to_owned(),
+            units => format!(" Brackets: 95 % intervals over {units}."),
+        };
     }
-    if swept.work_intervals.iter().any(Option::is_some) {
-        text += " For useful work, they are those of the paired difference from 100.";
-    }
+
     text = render_paragraph(&[text]);
 
     if finished.runs.failed() > 0 {

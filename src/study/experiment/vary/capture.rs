@@ -78,9 +78,13 @@ pub(super) fn vary(draft: &mut Draft) -> Result<(), Problems> {
 
     if let Some(veto) =
         Veto::among(scenario, steps).or_else(|| Veto::add(draft, scenario, &[kind]).ok())
-        && draft.try_lever(&veto.paths, &[UNCHANGED.into(), NONE.into()])
+        && veto.try_switch(draft, [UNCHANGED, NONE])
     {
-        draft.question += &format!(", with and without {}", veto.description);
+        draft.question += if veto.is_added {
+            ", with and without a veto for the funders"
+        } else {
+            ", with and without the veto"
+        };
         if let Some(threshold) = veto.threshold {
             try_requests_up_to(draft, threshold);
         }

@@ -2,9 +2,10 @@
 //! which mean the same, so `72 hours` and `3 days` make one point.
 
 use crate::command_line::{Edit, file_name, honest_edits};
-use crate::plan::removed_part;
+use crate::plan::{path_of, removed_part};
 use crate::rights::sweep_metrics;
 use crate::runs::Identity;
+use folkmoot_base::format::joined;
 use folkmoot_model::metrics::{REQUEST_WAIT, id};
 use folkmoot_model::scenario::{NONE, Problem, Problems, Scenario, UNCHANGED, number, split_path};
 use std::path::{Path, PathBuf};
@@ -22,6 +23,8 @@ const MAX_VALUE_LENGTH: usize = 40;
 /// count.
 const MAX_COMPARED_VALUES: usize = 5;
 
+const MAX_SUGGESTED_PATHS: usize = 3;
+
 pub(super) struct Draft {
     file: PathBuf,
     /// The scenario after `fixed`.
@@ -31,6 +34,8 @@ pub(super) struct Draft {
     /// The experiment's `set`.
     fixed: Vec<Edit>,
     levers: Vec<Lever>,
+    /// The experiment's `names`: a lever's path, and what to call it.
+    pub names: Vec<(String, &'static str)>,
     /// Whether the scenario has an attack that the draft takes out.
     pub omits_attack: bool,
 }
@@ -44,9 +49,9 @@ struct Lever {
 }
 
 impl Draft {
-    /// Starts an experiment without levers on the scenario in `file`. Unless `has_attack`, it
-    /// removes any adversary.
-    pub(super) fn new(file: &Path, has_attack: bool) -> Result<Draft, Problems> {
+    /// Starts an experiment without levers on the scenario in `file`, with the user's edits. Unless
+    /// `has_attack`, it removes any adversary.
+    pub(super) fn new(file: &Path, edits: &[Edit], has_attack: bool) -> Result<Draft, Problems> {
         let (scenario, _) = Scenario::load_of_any_size_with_warnings(file, &[])?;
         let mut draft = Draft {
             file: file.to_owned(),
@@ -55,8 +60,12 @@ impl Draft {
             metrics: Vec::new(),
             fixed: Vec::new(),
             levers: Vec::new(),
+            names: Vec::new(),
             omits_attack: false,
         };
+        if !edits.is_empty() {
+            draft.set(&edits.iter().map(as_toml).collect::<Vec<_>>())?;
+        }
 
         if !has_attack && draft.scenario.organisation.adversary.is_some() {
             draft.set(&honest_edits().map(|(part, _)| (part, toml_string(NONE))))?;
@@ -68,6 +77,8 @@ impl Draft {
     /// Makes some edits at every point. If they are invalid, the draft stays as it was.
     pub(super) fn set(&mut self, edits: &[Edit]) -> Result<(), Problems> {
         self.scenario = self.load_with(edits)?;
+        // A TOML table has each key once, and the later edit wins.
+        self.fixed.retain(|(path, _)| edits.iter().all(|(later, _)| later != path));
         self.fixed.extend_from_slice(edits);
         Ok(())
     }
@@ -208,6 +219,23 @@ impl Draft {
         values.insert(larger.unwrap_or(values.len()), present);
     }
 
+    /// Refuses a bare key that stands deeper in the scenario, and gives its paths in this file.
+    pub(super) fn check_path(&self, path: &str) -> Result<(), Problems> {
+        let Ok(root) = self.scenario.resolved.parse::<Table>() else { return Ok(()) };
+        if path.contains('.') || root.contains_key(path) {
+            return Ok(());
+        }
+
+        let mut found = Vec::new();
+        find_key(&Value::Table(root), path, &mut Vec::new(), &mut found);
+        found.truncate(MAX_SUGGESTED_PATHS);
+        if found.is_empty() {
+            return Ok(());
+        }
+        let message = format!("expected a whole path for `--vary`, found `{path}`");
+        Err(self.refusal(&message, &format!("write {}", joined(&found, "or"))))
+    }
+
     /// Returns the problem of a rule that this scenario cannot vary.
     pub(super) fn refusal(&self, message: &str, hint: &str) -> Problems {
         Problem::of_file(&self.file.display().to_string(), message).hint(hint).into()
@@ -233,6 +261,13 @@ impl Draft {
         lines.push("\n[levers]".to_owned());
         for Lever { paths, axis, .. } in &self.levers {
             lines.push(format!("{} = {axis}", toml_edit::Key::new(&paths[0])));
+        }
+
+        if !self.names.is_empty() {
+            lines.push("\n[names]".to_owned());
+        }
+        for (path, name) in &self.names {
+            lines.push(format!("{} = {}", toml_edit::Key::new(path), toml_string(name)));
         }
 
         let linked: Vec<&Lever> = self.levers.iter().filter(|it| it.paths.len() > 1).collect();
@@ -274,4 +309,35 @@ pub(super) fn shown(value: &Value) -> String {
 
 pub(super) fn toml_string(text: &str) -> String {
     Value::from(text).to_string()
+}
+
+/// Appends the path of every entry below `node` that has this key, in backticks. `above` holds the
+/// keys that lead to the node. A step goes by its name.
+fn find_key(node: &Value, key: &str, above: &mut Vec<String>, found: &mut Vec<String>) {
+    let children: Vec<(String, &Value)> = match node {
+        Value::Table(table) => table.iter().map(|(key, child)| (key.clone(), child)).collect(),
+        Value::Array(all) => {
+            let name = |(at, it): (usize, &Value)| it.get("name").map_or(at.to_string(), shown);
+            all.iter().enumerate().map(name).zip(all).collect()
+        }
+        _ => return,
+    };
+
+    for (name, child) in children {
+        above.push(name);
+        if above.last().is_some_and(|name| name == key) {
+            found.push(format!(
+                "`{}`",
+                path_of(&above.iter().map(String::as_str).collect::<Vec<_>>())
+            ));
+        }
+        find_key(child, key, above, found);
+        above.pop();
+    }
+}
+
+/// Returns an edit of the command line as an experiment's `set` needs it: a bare text has quotes.
+fn as_toml((path, value): &Edit) -> Edit {
+    let is_toml = value.parse::<Value>().is_ok();
+    (path.clone(), if is_toml { value.clone() } else { toml_string(value) })
 }

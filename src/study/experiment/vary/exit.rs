@@ -6,7 +6,7 @@ use crate::amendments::values::{Unit, surrounding};
 use crate::rights::longest_notice_in_run;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_model::control::by_body::funding_groups;
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_model::scenario::{Group, Problems, Scenario};
 
 /// The notice periods that a sweep tries.
 pub const NOTICE_DAYS: [u32; 4] = [30, 90, 180, 365];
@@ -40,7 +40,13 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
         &notices.into_iter().map(days).collect::<Vec<_>>(),
     );
 
-    let other_refund = if exit.takes == Takes::Nothing { "pro_rata" } else { "nothing" };
-    draft.try_lever(&["exit.takes".to_owned()], &[other_refund.into()]);
+    // Only a pledge is ever refunded.
+    let pledges = |group: &Group| {
+        group.pledge.median() > 0.0 || group.members.iter().any(|member| member.pledge > Some(0.0))
+    };
+    if scenario.groups.iter().any(pledges) {
+        let other_refund = if exit.takes == Takes::Nothing { "pro_rata" } else { "nothing" };
+        draft.try_lever(&["exit.takes".to_owned()], &[other_refund.into()]);
+    }
     Ok(())
 }

@@ -18,7 +18,7 @@ pub use exit::NOTICE_DAYS;
 pub use quorum::QUORUM_PERCENTAGES;
 pub use veto::WINDOW_DAYS;
 
-use crate::command_line::honest_edits;
+use crate::command_line::{Edit, honest_edits};
 use crate::plan::{Overrides, Plan, called, is_experiment};
 use draft::Draft;
 use folkmoot_base::format::list;
@@ -52,6 +52,21 @@ impl Plan {
         instead: Overrides,
         is_honest: bool,
     ) -> Result<Plan, Problems> {
+        Plan::vary_edited(file, &[], options, instead, is_honest)
+    }
+
+    /// Drafts and loads an experiment like [`Plan::vary`], on the scenario after some edits.
+    ///
+    /// # Errors
+    /// As [`Plan::vary`], and if the edits are invalid.
+    #[doc(hidden)]
+    pub fn vary_edited(
+        file: &Path,
+        edits: &[Edit],
+        options: &[String],
+        instead: Overrides,
+        is_honest: bool,
+    ) -> Result<Plan, Problems> {
         let variations = Variations::parse(options)?;
         if is_experiment(file) {
             let message = "expected a scenario beside `--vary`, found an experiment";
@@ -63,7 +78,7 @@ impl Plan {
             return Err(option_problem(message, "omit `--honest`"));
         }
 
-        let draft = variations.draft(file)?;
+        let draft = variations.draft(file, edits)?;
         let path = file.with_file_name(format!("{}.toml", variations.experiment_name(file)));
         let plan = Plan::load_draft(&path, DRAFT_NAME, &draft.text(), instead)?;
         Ok(Plan { omits_attack: draft.omits_attack && !is_honest, ..plan })
@@ -121,8 +136,8 @@ impl Variations {
             || sections.any(|section| honest_edits().iter().any(|(part, _)| part == section))
     }
 
-    fn draft(&self, file: &Path) -> Result<Draft, Problems> {
-        let mut draft = Draft::new(file, self.has_attack())?;
+    fn draft(&self, file: &Path, edits: &[Edit]) -> Result<Draft, Problems> {
+        let mut draft = Draft::new(file, edits, self.has_attack())?;
 
         // No key of `[exit]` can be set by itself. These terms are what its absence means.
         let varies_exit = self.rule == Some(NamedRule::Exit)
@@ -140,6 +155,7 @@ impl Variations {
         }
 
         for (path, axis) in &self.axes {
+            draft.check_path(path)?;
             draft.add_axis(path, axis.clone());
         }
         draft.choose_metrics(self.has_attack());

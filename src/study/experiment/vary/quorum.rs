@@ -1,7 +1,7 @@
 //! `--vary quorum`: the quorum of one body in all of its steps, and how many take part there.
 
 use super::draft::{Draft, shown};
-use super::rules::{amount, describe_steps, percentage};
+use super::rules::{amount, describe_deciders, percentage};
 use crate::amendments::steps::{MoneyStep, QuorumKey, StepQuorum, meetings_path, quorum_steps};
 use crate::amendments::values::{Unit, surrounding};
 use crate::plan::group_path;
@@ -34,8 +34,8 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
         let n_seats = steps[0].body.seats(&scenario.groups);
         if try_counts(draft, &keys, n_seats) || try_shares(draft, &keys) {
             vary_attendance(draft, scenario, &steps);
-            let steps = describe_steps(scenario, &steps);
-            draft.question = format!("Who gains power from a quorum at {steps}, and at what cost?");
+            let who = describe_deciders(scenario, &steps);
+            draft.question = format!("Who gains from a quorum of {who}, and at what cost?");
             return Ok(());
         }
     }

@@ -3,8 +3,9 @@
 use super::draft::Draft;
 use super::{capture, exit, quorum, veto};
 use crate::amendments::steps::{MoneyStep, money_kinds};
-use crate::quantity::quoted;
-use folkmoot_base::format::{distinct, list, with_noun};
+use crate::rights::{Side, SideRole};
+use folkmoot_base::format::{distinct, with_noun};
+use folkmoot_model::control::by_body::funding_groups;
 use folkmoot_model::scenario::{Problems, Scenario};
 use toml::Value;
 
@@ -52,17 +53,17 @@ impl NamedRule {
     }
 }
 
-/// Returns `the step ‘review’`, with the kinds if the scenario has several.
-pub(super) fn describe_steps(scenario: &Scenario, steps: &[MoneyStep]) -> String {
-    let names = distinct(steps.iter().map(|step| quoted(&scenario.called(&step.stage.name))));
-    let noun = if names.len() == 1 { "step" } else { "steps" };
-    let text = format!("the {noun} {}", list(&names));
-    if scenario.kinds.len() == 1 {
-        return text;
+/// Names those who decide in some steps: `the board`, or `the funders` if just they sit there.
+pub(super) fn describe_deciders(scenario: &Scenario, steps: &[MoneyStep]) -> String {
+    let funders = funding_groups(scenario);
+    match distinct(steps.iter().map(|step| &step.body.name))[..] {
+        [_] if steps[0].body.groups == funders && funders.len() > 1 => {
+            let sides = Side::all_of(&[scenario]);
+            sides.iter().find(|it| it.role == SideRole::Funders).map_or_else(String::new, Side::who)
+        }
+        [only] => format!("the {}", scenario.called(only)),
+        _ => "the teams".to_owned(),
     }
-
-    let kinds = distinct(steps.iter().map(|step| quoted(&scenario.called(&step.kind.name))));
-    format!("{text} of {}", list(&kinds))
 }
 
 pub(super) fn days(n_days: f64) -> Value {

@@ -2,15 +2,14 @@
 //! veto.
 
 use super::draft::{Draft, shown, toml_string};
-use super::rules::{amount, days, describe_steps, percentage};
+use super::rules::{amount, days, describe_deciders, percentage};
 use crate::amendments::steps::{
-    MoneyStep, NewStep, add_step, money_kinds, money_steps, must_go_first, named_stage, veto_steps,
+    MoneyStep, NewStep, add_step, money_kinds, money_steps, named_stage, veto_steps,
 };
 use crate::amendments::values::{Unit, surrounding};
 use crate::command_line::Edit;
 use crate::plan::{group_path, path_of};
-use crate::quantity::quoted;
-use folkmoot_base::format::{distinct, list};
+use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route;
 use folkmoot_base::units::Money;
 use folkmoot_model::control::by_body::funding_groups;
@@ -32,8 +31,10 @@ pub(super) struct Veto {
     /// The cost at which the veto begins or, if it covers the smallest requests, ends; in currency
     /// units.
     pub threshold: Option<f64>,
-    /// The words for the veto in the experiment's question.
-    pub description: String,
+    /// Who may object, such as `the funders`.
+    holders: String,
+    /// Whether the scenario lacks the veto, and the experiment adds it.
+    pub is_added: bool,
 }
 
 pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
@@ -41,13 +42,17 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
         Some(veto) => veto,
         None => Veto::add(draft, scenario, &money_kinds(scenario))?,
     };
-    draft.question = format!("What can be stopped with {}, and at what cost?", veto.description);
+    draft.question = if veto.is_added {
+        format!("What could {} stop with a right to object, and at what cost?", veto.holders)
+    } else {
+        format!("What can {} stop by objecting, and at what cost?", veto.holders)
+    };
 
     let usual = WINDOW_DAYS.map(f64::from);
     let present = veto.windows.iter().sum::<f64>() / veto.windows.len() as f64;
     let windows = surrounding(&usual, present, Unit::Whole, f64::INFINITY);
 
-    draft.try_lever(&veto.paths, &[NONE.into(), UNCHANGED.into()]);
+    veto.try_switch(draft, [NONE, UNCHANGED]);
     draft.try_lever(&veto.keys("window"), &windows.into_iter().map(days).collect::<Vec<_>>());
     vary_objections(draft, &veto);
     Ok(())
@@ -96,7 +101,8 @@ impl Veto {
             n_seats: steps.iter().map(|step| step.body.seats(&scenario.groups)).min()?,
             windows: steps.iter().map(|step| scenario.clock.days(window(step))).collect(),
             threshold: threshold(&steps).map(Money::major),
-            description: format!("the veto at {}", describe_steps(scenario, &steps)),
+            holders: describe_deciders(scenario, &steps),
+            is_added: false,
         })
     }
 
@@ -148,32 +154,24 @@ impl Veto {
             n_seats,
             windows: vec![WINDOW.into()],
             threshold: None,
-            description: format!(
-                "a funders\u{2019} veto added as {}",
-                describe_places(scenario, kinds)
-            ),
+            holders: "the funders".to_owned(),
+            is_added: true,
         })
+    }
+
+    /// Adds the lever that takes all steps of the veto out. Returns false if the rules need them.
+    pub(super) fn try_switch(&self, draft: &mut Draft, values: [&str; 2]) -> bool {
+        let is_added = draft.try_lever(&self.paths, &values.map(Value::from));
+        if is_added {
+            draft.names.push((self.paths[0].clone(), "the veto"));
+        }
+        is_added
     }
 
     /// Returns the paths of one key of the rule in all steps.
     fn keys(&self, key: &str) -> Vec<String> {
         self.paths.iter().map(|path| format!("{path}.optimistic.{key}")).collect()
     }
-}
-
-/// Says where an added veto stands: `the last step of ‘grant’`.
-fn describe_places(scenario: &Scenario, kinds: &[&Kind]) -> String {
-    let mut places = Vec::new();
-    for (place, is_first) in [("first", true), ("last", false)] {
-        let own = kinds
-            .iter()
-            .filter(|kind| must_go_first(scenario, kind, NewStep::LetsPass) == is_first);
-        let names: Vec<String> = own.map(|kind| quoted(&scenario.called(&kind.name))).collect();
-        if !names.is_empty() {
-            places.push(format!("the {place} step of {}", list(&names)));
-        }
-    }
-    places.join(", and as ")
 }
 
 /// Returns the name of a body that seats all funders and nobody else, and any edits that create it.

@@ -218,6 +218,12 @@ impl<'b> Canvas<'b> {
         )));
     }
 
+    /// Draws the outline of a circle.
+    pub(crate) fn ring(&mut self, centre: (f64, f64), radius: f64, width: f64, ink: Ink) {
+        let circle = Circle::new(to_svg_units(centre), radius * SCALE, line_style(width, ink));
+        self.record_error(self.area.draw(&circle));
+    }
+
     /// Writes one line of text with its top at `at`, aligned as `side` says.
     pub(crate) fn text(&mut self, text: &str, at: (f64, f64), side: Anchor, look: Font) {
         let h = match side {

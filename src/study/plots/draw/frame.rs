@@ -24,6 +24,25 @@ impl Frame {
         }
     }
 
+    /// Returns whether another rectangle lies wholly inside this one.
+    pub(crate) fn contains(&self, other: &Frame) -> bool {
+        self.left <= other.left
+            && other.right <= self.right
+            && self.top <= other.top
+            && other.bottom <= self.bottom
+    }
+
+    /// Returns whether a line through some points, from left to right, touches the rectangle.
+    pub(crate) fn is_crossed_by(&self, points: &[(f64, f64)]) -> bool {
+        points.windows(2).any(|ends| {
+            let [(x0, y0), (x1, y1)] = [ends[0], ends[1]];
+            let [from, to] = [self.left.max(x0), self.right.min(x1)];
+            let height = |x: f64| y0 + (y1 - y0) * (x - x0) / (x1 - x0).max(f64::MIN_POSITIVE);
+            let [one, other] = [height(from), height(to)];
+            from <= to && one.min(other) <= self.bottom && one.max(other) >= self.top
+        })
+    }
+
     /// Returns whether the two rectangles overlap.
     pub(crate) fn overlaps(&self, other: &Frame) -> bool {
         self.left < other.right

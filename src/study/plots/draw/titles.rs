@@ -49,13 +49,13 @@ pub(crate) fn throughput(story: &Story) -> Option<String> {
     Some(format!("{done}; the wait for a decision is {wait}"))
 }
 
-/// Returns the title of the errors plot: the share of good requests that are not approved. How many
-/// requests are bad is assumed, so the share of bad ones that passes makes no title.
+/// Returns the title of the plot of errors: how many harmful requests pass, and good ones fail.
 pub(crate) fn errors(story: &Story) -> Option<String> {
-    Some(format!(
-        "{} of good requests are not approved",
-        level(story, id::GOOD_BLOCKED_BY_MONEY_SHARE)?
-    ))
+    let good = level(story, id::GOOD_BLOCKED_BY_MONEY_SHARE)?;
+    Some(match level(story, id::HARM_PASSED_SHARE_HONEST) {
+        Some(harmful) => format!("{harmful} of harmful requests pass; {good} of good ones fail"),
+        None => format!("{good} of good requests fail"),
+    })
 }
 
 /// Returns the title of the money plot: how much of every 100 paid in is spent and stolen.

@@ -40,7 +40,11 @@ pub(crate) fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, 
             let y = frame.top + (at as f64 + 0.5) * ROW_HEIGHT;
             draw_wrapped(canvas, &row.name, (frame.left - 14.0, y), Anchor::Right, NAME);
             canvas.text(
-                &format!("{}, {}", row.size, row.verdict),
+                &if row.verdict.is_empty() {
+                    row.size.clone()
+                } else {
+                    format!("{}, {}", row.size, row.verdict)
+                },
                 (frame.right + 12.0, y - 13.0),
                 Anchor::Left,
                 STRONG,

@@ -1,22 +1,29 @@
 //! What readers of a sweep must know beyond its tables: the present rules, the attack, and the
 //! alerts.
 
+use super::lever::is_quorum;
 use super::power::Absentees;
+use crate::amendments::steps::{meetings_path, money_steps};
 use crate::amendments::two_digits;
 use crate::facts::do_facts_confirm_refusals;
 use crate::plan::Plan;
-use crate::quantity::failures::{ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures};
+use crate::quantity::failures::{
+    ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures, describe_money_running_out,
+};
 use crate::quantity::{
     Threshold, attack_clause, attack_notice, moves_money, quoted, rounded_money,
 };
 use crate::rights::{
-    SideMeasure, describe_blocked_budgets, describe_sides, exit_caveats, side_measures,
+    SideMeasure, describe_blocked_budgets, describe_sides, describe_taking_part_in, exit_caveats,
+    side_measures,
 };
-use folkmoot_base::format::{distinct, list, whole_percent};
+use folkmoot_base::format::{count, distinct, list, whole_percent, with_noun};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
+use folkmoot_base::units::BodyId;
+use folkmoot_model::attack::Move;
 use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, SideAction, Unit, id};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Scenario, split_path};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// If a larger share of the good requests fails, a finding rests mainly on how readily members are
@@ -55,6 +62,11 @@ pub struct SweepContext {
     pub spending: String,
     /// Warnings that figures may mislead, for example because the money runs out at some points.
     pub alerts: Vec<String>,
+    /// What is assumed of the members in the steps that the levers change; may be empty.
+    #[doc(hidden)]
+    pub assumption: String,
+    /// The part of the alerts on money that runs out under the present rules; may be empty.
+    pub(crate) money_alert: String,
     /// Warnings that the label of some setting is untrue.
     pub(crate) caveats: Vec<String>,
     /// Who the sides are, and what the terms of exit leave out.
@@ -85,6 +97,15 @@ impl SweepContext {
             attack: attack_notice(&[scenario]),
             is_honest: scenario.organisation.adversary.is_none(),
             ..SweepContext::default()
+        }
+    }
+
+    /// Says what the money that a side can withdraw is a share of, and when the side leaves.
+    pub(crate) fn describe_withdrawing(&self) -> &'static str {
+        if self.days.is_some_and(|days| days < 730.0) {
+            "Withdraw: a share of the money paid in, by deciding to leave in the first half of the run."
+        } else {
+            "Withdraw: a share of the money paid in, by deciding to leave during the first year."
         }
     }
 
@@ -132,6 +153,8 @@ impl SweepContext {
             ),
             refusals: describe_refusals(plan, mean_at).unwrap_or_default(),
             spending: describe_spending(plan, mean_at).unwrap_or_default(),
+            assumption: describe_assumption(plan).unwrap_or_default(),
+            money_alert: describe_present_money(plan, mean_at).unwrap_or_default(),
             present,
             present_word,
             attack: describe_attack(plan),
@@ -185,25 +208,78 @@ fn notes(plan: &Plan) -> Vec<String> {
 }
 
 fn describe_attack(plan: &Plan) -> String {
-    let first = &plan.points[0].scenario;
-    let clause = attack_clause(&[first]);
-    let mut text = if plan.points.iter().all(|point| attack_clause(&[&point.scenario]) == clause) {
-        attack_notice(&[first])
-    } else if let Some(example) = attack_clause(&[&plan.points[plan.points.len() - 1].scenario]) {
-        format!("The runs include an attack, which differs between the points: at one, {example}.")
-    } else {
-        "The runs include an attack, which differs between the points.".to_owned()
-    };
+    let all: Vec<&Scenario> = plan.points.iter().map(|point| &point.scenario).collect();
+    let clause = attack_clause(&all[..1]);
+    let is_same = all.iter().all(|scenario| attack_clause(&[scenario]) == clause);
+
+    let mut sentences = Vec::new();
+    if is_same {
+        sentences.push(attack_notice(&all[..1]));
+    }
+    match describe_thefts(&plan.base) {
+        Some(thefts) if all.iter().any(|it| it.organisation.adversary.is_some()) => {
+            sentences.push(thefts);
+        }
+        _ if is_same => {}
+        _ => sentences.push("The runs include an attack, which differs between the points.".into()),
+    }
 
     // A rule on another kind of request does nothing against it.
     let base = &plan.base;
     let n_paying_kinds =
         (0..base.kinds.len()).filter(|kind| moves_money(base, *kind) == Some(true)).count();
-    let kinds = distinct(plan.points.iter().flat_map(|point| attacked_kinds(&point.scenario)));
+    let kinds = distinct(all.iter().flat_map(|scenario| attacked_kinds(scenario)));
     if n_paying_kinds > 1 && !kinds.is_empty() {
-        text += &format!(" It uses only requests of the kind {}.", list(&kinds));
+        sentences.push(format!("They use only requests of the kind {}.", list(&kinds)));
     }
-    text
+    sentences.join(" ")
+}
+
+/// Says how much and how often the thieves request; `None` unless the attack is one repeated theft
+/// of a share of the funds.
+fn describe_thefts(scenario: &Scenario) -> Option<String> {
+    let [Move::SelfDeal(deal)] = &scenario.organisation.adversary.as_ref()?.plan[..] else {
+        return None;
+    };
+    let requested = whole_percent((deal.share_of_pool?.value() / deal.diverted.value()).min(1.0));
+    let kept = whole_percent(deal.diverted.value());
+    let every = with_noun(count(deal.every.in_days()), "day");
+    Some(format!(
+        "We suppose that every {every} the thieves request {requested} of the uncommitted funds, and keep {kept}."
+    ))
+}
+
+/// Says how the members take part in the steps that the levers change; `None` if the levers change
+/// no step, or how members take part as well.
+fn describe_assumption(plan: &Plan) -> Option<String> {
+    let paths: Vec<&str> = plan.axes.iter().map(|axis| axis.path.as_str()).collect();
+    let is_habit = |key: &str| ["attendance", "turnout", "attention"].contains(&key);
+    if paths.iter().flat_map(|path| split_path(path)).any(|(_, key)| is_habit(key)) {
+        return None;
+    }
+
+    let rules = &plan.base;
+    let is_varied = |part: String| {
+        paths.iter().any(|path| {
+            path.strip_prefix(&part).is_some_and(|it| it.is_empty() || it.starts_with('.'))
+        })
+    };
+    let mut steps = Vec::new();
+    for step in money_steps(rules) {
+        let body = rules.bodies.iter().position(|it| it.name == step.body.name)?;
+        if is_varied(step.path())
+            || step.stage.at_meeting && is_varied(meetings_path(rules, step.body))
+        {
+            steps.push((step.stage, BodyId::at(body)));
+        }
+    }
+    describe_taking_part_in(rules, &steps).map(|habit| format!("Assumed: each member {habit}."))
+}
+
+/// Says when the money runs out under the present rules; `None` if that is rare.
+fn describe_present_money(plan: &Plan, mean_at: MeanOf) -> Option<String> {
+    let at = plan.points.iter().position(|point| Some(point.lever) == plan.present_setting)?;
+    describe_money_running_out(&[&plan.points[at].scenario], &[], true, &|_, id| mean_at(at, id))
 }
 
 fn attacked_kinds(scenario: &Scenario) -> impl Iterator<Item = String> {
@@ -338,6 +414,11 @@ fn describe_empty_seats(plan: &Plan) -> Option<String> {
 
 /// Says at how many points the money runs out or quorums are missed.
 fn describe_failing_points(plan: &Plan, mean_at: MeanOf) -> Option<String> {
+    // Missed quorums are the subject of a sweep of the quorum, and no reason for doubt.
+    let varies_quorum = plan.axes.iter().any(|axis| is_quorum(&axis.path));
+    let mean_at =
+        &|at, id: &str| if varies_quorum && id == MISSED_QUORUM { None } else { mean_at(at, id) };
+
     let all: Vec<&Scenario> = plan.points.iter().map(|point| &point.scenario).collect();
     let fails = |at: &usize| {
         !describe_failures(&[all[*at]], &[], true, &|_, id| mean_at(*at, id)).is_empty()

@@ -15,6 +15,8 @@ use folkmoot_model::metrics::{id, is_dispute_metric, is_formal_power};
 use std::collections::BTreeSet;
 
 const MAX_NAMED_VALUES: usize = 3;
+/// The fewest runs of two settings from which it is no chance if they lie wholly apart.
+const MIN_RUNS_TO_BE_APART: usize = 5;
 
 /// A setting with its mean.
 #[derive(Clone, Copy)]
@@ -73,6 +75,9 @@ impl Response {
 
     /// Returns whether some settings differ significantly, and by more than the threshold.
     pub fn counts(&self) -> bool {
+        if self.are_extremes_apart() {
+            return true;
+        }
         if self.best().is_some() {
             return (0..self.sights.len())
                 .any(|at| self.mean(at).is_some() && !self.is_near_best(at));
@@ -80,6 +85,18 @@ impl Response {
 
         self.size() > 1.0
             && (self.is_exact || self.sights.iter().any(|sight| sight.is_above_lowest))
+    }
+
+    /// Returns whether nearly every run of the highest setting lies far above nearly every run of
+    /// the lowest. With few runs, a test that allows for all pairs of settings misses even that.
+    fn are_extremes_apart(&self) -> bool {
+        let Some(extremes) = self.extremes() else { return false };
+        let [Some(low), Some(high)] = extremes.map(|it| self.sights[it.setting].summary) else {
+            return false;
+        };
+        self.threshold > 0.0
+            && low.n.min(high.n) >= MIN_RUNS_TO_BE_APART
+            && high.q05 - low.q95 > self.threshold
     }
 
     /// Returns whether a setting is the best, or behind it by chance or by too little to count.
@@ -104,8 +121,26 @@ impl Survey {
         }
     }
 
+    /// Returns whether a metric has values that hardly differ between the settings.
+    pub fn is_still(&self, seen: &Response) -> bool {
+        let n_known = seen.sights.iter().filter(|sight| sight.summary.is_some()).count();
+        n_known > 1 && n_known == seen.sights.len() && seen.size() <= 1.0
+    }
+
+    /// Names some metrics that hardly differ between the settings, with their levels; empty without
+    /// any.
+    pub fn describe_still(&self, metrics: &[&Response]) -> String {
+        let describe =
+            |seen: &&Response| Some(format!("{}, {}", seen.label, self.span(seen, seen.range()?)));
+        let parts: Vec<String> = metrics.iter().filter_map(describe).collect();
+        if parts.is_empty() {
+            return String::new();
+        }
+        format!("About the same under every setting: {}.", parts.join("; "))
+    }
+
     /// Says how far a metric moves, without a full stop.
-    pub(crate) fn describe_range(&self, seen: &Response) -> String {
+    pub fn describe_range(&self, seen: &Response) -> String {
         let label = capital(&seen.label);
         let Some(range) = seen.range() else { return format!("{label}: no run has a value") };
         let span = self.span(seen, range);
@@ -198,11 +233,11 @@ impl Survey {
         }
     }
 
-    fn span(&self, seen: &Response, range: [f64; 2]) -> String {
+    pub(crate) fn span(&self, seen: &Response, range: [f64; 2]) -> String {
         format::distinct(range.map(|mean| self.level(seen, mean))).join(" to ")
     }
 
-    fn level(&self, seen: &Response, mean: f64) -> String {
+    pub(crate) fn level(&self, seen: &Response, mean: f64) -> String {
         let id = &seen.measure.id;
         match seen.measure.unit.map(|unit| Scale::of(unit, &self.context.currency)) {
             _ if seen.is_index() || seen.is_exact => format::fixed(mean, 0),

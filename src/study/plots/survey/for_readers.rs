@@ -3,7 +3,7 @@
 use super::{Response, Survey, value_label};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::Method;
-use folkmoot_model::metrics::{NET_LOSS, REQUEST_WAIT, SideAction, id, is_dispute_metric};
+use folkmoot_model::metrics::{NET_LOSS, id, is_dispute_metric};
 use folkmoot_model::scenario::{NONE, UNCHANGED};
 
 /// The metrics of the money that an attack takes.
@@ -135,36 +135,10 @@ impl Survey {
         all
     }
 
-    /// Says what the measures of a dispute and the wait mean, and what they leave out; may be
-    /// empty.
-    pub fn describe_measures(&self) -> String {
-        let has_any = |action: SideAction| {
-            self.metrics.iter().any(|seen| action.is_measured_by(&seen.measure.id))
-        };
-
-        let mut sentences = Vec::new();
-        if has_any(SideAction::Stop) {
-            sentences.push(
-                "Can stop: the side refuses every request, and takes part no more than usual; a share of the money \
-                 requested.",
-            );
-        }
-        if has_any(SideAction::Withdraw) {
-            sentences.push(if self.context.days.is_some_and(|days| days < 730.0) {
-                "Can withdraw: the refund and the payments withheld, on deciding to leave in the first half of the run."
-            } else {
-                "Can withdraw: the refund and the payments withheld, on deciding to leave during the first year."
-            });
-        }
-        let mut in_dispute = self.metrics.iter().map(|seen| is_dispute_metric(&seen.measure.id));
-        if in_dispute.clone().any(|it| it) && !in_dispute.all(|it| it) {
-            sentences.push("Nobody is dishonest in the dispute, and the other figures are from runs without it.");
-        }
-
-        sentences.extend(self.context.notes.iter().map(String::as_str));
-        if self.metrics[..self.drawn].iter().any(|seen| seen.measure.id == REQUEST_WAIT) {
-            sentences.push("The wait is a mean over all kinds of request, in which a larger amount counts for more.");
-        }
-        sentences.join(" ")
+    /// Returns sentences on what is assumed of the members, who the sides are, and what the figures
+    /// leave out. Some may be empty.
+    pub fn describe_assumptions(&self) -> Vec<String> {
+        let context = &self.context;
+        [&context.assumption].into_iter().chain(&context.notes).cloned().collect()
     }
 }

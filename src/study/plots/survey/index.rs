@@ -1,5 +1,5 @@
 //! Shows useful work as an index. Its base is 100 by definition, so the other settings get the
-//! interval of their paired difference from the base.
+//! interval of their paired ratio to the base.
 
 use super::{Response, Survey};
 use crate::plots::RuleSetSummary;
@@ -25,7 +25,7 @@ fn base_setting(sights: &[RankedSetting], present: Option<usize>) -> Option<usiz
     }
 }
 
-/// Returns the interval of each setting's difference from the base of the index, placed around the
+/// Returns the interval of each setting's ratio to the base of the index, in the unit of the
 /// setting's mean. Returns nothing if the runs are not paired.
 #[doc(hidden)]
 pub fn paired_intervals(
@@ -42,8 +42,19 @@ pub fn paired_intervals(
     let interval = |at: usize| {
         let paired = settings.compare(values, [base, at], false)?;
         let Interval { low, high, method } = paired.interval?;
-        let shift = sights[at].summary?.mean - paired.difference;
-        (low < high).then_some(Interval { low: low + shift, high: high + shift, method })
+        let [own, base] = [sights[at].summary?, sights[base].summary?];
+        let [own_sd, base_sd] = [own.sd?, base.sd?];
+
+        // The variance of `own - ratio * base`, from those of the two and of their difference.
+        let ratio = own.mean / base.mean;
+        let error = paired.error?.size;
+        let of_difference = error * error * paired.n as f64;
+        let variance = (1.0 - ratio) * own_sd * own_sd
+            + (ratio - 1.0) * ratio * base_sd * base_sd
+            + ratio * of_difference;
+
+        let half = (high - low) / 2.0 * (variance / of_difference).sqrt();
+        (half > 0.0).then_some(Interval { low: own.mean - half, high: own.mean + half, method })
     };
     (0..sights.len()).map(interval).collect()
 }

@@ -1,8 +1,8 @@
 //! A lever as a plot axis, with its values as the author wrote them where possible.
 
-use super::distinct;
+use super::{distinct, value_words};
 use folkmoot_base::math::ln;
-use folkmoot_model::scenario::{Scale, quantity};
+use folkmoot_model::scenario::{NONE, Scale, quantity, split_path};
 
 /// A lever of a sweep, prepared for use as the axis of a plot.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,6 +15,21 @@ pub struct Lever {
     pub suffix: String,
     /// Whether the values are so unevenly spaced that the axis needs a logarithmic scale.
     pub by_ratio: bool,
+    /// The lever as an axis on which some settings may have no place, such as a control; `None`
+    /// unless two values are numbers on one scale.
+    #[doc(hidden)]
+    pub ordered: Option<OrderedValues>,
+}
+
+/// The values of a lever that are numbers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OrderedValues {
+    /// The value at each setting, in the displayed unit; `None` for a word.
+    pub(crate) numbers: Vec<Option<f64>>,
+    /// The unit that follows each number, with a leading space; may be empty.
+    pub(crate) suffix: String,
+    /// Whether the lever is a quorum, of which none stands at 0.
+    pub(crate) is_quorum: bool,
 }
 
 /// An axis is logarithmic if its longest step exceeds this multiple of its shortest, because the
@@ -28,13 +43,52 @@ impl Lever {
         let (numbers, suffix) =
             written.map_or((None, String::new()), |(numbers, suffix)| (Some(numbers), suffix));
         let by_ratio = numbers.as_deref().is_some_and(needs_log_scale);
-        Lever { name: name.to_owned(), numbers, suffix, by_ratio }
+        Lever { name: name.to_owned(), numbers, suffix, by_ratio, ordered: None }
+    }
+
+    /// Creates the lever of the key at `path`, like [`Lever::of`].
+    pub(super) fn at(path: &str, name: &str, cells: &[&str]) -> Lever {
+        let words: Vec<String> = cells.iter().map(|cell| value_words(path, cell)).collect();
+        Lever { ordered: OrderedValues::of(path, &words), ..Lever::of(name, cells) }
     }
 
     /// Returns the coordinate of a value on the axis: the value itself, or its decimal logarithm.
     pub fn place(&self, number: f64) -> f64 {
         if self.by_ratio { ln(number) / ln(10.0) } else { number }
     }
+}
+
+impl OrderedValues {
+    fn of(path: &str, cells: &[String]) -> Option<OrderedValues> {
+        let is_number = |cell: &&str| quantity(cell).is_some();
+        let numeric: Vec<&str> = cells.iter().map(String::as_str).filter(is_number).collect();
+        let (numbers, suffix) =
+            numbers_with_common_suffix(&numeric).or_else(|| numbers_on_common_scale(&numeric))?;
+
+        let is_quorum = is_quorum(path);
+        let mut numbers = numbers.into_iter();
+        let numbers: Vec<Option<f64>> = cells
+            .iter()
+            .map(|cell| match cell.as_str() {
+                NONE if is_quorum => Some(0.0),
+                cell if is_number(&cell) => numbers.next(),
+                _ => None,
+            })
+            .collect();
+
+        let values = OrderedValues { numbers, suffix, is_quorum };
+        (values.distinct().len() > 1).then_some(values)
+    }
+
+    /// Returns the numbers in ascending order, each once.
+    pub(crate) fn distinct(&self) -> Vec<f64> {
+        distinct(&self.numbers.iter().flatten().copied().collect::<Vec<f64>>())
+    }
+}
+
+/// Returns whether a path leads to a quorum, or into one.
+pub(super) fn is_quorum(path: &str) -> bool {
+    split_path(path).any(|(_, key)| key == "quorum" || key == "meeting_quorum")
 }
 
 /// Returns the numbers as written, and their unit, if all cells are quantities with the same unit.

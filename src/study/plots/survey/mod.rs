@@ -11,12 +11,14 @@
 //! - `for_readers` drops constant levers, words the switches, and orders the metrics.
 //! - `index` rescales useful work so that a base setting is 100.
 //! - `power` chooses the measure of power to show.
+//! - `curves` chooses the axis, the lines and the panels of the usual plot.
 //! - `effect` says in words what the levers do to a metric.
 //!
 //! A difference between settings *counts* only if it is significant and exceeds the metric's
 //! threshold, which is the threshold that comparisons use.
 
 mod context;
+mod curves;
 mod effect;
 mod for_readers;
 mod index;
@@ -25,6 +27,7 @@ mod power;
 
 #[doc(hidden)]
 pub use context::SweepContext;
+pub(crate) use curves::{Curve, Curves, Panel, Subject};
 #[doc(hidden)]
 pub use for_readers::THEFTS;
 #[doc(hidden)]
@@ -152,8 +155,9 @@ impl Survey {
         metrics: Vec<Response>,
         context: SweepContext,
     ) -> Survey {
-        let lever =
-            |(place, [_, name]): (usize, &[&str; 2])| Lever::of(name, &settings.values(place));
+        let lever = |(place, [path, name]): (usize, &[&str; 2])| {
+            Lever::at(path, name, &settings.values(place))
+        };
         let paths: Vec<&str> = axes.iter().map(|[path, _]| *path).collect();
         let has_all_levers = !paths.is_empty() && context.lever_paths == paths;
         let is_honest = |at: &usize| {
@@ -258,7 +262,7 @@ impl Survey {
             (Kind::Front, _) if self.settings.len() <= SAMPLED && self.front.is_none() => {
                 "no pair of metrics with a better side among the usual ones; `--front ID:up,ID:down` names two".to_owned()
             }
-            (Kind::Map | Kind::Ribbon | Kind::Multiples | Kind::Intervals | Kind::Front | Kind::Ecdf | Kind::Time, _) => settings,
+            _ => settings,
         }
     }
 }
@@ -266,11 +270,16 @@ impl Survey {
 /// Returns the label for a value of a lever: a part of the scenario goes by the lever's name.
 pub fn value_label(lever: &str, cell: &str) -> String {
     match cell {
-        NONE => format!("without {}", quoted(lever)),
-        UNCHANGED => format!("with {}", quoted(lever)),
+        NONE => format!("without {}", part_name(lever)),
+        UNCHANGED => format!("with {}", part_name(lever)),
         _ if lever == "scenario" => cell.replace('_', " "),
         _ => cell.to_owned(),
     }
+}
+
+/// Returns the name of a part of the scenario, in quotes unless it reads as a noun: `the veto`.
+fn part_name(lever: &str) -> String {
+    if lever.starts_with("the ") { lever.to_owned() } else { quoted(lever) }
 }
 
 /// Puts a value of the key at `path` into words, if the value is a keyword or a table of one key.

@@ -71,7 +71,7 @@ impl Survey {
     /// Returns how far the levers move a side's power to stop, in thresholds. If a quorum varies,
     /// only what a stricter quorum adds counts: a share that falls as meetings fail is nobody's
     /// gain.
-    fn movement(&self, side: &Response) -> f64 {
+    pub(super) fn movement(&self, side: &Response) -> f64 {
         let Some(absentees) = &self.absentees else { return side.size() };
 
         let mut largest_gain = 0.0_f64;

@@ -149,7 +149,7 @@ fn the_readme_shows_the_plot_of_its_sweep() {
 
     place.exits(&format!("sweep {arguments} --out out"), 0);
     expect_test::expect_file!["../../../../docs/images/vary_veto.svg"]
-        .assert_eq(&place.read("out/plots/front.svg"));
+        .assert_eq(&place.read("out/plots/levers.svg"));
 }
 
 #[test]

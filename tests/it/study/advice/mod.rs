@@ -1,7 +1,7 @@
 //! Advice that does not mislead: what is measured about money and quorums, and what `brief` and
 //! `compare` make of it.
 
-mod auditor;
+pub mod auditor;
 mod measures;
 mod pages;
 

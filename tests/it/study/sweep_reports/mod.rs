@@ -1,6 +1,8 @@
 //! A sweep measures the power balance, and its report means what it says.
 
 mod axes;
+#[cfg(feature = "plots")]
+mod curves;
 mod disputes;
 mod findings;
 mod habits;

@@ -1,4 +1,4 @@
-//! The four experiments of the guide to veto, quorum, exit and capture.
+//! The five experiments of the guide: veto, quorum, exit, capture and aims.
 
 use crate::support::Place;
 use expect_test::expect_file;
@@ -12,6 +12,7 @@ fn each_fits_one_screen_opens_with_power_and_draws_the_plot_of_the_guide() {
         ("quorum", "Spending that the lead funder can stop"),
         ("exit", "Money that the largest funder can withdraw"),
         ("capture", "Money stolen"),
+        ("aims", "Useful work"),
     ] {
         place.exits(&format!("new {name}"), 0);
         let text = place.printed(&["sweep", &format!("{name}.toml")]);
@@ -22,8 +23,6 @@ fn each_fits_one_screen_opens_with_power_and_draws_the_plot_of_the_guide() {
         assert!(text.lines().nth(2).unwrap().starts_with(opening), "{text}");
 
         let shown = expect_file![format!("../../../../docs/images/{name}.svg")];
-        shown.assert_eq(&place.read(&format!("output/{name}/plots/front.svg")));
+        shown.assert_eq(&place.read(&format!("output/{name}/plots/levers.svg")));
     }
-    expect_file!["../../../../docs/images/veto_map.svg"]
-        .assert_eq(&place.read("output/veto/plots/levers.svg"));
 }

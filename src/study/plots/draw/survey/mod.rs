@@ -4,7 +4,7 @@
 //!   map        a cell per pair of values         intervals  a row per setting
 //!   ribbon     along one lever of numbers        multiples  small ribbons side by side
 //!   front      two metrics against each other    ecdf       how runs spread, setting by setting
-//!   time       over reporting dates
+//!   time       over reporting dates              curves     outcomes along one lever
 //! ```
 //!
 //! The input is a `Survey` from `plots::survey`: the settings of a sweep, with a summary of each
@@ -17,10 +17,13 @@
 //! and names the rest in a remark.
 //!
 //! `heat_map` draws the map, `trends` the ribbon and the multiples, and `time_series` the plot over
-//! time; `intervals` and `ecdf` are named after their kinds. `pareto_front` draws the front, whose
-//! points `front_labels` names. This file also holds the titles and number formats that the kinds
-//! share, and `widened`, which keeps a negligible difference from filling an axis.
+//! time; `curves`, `intervals` and `ecdf` are named after their kinds. `curve_panel` draws one
+//! panel of the curves. `pareto_front` draws the front, whose points `front_labels` names. This
+//! file also holds the titles and number formats that the kinds share, and `widened`, which keeps
+//! a negligible difference from filling an axis.
 
+mod curve_panel;
+mod curves;
 mod ecdf;
 mod front_labels;
 mod heat_map;
@@ -61,6 +64,10 @@ const MIN_THRESHOLDS_PER_SCALE: f64 = 4.0;
 /// # Errors
 /// When it cannot be drawn.
 pub(crate) fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
+    if kind == Kind::Curves {
+        return curves::draw(survey).transpose();
+    }
+
     // The page may lack room for some, which must not be those that move.
     let ordered = survey.metrics_by_effect();
     let mut shorter = survey.clone();
@@ -123,6 +130,8 @@ fn arrange_heading(survey: &Survey, page: &mut Page, remarks: &[String]) -> Head
 
 fn page(survey: &Survey, kind: Kind) -> Option<Page<'_>> {
     match kind {
+        // The curves have a heading of their own.
+        Kind::Curves => None,
         Kind::Map => heat_map::page(survey),
         Kind::Ribbon => trends::ribbon(survey),
         Kind::Multiples => trends::small_panels(survey),
@@ -144,9 +153,9 @@ fn page(survey: &Survey, kind: Kind) -> Option<Page<'_>> {
 /// # Errors
 /// When it cannot be drawn.
 pub(crate) fn levers(survey: &Survey) -> Result<Option<String>, Error> {
-    let kinds = survey
-        .kinds_of_means()
+    let kinds = [Kind::Curves]
         .into_iter()
+        .chain(survey.kinds_of_means())
         .filter(|kind| *kind != Kind::Multiples && survey.settings.len() > 1);
     kinds.filter_map(|kind| draw(survey, kind).transpose()).next().transpose()
 }

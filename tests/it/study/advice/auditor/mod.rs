@@ -5,7 +5,7 @@ mod authority;
 mod changes;
 mod edits;
 mod one_answer;
-mod reading;
+pub mod reading;
 mod route_laws;
 mod shapes;
 mod side_laws;

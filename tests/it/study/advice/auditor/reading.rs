@@ -35,7 +35,7 @@ pub fn prose_faults(text: &str) -> Vec<String> {
 /// A line of an SVG file, and the least space that it takes: left, right, top and bottom.
 struct Label<'s>(&'s str, [f64; 4]);
 
-fn attribute<'s>(tag: &'s str, name: &str) -> Option<&'s str> {
+pub fn attribute<'s>(tag: &'s str, name: &str) -> Option<&'s str> {
     tag.split_once(&format!(" {name}=\""))?.1.split('"').next()
 }
 
@@ -81,6 +81,33 @@ pub fn plot_faults(svg: &str) -> Vec<String> {
                 .filter(overlaps)
                 .map(|other| format!("`{text}` overlaps `{}`", other.0)),
         );
+    }
+    faults
+}
+
+/// Returns the texts of a plot that one of its thick lines crosses.
+pub fn crossed_labels(svg: &str) -> Vec<String> {
+    let mut points = Vec::new();
+    for tag in svg.split("<polyline").skip(1) {
+        if attribute(tag, "stroke-width") != Some("20") {
+            continue;
+        }
+
+        let numbers = attribute(tag, "points").expect("it has points").trim().split([' ', ',']);
+        let numbers: Vec<f64> = numbers.map(|it| it.parse().expect("it is a number")).collect();
+        for ends in numbers.windows(4).step_by(2) {
+            for step in 0..=100 {
+                let at = |from: f64, to: f64| from + (to - from) * f64::from(step) / 100.0;
+                points.push((at(ends[0], ends[2]), at(ends[1], ends[3])));
+            }
+        }
+    }
+
+    let mut faults = Vec::new();
+    for Label(text, [left, right, top, bottom]) in labels(svg) {
+        if points.iter().any(|(x, y)| (left..right).contains(x) && (top..bottom).contains(y)) {
+            faults.push(format!("a line crosses `{text}`"));
+        }
     }
     faults
 }

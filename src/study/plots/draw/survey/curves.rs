@@ -1,0 +1,187 @@
+//! The page of the curves: the question, a legend, a panel for each outcome, and a short foot.
+
+use super::curve_panel::{self, Across};
+use crate::error::Error;
+use crate::plots::Head;
+use crate::plots::draw::canvas::{Anchor, Canvas, width_of, wrap_text};
+use crate::plots::draw::frame::Frame;
+use crate::plots::draw::labels::shortened;
+use crate::plots::draw::scenario_page::{self, Page};
+use crate::plots::draw::style::{
+    LINE_STYLES, MARGIN, NOTE, QUESTION, SMALL, STRONG, THICK, WIDTH, WORD,
+};
+use crate::plots::survey::{Curves, Subject, Survey};
+use folkmoot_base::format::distinct;
+use folkmoot_base::text::capital;
+
+const TEXT_WIDTH: f64 = WIDTH - 2.0 * MARGIN;
+const MAX_FOOT_LINES: usize = 4;
+
+/// The height of a panel with its heading and its numbers, and the room for the title of the axis.
+const PANEL_HEIGHT: f64 = 205.0;
+const AXIS_TITLE_HEIGHT: f64 = 16.0;
+
+const LEGEND_LINE_HEIGHT: f64 = 16.0;
+/// The length of a line's sample in the legend, and the gaps after it and after its label.
+const SWATCH_WIDTH: f64 = 28.0;
+const LABEL_GAP: f64 = 6.0;
+const ENTRY_GAP: f64 = 16.0;
+
+/// Draws the curves as SVG; `None` if they do not suit the design.
+pub(super) fn draw(survey: &Survey) -> Option<Result<String, Error>> {
+    let curves = &Curves::of(survey)?;
+    let legend = Legend::of(curves);
+    let across = Across::of(curves);
+
+    let mut rows = vec![PANEL_HEIGHT; curves.panels.len()];
+    *rows.last_mut()? += AXIS_TITLE_HEIGHT;
+    let n_legend_rows = usize::from(!legend.entries.is_empty());
+    rows.splice(..0, vec![legend.height(); n_legend_rows]);
+
+    // The tables of another program have no question.
+    let title = match survey.head.question.as_str() {
+        "" => format!("What changes with the {}?", survey.names()),
+        question => question.to_owned(),
+    };
+    let head = Head {
+        question: describe_ranges(survey, curves),
+        basis: foot(survey, curves),
+        ..survey.head.clone()
+    };
+
+    let page = Page::with_title(&title, Vec::new(), String::new(), rows, |canvas, rows| {
+        legend.draw(canvas, rows[0]);
+
+        let mut rooms = rows[n_legend_rows..].to_vec();
+        let last = rooms.last_mut().expect("there is a panel");
+        last.bottom -= AXIS_TITLE_HEIGHT;
+        across.draw_title(canvas, *last);
+
+        for (panel, room) in curves.panels.iter().zip(rooms) {
+            curve_panel::draw(canvas, room, survey, curves, panel, &across);
+        }
+    });
+    Some(scenario_page::draw(&head, page))
+}
+
+/// Says in one line how far each outcome moves; empty if that takes more.
+fn describe_ranges(survey: &Survey, curves: &Curves) -> String {
+    let mut sentences = Vec::new();
+    for panels in curves
+        .panels
+        .chunk_by(|one, next| one.subject == next.subject && one.subject != Subject::Other)
+    {
+        let name = match panels[0].subject {
+            Subject::Stopping => "can be stopped",
+            Subject::Absentees => "absentees",
+            Subject::Withdrawing => "can be withdrawn",
+            Subject::Theft => "stolen",
+            Subject::Wait => "wait",
+            Subject::Work => "work",
+            Subject::Other => &panels[0].seen.measure.shown(),
+        };
+        let spans = panels.iter().filter_map(|it| Some(survey.span(it.seen, it.seen.range()?)));
+        sentences.push(format!("{}: {}.", capital(name), spans.collect::<Vec<_>>().join(", and ")));
+    }
+
+    let line = sentences.join(" ");
+    if width_of(&line, QUESTION) <= TEXT_WIDTH { line } else { String::new() }
+}
+
+/// Returns the foot: the attack and the runs, and before them what else a reader needs, as far as
+/// there is room.
+fn foot(survey: &Survey, curves: &Curves) -> String {
+    let context = &survey.context;
+    let mut runs = Vec::new();
+    if survey.present.is_some() {
+        runs.push(format!("Ring: the rules {}.", context.present_word));
+    }
+    let mut sights = curves.panels.iter().flat_map(|panel| &panel.seen.sights);
+    if sights.any(|sight| sight.summary.is_some_and(|it| it.interval.is_some())) {
+        runs.push("Bands: 95\u{a0}% intervals.".to_owned());
+    }
+    let ending = format!("{} {} {}", context.attack, runs.join(" "), survey.head.basis);
+
+    let shares = curves.panels.iter().filter_map(|panel| match panel.subject {
+        Subject::Stopping => {
+            Some("Stop: a share of the money requested, by refusing every request.")
+        }
+        Subject::Withdrawing => Some(context.describe_withdrawing()),
+        Subject::Theft => Some("Stolen: a share of the money paid in."),
+        Subject::Absentees | Subject::Wait | Subject::Work | Subject::Other => None,
+    });
+    let further = context.caveats.iter().chain([&context.assumption, &context.money_alert]);
+
+    let mut text = String::new();
+    for sentence in distinct(shares).into_iter().chain(further.map(String::as_str)) {
+        let longer = format!("{text} {sentence}");
+        if wrap_text(&format!("{longer} {ending}"), TEXT_WIDTH, NOTE).len() <= MAX_FOOT_LINES {
+            text = longer;
+        }
+    }
+    format!("{text} {ending}").split(' ').filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// The names of the lines, in as many rows as they need.
+struct Legend {
+    title: String,
+    entries: Vec<LegendEntry>,
+}
+
+struct LegendEntry {
+    label: String,
+    /// The distance from the left margin, and the row from 0.
+    left: f64,
+    row: usize,
+}
+
+impl Legend {
+    /// Lays out the legend; it has no entries for a single line.
+    fn of(curves: &Curves) -> Legend {
+        let title = match curves.legend_title {
+            "" => String::new(),
+            name => shortened(&[&format!("{}:", capital(name))], TEXT_WIDTH, STRONG).remove(0),
+        };
+        let mut legend = Legend { title, entries: Vec::new() };
+        if curves.lines.len() < 2 {
+            return legend;
+        }
+
+        let labels: Vec<&str> = curves.lines.iter().map(|line| line.label.as_str()).collect();
+        let mut left = width_of(&legend.title, STRONG);
+        let mut row = 0;
+        for label in shortened(&labels, TEXT_WIDTH - SWATCH_WIDTH - LABEL_GAP, WORD) {
+            let width = SWATCH_WIDTH + LABEL_GAP + width_of(&label, WORD);
+            if left > 0.0 {
+                left += ENTRY_GAP;
+            }
+            if left > 0.0 && left + width > TEXT_WIDTH {
+                (left, row) = (0.0, row + 1);
+            }
+            legend.entries.push(LegendEntry { label, left, row });
+            left += width;
+        }
+        legend
+    }
+
+    /// Returns the height of the legend, less a part of the gap that the page leaves below it.
+    fn height(&self) -> f64 {
+        self.entries.last().map_or(0.0, |last| last.row as f64 * LEGEND_LINE_HEIGHT)
+    }
+
+    fn draw(&self, canvas: &mut Canvas, room: Frame) {
+        if self.entries.is_empty() {
+            return;
+        }
+
+        let top = room.top - LEGEND_LINE_HEIGHT / 2.0;
+        canvas.text(&self.title, (room.left, top), Anchor::Left, STRONG);
+        for (entry, look) in self.entries.iter().zip(LINE_STYLES) {
+            let left = room.left + entry.left;
+            let top = top + entry.row as f64 * LEGEND_LINE_HEIGHT;
+            let middle = top + 0.55 * SMALL;
+            canvas.dashed(&[(left, middle), (left + SWATCH_WIDTH, middle)], THICK, look);
+            canvas.text(&entry.label, (left + SWATCH_WIDTH + LABEL_GAP, top), Anchor::Left, WORD);
+        }
+    }
+}

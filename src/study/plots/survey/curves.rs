@@ -1,0 +1,218 @@
+//! What the usual plot of a sweep shows: the rule across, and the outcomes up.
+//!
+//! The lever with the most numbers is the axis. Each setting of the other levers is a line, and a
+//! setting without a number there, such as the control, is a level line.
+
+use super::lever::OrderedValues;
+use super::{Response, SAMPLED, Survey, THEFTS, value_label};
+use crate::plots::RuleSetSummary;
+use folkmoot_base::format::distinct;
+use folkmoot_base::sort::StableSort;
+use folkmoot_model::metrics::{REQUEST_WAIT, SideAction, is_dispute_metric};
+
+/// The most lines that a reader can tell apart, and the most level lines beside them.
+const MAX_LINES: usize = 6;
+const MAX_LEVELS: usize = 3;
+/// The most panels for metrics of the author's own choice.
+const MAX_CHOSEN_PANELS: usize = 3;
+/// A second measure of power has a panel if it moves by this share of the money.
+const MIN_SECOND_SHIFT: f64 = 0.2;
+
+/// The axis, the lines and the panels of a plot.
+pub(crate) struct Curves<'s> {
+    /// The name of the lever that runs across.
+    pub lever: &'s str,
+    pub across: &'s OrderedValues,
+    /// The name of the lever that tells the lines apart; empty unless there is just one.
+    pub legend_title: &'s str,
+    pub lines: Vec<Curve>,
+    /// The settings that have no place on the axis, each alone.
+    pub levels: Vec<Curve>,
+    pub panels: Vec<Panel<'s>>,
+}
+
+/// Some settings that differ only in the lever that runs across, from left to right.
+pub(crate) struct Curve {
+    pub label: String,
+    pub settings: Vec<usize>,
+}
+
+/// One outcome of the plot.
+pub(crate) struct Panel<'s> {
+    pub seen: &'s Response,
+    pub subject: Subject,
+}
+
+/// The question that a panel answers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Subject {
+    Stopping,
+    Absentees,
+    Withdrawing,
+    Theft,
+    Wait,
+    Work,
+    Other,
+}
+
+impl Subject {
+    fn of(id: &str) -> Subject {
+        match id {
+            _ if SideAction::Stop.is_measured_by(id) => Subject::Stopping,
+            _ if SideAction::Withdraw.is_measured_by(id) => Subject::Withdrawing,
+            _ if THEFTS.contains(&id) => Subject::Theft,
+            _ if RuleSetSummary::WORK.contains(&id) => Subject::Work,
+            REQUEST_WAIT => Subject::Wait,
+            _ => Subject::Other,
+        }
+    }
+}
+
+impl<'s> Curves<'s> {
+    /// Lays out a survey; `None` unless one lever has numbers, and the others make a few lines.
+    pub(crate) fn of(survey: &'s Survey) -> Option<Curves<'s>> {
+        let levers = survey.levers.iter().enumerate();
+        let ordered = levers.filter_map(|(at, lever)| Some((at, lever.ordered.as_ref()?)));
+        let (axis, across) = ordered.rev().max_by_key(|(_, values)| values.distinct().len())?;
+        if across.distinct().len() > SAMPLED {
+            return None;
+        }
+
+        let others: Vec<usize> = (0..survey.levers.len()).filter(|at| *at != axis).collect();
+        let mut lines: Vec<Curve> = Vec::new();
+        let mut levels = Vec::new();
+        for setting in 0..survey.settings.len() {
+            if across.numbers[setting].is_none() {
+                let label = survey.describe_values(setting, &[&[axis], &others[..]].concat());
+                levels.push(Curve { label, settings: vec![setting] });
+                continue;
+            }
+
+            let label = survey.describe_values(setting, &others);
+            match lines.iter_mut().find(|line| line.label == label) {
+                Some(line) => line.settings.push(setting),
+                None => lines.push(Curve { label, settings: vec![setting] }),
+            }
+            if lines.len() > MAX_LINES {
+                return None;
+            }
+        }
+
+        // Levers that move together make single points, which no line joins.
+        let n_points: usize = lines.iter().map(|line| line.settings.len()).sum();
+        if levels.len() > MAX_LEVELS || n_points < 2 * lines.len() {
+            return None;
+        }
+        let place = |setting: &usize| across.numbers[*setting].unwrap_or_default();
+        for line in &mut lines {
+            line.settings.stable_sort_by(|one, other| place(one).total_cmp(&place(other)));
+        }
+
+        let legend_title = match others[..] {
+            [only] if !survey.names_itself(only) => &survey.levers[only].name,
+            _ => "",
+        };
+        let lever = &survey.levers[axis].name;
+        let panels = survey.panels();
+        (!panels.is_empty()).then_some(Curves {
+            lever,
+            across,
+            legend_title,
+            lines,
+            levels,
+            panels,
+        })
+    }
+}
+
+impl Survey {
+    /// Returns whether the values of a lever need no name before them.
+    fn names_itself(&self, lever: usize) -> bool {
+        let is_control = |cell: &String| self.absences.contains(cell);
+        let mut cells =
+            self.settings.iter().map(|cells| &cells[lever]).filter(|it| !is_control(it));
+        self.levers[lever].name == "scenario" || cells.all(|cell| self.phrases.contains(cell))
+    }
+
+    /// Words the values of some levers at a setting, with their names if there are several.
+    fn describe_values(&self, setting: usize, levers: &[usize]) -> String {
+        let mut parts = Vec::new();
+        for &lever in levers {
+            let name = &self.levers[lever].name;
+            let cell = &self.settings[setting][lever];
+            let value = value_label(name, cell);
+            let needs_name = levers.len() > 1
+                && value == *cell
+                && !self.phrases.contains(cell)
+                && !self.names_itself(lever);
+            parts.push(if needs_name { format!("{name}: {value}") } else { value });
+        }
+        distinct(parts).join("; ")
+    }
+
+    /// Chooses the outcomes: power balance or theft, and then what that costs. Metrics of another
+    /// kind are the author's own choice, and keep their order.
+    fn panels(&self) -> Vec<Panel<'_>> {
+        let mut asked = Vec::new();
+        for seen in self.metrics[..self.drawn].iter().filter(|seen| seen.range().is_some()) {
+            asked.push(Panel { seen, subject: Subject::of(&seen.measure.id) });
+        }
+        if asked.iter().any(|it| !self.is_omitted(it.seen)) {
+            asked.retain(|it| !self.is_omitted(it.seen));
+        }
+
+        let has = |subject: Subject| asked.iter().any(|it| it.subject == subject);
+        let has_theft = has(Subject::Theft);
+        let has_dispute = self.metrics.iter().any(|seen| is_dispute_metric(&seen.measure.id));
+        if has(Subject::Other) || !has_theft && !has_dispute {
+            asked.truncate(MAX_CHOSEN_PANELS);
+            return asked;
+        }
+
+        let mut panels = self.panels_of_stopping();
+        let has_wait = has(Subject::Wait);
+        for subject in [Subject::Withdrawing, Subject::Theft, Subject::Wait, Subject::Work] {
+            let is_shown = |seen: &Response| match subject {
+                Subject::Withdrawing => panels.is_empty() || self.shift(seen) >= MIN_SECOND_SHIFT,
+                Subject::Wait => !has_theft || !has(Subject::Work),
+                Subject::Work => has_theft || !has_wait || seen.counts(),
+                _ => true,
+            };
+            let own = asked.iter().filter(|it| it.subject == subject && is_shown(it.seen));
+            let mut own: Vec<&Response> = own.map(|it| it.seen).take(2).collect();
+
+            // A part of the funders comes after the whole.
+            let top = |seen: &Response| seen.range().map_or(0.0, |[_, high]| high);
+            own.stable_sort_by(|one, other| top(other).total_cmp(&top(one)));
+            panels.extend(own.into_iter().map(|seen| Panel { seen, subject }));
+        }
+        panels
+    }
+
+    /// Returns how far a metric moves, in its own unit.
+    fn shift(&self, seen: &Response) -> f64 {
+        self.movement(seen) * seen.threshold
+    }
+
+    /// Returns the panels of the one or two sides whose power to stop moves most, or else that of
+    /// the fewest absentees.
+    fn panels_of_stopping(&self) -> Vec<Panel<'_>> {
+        if let Some(seen) = self.shown_absentees() {
+            return vec![Panel { seen, subject: Subject::Absentees }];
+        }
+        let Some(leading) = self.leading_side().map(|at| &self.metrics[at]) else {
+            return Vec::new();
+        };
+
+        let shift = |seen: &Response| self.shift(seen);
+        let others = self.metrics[..self.drawn].iter().filter(|seen| {
+            seen.is_stop_share() && seen.measure.id != leading.measure.id && !self.is_omitted(seen)
+        });
+        let second = others
+            .filter(|seen| shift(seen) >= MIN_SECOND_SHIFT)
+            .max_by(|one, other| shift(one).total_cmp(&shift(other)));
+
+        let sides = [leading].into_iter().chain(second).filter(|seen| seen.range().is_some());
+        sides.map(|seen| Panel { seen, subject: Subject::Stopping }).collect()
+    }
+}
