@@ -130,6 +130,7 @@ use folkmoot_parser::versions::declared;
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::rules::election::Election;
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Federation, Route};
 use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, Ratio, SourceId, Ticks};
 use std::collections::BTreeMap;
@@ -456,6 +457,21 @@ impl Kind {
             (!bodies[body.idx()].groups.contains(&group), bodies[body.idx()].elected.is_some())
         })
         .or_else(|| own.next())
+    }
+
+    /// Returns the body that `own_cell` stands for when the adversary proposes through `asker`.
+    /// That is `asker` if it is a cell, or if `brought_by` lists it. Any other body is no team, and
+    /// needs the approval of the first cell.
+    #[doc(hidden)]
+    pub fn own_cell_of(&self, bodies: &[Body], asker: BodyId) -> BodyId {
+        let asks_own_cell = self.route.iter().any(|stage| stage.decider == Decider::OwnCell);
+        let is_team = self.admission.brought_by.contains(&asker)
+            || bodies.get(asker.idx()).is_some_and(|body| body.kind == BodyKind::Cell);
+        if is_team || !asks_own_cell {
+            return asker;
+        }
+
+        bodies.iter().position(|body| body.kind == BodyKind::Cell).map_or(asker, BodyId::at)
     }
 
     /// Returns the body through which the holders of an office propose this kind. That is `office`,

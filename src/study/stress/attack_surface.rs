@@ -195,6 +195,7 @@ impl AttackSurface {
                 .chain(&mut surface.coalitions)
                 .for_each(|moves| moves.retain(is_outside));
 
+            let team = kind.own_cell_of(&scenario.bodies, own);
             let may_steal =
                 kind.pays_out && terms.goal.is_theft() && kind.admission.is_open_to(own);
             Some(AttackSurface {
@@ -202,7 +203,7 @@ impl AttackSurface {
                 office: Some(body.name.clone()),
                 members,
                 pick: stage.filter(|stage| stage.mechanism.is_alone()).map(|_| Pick::First),
-                sole_authority: sole_authority(&target, kind, own, &|signers| signers == id)
+                sole_authority: sole_authority(&target, kind, team, &|signers| signers == id)
                     .filter(|_| may_steal),
                 bodies: vec![body.name.clone()],
                 has_seat: true,
@@ -224,15 +225,16 @@ impl AttackSurface {
         let steals = kind.pays_out && terms.goal.is_theft();
         let is_possible = |step: &Move| is_of_use(scenario, terms, kind, group, own, step);
 
+        let team = kind.own_cell_of(&scenario.bodies, own);
         let mut coalitions = Vec::new();
         let mut ways = Vec::new();
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
             let way = deciding_bodies(
                 scenario,
                 route::if_all_pass(&kind.route, cost).map(|visit| visit.stage),
-                own,
+                team,
             );
-            ways.push(stages_at(scenario, kind, own, cost));
+            ways.push(stages_at(scenario, kind, team, cost));
             for size in (1..3).filter(|_| !way.is_empty()) {
                 let recruit = |chamber: &Chamber| {
                     Recruit::of(
@@ -280,7 +282,7 @@ impl AttackSurface {
             ways,
             has_seat: target.chambers.iter().any(|it| holds_seat(scenario, group, it)),
             price: Money(u64::MAX),
-            sole_authority: sole_authority(target, kind, own, &is_seated)
+            sole_authority: sole_authority(target, kind, team, &is_seated)
                 .filter(|_| steals && kind.admission.is_open_to(own)),
             bodies: scenario
                 .bodies

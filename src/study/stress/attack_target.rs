@@ -10,7 +10,8 @@ use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money, Ratio, Weight};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Chamber, Move, Pick, Target, self_deal::SelfDeal};
+use folkmoot_model::attack::self_deal::SelfDeal;
+use folkmoot_model::attack::{Chamber, Move, Pick, Target};
 use folkmoot_model::scenario::{Body, Kind, Limit, Period, Scenario};
 use folkmoot_model::world::Ledger;
 
@@ -126,7 +127,11 @@ pub(super) fn build_target(
         limits,
         ceilings: spending_ceilings(scenario, kind, own, funds),
         sanctions_accused: sanctions_accused(scenario),
-        chambers: deciding_bodies(scenario, kind.route.iter(), own),
+        chambers: deciding_bodies(
+            scenario,
+            kind.route.iter(),
+            kind.own_cell_of(&scenario.bodies, own),
+        ),
         tokens: Weight((votes * Weight::ONE.0 as f64) as u64),
         rewards_names: kind.route.iter().any(|stage| scenario.rewards_names(stage)),
         has_quorum: !terms.goal.is_theft() && has_quorum(scenario),

@@ -76,7 +76,7 @@ pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use left_out::LeftOut;
 pub(crate) use lines::rings::{Ring, Rings};
 #[doc(hidden)]
-pub use lines::{ComparedRow, LineComparison};
+pub use lines::{ComparedRow, LineComparison, bound::Allowance, rings::allowances};
 pub use lines::{TheftBasis, TheftLine};
 pub use obstruction_checks::Obstruction;
 pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};

@@ -55,6 +55,12 @@ impl Resolver<'_, '_> {
             }
         }
 
+        for stream in &mut streams {
+            if let Some(kind) = kinds.get(stream.kind.idx()) {
+                stream.own_body = kind.own_cell_of(bodies, stream.body);
+            }
+        }
+
         streams.rotate_left(1);
         streams
     }

@@ -66,7 +66,7 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
     let against_all = own.iter().copied().find(|ring| !ring.needs_silence());
     if let Some(ring) = splitting_ring(row, rings, against_all) {
         let who = splitting_cell(row, way, ring, &own);
-        return (who, splitting_limits_cell(way.world.scenario(), row, ring, against_all));
+        return (who, limits_cell(way.world.scenario(), row, ring, &own));
     }
 
     let is_uncounted = rings.uncounted.contains(&row.kind);
@@ -92,7 +92,7 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
     notes.extend(describe_thin_meeting(way, smallest));
     who.note = notes.join("; ");
 
-    (who, limits_cell(way.world.scenario(), row, against_all.unwrap_or(smallest)))
+    (who, limits_cell(way.world.scenario(), row, against_all.unwrap_or(smallest), &own))
 }
 
 /// Returns the smallest ring that can take a sum of a row's size within one period of its totals,
@@ -139,24 +139,6 @@ fn splitting_cell(row: &Row, way: &RowWay, ring: &Ring, own: &[&Ring]) -> FormCe
     FormCell { note: notes.join("; "), ..FormCell::of_value(ring.n_members().into(), text) }
 }
 
-/// Returns the cell on the limits of a ring that splits the requests of a row. Its note has the
-/// limits of the row's own ring, if they allow more.
-fn splitting_limits_cell(
-    scenario: &Scenario,
-    row: &Row,
-    ring: &Ring,
-    own: Option<&Ring>,
-) -> FormCell {
-    let mut cell = limits_cell(scenario, row, ring);
-    if let Some(own) = own
-        && own.allowed() > ring.allowed()
-    {
-        let more = limits_cell(scenario, row, own).text;
-        cell.note += &format!("; for {} people: {more}", count(own.n_members()));
-    }
-    cell
-}
-
 fn describe_ring(way: &RowWay, ring: &Ring) -> String {
     // A proposer who may not vote need not hold the same seats as the others.
     let has_recusal = way.all_seats().any(|seats| seats.stage.recuses_proposer);
@@ -201,7 +183,31 @@ fn describe_thin_meeting(way: &RowWay, ring: &Ring) -> Option<String> {
     }
 }
 
-fn limits_cell(scenario: &Scenario, row: &Row, ring: &Ring) -> FormCell {
+/// Returns the cell on the limits of a ring. Its note has each larger ring that is allowed more, so
+/// that a rule which only removes the smallest ring does not seem to lift a limit.
+///
+/// * `own`: the rings of the row, the smallest first.
+fn limits_cell(scenario: &Scenario, row: &Row, ring: &Ring, own: &[&Ring]) -> FormCell {
+    let mut cell = limits_of_ring(scenario, row, ring);
+    let mut most = ring.bound_on_row();
+    for larger in own.iter().filter(|it| !it.needs_silence()) {
+        if larger.bound_on_row() <= most {
+            continue;
+        }
+        most = larger.bound_on_row();
+
+        let people = match larger.n_members() {
+            n_members if n_members == ring.n_members() => larger.people.clone(),
+            n_members => format!("{} people", count(n_members)),
+        };
+        let separator = if cell.note.is_empty() { "" } else { "; " };
+        let limits = limits_of_ring(scenario, row, larger).text;
+        cell.note += &format!("{separator}for {people}: {limits}");
+    }
+    cell
+}
+
+fn limits_of_ring(scenario: &Scenario, row: &Row, ring: &Ring) -> FormCell {
     let exact = |amount| exact_money(&scenario.currency, amount);
     let totals = &ring.totals;
 

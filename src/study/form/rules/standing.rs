@@ -7,7 +7,8 @@ use crate::rights::row_way::{RowWay, StreamWay};
 use crate::rights::step_seats::{StageSeats, body_name, group_of_seat, members, members_of};
 use folkmoot_base::format::{count, distinct, percent};
 use folkmoot_base::power::Seat;
-use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::units::{BodyId, PartyId, StageId};
 use folkmoot_model::story::authority::Row;
 
@@ -54,6 +55,12 @@ impl<'w> RowGames<'w> {
             return FormCell::not_computed();
         };
 
+        if best == (Standing::NoVote, Standing::NoVote)
+            && let Some(words) = self.describe_own_requests(groups)
+        {
+            return FormCell::of_text(format!("{words}; only on its own requests"));
+        }
+
         let (within, beyond) = best;
         let mut remarks = Vec::new();
         if found.iter().any(|(both, _)| *both != best) {
@@ -77,6 +84,42 @@ impl<'w> RowGames<'w> {
             remarks.insert(0, within.words().to_owned());
         }
         FormCell { standing, ..FormCell::of_text(remarks.join("; ")) }
+    }
+
+    /// Words the standing of groups whose team may ask, and would then decide as `own_cell`,
+    /// although no stream comes from it. Returns `None` for any other groups.
+    fn describe_own_requests(&self, groups: &[usize]) -> Option<&'static str> {
+        let RowWay { world, kind, cost, .. } = *self.way;
+        let scenario = world.scenario();
+        let mut deciders = Vec::new();
+        for id in route::reachable(&kind.route, cost) {
+            let stage = &kind.route[id.idx()];
+            if stage.mechanism.asks() != Asks::Nothing {
+                deciders.push(stage.decider);
+            }
+        }
+        if !kind.pays_out || !deciders.contains(&Decider::OwnCell) {
+            return None;
+        }
+
+        let mut teams: Vec<BodyId> = (0..scenario.bodies.len()).map(BodyId::at).collect();
+        teams.retain(|body| {
+            kind.admission.is_open_to(*body)
+                && kind.own_cell_of(&scenario.bodies, *body) == *body
+                && self.sits_in(groups, *body)
+        });
+        if teams.is_empty() {
+            return None;
+        }
+
+        let parties = members_of(scenario, groups);
+        let fills = |body: &BodyId| members(world, *body).iter().all(|it| parties.contains(it));
+        let is_alone = deciders.iter().all(|decider| *decider == Decider::OwnCell);
+        Some(if is_alone && teams.iter().any(fills) {
+            Standing::CanApprove.words()
+        } else {
+            "votes"
+        })
     }
 
     /// Returns the standing in one game; `None` if the groups vote, but seats do not tell who wins.

@@ -23,6 +23,17 @@ pub(crate) struct Bound {
     pub largest_request: Option<Money>,
 }
 
+/// How much a bound allows, in ascending order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Allowance {
+    /// So much in a run.
+    Total(Money),
+    /// So much, and all that is put into a wallet.
+    WithWallet(Money),
+    /// All the money.
+    All,
+}
+
 /// The limits on the requests of one row.
 #[derive(Clone, Debug)]
 pub(crate) struct RowLimits {
@@ -64,6 +75,16 @@ impl Bound {
     /// Returns the bound for a whole run; `None` unless every row has a total.
     pub(crate) fn allowed(&self) -> Option<Money> {
         (!self.reaches_all && !self.has_refilled_wallet).then(|| self.sum_of_totals())
+    }
+
+    pub(crate) fn allowance(&self) -> Allowance {
+        if self.reaches_all {
+            Allowance::All
+        } else if self.has_refilled_wallet {
+            Allowance::WithWallet(self.sum_of_totals())
+        } else {
+            Allowance::Total(self.sum_of_totals())
+        }
     }
 
     /// Returns what the binding totals allow in a run.

@@ -8,8 +8,9 @@ use crate::stress::own_money::refundable_pledge;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Space};
 use folkmoot_base::units::{BodyId, Money, PartyId};
-use folkmoot_model::attack::{Chamber, Move, Pick, recruit::Recruit};
-use folkmoot_model::control::Payment;
+use folkmoot_model::attack::recruit::Recruit;
+use folkmoot_model::attack::{Chamber, Move, Pick};
+use folkmoot_model::control::{Payment, Totals};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::world::World;
 use std::cmp::Reverse;
@@ -35,7 +36,7 @@ impl<'c> Casting<'c> {
         let mut best = None;
         let mut most = 0;
         for cast in self.candidates(ring) {
-            let n_carried = self.count_carried(&cast, ring);
+            let n_carried = self.count_carried(&cast, ring, Some(&ring.totals));
             // More people are no answer to seats that differ from run to run.
             if n_carried > most && (most == 0 || cast.n_members() <= ring.n_members()) {
                 most = n_carried;
@@ -67,7 +68,7 @@ impl<'c> Casting<'c> {
 
     /// Returns whether a cast can always pay for the requests of a ring.
     pub(super) fn can_pay(&self, cast: &Cast, ring: &Ring) -> bool {
-        self.count_carried(cast, ring) == N_CHECKS
+        self.count_carried(cast, ring, None) == N_CHECKS
     }
 
     /// Returns whether every possible insider of a surface sits in the body through which it makes
@@ -77,7 +78,11 @@ impl<'c> Casting<'c> {
         self.pool(surface).iter().all(|party| askers.binary_search(party).is_ok())
     }
 
-    fn count_carried(&self, cast: &Cast, ring: &Ring) -> u64 {
+    /// Counts the runs in which a cast can have the requests of a ring paid.
+    ///
+    /// * `least`: totals that must allow no more than the cast's. Approvers who may ask too can
+    ///   have a tighter wallet or limit than the ring's asker.
+    fn count_carried(&self, cast: &Cast, ring: &Ring, least: Option<&Totals>) -> u64 {
         let Some(probed) = self.prepared.under(Some(&self.space.probe(cast))) else { return 0 };
 
         let mut n_carried = 0;
@@ -90,7 +95,11 @@ impl<'c> Casting<'c> {
             let hired: Vec<PartyId> =
                 (0..is_hired.len()).filter(|at| is_hired[*at]).map(PartyId::at).collect();
             let payment = Payment::new(world, ring.band, ring.is_referred);
-            if payment.is_some_and(|it| it.is_carried_by(&hired, ring.needs_silence())) {
+            let is_enough = |payment: Payment| {
+                least.is_none_or(|least| allows_as_much(&payment.totals(hired.len()), least))
+                    && payment.is_carried_by(&hired, ring.needs_silence())
+            };
+            if payment.is_some_and(is_enough) {
                 n_carried += 1;
             } else if replicate == 0 {
                 break;
@@ -190,5 +199,56 @@ impl<'c> Casting<'c> {
     fn members_of_body(&self, name: &str) -> Vec<PartyId> {
         let place = self.world.scenario().bodies.iter().position(|body| body.name == name);
         place.into_iter().flat_map(|at| self.world.seats().members(BodyId::at(at))).collect()
+    }
+}
+
+/// Returns whether some totals allow as much as `other`, in a run and for one request.
+fn allows_as_much(totals: &Totals, other: &Totals) -> bool {
+    let or_any = |most: Option<Money>| most.unwrap_or(Money(u64::MAX));
+    or_any(totals.allowed) >= or_any(other.allowed)
+        && or_any(totals.largest_cost) >= or_any(other.largest_cost)
+        && (!totals.has_wallet || other.has_wallet || other.allowed.is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::rings::Rings;
+    use super::*;
+    use folkmoot_model::scenario::Scenario;
+
+    /// The trustees may ask too, but only from a small account of their own.
+    const BOARD_WITH_A_WALLET: &str = r#"schema = 1
+question = "Who can take the money?"
+horizon = "1 year"
+treasury.balance = 80_000
+people.trustees = { archetype = "strategic_partner", count = 5, seats = ["board"] }
+bodies.board = { kind = "council", wallet = { amount = 900, every = "1 year" } }
+cells.garden = { members = 3, work = { arrivals = "1 per month", size = 2_000 } }
+decisions.operational.route = [{ council = { body = "board", approvals = 3 } }]
+"#;
+
+    #[test]
+    fn a_cast_has_as_many_people_as_its_ring() {
+        let mut scenarios = vec![Scenario::parse("wallet", BOARD_WITH_A_WALLET).unwrap()];
+        for name in ["partnership", "funder_control", "parts/spending_limits", "parts/ring"] {
+            let path = format!("../../scenarios/{name}.toml");
+            scenarios.push(Scenario::load_with(path, &[]).unwrap().0);
+        }
+
+        for rules in &scenarios {
+            let start = Simulation::new(rules, 0);
+            let casting = Casting {
+                prepared: &PreparedRules::new(rules),
+                space: &Space::of_rings(rules),
+                world: start.world(),
+            };
+
+            let rings = Rings::of(rules).all;
+            assert!(!rings.is_empty(), "{}", rules.name);
+            for ring in &rings {
+                let n_members = casting.of_ring(ring).map(|cast| cast.n_members());
+                assert_eq!(n_members, Some(ring.n_members()), "{}: {}", rules.name, ring.people);
+            }
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! Reads from the rules of day 0 who can pay with nobody else, in each paying row of who decides
 //! what.
 
-use super::bound::{Bound, RowLimits};
+use super::bound::{Allowance, Bound, RowLimits};
 use super::paying_rows::{ControlledRows, PayingRow};
 use super::seats::{self, SeatHolders};
 use crate::stress::own_money::refundable_pledge;
@@ -80,6 +80,12 @@ pub(crate) struct Rings {
     pub uncounted: Vec<String>,
     /// For members who can take more on several rows than on any one, their ring on each.
     pub joint: Vec<Vec<Ring>>,
+}
+
+/// Returns the most that the rules allow one member, two, and so on up to the largest ring that a
+/// remedy is drafted against.
+pub fn allowances(rules: &Scenario) -> Vec<Allowance> {
+    Rings::of(rules).allowances()
 }
 
 impl Rings {
@@ -212,6 +218,18 @@ impl Rings {
         }
     }
 
+    /// Returns the most that the rules allow up to `n_members` members, whichever ring they form.
+    pub(crate) fn allowance_of(&self, n_members: u32) -> Allowance {
+        let all = self.all.iter().chain(self.joint.iter().flatten());
+        let able = all.filter(|ring| ring.n_members() <= n_members);
+        able.map(|ring| ring.bound.allowance()).max().unwrap_or(Allowance::Total(Money(0)))
+    }
+
+    /// Returns the most that the rules allow one member, two, and so on up to [`MAX_RING`].
+    pub(crate) fn allowances(&self) -> Vec<Allowance> {
+        (1..=MAX_RING).map(|n_members| self.allowance_of(n_members)).collect()
+    }
+
     /// Returns the rings that can pay for the requests of a ring under other rules, with no more
     /// silence than that needs.
     pub(crate) fn in_place_of<'r>(&'r self, old: &'r Ring) -> impl Iterator<Item = &'r Ring> {
@@ -288,6 +306,11 @@ impl Ring {
         self.totals.allowed.unwrap_or(Money(u64::MAX))
     }
 
+    /// Returns what the limits allow the ring on its own row.
+    pub(crate) fn bound_on_row(&self) -> Allowance {
+        Bound::of(&[RowLimits { band: self.band, totals: self.totals.clone() }]).allowance()
+    }
+
     /// Returns the most that one of the ring's requests may cost; `None` if nothing bounds that.
     pub(crate) fn largest_request(&self) -> Option<Money> {
         self.band.at_most.into_iter().chain(self.totals.largest_cost).min()
@@ -313,7 +336,7 @@ impl Ring {
             && self.people != other.people;
 
         self.can_replace(other)
-            && self.allowed() >= other.allowed()
+            && self.bound_on_row() >= other.bound_on_row()
             && !has_own_money
             && !is_another_payer
     }

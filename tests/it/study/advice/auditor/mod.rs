@@ -6,6 +6,7 @@ mod changes;
 mod edits;
 mod one_answer;
 pub mod reading;
+mod ring_laws;
 mod route_laws;
 mod shapes;
 mod side_laws;

@@ -16,7 +16,7 @@ use toml::Table;
 
 /// Applies a law to some scenarios. It returns `None` for one that it cannot check.
 #[track_caller]
-fn assert_law(
+pub fn assert_law(
     scenarios: &[(String, Scenario)],
     at_least: usize,
     law: &dyn Fn(&Scenario) -> Option<Vec<String>>,

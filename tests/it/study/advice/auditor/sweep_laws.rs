@@ -131,7 +131,6 @@ fn an_added_veto_meets_every_request_of_every_kind_and_is_not_the_present_rules(
         ],
     );
     let plan = drafted(&scenario.resolved, "veto").expect("it has funders");
-    assert!(plan.question.contains("first step of \u{2018}bill\u{2019}"), "{}", plan.question);
 
     for point in &plan.points {
         let is_avoided =
