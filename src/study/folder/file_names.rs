@@ -116,6 +116,7 @@ impl Kind {
     ];
 
     /// Every kind, with those that are newer than [`Kind::ALL`].
+    #[doc(hidden)]
     pub const EVERY: &'static [Kind] = &[
         Kind::Curves,
         Kind::Map,

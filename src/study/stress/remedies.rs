@@ -2,6 +2,7 @@
 
 use super::attack_summary::{Attack, Mean};
 use super::lines::TheftLine;
+use super::lines::ring_sizes::SizeRow;
 use super::obstruction_checks::Obstruction;
 use crate::amendments::Amendment;
 use crate::authority::Authority;
@@ -51,6 +52,10 @@ pub struct Remedies {
     #[doc(hidden)]
     #[serde(skip)]
     pub too_costly: Option<Amendment>,
+    /// The change that was set aside because some number of members take a tenth more under it.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub backfires: Option<Amendment>,
 }
 
 impl Remedies {
@@ -129,14 +134,13 @@ pub struct Remedy {
     pub findings: Findings,
     /// The theft lines under the changed rules; see [`super::Vulnerabilities::lines`].
     pub lines: Vec<TheftLine>,
-    /// Whether a ring of today then needs more members or is allowed less, or a line takes a tenth
-    /// less.
+    /// Whether a ring of today then needs more members or is allowed less, or the people of a line
+    /// take a tenth less.
     pub narrows_a_line: bool,
-    /// What the people of each of today's lines then take, major units; `None` if they are too few
-    /// to pay.
+    /// The theft lines under the present rules, with the plans that were found under this change.
     #[doc(hidden)]
     #[serde(skip)]
-    pub taken_by_line: Vec<Option<f64>>,
+    pub lines_today: Vec<TheftLine>,
     /// What becomes of the honest requests of each row, today and under these rules.
     #[doc(hidden)]
     #[serde(skip)]
@@ -152,6 +156,16 @@ impl Remedy {
     /// Returns whether the change halves the loss in a row, or narrows a theft line.
     pub(super) fn hinders_theft(&self) -> bool {
         self.halves_a_row || self.narrows_a_line
+    }
+
+    /// Returns the most that up to so many members take, today and with the change.
+    pub(crate) fn by_ring_size(&self) -> Vec<SizeRow<'_>> {
+        SizeRow::all(&self.lines_today, &self.lines)
+    }
+
+    /// Returns whether some number of members, or a stranger, take a tenth more with the change.
+    pub(super) fn raises_a_theft(&self, at_stake: f64) -> bool {
+        self.by_ring_size().iter().any(|row| row.rises(at_stake))
     }
 
     /// Sets `relief` to the mean paired fall of the adversaries' gains from the baseline.

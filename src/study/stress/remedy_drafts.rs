@@ -12,7 +12,7 @@ mod by_rule;
 mod spending;
 mod votes;
 
-pub(super) use spending::DAYS_OF_SUSPENSION;
+pub(super) use spending::removes_thieves;
 
 use super::evolution::{is_overwritten, safeguards};
 use super::rows::Row;

@@ -1,12 +1,13 @@
-//! Chooses the remedy against theft by rule: the first two remedies in this table that apply, and
-//! that honest work can bear.
+//! Chooses the remedy against theft by rule: one draft for each of the first two weaknesses in this
+//! table that apply. Of the drafts that honest work can bear, it takes the one whose rules allow
+//! least to one member, then to two, and so on.
 //!
-//! | weakness | remedy |
+//! | weakness | drafts |
 //! |---|---|
 //! | one member can pay | the asker stands aside, or one of the board signs too |
 //! | a stranger can pay | approval by most of a small body or group |
 //! | members can amend the rules, use a phase or false names | the safeguard that halves that theft |
-//! | a small ring has no total | a rolling total |
+//! | a small ring has no total | a rolling total, with a suspension |
 //! | none of these | an audit |
 
 use super::burden_checks::UsualBurden;
@@ -70,7 +71,7 @@ pub(super) fn prescribe(
     };
 
     // An approval against a stranger also stops one member, so it is drafted first.
-    prescriber.keep_out_strangers()?;
+    let other_gatekeeper = prescriber.keep_out_strangers()?;
     let stricter_signature = prescriber.require_a_second_member()?;
     prescriber.close_openings()?;
     prescriber.bound_rings()?;
@@ -80,7 +81,8 @@ pub(super) fn prescribe(
     }
 
     if prescriber.chosen.runner_up.is_none() {
-        prescriber.chosen.runner_up = prescriber.recusal_in_rings().or(stricter_signature);
+        prescriber.chosen.runner_up =
+            other_gatekeeper.or_else(|| prescriber.recusal_in_rings()).or(stricter_signature);
     }
     Ok(prescriber.chosen)
 }
@@ -96,6 +98,12 @@ pub(super) fn amended(scenario: &Scenario, change: &Amendment) -> Option<Scenari
 pub(super) fn is_narrowed(old: &Ring, then: &Rings) -> bool {
     let is_harder = |new: &Ring| new.n_members() > old.n_members() || new.allowed() < old.allowed();
     then.in_place_of(old).all(is_harder)
+}
+
+/// Sorts drafts by what their rules allow one member, then two, and so on. Equals keep their order.
+fn tightest_first(mut drafts: Vec<Drafted>) -> Vec<Drafted> {
+    drafts.sort_by_cached_key(|draft| draft.rings.allowances());
+    drafts
 }
 
 fn has_no_total(ring: &Ring) -> bool {
@@ -150,8 +158,21 @@ impl<'s> Prescriber<'s, '_> {
         Ok(true)
     }
 
-    fn keep_out_strangers(&mut self) -> Result<(), Halt> {
-        let Some(line) = self.lines(TheftBasis::Stranger).pop() else { return Ok(()) };
+    /// Takes the draft that allows least, of those that honest work can bear, and returns whether
+    /// there was one.
+    fn adopt_tightest(&mut self, drafts: Vec<Drafted>) -> Result<bool, Halt> {
+        for draft in tightest_first(drafts) {
+            if self.adopt(Some(draft))? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Adopts an approval that a stranger cannot buy. Returns that of the smallest body, if another
+    /// is adopted.
+    fn keep_out_strangers(&mut self) -> Result<Option<Amendment>, Halt> {
+        let Some(line) = self.lines(TheftBasis::Stranger).pop() else { return Ok(None) };
 
         // Votes that carry one kind carry every other that the same bodies decide.
         let attacked = self.drafter(&line.kinds).kinds;
@@ -164,11 +185,14 @@ impl<'s> Prescriber<'s, '_> {
         });
         let kinds: Vec<String> = open.map(|kind| &kind.name).chain(&line.kinds).cloned().collect();
 
-        let draft = self.drafter(&kinds).gatekeepers().into_iter().find_map(|it| self.draft(it));
-        if !self.adopt(draft)? {
+        let changes = self.drafter(&kinds).gatekeepers();
+        let drafts: Vec<Drafted> = changes.into_iter().filter_map(|it| self.draft(it)).collect();
+        let smallest = drafts.first().map(|it| it.change.clone());
+        if !self.adopt_tightest(drafts)? {
             self.adopt_safeguard(line)?;
+            return Ok(None);
         }
-        Ok(())
+        Ok(smallest.filter(|change| !self.chosen.changes.contains(change)))
     }
 
     /// Returns the recusal of members who vote on their own request, if their ring then needs more.
@@ -189,16 +213,16 @@ impl<'s> Prescriber<'s, '_> {
             .filter(|it| rings_of_one(&self.rings).iter().any(|old| is_narrowed(old, &it.rings)));
 
         let left = rings_of_one(recusal.as_ref().map_or(&self.rings, |it| &it.rings));
-        let [by_one, by_most] = [false, true].map(|it| self.signature(&left, recusal.as_ref(), it));
-        let by_most = by_most
-            .map(|it| it.change)
-            .filter(|it| by_one.as_ref().is_some_and(|one| one.change != *it));
-        let wanted = by_one.as_ref().or(recusal.as_ref()).map(|it| it.change.clone());
+        let [by_one, by_most] =
+            [false, true].map(|it| self.signatures(&left, recusal.as_ref(), it));
+        let by_most = by_most.first().map(|it| it.change.clone());
+        let by_most = by_most.filter(|it| by_one.iter().all(|one| one.change != *it));
+        let wanted = by_one.first().or(recusal.as_ref()).map(|it| it.change.clone());
 
-        let is_signed = self.adopt(by_one)?;
+        let is_signed = self.adopt_tightest(by_one)?;
         if !is_signed && recusal.is_some() && !self.adopt(recusal)? {
             // Without the asker's vote too many requests lapse, while signing is a duty.
-            self.adopt(self.signature(&rings_of_one(&self.rings), None, false))?;
+            self.adopt_tightest(self.signatures(&rings_of_one(&self.rings), None, false))?;
         }
 
         if !rings_of_one(&self.rings).is_empty() {
@@ -207,34 +231,45 @@ impl<'s> Prescriber<'s, '_> {
         Ok(if is_signed { by_most } else { None })
     }
 
-    /// Returns the first signature that leaves no ring of one, together with a recusal.
-    fn signature(
+    /// Returns the signatures that leave no ring of one, each together with a recusal, the tightest
+    /// first. New guardians are appointed only if no present body can sign.
+    fn signatures(
         &self,
         alone: &[&Ring],
         recusal: Option<&Drafted>,
         is_by_majority: bool,
-    ) -> Option<Drafted> {
+    ) -> Vec<Drafted> {
         if alone.is_empty() {
-            return None;
+            return Vec::new();
         }
 
-        for mut change in self.drafter(&[]).signatures(alone, is_by_majority) {
-            if let Some(Drafted { change: first, .. }) = recusal {
-                change.words = format!("{}, and {}", first.words, change.words);
-                change.edits.extend(first.edits.clone());
-            }
-
-            // A sole signer who must stand aside leaves nobody to sign.
-            let is_shared =
-                |it: &Drafted| alone.iter().all(|old| it.rings.in_place_of(old).next().is_some());
-            if let Some(draft) = self.draft(change)
-                && rings_of_one(&draft.rings).is_empty()
-                && is_shared(&draft)
-            {
-                return Some(draft);
-            }
+        let complete = |change| self.draft_signature(change, alone, recusal);
+        let drafter = self.drafter(&[]);
+        let signatures = drafter.signatures(alone, is_by_majority);
+        let mut drafts: Vec<Drafted> = signatures.into_iter().filter_map(complete).collect();
+        if drafts.is_empty() {
+            drafts.extend(complete(drafter.signature_of_guardians(alone)));
         }
-        None
+        tightest_first(drafts)
+    }
+
+    /// Applies a signature together with a recusal; `None` unless the requests of all who pay alone
+    /// then need a second member, and can still be paid.
+    fn draft_signature(
+        &self,
+        mut change: Amendment,
+        alone: &[&Ring],
+        recusal: Option<&Drafted>,
+    ) -> Option<Drafted> {
+        if let Some(Drafted { change: first, .. }) = recusal {
+            change.words = format!("{}, and {}", first.words, change.words);
+            change.edits.extend(first.edits.clone());
+        }
+
+        // A sole signer who must stand aside leaves nobody to sign.
+        let draft = self.draft(change)?;
+        let is_shared = alone.iter().all(|old| draft.rings.in_place_of(old).next().is_some());
+        (is_shared && rings_of_one(&draft.rings).is_empty()).then_some(draft)
     }
 
     fn close_openings(&mut self) -> Result<(), Halt> {
@@ -271,12 +306,15 @@ impl<'s> Prescriber<'s, '_> {
             kinds.contains(&ring.kind) && ring.n_members() <= most && has_no_total(ring)
         };
 
-        for change in self.drafter(&kinds).rolling_totals() {
-            let draft = self.draft(change).filter(|it| !it.rings.all.iter().any(is_still_open));
-            if self.adopt(draft)? {
-                break;
-            }
+        let drafter = self.drafter(&kinds);
+        let mut drafts = Vec::new();
+        for total in drafter.rolling_totals() {
+            // A suspension can have a flaw of its own, such as leaving nobody to sign.
+            let draft = self.draft(drafter.with_suspension(&total)).or_else(|| self.draft(total));
+            drafts.extend(draft.filter(|it| !it.rings.all.iter().any(is_still_open)));
         }
+
+        self.adopt_tightest(drafts)?;
         Ok(())
     }
 }

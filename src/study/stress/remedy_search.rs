@@ -108,7 +108,16 @@ fn by_rule(
         listed.retain(|first| first.change != whole);
     }
 
-    listed.extend(judge.verdict_from_lines(lab, &whole, judge.terms.runs / 2)?);
+    let verdict = judge.verdict_from_lines(lab, &whole, judge.terms.runs / 2)?;
+    if verdict.as_ref().is_some_and(|it| it.raises_a_theft(judge.found.at_stake)) {
+        // The first change may still help by itself.
+        if listed.is_empty() && changes[0] != whole {
+            listed.extend(judge.verdict_from_lines(lab, &changes[0], 0)?);
+        }
+        counts.backfires = changes.last().cloned();
+    }
+
+    listed.extend(verdict);
     Ok(Remedies { runner_up, ..judge.report(listed, counts) })
 }
 

@@ -2,14 +2,15 @@
 
 use super::attack_search::find_lines_and_climb;
 use super::burden_checks::{measure_burden, measure_in_peace, measure_voting_power};
+use super::lines::ring_sizes::SizeRow;
 use super::lines::{Scope, best_by_row};
 use super::obstruction_checks::fewest_to_halt;
 use super::remedy_ranking::Losses;
 use super::remedy_rules::{amended, is_narrowed};
 use super::successive_halving::Search;
 use super::{
-    Amendment, Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, Row, SearchOptions, TheftBasis,
-    TheftLine, Vulnerabilities, rows, two_digits, under_attack,
+    Amendment, Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, Row, SearchOptions,
+    Vulnerabilities, rows, two_digits, under_attack,
 };
 use crate::comparison::finding::Findings;
 use folkmoot_base::sort::StableSort;
@@ -28,6 +29,8 @@ pub(super) struct Counts {
     pub n_obstructable: usize,
     /// The second signature that honest work could not bear; see [`Remedies::too_costly`].
     pub too_costly: Option<Amendment>,
+    /// The change under which some thieves take more; see [`Remedies::backfires`].
+    pub backfires: Option<Amendment>,
 }
 
 /// The current rules, against which remedies are judged.
@@ -64,7 +67,7 @@ impl<'s> Judge<'s> {
 
     /// Assembles the report on remedies from those of `changes` that help.
     pub(super) fn report(&self, mut changes: Vec<Remedy>, counts: Counts) -> Remedies {
-        changes.retain(Remedy::hinders_theft);
+        changes.retain(|it| it.hinders_theft() && !it.raises_a_theft(self.found.at_stake));
         let pair = changes.extract_if(.., |it| !it.change.combined.is_empty()).next();
         let patch = |(at, hole): (usize, &Attack)| {
             let left = changes.iter().map(|it| (&it.change, it.old_plans[at].unwrap_or_default()));
@@ -85,6 +88,7 @@ impl<'s> Judge<'s> {
             n_obstructable: counts.n_obstructable,
             runner_up: None,
             too_costly: counts.too_costly,
+            backfires: counts.backfires,
         }
     }
 
@@ -99,44 +103,15 @@ impl<'s> Judge<'s> {
         let Some(rules) = &amended(self.scenario, change) else { return Ok(None) };
         let terms = &SearchOptions { runs, ..self.terms.clone() };
         let mut then = find_lines_and_climb(lab, rules, terms, Scope::UnderRemedy, &|_| ())?;
+        let mut today = self.found.lines.clone();
+        let mut search = Search::new(lab, self.scenario, self.terms, "verdict")?;
+        search.add_plans_of(&then.lines, &mut today, &self.found.rings)?;
+        let mut search = Search::new(lab, rules, self.terms, "verdict")?;
+        search.add_plans_of(&today, &mut then.lines, &then.rings)?;
+
+        let takes_less = SizeRow::all(&today, &then.lines).iter().any(SizeRow::falls);
         let mut attacks: Vec<Attack> =
             then.lines.iter().flat_map(|it| &it.attack).chain(&then.holes).cloned().collect();
-
-        let mut search = Search::new(lab, rules, self.terms, "verdict")?;
-        let mut taken_by_line = Vec::new();
-        for old in &self.found.lines {
-            let same =
-                then.lines.iter().filter(|new| new.attack.is_some() && has_same_people(old, new));
-            let mut taken = same.map(TheftLine::taken).reduce(f64::max);
-
-            // Other people may lead such a line now, so today's try their plan again.
-            if taken.is_none()
-                && old.rings.is_empty()
-                && let Some(attack) = &old.attack
-            {
-                let again = search
-                    .judge(&attack.adversary)?
-                    .filter(|it| it.row != Row::Stranger || it.is_hole(self.terms.goal));
-                taken = Some(again.as_ref().map_or(0.0, |it| it.taken));
-                attacks.extend(again.clone());
-
-                let weaker = then.lines.iter_mut().find(|it| {
-                    it.basis == TheftBasis::Deception
-                        && it.basis == old.basis
-                        && Some(it.taken()) < taken
-                });
-                if let Some((line, attack)) = weaker.zip(again) {
-                    let people = old.people.clone();
-                    *line = TheftLine { people, ..TheftLine::of_attack(old.basis, attack) };
-                }
-            }
-            taken_by_line.push(taken);
-        }
-
-        let takes_less = self.found.lines.iter().zip(&taken_by_line).any(|(old, left)| {
-            old.basis != TheftBasis::Search
-                && left.is_some_and(|left| rows::MIN_RISE * left < old.taken())
-        });
         let ring = self.found.holes.iter().find(|it| it.row == Row::More);
         attacks.retain(|it| {
             it.row != Row::More || ring.is_none_or(|ring| it.n_members <= ring.n_members)
@@ -145,7 +120,7 @@ impl<'s> Judge<'s> {
             narrows_a_line: takes_less
                 || self.found.rings.all.iter().any(|old| is_narrowed(old, &then.rings)),
             lines: then.lines,
-            taken_by_line,
+            lines_today: today,
             ..self.verdict(lab, change, rules, best_by_row(attacks.iter()))?
         }))
     }
@@ -227,7 +202,7 @@ impl<'s> Judge<'s> {
             findings: Findings::default(),
             lines: Vec::new(),
             narrows_a_line: false,
-            taken_by_line: Vec::new(),
+            lines_today: Vec::new(),
             authority: None,
         };
 
@@ -240,18 +215,6 @@ impl<'s> Judge<'s> {
 
 fn losses(rows: &[Attack]) -> Losses {
     rows.iter().map(|it| (it.row, it.loss)).collect()
-}
-
-/// Returns whether a line under a remedy shows what becomes of the people of one of today's.
-fn has_same_people(old: &TheftLine, new: &TheftLine) -> bool {
-    if new.rings.is_empty() {
-        // Two deceptions can be compared only if they are one plan.
-        return new.basis == old.basis
-            && new.basis != TheftBasis::Deception
-            && (new.basis == TheftBasis::Stranger || new.people == old.people);
-    }
-
-    new.n_members == old.n_members && new.succeeds(old)
 }
 
 /// Returns, for each run, the mean gain of two adversaries who each make the most profitable of

@@ -111,7 +111,7 @@ fn no_public_item_is_added_by_accident() {
         parser 1330
         engine 1367
         model 206
-        study 2026
+        study 2033
         records 209
         validate 59
         folkmoot 432

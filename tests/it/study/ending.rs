@@ -19,15 +19,13 @@ fn four() -> String {
 }
 
 #[test]
-fn the_first_lines_say_how_far_each_metric_moves_and_under_which_settings() {
+fn the_first_lines_say_how_far_each_metric_moves() {
     let text = place("replicates = 40", &four()).printed(&["sweep", "what.toml"]);
     let opening: Vec<&str> = text.split("\n\n").take(2).collect();
     expect_test::expect![[r#"
         What if?
-        Harmful or dishonest requests passed: 45 % to 62 %. It is lowest with time to object = 7 days,
-          objections needed = 1, and highest with time to object = 24 hours, objections needed = 3.
-        Long wait: 11 days to 14 days, little or no change.
-        With an attack: we suppose that three of the core team overcharge."#]].assert_eq(&opening.join("\n"));
+        Harmful or dishonest requests passed: 45 % to 62 %."#]]
+    .assert_eq(&opening.join("\n"));
 }
 
 #[test]
@@ -106,7 +104,8 @@ fn a_baseline_of_the_experiment_is_what_others_differ_from() {
     let contrasts = place.read("output/what/contrasts.csv");
     assert!(contrasts.lines().count() > 6, "{contrasts}");
     let again = stdout(&place.folkmoot(&["summarize", "output/what"]));
-    assert!(text.starts_with(&again), "`summarize` takes it from the folder:\n{again}");
+    let (again, _) = again.split_once("\nCheck against").unwrap();
+    assert!(text.starts_with(again), "`summarize` takes it from the folder:\n{again}");
     let other = stdout(&place.folkmoot(&["summarize", "output/what", "--by", "window"]));
     assert!(
         other.contains("Differences are from window = 7 days, with common random numbers"),

@@ -32,6 +32,7 @@ pub mod stress;
 mod stress_evolution;
 mod stress_interrupted;
 mod stress_lines;
+mod stress_remedies;
 mod stress_routes;
 mod stress_sums;
 mod summarize;

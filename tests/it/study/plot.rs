@@ -142,29 +142,24 @@ fn a_sampled_design_is_drawn_axis_by_axis() {
 }
 
 #[test]
-fn a_sweep_and_its_tables_give_the_same_map() {
+fn a_sweep_and_its_tables_give_the_same_curves() {
     let place = Place::new().with_plots("all");
     let levers = "[levers]\n\"decisions.operational.route.review.optimistic.window\" = [\"24 hours\", \"7 days\"]\n\
         \"decisions.operational.route.review.optimistic.objections.seats\" = [1, 3]\n";
     let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 6\nmetrics = [\"harm_passed_share\"]\n";
     place.write("what.toml", format!("{head}{levers}"));
     place.folkmoot(&["sweep", "what.toml", "--out", "table"]);
-    let done = place.folkmoot(&["plot", "table", "--kind", "map"]);
+    let done = place.folkmoot(&["plot", "table", "--kind", "curves"]);
     assert_eq!(
         (code(&done), stderr(&done).as_str()),
-        (0, "written: table/plots/map.svg, table/plots/map.png\n")
+        (0, "written: table/plots/curves.svg, table/plots/curves.png\n")
     );
-    let read = |name: &str| place.read(&format!("table/plots/{name}.svg"));
-    // All but the caption, which says how to get it again.
-    let body = |svg: &str| {
-        svg.lines()
-            .filter(|line| {
-                !line.contains("24 runs") && !line.contains("Again") && !line.contains("folkmoot")
-            })
-            .count()
-    };
-    assert_eq!(title(&place, "map"), title(&place, "levers"));
-    assert!(body(&read("map")).abs_diff(body(&read("levers"))) <= 3);
+
+    let [again, first] = ["curves", "levers"].map(|stem| {
+        let svg = place.read(&format!("table/plots/{stem}.svg"));
+        svg.lines().filter(|line| line.starts_with("<circle")).collect::<String>()
+    });
+    assert!(!first.is_empty() && again == first);
 }
 
 #[test]

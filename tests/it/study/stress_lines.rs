@@ -253,13 +253,13 @@ fn a_signature_is_not_bypassed_and_lifts_no_limit() {
 }
 
 #[test]
-fn the_answer_says_what_two_can_take_once_nobody_can_pay_alone() {
+fn the_screen_says_what_two_can_take_once_nobody_can_pay_alone() {
     let place = Place::new();
     place.write("hall.toml", HALL);
     let screen = place.printed(&["stress", "hall.toml", "--replicates", "10"]).replace('\n', " ");
 
-    let answer = "nobody can pay alone, but the treasurer and one of the board still take about €";
-    assert!(screen.contains(answer), "{screen}");
+    assert!(screen.contains("nobody can pay alone; one member takes about €"), "{screen}");
+    assert!(screen.contains("  up to two members  "), "{screen}");
 }
 
 #[test]
@@ -269,7 +269,7 @@ fn a_total_that_lowers_no_theft_is_not_recommended() {
         r#"executive.body = "treasurer""#,
         r#"council = { body = "board", approvals = 3 }"#,
     );
-    place.write("hall.toml", signed.replace("100_000", "3_000"));
+    place.write("hall.toml", signed.replace("100_000", "1_500"));
     let screen = place.printed(&["stress", "hall.toml", "--replicates", "10"]);
 
     assert!(screen.contains("tried helps little\n  Spending in any"), "{screen}");

@@ -823,12 +823,16 @@ fn an_axis_is_not_idle_if_only_some_of_its_values_give_the_same_runs() {
 
 #[cfg(feature = "plots")]
 #[test]
-fn a_map_marks_the_rules_of_today_only_if_they_are_among_its_settings() {
+fn a_plot_marks_the_rules_of_today_only_if_they_are_among_its_settings() {
     for (window, is_marked) in [("1 day", false), ("72 hours", true)] {
         let place =
             place(&format!("\"{WINDOW}\" = [\"7 days\", \"{window}\"]\n\"{SEATS}\" = [1, 2, 3]\n"));
         swept(&place, "map", &["--replicates", "2"]);
-        assert_eq!(place.read("map/plots/levers.svg").contains("<circle"), is_marked, "{window}");
+        assert_eq!(
+            place.read("map/plots/levers.svg").contains("Ring: the rules"),
+            is_marked,
+            "{window}"
+        );
     }
 }
 

@@ -8,7 +8,7 @@ use crate::cli::{Output, habits_text};
 use crate::export::brief::stress_html;
 use crate::export::{Chart, LossRow, Picture};
 use crate::report::stress::{Attacks, StressReport};
-use crate::stress::words::{ShownAttack, Summary, leading_line};
+use crate::stress::words::{Section, ShownAttack, Summary, leading_line};
 use crate::stress::{LeftOut, Remedies, Vulnerabilities};
 use crate::text::{capital, visible, width};
 use folkmoot_base::format::{count, count_of, words};
@@ -64,9 +64,11 @@ impl<'a> Renderer<'a> {
         if let Some(text) = best.and_then(|it| it.change.scenario_text(self.scenario)) {
             output = output.file(REMEDY, text.into_bytes());
         }
-        if summary.sections.is_empty() {
-            return output;
-        }
+        let Some(last) = summary.sections.last() else { return output };
+
+        // The comparison with a remedy comes last, and is then the whole picture.
+        let headings = last.headings();
+        let rows = summary.rows().filter(|row| row.losses.len() == headings.len());
 
         let row = |row: &ShownAttack| LossRow {
             people: capital(&row.name()),
@@ -84,7 +86,7 @@ impl<'a> Renderer<'a> {
                 question: summary.title.clone(),
                 note: format!("{remedy}{basis} A better attack may exist."),
                 command: self.plot_command,
-                drawn: Chart::Losses(summary.headings.clone(), summary.rows().map(row).collect()),
+                drawn: Chart::Losses(headings.clone(), rows.map(row).collect()),
             },
         )
     }
@@ -111,8 +113,7 @@ impl<'a> Renderer<'a> {
             return text;
         }
 
-        let headings = summary.headings.iter().map(|it| (*it).to_owned()).collect();
-        text += &render_table(summary, headings);
+        text += &render_table(summary);
 
         if !summary.aftermath.is_empty() {
             text += &paragraph(&summary.aftermath, "");
@@ -192,33 +193,49 @@ fn shorten(summary: &mut Summary) -> bool {
         ring.way.clear();
         return true;
     }
-    !std::mem::take(&mut summary.aftermath).is_empty()
-}
-
-fn render_table(summary: &Summary, mut headings: Vec<String>) -> String {
-    let has_limits = summary.rows().any(|row| !row.allowed.is_empty());
-    headings.insert(0, if has_limits { "limits allow".to_owned() } else { String::new() });
-
-    let mut widths: Vec<usize> = headings.iter().map(|it| width(it)).collect();
-    for row in summary.rows() {
-        for (most, cell) in widths.iter_mut().zip(cells(row)) {
-            *most = width(&cell).max(*most);
-        }
+    if !std::mem::take(&mut summary.aftermath).is_empty() {
+        return true;
     }
 
-    let mut text = "\n".to_owned();
-    for section in &summary.sections {
-        text +=
-            &render_line(&capital(section.heading), "", &std::mem::take(&mut headings), &widths);
-        for row in &section.rows {
-            text += &render_line(&row.name(), "  ", &cells(row), &widths);
-            if !row.way.is_empty() {
-                text += &paragraph(&row.way, "      ");
+    let mut rows = summary.sections.iter_mut().flat_map(|section| &mut section.rows);
+    let compared = rows.rfind(|row| row.losses.len() > 1 && !row.way.is_empty());
+    compared.map(|row| row.way.clear()).is_some()
+}
+
+/// Renders the sections. Those with the same columns share their headings and widths.
+fn render_table(summary: &Summary) -> String {
+    let mut text = String::new();
+    for alike in summary.sections.chunk_by(|one, other| one.headings() == other.headings()) {
+        let rows = || alike.iter().flat_map(|section| &section.rows);
+        let has_limits = rows().any(|row| !row.allowed.is_empty());
+        let mut headings = vec![if has_limits { "limits allow" } else { "" }.to_owned()];
+        headings.extend(alike[0].headings().into_iter().map(str::to_owned));
+
+        let mut widths: Vec<usize> = headings.iter().map(|it| width(it)).collect();
+        for row in rows() {
+            for (most, cell) in widths.iter_mut().zip(cells(row)) {
+                *most = width(&cell).max(*most);
             }
         }
-        if !section.note.is_empty() {
-            text += &paragraph(&section.note, "  ");
+
+        text += "\n";
+        for section in alike {
+            text += &render_section(section, &std::mem::take(&mut headings), &widths);
         }
+    }
+    text
+}
+
+fn render_section(section: &Section, headings: &[String], widths: &[usize]) -> String {
+    let mut text = render_line(&capital(section.heading), "", headings, widths);
+    for row in &section.rows {
+        text += &render_line(&row.name(), "  ", &cells(row), widths);
+        if !row.way.is_empty() {
+            text += &paragraph(&row.way, "      ");
+        }
+    }
+    if !section.note.is_empty() {
+        text += &paragraph(&section.note, "  ");
     }
     text
 }

@@ -108,7 +108,8 @@ fn with_lines<'a>(
         "file,rules,basis,needs_honest_approval,people,n_members,requests,limits_allow,taken,bound,taken_from_others",
     )];
     let then = remedy.map(|it| ("remedy", "remedy-line", &it.lines));
-    for (rules, stem, lines) in [("now", "line", &found.lines)].into_iter().chain(then) {
+    let today = remedy.map_or(&found.lines, |it| &it.lines_today);
+    for (rules, stem, lines) in [("now", "line", today)].into_iter().chain(then) {
         for (line, n) in lines.iter().zip(1..) {
             let attack = line.attack.as_ref();
             table.push(vec![

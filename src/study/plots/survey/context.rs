@@ -216,10 +216,9 @@ fn describe_attack(plan: &Plan) -> String {
     if is_same {
         sentences.push(attack_notice(&all[..1]));
     }
-    match describe_thefts(&plan.base) {
-        Some(thefts) if all.iter().any(|it| it.organisation.adversary.is_some()) => {
-            sentences.push(thefts);
-        }
+    let attacked = all.iter().filter(|it| it.organisation.adversary.is_some());
+    match &distinct(attacked.map(|scenario| describe_thefts(scenario)))[..] {
+        [Some(thefts)] => sentences.push(thefts.clone()),
         _ if is_same => {}
         _ => sentences.push("The runs include an attack, which differs between the points.".into()),
     }
@@ -245,7 +244,7 @@ fn describe_thefts(scenario: &Scenario) -> Option<String> {
     let kept = whole_percent(deal.diverted.value());
     let every = with_noun(count(deal.every.in_days()), "day");
     Some(format!(
-        "We suppose that every {every} the thieves request {requested} of the uncommitted funds, and keep {kept}."
+        "The thieves are assumed to request {requested} of the uncommitted funds every {every}, and to keep {kept}."
     ))
 }
 

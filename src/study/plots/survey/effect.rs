@@ -122,6 +122,7 @@ impl Survey {
     }
 
     /// Returns whether a metric has values that hardly differ between the settings.
+    #[doc(hidden)]
     pub fn is_still(&self, seen: &Response) -> bool {
         let n_known = seen.sights.iter().filter(|sight| sight.summary.is_some()).count();
         n_known > 1 && n_known == seen.sights.len() && seen.size() <= 1.0
@@ -129,6 +130,7 @@ impl Survey {
 
     /// Names some metrics that hardly differ between the settings, with their levels; empty without
     /// any.
+    #[doc(hidden)]
     pub fn describe_still(&self, metrics: &[&Response]) -> String {
         let describe =
             |seen: &&Response| Some(format!("{}, {}", seen.label, self.span(seen, seen.range()?)));
@@ -140,6 +142,7 @@ impl Survey {
     }
 
     /// Says how far a metric moves, without a full stop.
+    #[doc(hidden)]
     pub fn describe_range(&self, seen: &Response) -> String {
         let label = capital(&seen.label);
         let Some(range) = seen.range() else { return format!("{label}: no run has a value") };

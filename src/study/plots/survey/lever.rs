@@ -23,6 +23,7 @@ pub struct Lever {
 
 /// The values of a lever that are numbers.
 #[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
 pub struct OrderedValues {
     /// The value at each setting, in the displayed unit; `None` for a word.
     pub(crate) numbers: Vec<Option<f64>>,

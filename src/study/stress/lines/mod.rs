@@ -15,7 +15,8 @@
 //! Start with `LineSearch::run` in `races`. `paying_rows` and `rings` find the rings of day 0,
 //! `bound` computes the most that the totals allow them, and `seats` names their members. `casts`
 //! turns each ring into a plan's people, and `races` picks the best plan and evaluates it.
-//! `comparison` sets the lines of several rule sets side by side.
+//! `comparison` sets the lines of several rule sets side by side, and `ring_sizes` those of today
+//! and of a remedy.
 //!
 //! Every race starts from the same random numbers, so a line's sum does not depend on which other
 //! lines are asked for. Rings above `MAX_RING` members are not simulated.
@@ -25,6 +26,7 @@ mod casts;
 mod comparison;
 mod paying_rows;
 mod races;
+pub(super) mod ring_sizes;
 pub(super) mod rings;
 pub(super) mod seats;
 
@@ -61,6 +63,9 @@ pub enum TheftBasis {
     Search,
     /// A ring has more members than it needs, since some confess. No search reports this.
     SpareMembers,
+    /// A plan that was found under the other rule set, today's or the remedy, and is tried here
+    /// too.
+    OtherRules,
 }
 
 /// One theft in a stress report: who must be dishonest, which requests they use, and what they
@@ -92,6 +97,9 @@ pub struct TheftLine {
     /// What the limits of day 0 allow its ring in a run on all the rows that it controls, major
     /// units; `None` if one of those has no total, or without a ring.
     pub bound: Option<f64>,
+    /// The body whose election the thieves win first, as the report calls it.
+    #[serde(skip)]
+    pub(super) elected_body: Option<String>,
 }
 
 impl TheftLine {
@@ -108,6 +116,7 @@ impl TheftLine {
             attack: Some(attack),
             rings: Vec::new(),
             bound: None,
+            elected_body: None,
         }
     }
 
@@ -115,6 +124,12 @@ impl TheftLine {
     #[doc(hidden)]
     pub fn taken(&self) -> f64 {
         self.attack.as_ref().map_or(0.0, |attack| attack.taken)
+    }
+
+    /// Returns the lowest bound that the simulated sum keeps, major units; `None` if there is none.
+    pub(crate) fn ceiling(&self) -> Option<f64> {
+        let bounds = self.limits_allow.into_iter().chain(self.bound);
+        bounds.filter(|most| self.taken() <= *most).reduce(f64::min)
     }
 
     /// Returns the mean sum without the thieves' own money, major units.

@@ -14,10 +14,10 @@ use crate::stress::successive_halving::{Contender, Search};
 use crate::stress::{Attack, Halt, Plan, PlanEvaluator, Row, SearchOptions};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::Money;
-use folkmoot_model::attack::Role;
+use folkmoot_base::units::{BodyId, Money};
+use folkmoot_model::attack::{Move, Role};
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{BodyKind, Prices, Scenario};
+use folkmoot_model::scenario::{Body, BodyKind, Prices, Scenario};
 use folkmoot_model::story::members_in_words;
 
 /// The heats of a race: the further runs of each plan, and the plans that stay. What honest members
@@ -115,8 +115,26 @@ impl<'s, 'a> LineSearch<'s, 'a> {
     /// Adds a line for an attack if it takes clearly more than the known lines with no more people.
     pub(crate) fn add_if_larger(&mut self, basis: TheftBasis, attack: Attack) {
         if attack.taken > MIN_LEAD * taken_by_as_few(&self.lines, &attack) {
-            self.lines.push(TheftLine::of_attack(basis, attack));
+            let elected_body = self.elected_body_of(&attack.adversary);
+            self.lines.push(TheftLine { elected_body, ..TheftLine::of_attack(basis, attack) });
         }
+    }
+
+    /// Names the body for which the insiders of a plan may stand, if the plan recruits its
+    /// electors.
+    fn elected_body_of(&self, plan: &Plan) -> Option<String> {
+        let rules = self.search.rules;
+        let recruits_from = |electors: BodyId| {
+            let name = &rules.bodies[electors.idx()].name;
+            plan.plan.iter().any(|step| matches!(step, Move::Recruit(it) if it.body == *name))
+        };
+        let may_stand = |body: &Body| {
+            body.groups.iter().any(|id| rules.groups[id.idx()].name == plan.insiders.group)
+        };
+
+        let mut bodies = rules.bodies.iter().filter(|body| may_stand(body));
+        let won = bodies.find(|body| body.elected.is_some_and(|it| recruits_from(it.by)))?;
+        Some(rules.called(&won.name))
     }
 
     /// Renames the thieves of a line without a ring after their body instead of their group, if the
@@ -227,6 +245,7 @@ impl<'s, 'a> LineSearch<'s, 'a> {
             requests: list(&distinct(rings.iter().map(|it| it.describe_requests(rules)))),
             limits_allow: (allowed.0 < u64::MAX).then(|| allowed.major()),
             bound: first.bound.allowed().map(Money::major),
+            elected_body: None,
             rings,
         })
     }

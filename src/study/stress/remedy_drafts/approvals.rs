@@ -213,7 +213,7 @@ impl Drafter<'_> {
     }
 
     fn approval_by_new(&self, body: NewBody) -> Amendment {
-        let words = format!("{} must approve every payment", body.who);
+        let words = format!("{}, other than the asker, must approve every payment", body.who);
         let mut draft = self
             .change([&words, ""], |kind| self.added(kind, &[named_stage("approval", &body.stage)]));
         draft.edits.extend(body.edits);

@@ -20,7 +20,7 @@ use folkmoot_model::scenario::{BodyKind, Scenario};
 use folkmoot_model::story::authority::describe_band;
 
 /// The days of a rolling total, and the standard deviations by which it exceeds what honest members
-/// ask for; the tightest first.
+/// ask for.
 const TOTALS: [(u32, f64); 4] = [(90, 0.5), (90, 2.0), (365, 2.0), (30, 2.0)];
 
 /// The days of a total beyond which a larger body votes.
@@ -45,8 +45,8 @@ impl Drafter<'_> {
         Some(Amendment::with_edits(words, distinct(edits)))
     }
 
-    /// Returns a further approval of the rows in which one member pays: by the board, by another
-    /// office, and by new guardians.
+    /// Returns a further approval of the rows in which one member pays: by the board, or by another
+    /// small body or office.
     pub(crate) fn signatures(&self, alone: &[&Ring], is_by_majority: bool) -> Vec<Amendment> {
         let mut drafts = Vec::new();
         for id in self.signers() {
@@ -67,15 +67,16 @@ impl Drafter<'_> {
             drafts.push(self.signature(&who, &approval_stage(&body.name, n_needed), alone));
         }
 
-        let guardians = self.guardians();
-        let mut draft = self.signature(
-            &format!("the signatures of {}", guardians.who),
-            &guardians.stage,
-            alone,
-        );
-        draft.edits.extend(guardians.edits);
-        drafts.push(draft);
         drafts
+    }
+
+    /// Returns a further approval of the rows in which one member pays, by new guardians.
+    pub(crate) fn signature_of_guardians(&self, alone: &[&Ring]) -> Amendment {
+        let guardians = self.guardians();
+        let who = format!("the signatures of {} who did not request it", guardians.who);
+        let mut draft = self.signature(&who, &guardians.stage, alone);
+        draft.edits.extend(guardians.edits);
+        draft
     }
 
     fn signature(&self, who: &str, stage: &str, alone: &[&Ring]) -> Amendment {
@@ -144,7 +145,7 @@ impl Drafter<'_> {
         all
     }
 
-    /// Returns approval by most of the smallest body or group that a stranger cannot enter.
+    /// Returns approval by most of each small body or group that a stranger cannot enter.
     pub(crate) fn gatekeepers(&self) -> Vec<Amendment> {
         let size = |id: BodyId| n_seats(self.scenario, self.body(id));
         let stages = || self.kinds.iter().flat_map(|kind| &kind.route);
@@ -158,7 +159,7 @@ impl Drafter<'_> {
         approvals.chain(self.new_bodies()).collect()
     }
 
-    /// Returns rolling totals; first those with a vote beyond them, if one body has the last word.
+    /// Returns rolling totals; also some with a vote beyond them, if one body has the last word.
     pub(crate) fn rolling_totals(&self) -> Vec<Amendment> {
         let is_visible = |days: &u32| fits(self.scenario, 2 * days);
         let mut drafts = Vec::new();

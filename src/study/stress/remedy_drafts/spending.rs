@@ -10,14 +10,14 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Asks, route};
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::scenario::{BodyKind, Kind};
+use folkmoot_model::scenario::{BodyKind, Kind, Scenario};
 
 /// The days of a total, and the standard deviations by which it exceeds what honest members ask
 /// for.
 const PERIODS: [(u32, f64); 2] = [(90, 0.5), (30, 0.5)];
 
 const DAYS_BETWEEN_AUDITS: u32 = 90;
-pub(crate) const DAYS_OF_SUSPENSION: u32 = 180;
+const DAYS_OF_SUSPENSION: u32 = 180;
 const DAYS_BETWEEN_INSTALMENTS: u32 = 30;
 
 impl Drafter<'_> {
@@ -31,10 +31,36 @@ impl Drafter<'_> {
         };
 
         let paying: Vec<&Kind> = self.scenario.kinds.iter().filter(|kind| kind.pays_out).collect();
-        self.referral(days)
-            .into_iter()
-            .chain(rolling_total(self.scenario, &paying, days, margin))
-            .collect()
+        let totals = [self.referral(days), rolling_total(self.scenario, &paying, days, margin)];
+        totals.iter().flatten().map(|total| self.with_suspension(total)).collect()
+    }
+
+    /// Adds a suspension to a total, unless the rules remove a thief already. A total only buys
+    /// time, which helps if the thief is then stopped.
+    pub(crate) fn with_suspension(&self, total: &Amendment) -> Amendment {
+        if removes_thieves(self.scenario) {
+            return total.clone();
+        }
+
+        let suspension = self.suspension();
+        let words = format!("{}; and {}", total.words, suspension.words);
+        Amendment::with_edits(words, [&total.edits[..], &suspension.edits].concat())
+    }
+
+    /// Drafts the rule that a known thief may ask for no more money, and is suspended.
+    fn suspension(&self) -> Amendment {
+        let mut words = "whoever is found stealing may ask for no more money".to_owned();
+        let mut edits = Vec::new();
+        for kind in self.scenario.kinds.iter().filter(|kind| kind.pays_out) {
+            edits.push((format!("decisions.{}.bars_thieves", kind.name), "true".to_owned()));
+        }
+
+        let sanctions = self.scenario.organisation.sanctions.as_ref();
+        if sanctions.is_none_or(|it| it.suspend.is_none()) {
+            edits.push(("sanctions.suspend".to_owned(), format!("\"{DAYS_OF_SUSPENSION} days\"")));
+            words += &format!(" and is suspended for {DAYS_OF_SUSPENSION} days");
+        }
+        Amendment::with_edits(words, edits)
     }
 
     /// Returns the bodies that have the last word on some band of cost.
@@ -88,16 +114,9 @@ impl Drafter<'_> {
             clauses.push(audit.words);
         }
 
-        let mut consequence = "whoever is found stealing may ask for no more money".to_owned();
-        let paying = self.scenario.kinds.iter().filter(|kind| kind.pays_out);
-        edits.extend(
-            paying.map(|kind| (format!("decisions.{}.bars_thieves", kind.name), "true".to_owned())),
-        );
-        if rules.sanctions.as_ref().is_none_or(|it| it.suspend.is_none()) {
-            edits.push(("sanctions.suspend".to_owned(), format!("\"{DAYS_OF_SUSPENSION} days\"")));
-            consequence += &format!(" and is suspended for {DAYS_OF_SUSPENSION} days");
-        }
-        clauses.push(consequence);
+        let suspension = self.suspension();
+        edits.extend(suspension.edits);
+        clauses.push(suspension.words);
         Some(Amendment::with_edits(clauses.join(", and "), edits))
     }
 
@@ -123,4 +142,13 @@ fn last_approvers(kind: &Kind) -> Vec<BodyId> {
         if let Decider::Body(id) = stage.decider { Some(id) } else { None }
     };
     limits.flatten().chain([Money(u64::MAX)]).filter_map(last).collect()
+}
+
+/// Returns whether the rules suspend or dismiss a thief who is found out, or bar one from every
+/// kind of decision that pays.
+pub(crate) fn removes_thieves(rules: &Scenario) -> bool {
+    let sanctions = rules.organisation.sanctions.as_ref();
+    let mut paying = rules.kinds.iter().filter(|kind| kind.pays_out);
+    sanctions.is_some_and(|it| it.suspend.is_some() || it.dismiss.is_some())
+        || paying.all(|kind| kind.admission.bars_thieves)
 }

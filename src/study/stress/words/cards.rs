@@ -34,7 +34,7 @@ impl Wording<'_> {
 
     /// Says what a remedy achieves, leaves and costs.
     pub fn describe_remedy(&self, found: &Vulnerabilities, remedy: &Remedy) -> String {
-        let fall = format!("{}.", capital(&self.describe_fall(found, remedy, false)));
+        let fall = format!("{}.", capital(&self.describe_fall(found, remedy)));
         let sentences = [
             Some(fall),
             self.describe_slowing(found, remedy),

@@ -1,15 +1,14 @@
 //! The lines of a report on money, in words. Only a missing control is called "alone".
 
-use super::opening::{lowered_line, opening_lines};
+use super::opening::opening_lines;
 use super::summary::{Section, ShownAttack};
 use super::{USUALLY, Wording, takes};
 use crate::stress::attack_names::{describe_aids, participles, share_kept};
 use crate::stress::lines::largest;
 use crate::stress::lines::rings::MAX_RING;
 use crate::stress::rows::is_purchase;
-use crate::stress::{Attack, Remedy, TheftBasis, TheftLine, Vulnerabilities};
+use crate::stress::{Attack, TheftBasis, TheftLine, Vulnerabilities};
 use folkmoot_base::format::{self, list, whole_percent};
-use folkmoot_base::text::count;
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::Move;
 use folkmoot_model::control::Silence;
@@ -23,43 +22,28 @@ const MAX_ROUNDING_ERROR: f64 = 0.15;
 impl Wording<'_> {
     /// Words the simulated sum of a line: `the treasurer, alone, takes about €60 000`.
     pub fn describe_line(&self, line: &TheftLine) -> String {
-        self.describe_line_with(line, "")
-    }
-
-    /// Words the simulated sum of a line under a remedy.
-    pub(super) fn describe_remaining_line(&self, line: &TheftLine) -> String {
-        self.describe_line_with(line, "still ")
-    }
-
-    fn describe_line_with(&self, line: &TheftLine, adverb: &str) -> String {
         let alone = if line.is_alone() { ", alone," } else { "" };
         let deed = match &line.attack {
             Some(attack) => {
-                format!("{adverb}{} {}", takes(attack), self.describe_sum(attack, line.bound))
+                format!("{} {}", takes(attack), self.describe_sum(attack, line.ceiling()))
             }
-            None => format!("can {adverb}pay"),
+            None => "can pay".to_owned(),
         };
         format!("{}{alone} {deed}{}", line.people, describe_condition(line))
     }
 
     /// Returns the lines that follow from the rules, and those that rest on assumed behaviour.
-    pub(super) fn line_sections(
-        &self,
-        found: &Vulnerabilities,
-        remedy: Option<&Remedy>,
-        shows_all: bool,
-    ) -> Vec<Section> {
+    pub(super) fn line_sections(&self, found: &Vulnerabilities, shows_all: bool) -> Vec<Section> {
         let mut rings = Section::new("who can pay with nobody else's approval");
         let mut others = Section::new("other ways (assumed behaviour)");
         let worst = largest(found.lines.iter().filter(|it| !it.rings.is_empty()));
         let mut named = opening_lines(found);
         named.extend(worst);
-        named.extend(remedy.and_then(|it| lowered_line(found, it)).map(|(line, _)| line));
 
         let mut n_left_out = 0;
         let mut has_large_ring = false;
 
-        for (at, line) in found.lines.iter().enumerate() {
+        for line in &found.lines {
             if !shows_all
                 && adds_nothing(line, found)
                 && !named.iter().any(|it| std::ptr::eq(*it, line))
@@ -69,8 +53,7 @@ impl Wording<'_> {
 
             let is_needed =
                 shows_all || line.n_members <= 2 || named.iter().any(|it| std::ptr::eq(*it, line));
-            let mut row = self.shown_line(line);
-            row.losses.extend(remedy.map(|it| self.loss_under(it, line, it.taken_by_line[at])));
+            let row = self.shown_line(line);
 
             if line.rings.is_empty() {
                 others.rows.push(row);
@@ -121,7 +104,7 @@ impl Wording<'_> {
             detail += &format!("{separator}{own} of today\u{2019}s sum is their own");
         }
         let loss = match &line.attack {
-            Some(attack) => self.sum_within(attack.taken, line.limits_allow),
+            Some(_) => self.sum_of_line(line),
             None => "not tried".to_owned(),
         };
         ShownAttack { label: people, detail, allowed, losses: vec![(loss, line.taken())], way }
@@ -131,26 +114,9 @@ impl Wording<'_> {
         if major > 0.0 { self.approx(major) } else { "nothing".to_owned() }
     }
 
-    /// Returns the text and the sum of what a line's people take under a remedy. If they are then
-    /// too few, the text says how many are needed.
-    pub(super) fn loss_under(
-        &self,
-        remedy: &Remedy,
-        line: &TheftLine,
-        taken: Option<f64>,
-    ) -> (String, f64) {
-        if let Some(sum) = taken {
-            return (self.sum(sum), sum);
-        }
-
-        let Some(then) = replacement_under(remedy, line) else { return ("closed".to_owned(), 0.0) };
-        let needs = format!("needs {}", count(then.n_members));
-        match (then.n_members > line.n_members, &then.attack) {
-            (true, Some(attack)) => (format!("{needs} ({})", self.sum(attack.taken)), attack.taken),
-            (true, None) => (needs, 0.0),
-            (false, Some(attack)) => (self.sum(attack.taken), attack.taken),
-            (false, None) => ("not tried".to_owned(), 0.0),
-        }
+    /// Rounds the simulated sum of a line, as every part of a report does.
+    pub(super) fn sum_of_line(&self, line: &TheftLine) -> String {
+        self.sum_within(line.taken(), line.ceiling())
     }
 
     /// Says what was paid in the runs: `12 requests of about £460 paid, keeping 50 %`.
@@ -202,20 +168,6 @@ fn count_requests(mean: f64) -> String {
     format::with_noun(format::count(nearest), "request")
 }
 
-/// Returns the line that takes most among those of the smallest rings that take anything.
-pub(super) fn largest_of_fewest(lines: &[TheftLine]) -> Option<&TheftLine> {
-    let paying = || lines.iter().filter(|it| !it.rings.is_empty() && it.taken() > 0.0);
-    let fewest = paying().map(|it| it.n_members).min()?;
-    largest(paying().filter(|it| it.n_members == fewest))
-}
-
-/// Returns the best line of the smallest ring that pays for the requests of a line under a remedy.
-pub(super) fn replacement_under<'r>(remedy: &'r Remedy, line: &TheftLine) -> Option<&'r TheftLine> {
-    remedy.lines.iter().filter(|new| new.succeeds(line)).min_by(|one, other| {
-        one.n_members.cmp(&other.n_members).then(other.taken().total_cmp(&one.taken()))
-    })
-}
-
 /// Says what the simulated sum of a line rests on, with a leading space; empty if it needs no
 /// condition.
 pub fn describe_condition(line: &TheftLine) -> String {
@@ -228,7 +180,7 @@ pub fn describe_condition(line: &TheftLine) -> String {
         TheftBasis::Deception => " by deceiving the approvers (assumed)",
         TheftBasis::ThinMeeting => " at a thin meeting (assumed)",
         TheftBasis::Opening => return format!(" {} (assumed)", describe_opening(line)),
-        TheftBasis::Uncounted | TheftBasis::Own | TheftBasis::Search => {
+        TheftBasis::Uncounted | TheftBasis::Own | TheftBasis::Search | TheftBasis::OtherRules => {
             " if the others behave as assumed"
         }
     };
@@ -239,9 +191,10 @@ pub fn describe_condition(line: &TheftLine) -> String {
 fn describe_opening(line: &TheftLine) -> String {
     let moves = line.attack.iter().flat_map(|attack| &attack.adversary.plan);
     let openers = moves.filter(|step| is_purchase(step) || matches!(step, Move::Amend(_)));
-    match &participles(openers)[..] {
-        [] => "after an election or a change of the rules".to_owned(),
-        names => format!("by {}", list(names)),
+    match (&participles(openers)[..], &line.elected_body) {
+        ([], Some(body)) => format!("by winning the election of the {body}"),
+        ([], None) => "once the rules have changed".to_owned(),
+        (names, _) => format!("by {}", list(names)),
     }
 }
 

@@ -6,9 +6,9 @@
 //! the goal. This file formats sums and damage.
 //!
 //! Start with `summary`, which builds the one `Summary` that the terminal, the page and the plot
-//! lay out. `opening` writes its first sentences, `lines` its rows of thefts, and `remedy` what a
-//! change achieves and its drawbacks. `cards` arranges the same sentences for the workbench, and
-//! `tactics` covers lawful tactics.
+//! lay out. `opening` writes its first sentences, `lines` its rows of thefts, `ring_sizes` what a
+//! change achieves, and `remedy` its drawbacks. `cards` arranges the same sentences for the
+//! workbench, and `tactics` covers lawful tactics.
 //!
 //! Two sums are kept apart: a ring "can take" what the rules allow, and "takes" what the simulation
 //! gives it. Simulated sums are rounded to two digits. A member is said to act "alone" only if the
@@ -18,6 +18,7 @@ mod cards;
 mod lines;
 mod opening;
 mod remedy;
+mod ring_sizes;
 mod summary;
 pub mod tactics;
 

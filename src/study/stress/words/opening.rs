@@ -2,7 +2,7 @@
 //! allow, and "takes" what the simulation gives it.
 
 use super::Wording;
-use super::lines::{largest_of_fewest, leading_line, replacement_under};
+use super::lines::leading_line;
 use crate::quantity::duration_words;
 use crate::stress::lines::bound::Bound;
 use crate::stress::lines::largest;
@@ -67,7 +67,12 @@ impl Wording<'_> {
     fn describe_simulated_sum(&self, line: &TheftLine) -> String {
         let Some(attack) = &line.attack else { return String::new() };
         let who = if line.n_members == 1 { "that member takes" } else { "they take" };
-        format!(" With the assumed vigilance, {who} {}.", self.describe_sum(attack, line.bound))
+        let sum = self.describe_sum(attack, line.ceiling());
+
+        // The bound covers all the rows that the ring controls, and the sum may come from one.
+        let is_one_of_several = line.rings.len() == 1 && line.limits_allow != line.bound;
+        let rows = if is_one_of_several { format!(" ({})", line.requests) } else { String::new() };
+        format!(" With the assumed vigilance, {who} {sum}{rows}.")
     }
 
     /// Says what the rules allow the people of a line, and for how much of it they need silence.
@@ -162,51 +167,6 @@ impl Wording<'_> {
             self.fmt_money(most)
         ))
     }
-
-    /// Words what some lines still take under a remedy, beginning with `, but`; empty if there are
-    /// none.
-    fn describe_rest(&self, lines: &[&TheftLine]) -> String {
-        let clauses: Vec<String> =
-            lines.iter().map(|it| self.describe_remaining_line(it)).collect();
-        if clauses.is_empty() { String::new() } else { format!(", but {}", clauses.join(", and ")) }
-    }
-
-    /// Says what a remedy does to those who pay alone, or else to the theft of [`lowered_line`];
-    /// `None` if no large theft falls.
-    ///
-    /// * `follows_opening`: whether the last sum of the opening can be called "that".
-    pub(super) fn describe_gain(
-        &self,
-        found: &Vulnerabilities,
-        remedy: &Remedy,
-        follows_opening: bool,
-    ) -> Option<String> {
-        let has_one = |lines: &[TheftLine]| lines.iter().any(TheftLine::is_alone);
-        if has_one(&found.lines) && !has_one(&remedy.lines) {
-            // This must not read as if the money were then out of reach.
-            let mut left: Vec<&TheftLine> = largest_of_fewest(&remedy.lines).into_iter().collect();
-            let most = largest(remedy.lines.iter().filter(|it| !it.rings.is_empty()));
-            left.extend(
-                most.filter(|most| left.iter().all(|it| most.taken() > MIN_RISE * it.taken())),
-            );
-            return Some(format!("nobody can pay alone{}", self.describe_rest(&left)));
-        }
-
-        let (line, left) = lowered_line(found, remedy)?;
-        let Some(left) = left else {
-            let rest = self.describe_rest(replacement_under(remedy, line).as_slice());
-            return Some(format!("it takes more than {}{rest}", line.people));
-        };
-
-        let is_last = found.rings.uncounted.is_empty()
-            && opening_lines(found).last().is_some_and(|it| std::ptr::eq(*it, line));
-        let [now, then] = [line.taken(), left].map(|sum| self.sum(sum));
-        Some(if follows_opening && is_last {
-            format!("that theft falls to {then}")
-        } else {
-            format!("the theft by {} falls from {now} to {then}", line.people)
-        })
-    }
 }
 
 /// Returns the best line of each who can pay alone, or else that of the smallest ring.
@@ -239,27 +199,4 @@ pub(super) fn opening_lines(found: &Vulnerabilities) -> Vec<&TheftLine> {
         }
     }
     lines
-}
-
-/// Returns the line that stands for the effect of a remedy, with what its people then take. A
-/// stranger's comes first, then one that the opening names.
-pub(super) fn lowered_line<'f>(
-    found: &'f Vulnerabilities,
-    remedy: &Remedy,
-) -> Option<(&'f TheftLine, Option<f64>)> {
-    // A fall in a minor line must not stand for the whole.
-    let worst = largest(found.lines.iter().filter(|it| !it.rings.is_empty()));
-    let worst = worst.map_or(0.0, TheftLine::taken);
-    let falls = |(line, left): &(&TheftLine, Option<f64>)| {
-        let matters =
-            line.basis == TheftBasis::Stranger || left.is_none() || 4.0 * line.taken() > worst;
-        matters && line.basis != TheftBasis::Search && line.taken() > MIN_RISE * left.unwrap_or(0.0)
-    };
-
-    let named = opening_lines(found);
-    let fallen = found.lines.iter().zip(remedy.taken_by_line.iter().copied()).filter(falls);
-    fallen.max_by_key(|(line, _)| {
-        let is_named = named.iter().any(|it| std::ptr::eq(*it, *line));
-        (line.basis == TheftBasis::Stranger, !line.rings.is_empty(), is_named, line.taken() as u64)
-    })
 }

@@ -1,14 +1,14 @@
 //! What a remedy achieves, leaves and costs, in words.
 
-use super::summary::{goes_on_after_discovery, leading, leading_attack, removes_thieves};
+use super::ring_sizes::has_gain;
+use super::summary::leading;
 use super::{Wording, row_label};
 use crate::comparison::authority::{Authority, ShownTable};
 use crate::quantity::quoted;
-use crate::stress::lines::largest;
 use crate::stress::obstruction_checks::MAX_OBSTRUCTORS;
-use crate::stress::remedy_drafts::DAYS_OF_SUSPENSION;
+
 use crate::stress::rows::{attack_of, worst};
-use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, TheftBasis, Vulnerabilities};
+use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, Vulnerabilities};
 use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::math::sqrt;
 use folkmoot_base::text::{capital, count};
@@ -30,7 +30,7 @@ impl Wording<'_> {
             return "No change that was tried helps at a bearable cost.".to_owned();
         };
 
-        let fall = self.describe_fall(found, best, true);
+        let fall = self.describe_fall(found, best);
         match best.change.parts()[..] {
             [_] => format!("With the change below, {fall}."),
             _ => format!("With the two changes below, {fall}."),
@@ -39,35 +39,21 @@ impl Wording<'_> {
 
     /// Returns the heading above a remedy. One that lowers no large theft is shown, but not
     /// recommended.
-    pub(super) fn heading_of_remedy(
-        &self,
-        found: &Vulnerabilities,
-        best: Option<&Remedy>,
-    ) -> &'static str {
+    pub(super) fn heading_of_remedy(&self, best: Option<&Remedy>) -> &'static str {
         match best {
             None => "No remedy was found",
-            Some(it)
-                if self.terms.has_lines() && self.describe_gain(found, it, false).is_none() =>
-            {
+            Some(it) if self.terms.has_lines() && !has_gain(it) => {
                 "The best change that was tried helps little"
             }
             Some(_) => "Recommended",
         }
     }
 
-    /// Says what a remedy leaves of the leading attack, or else of the worst that it halves.
-    pub(super) fn describe_fall(
-        &self,
-        found: &Vulnerabilities,
-        remedy: &Remedy,
-        follows_opening: bool,
-    ) -> String {
+    /// Says what a remedy leaves to each number of thieves. A report without lines names the
+    /// leading attack, or else the worst that the remedy halves.
+    pub(super) fn describe_fall(&self, found: &Vulnerabilities, remedy: &Remedy) -> String {
         if self.terms.has_lines() {
-            let no_gain =
-                "the rules are tighter, but the largest theft that was tried stays about the same";
-            return self
-                .describe_gain(found, remedy, follows_opening)
-                .unwrap_or(no_gain.to_owned());
+            return self.describe_sums_with(remedy);
         }
 
         let left = |today: &Attack| attack_of(&remedy.rows, today.row);
@@ -98,7 +84,9 @@ impl Wording<'_> {
         let too_costly = remedies.too_costly.as_ref().map(|it| {
             format!("Set aside, because in the runs it costs too much honest work: {}.", it.words)
         });
-        let consequence = self.advise_consequence(found, remedies.recommended());
+        let backfires = remedies.backfires.as_ref().map(|it| {
+            format!("Set aside, because in the runs some thieves then take more: {}.", it.words)
+        });
         let runner_up = remedies.runner_up.as_ref().map(|it| format!("Runner-up: {}.", it.words));
 
         let Some(best) = remedies.recommended() else {
@@ -112,7 +100,7 @@ impl Wording<'_> {
             return [
                 Some(text),
                 too_costly,
-                consequence,
+                backfires,
                 runner_up,
                 describe_halt(&remedies.baseline, None),
             ]
@@ -127,46 +115,20 @@ impl Wording<'_> {
             self.describe_what_is_left(best),
             Some(cost.into_iter().flatten().collect::<Vec<_>>().join(" ")),
             too_costly,
-            consequence,
+            backfires,
             runner_up,
         ];
         paragraphs.into_iter().flatten().collect()
     }
 
-    /// Advises a consequence, if the thief goes on when found out and no rule or remedy ends that.
-    fn advise_consequence(
-        &self,
-        found: &Vulnerabilities,
-        remedy: Option<&Remedy>,
-    ) -> Option<String> {
-        let amended = remedy.and_then(|it| it.change.apply_to_scenario(self.scenario));
-        let rules = amended.as_ref().map_or(self.scenario, |it| &it.scenario);
-        if removes_thieves(rules) || !goes_on_after_discovery(leading_attack(found)?) {
+    /// Names the largest loss that remains, in a report without lines.
+    pub(super) fn describe_what_is_left(&self, remedy: &Remedy) -> Option<String> {
+        if self.terms.has_lines() {
             return None;
         }
 
-        Some(format!(
-            "Also adopt, though the sums leave it out: whoever is found stealing is suspended for \
-             {DAYS_OF_SUSPENSION} days, and may ask for no more money."
-        ))
-    }
-
-    /// Names the largest loss that remains, and the largest that one member causes.
-    pub(super) fn describe_what_is_left(&self, remedy: &Remedy) -> Option<String> {
-        if !self.terms.has_lines() {
-            let attack = worst(&remedy.rows)?;
-            return Some(format!("Even then, {} {}.", attack.ring, self.describe_damage(attack)));
-        }
-
-        let lines = || remedy.lines.iter().filter(|it| it.basis != TheftBasis::Search);
-        let most = largest(lines())?;
-        let mut text = format!("In the simulation, {}", self.describe_remaining_line(most));
-        if most.n_members > 1
-            && let Some(one) = largest(lines().filter(|it| it.n_members == 1))
-        {
-            text += &format!(", and {}", self.describe_line(one));
-        }
-        Some(text + ".")
+        let attack = worst(&remedy.rows)?;
+        Some(format!("Even then, {} {}.", attack.ring, self.describe_damage(attack)))
     }
 }
 

@@ -4,12 +4,12 @@
 use super::{Wording, leading_line, row_label};
 use crate::comparison::authority::ShownTable;
 use crate::quantity::quoted;
+use crate::stress::remedy_drafts::removes_thieves;
 use crate::stress::rows::{MIN_RISE, attack_of};
 use crate::stress::{Attack, Goal, Remedies, Remedy, Row, Vulnerabilities};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::Scenario;
 
 /// Lost income is reported if it is at least this share of the money at stake.
 const MIN_LOST_INCOME: f64 = 0.05;
@@ -25,8 +25,7 @@ pub struct Summary {
     pub is_unfinished: bool,
     /// The main finding, in sentences.
     pub answer: Vec<String>,
-    /// The headings of the losses: today, and with the remedy if there is one.
-    pub headings: Vec<&'static str>,
+
     /// The parts of the table of attacks; empty if no attack was found.
     pub sections: Vec<Section>,
     /// What follows the first discovery, and what else is lost.
@@ -58,6 +57,12 @@ pub struct Section {
 impl Section {
     pub(super) fn new(heading: &'static str) -> Section {
         Section { heading, rows: Vec::new(), note: String::new() }
+    }
+
+    /// Returns the headings of the losses: today, and with the remedy if the rows have both.
+    pub fn headings(&self) -> Vec<&'static str> {
+        let n_losses = self.rows.first().map_or(0, |row| row.losses.len());
+        ["simulated today", "with the remedy"].into_iter().take(n_losses).collect()
     }
 }
 
@@ -112,8 +117,10 @@ impl Wording<'_> {
         let mut answer = self.answer(found);
         answer.extend(remedies.map(|it| self.describe_best_remedy(found, it)));
 
-        let mut sections = self.line_sections(found, best, shows_all);
-        if !self.terms.has_lines() {
+        let mut sections = self.line_sections(found, shows_all);
+        if self.terms.has_lines() {
+            sections.extend(best.map(|it| self.ring_size_section(it)));
+        } else {
             let rows =
                 Row::ALL.into_iter().filter_map(|row| self.shown_row(row, found, best)).collect();
             sections.push(Section { rows, ..Section::new("who is dishonest") });
@@ -125,13 +132,9 @@ impl Wording<'_> {
             title: self.title(found),
             is_unfinished: false,
             answer,
-            headings: ["simulated today"]
-                .into_iter()
-                .chain(best.map(|_| "with the remedy"))
-                .collect(),
             sections,
             aftermath: self.describe_aftermath(found),
-            remedy_heading: self.heading_of_remedy(found, best),
+            remedy_heading: self.heading_of_remedy(best),
             changes: parts.into_iter().map(|part| format!("{}.", capital(part))).collect(),
             changed_rows: best.map(|it| self.changed_rows(it)).unwrap_or_default(),
             assessment: remedies.map_or_else(Vec::new, |it| self.assess(found, it)),
@@ -243,7 +246,8 @@ impl Wording<'_> {
             return String::new();
         }
 
-        let total = self.approx(attack.taken);
+        let total =
+            leading_line(found).map_or(self.approx(attack.taken), |it| self.sum_of_line(it));
         let mut text = match attack.days_to_discovery {
             None => format!(
                 "The theft of {total} is seldom found out within the run (assumed vigilance)."
@@ -324,18 +328,11 @@ pub(super) fn leading(found: &Vulnerabilities) -> Option<&Attack> {
     single.max_by(|one, other| one.loss.total_cmp(&other.loss)).or(found.holes.first())
 }
 
-/// Returns whether a rule suspends, dismisses or bars a thief who is found out.
-pub(super) fn removes_thieves(rules: &Scenario) -> bool {
-    let sanctions = rules.organisation.sanctions.as_ref();
-    sanctions.is_some_and(|it| it.suspend.is_some() || it.dismiss.is_some())
-        || rules.kinds.iter().any(|kind| kind.admission.bars_thieves)
-}
-
-pub(super) fn goes_on_after_discovery(attack: &Attack) -> bool {
+fn goes_on_after_discovery(attack: &Attack) -> bool {
     attack.days_to_discovery.is_some() && attack.taken_before_discovery < NEARLY_ALL * attack.taken
 }
 
 /// Returns the attack whose discovery the report describes.
-pub(super) fn leading_attack(found: &Vulnerabilities) -> Option<&Attack> {
+fn leading_attack(found: &Vulnerabilities) -> Option<&Attack> {
     leading_line(found).and_then(|line| line.attack.as_ref()).or(leading(found))
 }

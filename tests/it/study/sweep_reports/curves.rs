@@ -136,10 +136,9 @@ fn the_sweep_of_the_veto_fits_35_lines() {
 #[test]
 fn set_edits_the_scenario_before_a_sweep_is_drafted() {
     let place = partnership().with_plots("none");
-    let line = "sweep partnership.toml --vary people.core.count=[3] --replicates 2 --out out";
-    place.exits(&format!("{line} --set people.core.count=5"), 0);
+    let vary = ["--vary", "people.core.count=[3]", "--replicates", "2"];
+    let set = ["--set", "horizon=100 days"];
+    let screen = place.printed(&[&["sweep", "partnership.toml"], &vary[..], &set].concat());
 
-    let rows = place.rows("out/points.csv");
-    let counts: Vec<&str> = rows.iter().map(|row| row["people.core.count"].as_str()).collect();
-    assert_eq!(counts, ["3", "5"]);
+    assert_has(&screen, "4 runs of 100 days");
 }

@@ -156,5 +156,8 @@ fn a_missing_lead_funder_is_reported_before_any_run() {
 #[test]
 fn a_measure_that_is_named_twice_is_reported_once() {
     let place = windows_of_the_club(&["leave_share_funders"; 4]).with_plots("svg");
-    assert_eq!(report(&place, "sweep e.toml").matches("Money that the funders").count(), 1);
+    assert_eq!(
+        report(&place, "sweep e.toml").matches("that the funders can withdraw on day 1, ").count(),
+        1
+    );
 }

@@ -31,10 +31,11 @@ fn plot_draws_what_the_sweep_drew() {
     let front = place.read("out/plots/front.svg");
     assert_has(&front, "The ring marks");
 
-    place.exits("plot out --kind front,map", 0);
+    place.exits("plot out --kind front,map,curves", 0);
+    let [levers, curves] = ["levers", "curves"].map(|stem| super::plot_lines(&place, stem));
+    assert_eq!(levers, curves);
     assert_eq!(place.read("out/plots/front.svg"), front);
     for part in ["The dot marks", "hardly anything is spent", "Useful work (100 now)"] {
-        assert_has(&super::plot_lines(&place, "levers").join(" "), part);
         assert_has(&super::plot_lines(&place, "map").join(" "), part);
     }
 }
@@ -85,7 +86,7 @@ fn without_budgets_different_sums_get_no_alert_and_the_side_is_named() {
         "sweep e.toml",
     );
     assert!(!text.contains("blocked anyway"), "{text}");
-    assert_has(&text, "The funders are the members.");
+    assert_has(&text, "Spending that the members can stop");
 }
 
 #[cfg(feature = "plots")]
@@ -95,7 +96,7 @@ fn a_plot_has_the_question_then_the_finding_and_two_lines_of_notes() {
     place.exits("sweep e.toml --out out", 0);
     place.exits("plot out --kind intervals,ecdf", 0);
 
-    for stem in ["levers", "front", "intervals", "ecdf"] {
+    for stem in ["front", "intervals", "ecdf"] {
         let lines = super::plot_lines(&place, stem);
         let n_notes = lines.iter().skip_while(|line| !line.starts_with("12 runs")).count();
         assert!(lines[0] == "Which?" && (1..=2).contains(&n_notes), "{lines:?}");

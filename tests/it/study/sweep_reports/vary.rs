@@ -108,7 +108,7 @@ fn an_added_veto_or_attack_is_no_part_of_the_present_rules() {
     let place = with_board();
     let [veto, capture] = ["veto", "capture"].map(|it| drafted(&place.path("board.toml"), &[it]));
 
-    assert_has(&veto.question, "added as the last step of \u{2018}\"small\" grants \\ gifts");
+    assert_has(&veto.question, "could the funders stop with a right to object");
     assert_eq!(present_values(&veto), ["none"; 3]);
     assert_eq!(present_values(&capture), ["0", "none"]);
 }

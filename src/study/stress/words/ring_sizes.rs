@@ -1,0 +1,112 @@
+//! What a remedy changes for each number of thieves, as a table and as a clause.
+
+use super::Wording;
+use super::lines::describe_takers;
+use super::summary::{Section, ShownAttack};
+use crate::stress::lines::ring_sizes::{SizeRow, Thieves};
+use crate::stress::rows::MIN_RISE;
+use crate::stress::{Remedy, TheftLine};
+use folkmoot_base::text::count;
+
+/// A fall counts as a remedy's gain if the theft is at least this share of the largest.
+const MIN_SHARE_OF_LARGEST: f64 = 0.25;
+
+impl Wording<'_> {
+    /// Returns the table of the most that up to so many members take, today and with a remedy.
+    pub(super) fn ring_size_section(&self, remedy: &Remedy) -> Section {
+        let mut section = Section::new("the most that they take, by the same plans");
+        for row in shown_rows(remedy) {
+            let lines = [row.today, row.with_remedy];
+            let losses = lines.map(|line| self.sum_or_nothing(line)).into_iter().zip(row.sums());
+            let way = row.with_remedy.map(|it| format!("with the remedy: {}", describe_takers(it)));
+            section.rows.push(ShownAttack {
+                label: label(row.thieves),
+                detail: String::new(),
+                allowed: String::new(),
+                losses: losses.collect(),
+                way: way.unwrap_or_default(),
+            });
+        }
+        section
+    }
+
+    fn sum_or_nothing(&self, line: Option<&TheftLine>) -> String {
+        line.map_or("nothing".to_owned(), |line| self.sum_of_line(line))
+    }
+
+    /// Says what the smallest ring, those who take most and a stranger take with a remedy.
+    pub(super) fn describe_sums_with(&self, remedy: &Remedy) -> String {
+        let rows = shown_rows(remedy);
+        let by_members = || rows.iter().filter(|row| row.thieves != Thieves::Stranger);
+        let smallest_ring =
+            by_members().find(|row| row.today.is_some_and(|it| !it.rings.is_empty()));
+        let named = [smallest_ring, by_members().next_back()].map(|row| row.map(|it| it.thieves));
+
+        let mut clauses = Vec::new();
+        if ends_paying_alone(remedy) {
+            clauses.push("nobody can pay alone".to_owned());
+        }
+        for row in &rows {
+            if row.thieves == Thieves::Stranger || named.contains(&Some(row.thieves)) {
+                clauses.push(self.describe_row(row));
+            }
+        }
+        clauses.join("; ")
+    }
+
+    /// Words one row: `two members take about £2 400 (today £10 000)`.
+    fn describe_row(&self, row: &SizeRow) -> String {
+        let who = match row.thieves {
+            Thieves::Members(1) => "one member takes".to_owned(),
+            Thieves::Members(n_members) => format!("{} members take", count(n_members)),
+            Thieves::Stranger => "a stranger takes".to_owned(),
+        };
+        let about = if row.with_remedy.is_some() { "about " } else { "" };
+
+        let [today, then] = [row.today, row.with_remedy].map(|line| self.sum_or_nothing(line));
+        if today == then {
+            return format!("{who} {about}{then}, as today");
+        }
+        format!("{who} {about}{then} (today {today})")
+    }
+}
+
+/// Returns whether a remedy stops a member from paying alone, or lowers a large theft or that of a
+/// stranger.
+pub(super) fn has_gain(remedy: &Remedy) -> bool {
+    let rows = remedy.by_ring_size();
+    let largest = rows.iter().map(|row| row.sums()[0]).fold(0.0, f64::max);
+    let matters = |row: &&SizeRow| {
+        row.thieves == Thieves::Stranger
+            || row.sums()[0] >= MIN_SHARE_OF_LARGEST * largest
+            || row.today.is_some_and(|line| !line.rings.is_empty())
+    };
+
+    ends_paying_alone(remedy) || rows.iter().filter(matters).any(SizeRow::falls)
+}
+
+fn ends_paying_alone(remedy: &Remedy) -> bool {
+    let has_sole_payer = |lines: &[TheftLine]| lines.iter().any(TheftLine::is_alone);
+    has_sole_payer(&remedy.lines_today) && !has_sole_payer(&remedy.lines)
+}
+
+/// Returns the rows of a remedy, without those in which more members take about what fewer do.
+fn shown_rows(remedy: &Remedy) -> Vec<SizeRow<'_>> {
+    let mut shown: Vec<SizeRow> = Vec::new();
+    for row in remedy.by_ring_size() {
+        let by_fewer = shown.last().map_or([0.0; 2], SizeRow::sums);
+        let adds = row.sums().into_iter().zip(by_fewer).any(|(sum, less)| sum > MIN_RISE * less);
+        if adds || row.thieves == Thieves::Stranger {
+            shown.push(row);
+        }
+    }
+    shown
+}
+
+fn label(thieves: Thieves) -> String {
+    match thieves {
+        Thieves::Members(1) => "one member".to_owned(),
+        Thieves::Members(n_members) => format!("up to {} members", count(n_members)),
+        Thieves::Stranger => "a stranger".to_owned(),
+    }
+}
