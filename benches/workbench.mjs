@@ -17,12 +17,12 @@ function report(name, times) {
 }
 
 /** Types a value in the page, and returns the milliseconds until the results are dimmed and until each number of runs is shown. */
-function edit(page, path, value, lastRuns = 1000) {
+function edit(page, path, value, lastRuns = 200) {
   const measure = ([path, value, lastRuns]) => new Promise((done) => {
     const [times, start] = [{}, performance.now()]
     const observer = new MutationObserver(() => {
       const frame = document.querySelector('.frame')
-      const keys = frame.matches('.stale') ? ['dimmed'] : ['first', ...[100, 1000].filter((runs) => frame.dataset.runs >= runs)]
+      const keys = frame.matches('.stale') ? ['dimmed'] : ['first', ...[200].filter((runs) => frame.dataset.runs >= runs)]
       for (const key of keys) times[key] ??= performance.now() - start
       if (frame.matches('.stale') || frame.dataset.runs < lastRuns) return
       observer.disconnect()
@@ -37,7 +37,7 @@ function edit(page, path, value, lastRuns = 1000) {
 async function editMany(page, name, first) {
   const all = []
   for (let at = 0; at < N_EDITS; at++) all.push(await edit(page, LIMIT, first + 10 * at))
-  const rows = { dimmed: 'old results dimmed', first: 'first numbers', 100: '100 paired runs', 1000: '1 000 paired runs' }
+  const rows = { dimmed: 'old results dimmed', first: 'first numbers', 200: '200 paired runs' }
   for (const [key, label] of Object.entries(rows)) report(`${label}${name}`, all.map((times) => times[key]))
 }
 
@@ -52,11 +52,11 @@ const bench = await openWorkbench(browser)
 const { page } = bench
 await bench.results()
 report('from opening the link to first results', [await page.evaluate(() => performance.now())])
-await bench.results(1000)
+await bench.results(200)
 await editMany(page, '', 11_000)
 
 const returns = []
-for (let at = 0; at < N_EDITS + 2; at++) returns.push((await edit(page, WINDOW, at % 2 ? 5 : 7))[1000])
+for (let at = 0; at < N_EDITS + 2; at++) returns.push((await edit(page, WINDOW, at % 2 ? 5 : 7))[200])
 report('return to a setting that was run before', returns.slice(2))
 
 await bench.click('Stress test')
@@ -64,7 +64,7 @@ await page.waitForFunction(() => document.querySelector('.job progress')?.value 
 await editMany(page, ', beside a stress test', 12_000)
 report('cancel a job', [await timed(() => bench.click('Cancel').then(() => page.waitForSelector('.job[data-state=cancelled]')))])
 
-for (let at = 0; at < N_EDITS_IN_AN_HOUR; at++) await edit(page, LIMIT, 13_000 + at, at % 12 ? 25 : 1000)
+for (let at = 0; at < N_EDITS_IN_AN_HOUR; at++) await edit(page, LIMIT, 13_000 + at, at % 12 ? 25 : 200)
 await sleep(100)
 const peak = readFileSync(`/proc/${bench.server.pid}/status`, 'utf8').match(/VmHWM:\s+(\d+)/)[1] / 1000
 console.log(`peak memory of the server after ${N_EDITS_IN_AN_HOUR} further edits: ${peak.toFixed(0)} MB`)

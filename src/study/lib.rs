@@ -45,6 +45,9 @@ pub mod rights;
 mod stated_ranges;
 
 #[doc(hidden)]
+mod grid;
+
+#[doc(hidden)]
 pub mod facts;
 
 mod plots;

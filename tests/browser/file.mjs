@@ -140,7 +140,7 @@ task('a released page opens, and a job leaves the page free and ends when it is 
   const page = await open(file)
   await page.locator('[type=file]').setInputFiles('tests/releases/8ca13560/workbench/take-home.html')
   await page.getByText('figures may differ').waitFor()
-  await page.locator('.comparison .columns2').waitFor()
+  await page.locator('.comparison th.set1').first().waitFor()
   const { click } = tools(page)
   await click('Stress test')
   await click('Close')
@@ -292,7 +292,7 @@ test('Firefox takes pasted bylaws, and presents their amendment', async (context
 
   await click('Show what happens')
   await page.locator('#present').click()
-  await goToSlide(page, 'The amendment: speed and effort')
+  await goToSlide(page, 'The amendment')
   await page.keyboard.press('y')
   await page.waitForSelector('h1::-p-text(rises from)')
   await assertFitsTheScreen(page)

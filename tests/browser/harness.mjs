@@ -47,8 +47,9 @@ export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails 
   const file = join(folder, 'partnership.toml')
   mkdirSync(folder)
   if (text !== null) writeFileSync(file, text)
-  const server = spawn(serves, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'pipe'], ...KILL_AFTER_LIMIT })
-  const [link] = await once(createInterface(server.stdout), 'line')
+  const serve = () => spawn(serves, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'pipe'], ...KILL_AFTER_LIMIT })
+  let server = serve()
+  let [link] = await once(createInterface(server.stdout), 'line')
   const messages = createInterface(server.stderr)[Symbol.asyncIterator]()
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } })
   if (showsDetails) await context.addInitScript(() => location.port && sessionStorage.setItem('details', sessionStorage.getItem('details') ?? 'yes'))
@@ -69,7 +70,6 @@ export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails 
     press: (name) => page.getByRole('button', { name, exact: true }).press('Enter'),
     /** Waits for results of the current draft, from so many runs or from any number. */
     results: (runs) => page.waitForSelector(`.frame:not(.stale)${runs ? `[data-runs="${runs}"]` : ''}`),
-    row: (id) => page.locator(`[data-row="${id}"]`),
     async type(path, value) {
       await control(path).locator('input[type=text]').fill(value)
       await page.keyboard.press('Enter')
@@ -86,6 +86,15 @@ export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails 
     /** Ticks the attack that the file assumes, in the meeting view, and returns to the details. */
     async tickAttack() {
       for (const step of [page.getByText('Meeting view'), page.getByLabel('The attack that the file assumes'), page.getByText('Details')]) await step.click()
+    },
+    /** Kills the server, starts another in the same folder, and opens that. */
+    async restart() {
+      await page.goto('about:blank')
+      server.kill('SIGKILL')
+      await once(server, 'exit')
+      server = serve()
+      link = (await once(createInterface(server.stdout), 'line'))[0]
+      await page.goto(link)
     },
     /** Sends a request as the page would. */
     call: (path, body) => page.evaluate(async (request) => (await import('/api.js')).call(...request), [path, body]),
@@ -180,7 +189,7 @@ export async function assertFitsTheScreen(page) {
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const range = new Range()
       range.selectNode(node)
-      if (node.data.trim() && !node.parentElement.matches('.form thead *, .for-readers *')) texts.push(...[...range.getClientRects()].map((box) => [node, box]))
+      if (node.data.trim() && !node.parentElement.matches('.for-readers, .for-readers *')) texts.push(...[...range.getClientRects()].map((box) => [node, box]))
     }
     // A line's box is taller than its letters.
     const overlap = (one, other) => one.left + 1 < other.right && other.left + 1 < one.right && one.top + 10 < other.bottom && other.top + 10 < one.bottom
@@ -193,7 +202,7 @@ export async function assertFitsTheScreen(page) {
   assert.deepEqual(faults, [], await page.evaluate(() => document.querySelector('h1').innerText))
 }
 
-/** Steps through a presentation with the arrow key, and returns the title, the question, the sentence and the lines of each slide. */
+/** Steps through a presentation with the arrow key, and returns the title, the question, the sentence and the screens of each slide. */
 export async function walkThroughDeck(report, page, view) {
   const words = async (selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
   const [before, slides] = [page.viewportSize(), []]
@@ -206,19 +215,19 @@ export async function walkThroughDeck(report, page, view) {
     const isHidden = await page.getByText('→ reveal').isVisible()
     const question = isHidden ? await words('h1') : null
     if (isHidden) {
-      assert.equal(await page.locator('.slide :is(.form, .chart, .flows)').count(), 0)
+      assert.equal(await page.locator('.slide :is(.bars, .chart, .flows)').count(), 0)
       await assertFitsTheScreen(page)
       if (process.env.FOLKMOOT_PICTURES) await page.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/${view}-${at}-question.png` })
       await page.keyboard.press('ArrowRight')
       await page.getByText(/→ (next|more)/).waitFor()
     }
 
-    const lines = []
-    slides.push({ lines, title: await words('.topic b'), question, sentence: await words('h1') })
-    await inspect(report, page, `${view}-${at}`, at === 2 ? [[1280, 720], [390, 844]] : [[1280, 720]])
+    const screens = []
+    slides.push({ screens, title: await words('.topic b'), question, sentence: await words('h1') })
+    await inspect(report, page, `${view}-${at}`, [[1280, 720], [400, 844]])
     for (let continues = true; continues;) {
       await assertFitsTheScreen(page)
-      lines.push(...await linesOnScreen(page, '.slide'))
+      screens.push((await page.locator('.slide > :not(.keys)').allInnerTexts()).join(' ').replace(/\s+/g, ' '))
       continues = await page.getByText('→ more').isVisible()
       await page.keyboard.press('ArrowRight')
     }
@@ -238,19 +247,26 @@ export async function goToSlide(page, title) {
   }
 }
 
-/** Returns the id, the label and the texts of each line of the form that is shown inside an element. */
+/** Returns the id and the texts of each line of the grids that are shown inside an element. */
 export function linesOnScreen(page, selector = '.comparison') {
-  return page.$$eval(`${selector} [data-line]:not([data-off-page])`, (rows) => rows.map((row) => {
-    const text = (cell) => [...cell.querySelectorAll('.level, .standing, p')].map((it) => it.textContent).join(' ')
-    const cells = [...row.querySelectorAll('td')].flatMap((cell) => Array(cell.colSpan).fill(text(cell)))
-    return [row.dataset.line, row.querySelector('th').firstChild.data, ...cells].map((it) => it.replace(/\s+/g, ' ').trim())
+  return page.$$eval(`${selector} [data-line]`, (rows) => rows.map((row) => {
+    const text = (cell) => [...cell.querySelectorAll('p')].map((it) => it.textContent).join(' ')
+    return [row.dataset.line, ...[...row.querySelectorAll('td')].map(text)].map((it) => it.replace(/\s+/g, ' ').trim())
   }))
 }
 
-/** The meeting view must have the lines of the form of `compare`. Under an event, its order and its base of useful work are its own. */
-export async function assertShowsForm(page, { sections }) {
-  const expected = sections.flatMap(({ lines }) => lines).map(({ id, label, cells }) => [id, label, ...cells.map(({ text }) => text)])
+/**
+ * The simulated grids must have the figures of the form of `compare`. Under an event, the figure without it follows in brackets,
+ * and the base of useful work is the page's own.
+ */
+export async function assertShowsForm(page, { sections }, selector = '.comparison') {
   const hasEvent = Boolean(await page.$('.under-event'))
-  const comparable = (lines) => (hasEvent ? new Set(lines.filter(([id]) => id !== 'followed_work').map(String)) : lines)
-  assert.deepEqual(comparable(await linesOnScreen(page)), comparable(expected))
+  const isComparable = ([id]) => !['wait', 'useful_work', hasEvent && 'followed_work'].includes(id)
+  const comparable = (lines) => lines.filter(isComparable).map((line) => line.map((text) => text.replace(/ \(.*\)$/, '')).join(' | ')).sort()
+
+  const lines = sections.filter(({ id }) => ['dispute', 'throughput'].includes(id)).flatMap((section) => section.lines)
+  const expected = lines.filter((line) => !line.is_detail).map(({ id, cells }) => [id, ...cells.map(({ text }) => text.replace(/\s+/g, ' '))])
+  const found = await linesOnScreen(page, `${selector} :is(.grid-dispute, .grid-throughput)`)
+  assert.ok(found.length > 1)
+  assert.deepEqual(comparable(found), comparable(expected))
 }

@@ -25,7 +25,7 @@ const settled = (page) => page.waitForSelector('.findings:not(.stale)[data-runs=
 
 /** Chooses a reading rate, and returns the percentage that the funders can then stop within a day. */
 async function stoppedIf(page, option) {
-  if (option) await page.getByLabel('Each of the stakeholders reads').selectOption(option)
+  if (option) await page.getByLabel('Each of the funders reads').selectOption(option)
   await figures(page)
   return parseInt(await page.locator('.lever tbody td').nth(1).innerText())
 }
@@ -117,7 +117,7 @@ task('file: a saved meeting has every row and every assumption', PARTNERSHIP.rep
 
   const assumed = await stoppedIf(home)
   await home.getByRole('radio', { name: '14 days' }).click()
-  await home.locator('.comparison .columns2').waitFor()
+  await home.locator('.comparison th.set1').first().waitFor()
   assert.ok(await stoppedIf(home, DAILY) > assumed + 15)
   assert.ok(await home.getByRole('radio', { name: '14 days proposed' }).isChecked())
   assert.equal(await home.locator('.lever :disabled').count(), 0)

@@ -27,7 +27,7 @@ function task(name, text, steps) {
 
 const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
 const settled = (page, runs = 200, checked = '[data-checked=true]') => page.waitForSelector(`.findings:not(.stale)[data-runs="${runs}"]${checked}`)
-const figures = async (page) => (await linesOnScreen(page, '.form-throughput')).map((line) => line.slice(2))
+const figures = async (page) => (await linesOnScreen(page, '.grid-throughput')).map((line) => line.slice(1))
 
 const countSheets = async (page) => (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length
 
@@ -80,14 +80,14 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await settled(page)
   assert.match(await text(page, '.map'), /Foundation €600 000 City €250 000 Trust €50 000 .*Steering committee .*Water Food Housing Youth Research/)
   assert.doesNotMatch(await text(page, 'body'), /warning|theft|stole|dishonest/i)
-  assert.match(await text(page, '.form-dispute'), /Spending the Steering committee can stop \d+ %/)
+  assert.match(await text(page, '.grid-dispute'), /Spending the Steering committee can stop \d+ %/)
   await inspect(bench, page, 'meeting')
   const first = await figures(page)
 
-  await addAndRemove(bench, 'funder', 'Lottery', async () => assert.match(await text(page, '.form-rules'), /Lottery/))
+  await addAndRemove(bench, 'funder', 'Lottery', async () => assert.match(await text(page, '.grid-power'), /Lottery/))
   assert.deepEqual(await figures(page), first)
   await addAndRemove(bench, 'team', 'Energy', async () => assert.notDeepEqual(await figures(page), first))
-  await addAndRemove(bench, 'body', 'Advisers', async () => assert.match(await text(page, '.form-rules'), /Advisers/))
+  await addAndRemove(bench, 'body', 'Advisers', async () => assert.match(await text(page, '.grid-power'), /Advisers/))
   await bench.click('Water')
   await inspect(bench, page, 'part')
   await page.getByLabel('Name', { exact: true }).fill('Clean water')
@@ -98,26 +98,25 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 
   await moveLimit(page, 4)
   await settled(page)
-  assertNear(number(await text(page, '.form-throughput [data-line=mean_wait]'), /([\d.]+) days .* ●●● shorter/), 6.6, 1)
+  assertNear(number(await text(page, '.grid-throughput [data-line=mean_wait]'), /([\d.]+) days .* ●●● shorter/), 6.6, 1)
   assert.match(await text(page, '.habits'), /^Check against your records: .*equests decided a year/)
   await page.getByLabel('A community seat').click()
   await page.waitForSelector('.seats i:nth-child(6).new')
   await settled(page)
-  assert.match(await text(page, '.form-rules'), /Community/)
+  assert.match(await text(page, '.grid-power'), /Community/)
 
   await page.getByLabel(NOTICE).click()
   await settled(page)
   assert.equal(await text(page, 'h1'), `The amendment, if ${NOTICE}`)
   assertNear(number(await text(page, '.run-out'), /^Runs out in month (\d+)/), 21, 2)
   await bench.click('Take all back')
-  await page.locator('.comparison .columns2').waitFor({ state: 'detached' })
+  await page.locator('.comparison th.set1').first().waitFor({ state: 'detached' })
   await settled(page)
   assert.doesNotMatch(await text(page, '.findings'), /\bgain|better|fewer(?! if others miss a meeting)|sooner|up from|down from/i)
   await moveLimit(page, 4)
   await page.getByLabel('A community seat').click()
   await settled(page)
-  const [title, command] = [await text(page, 'h1'), await page.locator('.findings').getAttribute('data-command')]
-  await assertAsCompare(bench, page, command, 200)
+  await assertProposalAsCompare(bench, page)
 
   await inspect(bench, page, 'event')
   const unpaid = page.locator('.s1 button.request.no_money')
@@ -139,6 +138,10 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await page.emulateMedia({ media: null })
 
   const home = await takeHome(bench)
+  await page.getByLabel(NOTICE).click()
+  await page.locator('.under-event').waitFor({ state: 'detached' })
+  await settled(page)
+  const [title, command] = [await text(page, 'h1'), await page.locator('.findings').getAttribute('data-command')]
   await moveLimit(page, 6)
   await page.locator('.passage ins').getByText('6 000').waitFor()
   const atSixThousand = await page.locator('.findings').getAttribute('data-command')
@@ -165,12 +168,12 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   context.after(() => phone.context().close())
   await settled(phone)
   assert.equal((await text(phone, 'h1')).replace(/\d+ of/, ''), title.replace(/\d+ of/, ''))
+  assert.match(await text(phone, '.findings > :first-child'), /^Side by side .* Now .* The amendment /)
   assert.match(await text(phone, '.source:not(:empty)'), HAS_ENGINE ? /runs in this browser/ : /holds prepared settings/)
   await assertAsCompare(bench, phone, command, 200)
   await inspect(bench, phone, 'home')
   const slides = await walkThroughDeck(bench, phone, 'slide')
-  const amendment = ['what changes', 'power balance', 'speed and effort'].map((aspect) => `The amendment: ${aspect}`)
-  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', 'One rule', ...amendment, NOTICE, 'Side by side'])
+  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', 'One rule', 'The amendment', NOTICE, 'Side by side'])
   await moveLimit(phone, 6)
   await phone.locator('.passage ins').getByText('6 000').waitFor()
   await settled(phone, 200, '')
@@ -184,22 +187,22 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   }
   const preview = await openFile(browser, home, bench.faults, { ...PHONE, javaScriptEnabled: false })
   context.after(() => preview.context().close())
-  assert.match(await text(preview, 'main'), new RegExp(`These controls need scripts.*if ${NOTICE}.*Chance that the money runs out.*Money left`))
-  assert.ok(await preview.getByLabel(NOTICE).isDisabled() && await preview.getByLabel(NOTICE).isChecked())
+  assert.match(await text(preview, 'main'), /These controls need scripts.*Side by side.*Useful work/)
+  assert.ok(await preview.getByLabel('A community seat').isDisabled() && await preview.getByLabel('A community seat').isChecked())
   if (process.env.FOLKMOOT_PICTURES) await preview.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/no-scripts.png`, fullPage: true })
 })
 
 const SHORT = PARTNERSHIP.replace('"2 years"', '"120 days"')
 
-task('form: it keeps its place while results arrive, and compare, the slides and their printout have its lines', SHORT, async (bench, page) => {
+task('form: it keeps its place while results arrive, and compare and the slides have its figures', SHORT, async (bench, page) => {
   await settled(page)
   await inspect(bench, page, 'today')
   await page.evaluate(() => {
     const top = (section) => Math.round(section.getBoundingClientRect().top - document.querySelector('.comparison').getBoundingClientRect().top)
     globalThis.layouts = new Set()
     new MutationObserver(() => {
-      const blocks = [...document.querySelectorAll('.comparison .form-section, .comparison + *')]
-      if (document.querySelector('.comparison .columns2')) globalThis.layouts.add(blocks.map(top).join())
+      const blocks = [...document.querySelectorAll('.comparison .grid, .comparison + *')]
+      if (document.querySelector('.comparison th.set1')) globalThis.layouts.add(blocks.map(top).join())
     }).observe(document.body, { subtree: true, childList: true, characterData: true })
   })
   await page.getByLabel('Funders must approve').click()
@@ -215,9 +218,11 @@ task('form: it keeps its place while results arrive, and compare, the slides and
   await settled(page)
   await inspect(bench, page, 'form')
 
-  const lines = await linesOnScreen(page)
+  const lines = (await linesOnScreen(page)).filter(([id]) => ['stop_share', 'mean_wait', 'followed_work'].includes(id))
   const slides = await walkThroughDeck(bench, page, 'form')
-  assert.deepEqual(slides.filter(({ title }) => title.startsWith('Approval')).flatMap((slide) => slide.lines), lines)
+  const [screen] = slides.find(({ title }) => title === 'Approval').screens.slice(-1)
+  assert.ok(lines.length >= 4)
+  for (const [id, ...figures] of lines) assert.ok(figures.every((figure) => screen.includes(figure)), `${id}: ${figures} in ${screen}`)
 
   await bench.click('Present')
   await inspect(bench, page, 'last-slide', [[390, 844]])
@@ -311,7 +316,7 @@ async function answer(page, fields, choices = []) {
 }
 
 async function assertProposalAsCompare(bench, page) {
-  await page.locator('.comparison .columns2').waitFor()
+  await page.locator('.comparison th.set1').first().waitFor()
   await settled(page, 200, '')
   await assertAsCompare(bench, page, await page.locator('.findings').getAttribute('data-command'), 200)
 }
@@ -358,7 +363,7 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
   await bench.click('Close')
   await chooseRow(page, 'quorum', /^10\s%/)
   await assertProposalAsCompare(bench, page)
-  assert.match(await text(page, '.form-rules'), /Households.* can block/)
+  assert.match(await text(page, '.grid-power'), /Households.* can block/)
   await inspect(bench, page, 'cooperative')
 })
 
@@ -374,7 +379,7 @@ task('jobs: suggestions become amendments, and the present rules get a brief', r
   await inspect(bench, page, 'suggestions')
   assert.match(await page.locator('.finding').first().innerText(), /●●● (more|shorter|lower) \(\d+ of \d+\)/)
   await page.getByRole('button', { name: 'Try it' }).first().click()
-  await page.locator('.comparison .columns2').waitFor()
+  await page.locator('.comparison th.set1').first().waitFor()
 })
 
 task('jobs: a stress test runs to its end, with an attack to watch and a change to try', PARTNERSHIP.replace('"2 years"', '"90 days"'), async (bench, page) => {
@@ -387,15 +392,15 @@ task('jobs: a stress test runs to its end, with an attack to watch and a change 
   await page.locator('button.request.dishonest').first().waitFor()
   await bench.click('Show')
   await page.getByRole('button', { name: 'Try it' }).first().click()
-  await page.locator('.comparison .columns2').waitFor()
+  await page.locator('.comparison th.set1').first().waitFor()
   await settled(page, 200, '')
   assert.match(await text(page, '.what-ifs'), /The amendment: /)
 })
 
 task('a window that is too short is explained, and a button lengthens it', PARTNERSHIP.replace('"72 hours"', '"1 day"'), async (bench, page) => {
-  assert.match(await text(page, '.notes .problem:has(button:not(.link))'), /After 1 day too few members of ‘stakeholders’ have read a request/)
+  assert.match(await text(page, '.notes .problem:has(button:not(.link))'), /After 1 day too few members of ‘\w+’ have read a request/)
   await page.getByRole('button', { name: /^Allow \d+ days/ }).click()
-  await page.locator('.comparison .columns2').waitFor()
+  await page.locator('.comparison th.set1').first().waitFor()
   await page.locator('.notes .problem').waitFor({ state: 'detached' })
 })
 
@@ -448,14 +453,32 @@ task('autosave: the page warns of a meeting that cannot be written, and asks bef
   assert.ok(await page.getByLabel('Twice the requests').isChecked())
 })
 
-task('the button Print unfolds the notes by row before it prints', PARTNERSHIP, async (bench, page) => {
-  const folded = '[data-line=stop_share] details'
-  await page.locator(folded).first().waitFor()
-  await page.evaluate((selector) => (globalThis.print = () => (globalThis.nFolded = document.querySelectorAll(selector).length)), folded)
+task('autosave: a kept amendment is still there after the server was stopped and started again', PARTNERSHIP, async (bench, page) => {
+  await bench.call('edit', { op: 'what_if', id: 'time_to_object', values: ['7 days'] })
+  await bench.call('edit', { op: 'keep_proposal', name: 'A week to object' })
+  await page.locator('header').getByText('meeting autosaved').waitFor()
 
-  await bench.click('Save the meeting')
-  await bench.click('Print')
-  await page.waitForFunction(() => 'nFolded' in globalThis)
-  assert.equal(await page.evaluate(() => globalThis.nFolded), 0)
-  await page.locator(folded).first().waitFor()
+  await bench.restart()
+  await bench.press('Continue it')
+  await page.locator('.kept', { hasText: 'A week to object' }).waitFor()
+  assert.equal(readFileSync(bench.file, 'utf8'), PARTNERSHIP)
+})
+
+task('deck: two amendments and an event take seven screens of few words', PARTNERSHIP, async (bench, page, context) => {
+  for (const [name, id, values] of [['A week to object', 'time_to_object', ['7 days']], ['Funders approve', 'funders_approve', []]]) {
+    await bench.call('edit', { op: 'what_if', id, values })
+    await bench.call('edit', { op: 'keep_proposal', name })
+    await bench.press('Take all back')
+    await page.locator('.comparison th.set1').first().waitFor({ state: 'detached' })
+  }
+  await page.getByLabel(/gives notice after/).click()
+  await settled(page, 200, '')
+
+  const screens = (await walkThroughDeck(bench, page, 'deck')).flatMap((slide) => slide.screens)
+  const nWords = screens.map((screen) => screen.split(' ').filter((word) => /\p{L}/u.test(word)).length)
+  const nNumbers = screens.map((screen) => screen.match(/\d+([ .]\d+)?/g).length)
+  context.diagnostic(`words: ${nWords}; numbers: ${nNumbers}`)
+  assert.equal(screens.length, 7)
+  assert.ok(nWords.reduce((sum, n) => sum + n) <= 650)
+  assert.ok(Math.max(...nWords.slice(1)) <= 90 && Math.max(...nNumbers.slice(1)) <= 35)
 })

@@ -41,7 +41,7 @@ task('both rule sets play on one clock, which stops when a funder leaves', readF
     for (const [at, { marks }] of sides.entries()) {
       assert.equal(await count(`.s${at} [data-count]`), marks.filter(({ steps, decided }) => (steps[0]?.[1] ?? decided) <= day).length, `day ${day}`)
     }
-    longestQueue = Math.max(longestQueue, await count('.s0 [data-body=Stakeholders] .box'))
+    longestQueue = Math.max(longestQueue, await count('.s0 [data-body=Funders] .box'))
     if (process.env.FOLKMOOT_PICTURES) await page.locator('.request-picture').screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/day-${day}.png` })
   }
   assert.ok(longestQueue >= 4, `${longestQueue}`)
@@ -82,7 +82,7 @@ task('six bodies with long names fit a slide, a phone and a sheet', null, async 
   await inspect(bench, page, 'six-bodies')
 
   await bench.click('Present')
-  await goToSlide(page, 'The amendment: speed and effort')
+  await goToSlide(page, 'The amendment')
   await page.keyboard.press('y')
   await page.waitForSelector('.slide .flows')
   await assertFitsTheScreen(page)

@@ -67,7 +67,7 @@ async function assertAmendmentAsCompare(bench, page, amend) {
   await bench.propose()
   await amend()
   await bench.click('Show what happens')
-  await page.locator('.comparison .columns2').waitFor()
+  await page.locator('.comparison th.set1').first().waitFor()
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await bench.save()
 
@@ -127,11 +127,11 @@ task('an amendment is marked in its cell, moves voting power, and is presented',
   await inspect(bench, page, 'tables')
 
   await bench.click('Show what happens')
-  await page.locator('.comparison .columns2').waitFor()
+  await page.locator('.comparison th.set1').first().waitFor()
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await inspect(bench, page, 'workshop')
   const slides = await walkThroughDeck(bench, page, 'workshop')
-  assert.match(slides.flatMap(({ lines }) => lines).join('\n'), /^standing,Full members.*,elects,can block$/m)
+  assert.match(slides.flatMap(({ screens }) => screens).join('\n'), /Full members.*: elects → can block/)
 })
 
 task('residents send large expenses to their meeting, with the figures of compare', async (bench, page) => {

@@ -22,7 +22,7 @@ test('the views of a comparison are accessible', async (context) => {
   context.after(bench.close)
   await bench.tickAttack()
   await bench.type(WINDOW, '7')
-  await page.waitForSelector('.robustness b')
+  await page.waitForSelector('.results .set1 small')
   await page.locator('h1').click()
   await inspect(bench, 'rules')
   for (const [opener, view] of [['Save the rules', 'save'], ['Export', 'export'], ['Add a step', 'steps'], ['Read day by day', 'trace']]) {
@@ -33,7 +33,7 @@ test('the views of a comparison are accessible', async (context) => {
   await page.waitForSelector('.control .error')
   await inspect(bench, 'error')
   await bench.type(WINDOW, '1')
-  await bench.results(1000)
+  await bench.results(200)
   for (const [tab, shown] of [['People and money', '[data-path$=pledge]'], ['Assumptions', '[data-path^=adversary]'], ['File', 'textarea']]) {
     await bench.click(tab)
     await page.waitForSelector(shown)
@@ -47,12 +47,10 @@ test('the views of a comparison are accessible', async (context) => {
   assert.deepEqual(bench.faults, [])
 })
 
-test('a scenario with phases has an accessible timeline', async (context) => {
+test('a scenario with phases is accessible', async (context) => {
   const bench = await openWorkbench(browser, readFileSync('scenarios/partnership_lifecycle.toml', 'utf8'))
   context.after(bench.close)
-  await bench.results(1000)
-  assert.match(await bench.page.locator('.timeline').innerText(), /Draft: day \d+, in .*\sof runs/)
-  await bench.page.locator('.timeline').scrollIntoViewIfNeeded()
-  await inspect(bench, 'timeline')
+  await bench.results(200)
+  await inspect(bench, 'phases')
   assert.deepEqual(bench.faults, [])
 })

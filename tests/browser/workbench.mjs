@@ -5,7 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { JOB_WAIT, PARTNERSHIP, WINDOW, launchBrowser, openWorkbench, test } from './harness.mjs'
+import { JOB_WAIT, PARTNERSHIP, WINDOW, assertShowsForm, launchBrowser, openWorkbench, test } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
@@ -35,37 +35,30 @@ async function downloaded({ page }, button) {
 task('a week: the page shows the numbers of the command in its footer', PARTNERSHIP, async (bench, page) => {
   await bench.tickAttack()
   await bench.type(WINDOW, '7 days')
-  await bench.results(1000)
-  assert.equal(await page.locator('h1').innerText(), 'From the baseline to the draft')
-  assert.match(await page.locator('.headline').innerText(), /(Money stolen|Useful work): [^→]+ → /)
-  const { metrics } = JSON.parse(bench.shell(`${await page.locator('footer code').innerText()} --json`)).pairs[0]
-  const numbers = async (row) => (await bench.row(row).innerText()).match(/\d([\d\s.]*\d)?/g).map((digits) => Number(digits.replace(/\s/g, '')))
-  // Figures have two significant digits.
-  for (const [row, id] of [['money_lost', 'money_diverted'], ['wait_by_money_days', 'request_wait_days']]) {
-    const { a, b, difference, low, high } = metrics[id]
-    const expected = [a, b, Math.abs(difference), ...[low, high].map(Math.abs).sort((one, other) => one - other)]
-    const shown = await numbers(row)
-    assert.ok(expected.every((value, at) => Math.abs(shown[at] - value) <= value / 20), `${shown} against ${expected}`)
-  }
+  await bench.results(200)
+  const command = await page.locator('footer code').innerText()
+  await assertShowsForm(page, JSON.parse(bench.shell(`${command} --replicates 200 --no-verdicts --json`)).form, '.results')
+
+  const { metrics } = JSON.parse(bench.shell(`${command} --json`)).pairs[0]
   await bench.click('Export')
   const lost = (await downloaded(bench, 'Trials')).split('\n').filter((line) => line.startsWith('draft,')).map((line) => Number(line.split(',')[2]))
   assert.ok(Math.abs(lost.reduce((sum, value) => sum + value) / 1000 - metrics.money_diverted.b) < 1e-6)
   assert.match(await downloaded(bench, /^Rules/), /^# Decision rules[^]*7 days/)
 })
 
-task('a day: the headline warns that thieves empty the treasury', PARTNERSHIP, async (bench, page) => {
+task('a day: the form shows that thieves empty the treasury', PARTNERSHIP, async (bench, page) => {
   await bench.tickAttack()
   await bench.type(WINDOW, '1 day')
-  await bench.results(1000)
-  assert.match(await page.locator('h1').innerText(), /^Under the draft the money runs out/)
+  await bench.results(200)
+  assert.ok(parseInt(await page.locator('[data-line=money_runs_out] .set1').innerText()) > 50)
 })
 
 task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, async (bench, page) => {
-  await bench.results(1000)
+  await bench.results(200)
   await page.evaluate((path) => {
     globalThis.seen = []
     const look = () => {
-      const head = document.querySelector('.frame:not(.stale) thead th:nth-child(3)')?.textContent
+      const head = document.querySelector('.frame:not(.stale) .changes')?.textContent
       const stop = document.querySelector(`[data-path="${path}"] [type=range]`)?.getAttribute('aria-valuetext')
       if (head && stop) globalThis.seen.push([stop, head, Number(document.querySelector('.frame').dataset.revision)])
     }
@@ -76,28 +69,19 @@ task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, asyn
   await page.mouse.down()
   for (let stop = 1; stop <= 6; stop++) await Promise.all([page.mouse.move(x + 10 + ((width - 20) * stop) / 6, y + 10), sleep(140)])
   await page.mouse.up()
-  await bench.results(1000)
+  await bench.results(200)
   const seen = await page.evaluate(() => globalThis.seen)
   assert.equal(seen.at(-1)[0], '14 days')
-  assert.ok(seen.every(([stop, head], at) => (stop === '3 days' ? !head.includes(':') : head.includes(stop)) && seen[at][2] >= (seen[at - 1]?.[2] ?? 0)))
-  while (await page.getByRole('button', { name: 'Undo' }).count()) await bench.click('Undo').then(() => bench.results(1000))
-  assert.deepEqual([...new Set(await page.locator('tbody .last').allInnerTexts())].map((text) => text.trim()), ['little or no change'])
-  const levels = (column) => page.locator(`.differences td:nth-of-type(${column}) b`).allInnerTexts()
-  assert.deepEqual(await levels(2), await levels(1))
+  assert.ok(seen.every(([stop, head], at) => (stop === '3 days' ? head.includes('the same') : head.includes(stop)) && seen[at][2] >= (seen[at - 1]?.[2] ?? 0)))
+  while (await page.getByRole('button', { name: 'Undo' }).count()) await bench.click('Undo').then(() => bench.results(200))
+  assert.equal(await page.locator('.results .set1').count(), 0)
   assert.equal(await draftText(bench), PARTNERSHIP)
-  await page.evaluate(() => {
-    globalThis.tops = new Set()
-    const look = () => globalThis.tops.add(Math.round(document.querySelector('.differences').getBoundingClientRect().top))
-    new MutationObserver(look).observe(document.querySelector('.results'), { subtree: true, attributes: true })
-  })
   await bench.type(WINDOW, '7')
-  await page.getByText('Draft: 7 days').first().waitFor()
-  await bench.results(1000)
-  assert.equal(await page.evaluate(() => globalThis.tops.size), 1, 'the table stays in place')
+  await page.locator('.results .changes', { hasText: '7 days' }).waitFor()
   await bench.click('pin as baseline')
   await bench.type(WINDOW, '14')
-  await bench.results()
-  assert.match(await page.locator('.differences thead').innerText(), /Baseline: 7 days[^]*Draft: 14 days/)
+  await page.locator('.frame:not(.stale) .changes', { hasText: '14 days' }).waitFor()
+  assert.match(await page.locator('.results .grid').first().innerText(), /7\sdays[^]*14\sdays/)
 })
 
 task('save: one changed line, and a question if the file has changed', PARTNERSHIP, async (bench, page) => {
@@ -109,7 +93,7 @@ task('save: one changed line, and a question if the file has changed', PARTNERSH
   await page.getByText('Saved.').waitFor()
   const saved = PARTNERSHIP.replace('"72 hours"', '"7 days"')
   assert.equal(readFileSync(bench.file, 'utf8'), saved)
-  const theirs = saved.replace('Partners can object', 'Their title')
+  const theirs = saved.replace('Funders can object', 'Their title')
   writeFileSync(bench.file, theirs)
   await page.locator('header').getByText('Their title').waitFor()
   await bench.type(WINDOW, '10')
@@ -220,12 +204,12 @@ task('mistakes: each is shown at its place and can be undone', PARTNERSHIP, asyn
     assert.equal(await draftText(bench), PARTNERSHIP)
   }
   await bench.click('People and money')
-  await page.getByRole('button', { name: 'Stakeholders' }).click()
+  await page.getByRole('button', { name: 'Funders' }).click()
   await bench.type('bodies.stakeholders.meets.every', '')
   await bench.control('bodies.stakeholders.meets.every').locator('.error').waitFor()
   await bench.click('File')
   await page.locator('textarea').fill(PARTNERSHIP.replace('seed         = 7', 'seed = = 7'))
-  await page.locator('.problems').getByText('Error in line 16').waitFor()
+  await page.locator('.problems').getByText(`Error in line ${PARTNERSHIP.split('seed  ')[0].split('\n').length}`).waitFor()
 })
 
 task('every example opens, and every kind of step can be added', PARTNERSHIP, async (bench, page) => {
@@ -257,7 +241,7 @@ task('every example opens, and every kind of step can be added', PARTNERSHIP, as
 task('story: one request is told on the days of `trace`', PARTNERSHIP, async (bench, page) => {
   await bench.tickAttack()
   await bench.type(WINDOW, '7')
-  await bench.results(1000)
+  await bench.results(200)
   assert.match(await page.locator('.story').innerText(), /would be stolen[^]*Baseline: Paid after[^]*Draft: Rejected after/)
   for (const [label, value] of [['Request', 'adversary-2'], ['Run', '1']]) {
     await page.locator('.story').getByLabel(label).fill(value)
@@ -275,7 +259,7 @@ task('jobs: a stress test survives a reload and is cancelled; the brief is that 
   await bench.click('Stress test')
   await page.waitForFunction(() => document.querySelector('.job progress')?.value > 0)
   await bench.type(WINDOW, '7')
-  await bench.results(1000)
+  await bench.results(200)
   await page.reload()
   assert.equal(bench.jobs().length, 1)
   await bench.click('Cancel')

@@ -36,8 +36,8 @@ pub(crate) fn cells(scenario: &Scenario) -> Vec<Finding> {
             "team `{name}` is loaded to {} of its capacity, so its queue will grow",
             percent(load)
         );
-        let hint =
-            "give it a higher `day_rate`, more `members` or smaller `work`, or expect long delays";
+        let hint = "give it a higher `day_rate`, more `members` or smaller `work`, or expect long delays; for grants \
+             that others carry out, use a stream with `pays = \"at_once\"`";
         Finding { flaw: None, path: format!("cells.{name}.work"), message, hint: hint.to_owned() }
     };
     busy.map(|(cell, load)| warning(&cell.name, load)).collect()

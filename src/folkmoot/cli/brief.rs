@@ -5,7 +5,7 @@ use super::command_line::Line;
 use super::number_format::{aligned_table, prefixed};
 use super::printing::{self, Browsers};
 use super::progress::with_variant_bar;
-use super::reports::form_text::render_sections;
+use super::reports::form_text::render_grids;
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
 use super::terminal::comparison_bar::ComparisonBar;
@@ -213,8 +213,11 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// Renders the title, what changes, any choice and the habits.
 fn render_summary(report: &BriefReport, options: &PageOptions, habits: &str) -> String {
     let page = &report.page;
-    let mut text =
-        format!("{}\n{}\n", page.finding, render_sections(&report.form, &["changes", "overall"]));
+    let mut text = format!(
+        "{}\n{}\n",
+        page.finding,
+        render_grids(&report.form.only(&["changes"]).grids(false))
+    );
 
     if options.has_priorities || options.for_researchers {
         let decide = format!("{} {}", page.decide, page.condition);

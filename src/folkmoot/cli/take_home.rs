@@ -30,7 +30,7 @@ macro_rules! embedded {
 #[rustfmt::skip]
 pub(crate) const FILES: &[(&str, &str)] = &embedded![
     "base.css", "editor.css", "results.css", "pages.css", "meeting.css", "main.js", "api.js", "dom.js", "store.js", "controls.js",
-    "editor.js", "route.js", "results.js", "panels.js", "story.js", "toolbar.js", "dialogs.js", "start.js", "meeting.js", "map.js",
+    "editor.js", "route.js", "results.js", "bars.js", "story.js", "toolbar.js", "dialogs.js", "start.js", "meeting.js", "map.js",
     "what_ifs.js", "figures.js", "requests.js", "forms.js", "jobs.js", "link.js", "memory.js", "refusal.js", "offline.js", "page.js",
     "form.js", "paging.js", "stored.js", "workers.js", "tables.css", "tables.js", "slides.css", "slides.js",
     "requests.css", "clock.js", "frames.js", "saving.js", "lever.css", "lever.js", "autosave.js"

@@ -66,7 +66,7 @@ pub struct ScenarioFile {
     pub schema: u32,
     /// The question that the scenario asks, in the author's words.
     pub question: String,
-    /// Display name of this rule set, such as `Partners can object`. Absent: the name of the file.
+    /// Display name of this rule set, such as `Funders can object`. Absent: the name of the file.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub title: String,
     /// Your own description of this rule set, which a brief prints below its title. Absent: none.

@@ -3,10 +3,16 @@
 use super::results::Results;
 use super::{FormCell, FormLine, FormSection, Subject};
 use crate::comparison::finding::{Quantity, attack_clause, loss_metric};
-use crate::rights::{SideFigures, SidePower, SideRole, describe_time_to_decide};
+use crate::quantity::duration_words;
+use crate::rights::{Side, SideFigures, SidePower, SideRole, describe_time_to_decide};
 use folkmoot_base::format::{distinct, whole_percent};
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::{Asks, Stage};
+use folkmoot_base::text::capital;
+use folkmoot_base::units::GroupId;
 use folkmoot_model::attack::Role;
 use folkmoot_model::metrics::id;
+use folkmoot_model::scenario::Scenario;
 
 /// The least difference in a share that marks a line as differing. Staged disputes have few runs,
 /// so smaller differences are noise.
@@ -16,31 +22,36 @@ const MIN_DIFFERENCE: f64 = 0.05;
 /// share would be printed as none.
 const MIN_SHOWN_SHARE: f64 = 0.005;
 
-/// Builds the section "Power balance in a dispute"; `None` if there is no dispute to stage and no
+/// Builds the section "In a dispute"; `None` if there is no dispute to stage and no
 /// theft.
 pub(super) fn section(results: &Results) -> Option<FormSection> {
     let mut lines = Vec::new();
     for power in results.rights.disputing() {
         lines.extend(stop_lines(results, power));
     }
-    for power in results.rights.sides.iter().filter(|power| power.side.shows_leaving) {
-        lines.push(withdrawal(results, power));
+    let does_exit_differ = results.differ_in(|set| &set.organisation.exit);
+    for power in &results.rights.sides {
+        let is_lead = power.side.role == SideRole::Lead && power.side.leaves;
+        if power.side.shows_leaving || does_exit_differ && is_lead {
+            lines.push(withdrawal(results, power));
+            lines.extend(sums_withdrawn(results, power).into_iter().filter(|_| does_exit_differ));
+        }
     }
 
     let mut basis = "simulated".to_owned();
     if !lines.is_empty() {
-        basis += ": one side opposes every request, or leaves";
+        basis = "one side opposes every request, or leaves".to_owned();
         basis.extend(results.rights.describe_sample().map(|sample| format!("; {sample}")));
     }
     lines.extend(theft(results));
 
-    let title = "Power balance in a dispute".to_owned();
+    let title = "In a dispute".to_owned();
     (!lines.is_empty()).then(|| FormSection {
         id: "dispute",
         title,
         basis,
         lines,
-        notes: Vec::new(),
+        ..FormSection::default()
     })
 }
 
@@ -66,9 +77,7 @@ fn share_line(
             .is_none_or(|(own, first)| (own - first).abs() >= MIN_DIFFERENCE)
     };
     FormLine {
-        about: vec![Subject::Side(
-            if side.role.is_unique() { side.role.key() } else { &side.id }.to_owned(),
-        )],
+        about: vec![subject_of(side)],
         differs: line.differs && line.cells.iter().any(is_far),
         ..line
     }
@@ -81,6 +90,8 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
     for (cell, figures) in usual.cells.iter_mut().zip(&power.by_rule_set) {
         cell.note = describe_parts(figures);
     }
+    usual.short_label = format!("{} can stop", capital(&side.name));
+    usual.is_detail = results.sets.iter().all(|set| holds_every_vote(set, side));
     if !matches!(side.role, SideRole::Funders | SideRole::Objectors) {
         return vec![usual];
     }
@@ -100,7 +111,22 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
             cell.note = habit.unwrap_or_default();
         }
     }
+    present.is_detail = usual.is_detail;
     vec![usual, present]
+}
+
+/// Returns whether a side has all seats in every step, and must approve there. What it can stop is
+/// then no news.
+fn holds_every_vote(scenario: &Scenario, side: &Side) -> bool {
+    let is_own = |group: &GroupId| side.groups.contains(&scenario.groups[group.idx()].name);
+    let holds = |stage: &Stage| match (stage.mechanism.asks(), stage.decider) {
+        (Asks::Nothing, _) => true,
+        (Asks::Objection, _) | (_, Decider::OwnCell | Decider::Nobody) => false,
+        (_, Decider::Body(body)) => scenario.bodies[body.idx()].groups.iter().all(is_own),
+    };
+
+    let mut routes = scenario.kinds.iter().filter(|kind| kind.pays_out).map(|kind| &kind.route);
+    !side.is_part_of_group && routes.all(|route| !route.is_empty() && route.iter().all(holds))
 }
 
 /// Lists the rows behind a share; empty if the share is the same in all of them.
@@ -121,10 +147,10 @@ fn withdrawal(results: &Results, power: &SidePower) -> FormLine {
     let label = format!("Money {} can withdraw", power.side.who());
     let mut line = share_line("withdraw_share", label, power, |it| it.withdraw_share);
     let who = if power.side.members > 1 { "all decide" } else { "it decides" };
-    line.note = format!(
-        "of all that would be paid in, if {who} to leave {}",
-        describe_time_to_decide(results.sets[0])
-    );
+    let when = describe_time_to_decide(results.sets[0]);
+    line.note = format!("of all that would be paid in, if {who} to leave {when}");
+    line.short_label = format!("{} can withdraw", capital(&power.side.name));
+    line.grid_label = format!("{} {when}", line.label);
 
     for ((cell, figures), set) in line.cells.iter_mut().zip(&power.by_rule_set).zip(results.sets) {
         let Some((all, refund)) = figures.withdraw_money.zip(figures.refund_money) else {
@@ -137,6 +163,32 @@ fn withdrawal(results: &Results, power: &SidePower) -> FormLine {
     line
 }
 
+/// Returns the lines on the sums that a side takes along, and withholds until the run ends.
+fn sums_withdrawn(results: &Results, power: &SidePower) -> [FormLine; 2] {
+    let first = results.sets[0];
+    let money = Quantity::of(id::MONEY_PAID_IN, first);
+    let line = |id: &str, label: String, sum: &dyn Fn(&SideFigures) -> Option<f64>| {
+        let cell = |figures: &SideFigures| match sum(figures) {
+            Some(sum) => FormCell::of_value(sum, money.level(sum, None)),
+            None => FormCell::not_computed(),
+        };
+        let line = FormLine::new(id, label, power.by_rule_set.iter().map(cell).collect());
+        FormLine { about: vec![subject_of(&power.side)], ..line }
+    };
+
+    let period = duration_words(first.clock.days(first.horizon));
+    [
+        line("refund_money", "\u{2013} as a refund".to_owned(), &|it| it.refund_money),
+        line("withheld_money", format!("\u{2013} as payments withheld, of {period}"), &|it| {
+            Some((it.withdraw_money? - it.refund_money?).max(0.0))
+        }),
+    ]
+}
+
+fn subject_of(side: &Side) -> Subject {
+    Subject::Side(if side.role.is_unique() { side.role.key() } else { &side.id }.to_owned())
+}
+
 fn theft(results: &Results) -> Option<FormLine> {
     let attack = results.stated.attack.as_ref()?;
     let mut plans = results.sets.iter().flat_map(|set| &set.organisation.adversary);
@@ -146,6 +198,7 @@ fn theft(results: &Results) -> Option<FormLine> {
 
     let mut line = results.stated.line("money_stolen", "Money stolen", loss_metric(results.sets));
     line.note = format!("of the money paid in, if {attack}");
+    line.grid_label = format!("Money stolen if {attack}");
 
     let watched = &results.rights.watched;
     let only_rows_change = results.authority.table.differences.iter().all(Vec::is_empty)

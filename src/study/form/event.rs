@@ -82,6 +82,8 @@ impl SimulatedForm {
         }
         FormLine {
             note: "now, without the event = 100".to_owned(),
+            grid_label: format!("{label} (now, without the event = 100)"),
+            is_beside_calm: true,
             differs: true,
             ..FormLine::new(id, label, cells)
         }
@@ -93,6 +95,7 @@ fn add_calm_figures(line: &mut FormLine, calm: &ComparisonForm) {
     let mut lines = calm.section("throughput").into_iter().flat_map(|section| &section.lines);
     let Some(twin) = lines.find(|it| it.id == line.id && it.about == line.about) else { return };
 
+    line.is_beside_calm = true;
     for (cell, without) in line.cells.iter_mut().zip(&twin.cells) {
         if without.value.is_some() {
             line.differs |= cell.text != without.text;

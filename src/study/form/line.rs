@@ -1,6 +1,8 @@
 //! The parts of a form: sections, lines and cells.
 
+use super::Grid;
 use super::verdict::FormVerdict;
+use crate::grid::Subject;
 use folkmoot_base::units::Money;
 use folkmoot_model::story::authority::Row;
 use serde::Serialize;
@@ -16,6 +18,9 @@ pub struct FormSection {
     pub lines: Vec<FormLine>,
     /// Sentences in small print below the lines.
     pub notes: Vec<String>,
+    /// The grids of a section from the rules.
+    #[serde(skip)]
+    pub grids: Vec<Grid>,
 }
 
 /// One fact or figure under each rule set.
@@ -32,30 +37,20 @@ pub struct FormLine {
     pub note: String,
     /// The line's cell under each rule set.
     pub cells: Vec<FormCell>,
-    /// Whether the rule sets differ here. Layouts tint such a line, or set the others in grey.
+    /// Whether the rule sets differ here.
     pub differs: bool,
-}
-
-/// What a line is about, by its names in the scenario file.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Subject {
-    /// A row of who decides what. The bounds of its costs are in major units.
-    Row {
-        kind: String,
-        cost_above: Option<f64>,
-        cost_at_most: Option<f64>,
-    },
-    Step {
-        kind: String,
-        stage: String,
-    },
-    Body(String),
-    Group(String),
-    /// A side in a dispute.
-    Side(String),
-    /// A clause that belongs to no row, such as `exit`.
-    Clause(String),
+    /// A label that needs no small print; empty if `label` needs none either.
+    #[serde(skip)]
+    pub grid_label: String,
+    /// A label of few words for a slide; empty if `label` is short enough.
+    #[serde(skip)]
+    pub short_label: String,
+    /// Whether only `--all` shows the line.
+    #[serde(skip)]
+    pub is_detail: bool,
+    /// Whether the note of each cell is its figure without an event.
+    #[serde(skip)]
+    pub is_beside_calm: bool,
 }
 
 /// The content of one line of the form under one rule set.
@@ -69,7 +64,7 @@ pub struct FormCell {
     pub clauses: Vec<Clause>,
     /// Small print below the text; may be empty.
     pub note: String,
-    /// Set if the text is a group's standing, which pages draw as a badge.
+    /// Set if the text is a group's standing.
     pub standing: Option<Standing>,
     /// The length of a bar, from 0 to 1.
     pub bar: Option<f64>,
@@ -121,6 +116,10 @@ impl Subject {
 }
 
 impl FormLine {
+    /// Returns the label that needs no small print.
+    pub fn whole_label(&self) -> &str {
+        if self.grid_label.is_empty() { &self.label } else { &self.grid_label }
+    }
     /// Returns a line that differs if the texts or the notes of its cells do.
     pub(super) fn new(id: &str, label: impl Into<String>, cells: Vec<FormCell>) -> FormLine {
         let differs = cells.iter().any(|it| it.text != cells[0].text || it.note != cells[0].note);

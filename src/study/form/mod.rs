@@ -1,9 +1,9 @@
 //! The fixed form of every comparison: five sections, with a column for each rule set.
 //!
 //! ```text
-//!   the rules --> changes, rules ------------+
-//!   staged disputes --> dispute              +--> ComparisonForm --> terminal | page | JSON
-//!   paired runs --> throughput, assumptions -+
+//!   the rules --> changes, rules ------------+                      +--> grids --> terminal | page
+//!   staged disputes --> dispute              +--> ComparisonForm ---+
+//!   paired runs --> throughput, assumptions -+                      +--> JSON
 //! ```
 //!
 //! The rules that differ decide which lines appear; the size of a result never does. A figure is
@@ -20,8 +20,8 @@
 //! 5. `assumptions` says what the figures rest on.
 //!
 //! `results` turns findings into cells, each with its `verdict`. `pending` fills a form whose runs
-//! have not ended, `event` sets the figures under an event beside those without it, and `html`
-//! renders the form.
+//! have not ended, `event` sets the figures under an event beside those without it. `grids` lays
+//! the form out, `html` renders the grids, and `released` fills the lines that only the JSON has.
 //!
 //! Here a *row* is a row of the table of who decides what: one kind of decision in one band of
 //! costs. A *step* is a stage, and a row's *way* is the stages that its requests can enter.
@@ -30,18 +30,22 @@ mod assumptions;
 mod changes;
 mod dispute;
 mod event;
+mod grids;
 mod html;
 mod line;
 mod pending;
 mod quorums;
+mod released;
 mod results;
 mod rules;
 mod throughput;
 mod verdict;
+mod workload;
 
+pub use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
 pub use event::SimulatedForm;
 pub use html::STYLE;
-pub use line::{Clause, FormCell, FormLine, FormSection, Standing, Subject};
+pub use line::{Clause, FormCell, FormLine, FormSection, Standing};
 pub use verdict::FormVerdict;
 
 use crate::authority::side_name;
@@ -51,14 +55,18 @@ use crate::rights::Rights;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
+use grids::steps::RowResults;
 use results::Results;
 use serde::Serialize;
 
 /// The words before the simulated habits, on every screen and page.
 pub const RECORDS: &str = "Check against your records:";
 
-/// With more changed rows or rule sets than this, the form has the block "Overall".
+/// With more changed rows or rule sets than this, the JSON has the section "Overall".
 const MAX_WITHOUT_OVERALL: usize = 2;
+
+/// What stands in the place of a figure that no run has given.
+const UNKNOWN: &str = "\u{2013}";
 
 /// The lines that "Overall" repeats.
 const OVERALL: [&str; 5] = ["stop_share", "mean_wait", FINISHED_WORK, USEFUL_WORK, "money_stolen"];
@@ -123,7 +131,13 @@ impl ComparisonForm {
     pub fn with_results(mut self, compared: &ComparedRuleSets, rights: &Rights) -> ComparisonForm {
         let results = Results::new(compared, rights);
         if let Some(changes) = self.sections.first_mut() {
-            throughput::add_workloads(changes, results.sets, &results.authority);
+            let shown = (0..results.sets.len()).collect();
+            let unknown = if compared.n_runs == 0 { pending::PENDING } else { UNKNOWN };
+            let authority = &results.authority;
+            changes::add_figures(
+                changes,
+                &RowResults { sets: results.sets, authority, shown, unknown },
+            );
         }
 
         if compared.test.has_chosen_metrics {
@@ -169,14 +183,20 @@ impl ComparisonForm {
         }
 
         let [title, basis] = ["Overall", "simulated"].map(str::to_owned);
-        FormSection { id: "overall", title, basis, lines, notes: Vec::new() }
+        FormSection { id: "overall", title, basis, lines, ..FormSection::default() }
     }
 
     /// Returns the form of the first rule set and one other, for a sheet of its own.
     pub(crate) fn of_amendment(&self, compared: &ComparedRuleSets, set: usize) -> ComparisonForm {
         let pair = [0, set];
         let mut sections = Vec::from(sections_from_rules(&pair.map(|at| compared.scenarios[at])));
-        throughput::add_workloads(&mut sections[0], &compared.scenarios, &compared.authority());
+        let results = RowResults {
+            sets: &compared.scenarios,
+            authority: &compared.authority(),
+            shown: pair.into(),
+            unknown: UNKNOWN,
+        };
+        changes::add_figures(&mut sections[0], &results);
 
         for mut section in
             ["dispute", "throughput"].iter().filter_map(|id| self.section(id).cloned())
@@ -226,13 +246,5 @@ impl FormLine {
     fn simulated(id: &str, label: impl Into<String>, cells: Vec<FormCell>) -> FormLine {
         let line = FormLine::new(id, label, cells);
         FormLine { differs: (1..line.cells.len()).any(|set| line.differs_in(set)), ..line }
-    }
-}
-
-impl FormSection {
-    /// Returns the lines that a screen or a page shows.
-    #[doc(hidden)]
-    pub fn shown_lines(&self) -> Vec<&FormLine> {
-        self.lines.iter().filter(|line| line.id != FINISHED_WORK).collect()
     }
 }

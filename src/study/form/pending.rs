@@ -7,7 +7,7 @@ use crate::comparison::view::{ComparedRuleSets, SignificanceTest};
 use crate::rights::Rights;
 use folkmoot_model::scenario::Scenario;
 
-const PENDING: &str = "\u{2026}";
+pub(super) const PENDING: &str = "\u{2026}";
 
 impl ComparisonForm {
     /// Adds the simulated sections before any simulation has ended.

@@ -1,4 +1,4 @@
-//! The lines of section 4 on how often a step lacks its quorum at the first call.
+//! The lines of section 4 on how often a step lacks its quorum.
 
 use super::results::Results;
 use super::{FormCell, FormLine, FormVerdict, Subject};
@@ -6,6 +6,7 @@ use crate::rights::describe_taking_part_in;
 use crate::rights::watched_rows::{has_quorum, steps_in_scope};
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{capital, verb_ending_after};
+use folkmoot_model::metrics::id::MISSED_QUORUM_SHARE;
 use folkmoot_model::scenario::Scenario;
 
 /// The least difference in the share of missed quorums that counts. Quorums are counted in few
@@ -25,10 +26,29 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
             }
         }
     }
-    forums
-        .into_iter()
-        .map(|(set, body, at_meeting)| line(results, body, &set.called(body), at_meeting))
-        .collect()
+    let mut lines = Vec::new();
+    for (set, body, at_meeting) in forums {
+        lines.push(line(results, body, &set.called(body), at_meeting));
+    }
+    if results.sets.iter().any(|set| has_second_call(set)) {
+        let label = "\u{2013} after any second call, in the body that fails most";
+        lines.push(results.ordinary.line(
+            "missed_quorum_after_second_call",
+            label,
+            MISSED_QUORUM_SHARE,
+        ));
+    }
+    lines
+}
+
+/// Returns whether a meeting on the changed rows is called again if it misses its quorum.
+fn has_second_call(scenario: &Scenario) -> bool {
+    steps_in_scope(scenario).into_iter().any(|(stage, body)| {
+        let meetings = scenario.bodies[body.idx()].meets.as_ref();
+        stage.at_meeting
+            && has_quorum(scenario, stage, body)
+            && meetings.is_some_and(|it| it.convening.reconvene.is_some())
+    })
 }
 
 fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine {
@@ -45,7 +65,7 @@ fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine
         let share = with_quorum
             .and_then(|(_, id)| results.rights.watched.get(at)?.missed_share((*id, at_meeting)));
         cells.push(match (with_quorum, share) {
-            _ if steps.is_empty() => FormCell::of_text("no such step"),
+            _ if steps.is_empty() => FormCell::of_text("not on these requests"),
             (None, _) => FormCell::of_text("no minimum"),
             (_, None) => FormCell::not_computed(),
             (_, Some(share)) => FormCell::of_value(share, whole_percent(share)),
@@ -67,9 +87,11 @@ fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine
         note += &format!(", if each member {} (assumed)", distinct(turnouts).join(", or "));
     }
 
+    let occasions = if at_meeting { "meetings" } else { "written votes" };
     let label = format!("{} lack{} a quorum", capital(name), verb_ending_after(name));
     FormLine {
         about: vec![Subject::Body(body.to_owned())],
+        grid_label: format!("{}: {occasions} without a quorum", capital(name)),
         note,
         ..FormLine::simulated(id, label, cells)
     }

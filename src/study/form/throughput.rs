@@ -1,27 +1,23 @@
 //! Section 4 of the form: speed and effort, in a fixed order.
 
 use super::results::Results;
+use super::workload::describe_workload;
 use super::{FINISHED_WORK, FormCell, FormLine, FormSection, Subject, USEFUL_WORK, quorums};
-use crate::authority::Authority;
 use crate::comparison::Criterion;
-use crate::comparison::authority::count_in_words;
 use crate::comparison::finding::{Quantity, Remark, Scale};
 use crate::quantity::{STANDSTILL, duration_words};
-use folkmoot_base::format::{count_of, whole_percent};
+use folkmoot_base::format::count_of;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
-use folkmoot_base::units::{Money, share_of};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::{Pays, Scenario};
-use folkmoot_model::story::authority::Row;
 
 pub(super) fn section(results: &Results) -> FormSection {
     let mut lines = waits(results);
     lines.extend(quorums::lines(results));
     lines.extend(effort_and_failures(results));
     lines.extend(outcomes(results));
-    with_lines(results, "Throughput: speed and effort", lines)
+    with_lines(results, "Throughput", lines)
 }
 
 /// Returns the section with the metrics that the user has named, in their order.
@@ -43,7 +39,13 @@ fn with_lines(results: &Results, title: &str, lines: Vec<FormLine>) -> FormSecti
         horizon(results),
         results.ordinary.attack.as_deref().unwrap_or("everybody is honest")
     );
-    FormSection { id: "throughput", title: title.to_owned(), basis, lines, notes: Vec::new() }
+    FormSection {
+        id: "throughput",
+        title: title.to_owned(),
+        basis,
+        lines,
+        ..FormSection::default()
+    }
 }
 
 fn horizon(results: &Results) -> String {
@@ -73,6 +75,9 @@ fn waits(results: &Results) -> Vec<FormLine> {
         if places.iter().any(|at| rows[*at].pays) {
             let which = if results.authority.is_whole() { "all" } else { "the affected" };
             mean.note = format!("of {which} requests for money, weighted by amount");
+            let rows = if results.authority.is_whole() { "" } else { " of changed rows" };
+            mean.short_label = format!("Mean wait{rows}");
+            mean.grid_label = format!("Mean wait{rows} (large sums count more)");
         }
         lines.push(mean);
     }
@@ -109,61 +114,6 @@ fn wait_of_row(results: &Results, at: usize) -> FormLine {
     }
 }
 
-/// Fills in how many requests each changed row of section 1 has.
-pub(super) fn add_workloads(changes: &mut FormSection, sets: &[&Scenario], authority: &Authority) {
-    for line in changes.lines.iter_mut().filter(|line| line.id == "row") {
-        line.note = describe_workload(&line.about, sets, authority);
-    }
-}
-
-/// Describes the requests in the rows `about`: `about 13 a year, 42 % of the money requested`.
-/// Empty without figures.
-fn describe_workload(about: &[Subject], sets: &[&Scenario], authority: &Authority) -> String {
-    let rows = || authority.table.rows.iter().zip(&authority.figures);
-    let is_meant = |row: &Row| about.iter().any(|subject| includes(subject, row));
-
-    // A kind that the present rules lack counts under the first rule set that has it.
-    for (at, set) in sets.iter().enumerate() {
-        let [mut n_requests, mut money, mut all_money] = [0.0; 3];
-        for (row, figures) in rows().filter_map(|(row, figures)| Some((row, figures[at]?))) {
-            let spending = if is_spending(set, row) { figures.money_per_year } else { 0.0 };
-            all_money += spending;
-            if is_meant(row) {
-                n_requests += figures.requests_per_year;
-                money += spending;
-            }
-        }
-
-        if n_requests > 0.0 {
-            let share = if money > 0.0 { share_of(money, all_money) } else { None };
-            let share = share.map(|it| format!(", {} of the money requested", whole_percent(it)));
-            return format!(
-                "about {} a year{}",
-                count_in_words(n_requests),
-                share.unwrap_or_default()
-            );
-        }
-    }
-    String::new()
-}
-
-fn includes(subject: &Subject, row: &Row) -> bool {
-    let Subject::Row { kind, cost_above, cost_at_most } = subject else { return false };
-    let top = row.band.at_most.map_or(f64::INFINITY, Money::major);
-    *kind == row.kind
-        && *cost_above <= row.band.above.map(Money::major)
-        && top <= cost_at_most.unwrap_or(f64::INFINITY)
-}
-
-/// Returns whether the money of a row leaves the organisation, which that of a budget does not.
-fn is_spending(scenario: &Scenario, row: &Row) -> bool {
-    let mut streams =
-        scenario.sources.iter().filter(|it| scenario.kinds[it.kind.idx()].name == row.kind);
-    streams.any(|it| {
-        !it.is_attack() && matches!(it.pays, Pays::AtOnce | Pays::Work(_)) && it.refills.is_none()
-    })
-}
-
 /// Returns the hours, what goes wrong in the whole organisation, and the costs of changed controls.
 fn effort_and_failures(results: &Results) -> Vec<FormLine> {
     let pays = results.authority.table.rows.iter().any(|row| row.pays);
@@ -173,7 +123,8 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
     let may_leave = results
         .sets
         .iter()
-        .any(|set| set.organisation.exit.takes != Takes::Nothing || set.declares_aims());
+        .any(|set| set.organisation.exit.takes != Takes::Nothing || set.declares_aims())
+        || results.differ_in(|set| &set.organisation.exit);
     let period = horizon(results);
 
     let mut lines = Vec::new();
@@ -195,11 +146,15 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
         add("time_to_deliver", "Time until work is done", id::DELIVERY_DELAY_MEDIAN_DAYS);
     }
     if may_leave {
-        add("members_who_leave", &format!("Members who leave in {period}"), id::EXITS);
+        add("members_who_leave", &format!("Number of members who leave in {period}"), id::EXITS);
     }
 
-    if let Some(line) = lines.iter_mut().find(|line| line.id == "standstill") {
-        line.note = "no more money, members or decisions".to_owned();
+    // The unpaid and undecided requests show the same harm as these chances.
+    for line in &mut lines {
+        line.is_detail = ["money_runs_out", "standstill"].contains(&line.id.as_str());
+        if line.id == "standstill" {
+            line.note = "no more money, members or decisions".to_owned();
+        }
     }
     lines
 }
@@ -217,12 +172,20 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
         ),
     ];
     lines[1].note = "they cost more than they are worth".to_owned();
+    lines[1].is_detail = true;
 
     // Useful work has no unit that a reader knows, so a single rule set has no such line.
     if results.sets.len() > 1 {
         let index = |id, label: &str, metric, note: &str| {
-            let base = if runs.is_index(metric) { "; now = 100" } else { "" };
-            FormLine { note: format!("{note}{base}"), ..runs.line(id, label, metric) }
+            let line = FormLine { note: note.to_owned(), ..runs.line(id, label, metric) };
+            if !runs.is_index(metric) {
+                return line;
+            }
+            FormLine {
+                note: format!("{note}; now = 100"),
+                grid_label: format!("{label} (now = 100)"),
+                ..line
+            }
         };
         let period = horizon(results);
         let of_requests = format!("the value that comes of the requests of {period}");

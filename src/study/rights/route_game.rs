@@ -38,6 +38,11 @@ impl<'w> RouteGame<'w> {
         self.game.as_ref().is_ok_and(|game| game.can(Acts::Carry, members))
     }
 
+    /// Returns whether some members can block by their votes, without staying away.
+    pub(crate) fn can_outvote(&self, members: &[PartyId]) -> bool {
+        self.game.as_ref().is_ok_and(|game| game.can(Acts::Stop, members))
+    }
+
     /// Returns whether some members, in the order of their ids, can block. Nobody can if no request
     /// passes anyway.
     pub(crate) fn can_block(&self, members: &[PartyId]) -> bool {

@@ -32,6 +32,9 @@ pub(crate) enum Fewest {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct StepCounts {
     pub n_seats: u32,
+    /// The fewest who must take part, at a first meeting and at a second call.
+    pub quorum: Fewest,
+    pub second_quorum: Fewest,
     pub to_approve: Fewest,
     pub at_lowest_turnout: Fewest,
     /// The number of members who take part at the lowest turnout; `None` if that depends on their
@@ -181,6 +184,9 @@ impl<'a> Ballots<'a> {
             return counts;
         }
 
+        counts.second_quorum = self.fewest(&|yes| self.passes(yes, Side::default()));
+        counts.quorum =
+            self.fewest(&|yes| self.passes(yes, Side::default()) && self.can_meet_at_once(yes));
         counts.absences = self.fewest(&|absent| !self.passes(self.all - absent, Side::default()));
         counts.at_lowest_turnout = self.fewest(&|yes| self.opponents_for_quorum(yes).is_some());
         if let Fewest::Members(n_yes) = counts.at_lowest_turnout
@@ -232,13 +238,24 @@ impl<'a> Ballots<'a> {
     fn can_meet(&self, present: Side) -> bool {
         let Some(meetings) = self.meetings else { return true };
         let stage = self.seats.stage;
-        let attendees = |side: Side| {
-            Attendees::of_side(Side { weight: without_casting_vote(stage, side.weight), ..side })
-        };
-
         // One member who decides alone does not stand for all who must attend the meeting.
-        let presence = Presence { present: attendees(present), all: attendees(self.all) };
-        present.seats > 0 && (stage.mechanism.is_alone() || meetings.can_decide(stage, presence))
+        present.seats > 0
+            && (stage.mechanism.is_alone() || meetings.can_decide(stage, self.presence(present)))
+    }
+
+    /// Returns whether these members are enough for the first call of the stage's meeting.
+    fn can_meet_at_once(&self, present: Side) -> bool {
+        let stage = self.seats.stage;
+        let quorum = self.meetings.and_then(|meetings| meetings.first_quorum_for(stage));
+        stage.mechanism.is_alone() || quorum.is_none_or(|it| it.is_met(self.presence(present)))
+    }
+
+    fn presence(&self, present: Side) -> Presence {
+        let attendees = |side: Side| {
+            let weight = without_casting_vote(self.seats.stage, side.weight);
+            Attendees::of_side(Side { weight, ..side })
+        };
+        Presence { present: attendees(present), all: attendees(self.all) }
     }
 
     /// Returns how the stage ends if all others stay away; `None` if it stays open.

@@ -24,6 +24,7 @@ pub use tree::{Difference, Tree, differences, join, quoted};
 
 use folkmoot_model::scenario::{Problem, Problems, edited};
 use folkmoot_study::command_line::Edit;
+pub(crate) use restructure::move_above;
 
 /// The most steps in a rewrite of a scenario text. Each step removes a difference, so this limit
 /// only ends a rewrite that does not converge.

@@ -55,11 +55,37 @@ pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<S
     }
 
     attach_banners(&mut document, banners);
-    Some(if text.contains("\r\n") {
+    Some(with_line_ends_of(text, &document))
+}
+
+/// Moves the table `key` of a section above its table `other`, with their comments. Returns `None`
+/// if the text lacks either.
+pub(crate) fn move_above(text: &str, section: &str, key: &str, other: &str) -> Option<String> {
+    let mut document: DocumentMut = text.replace("\r\n", "\n").parse().ok()?;
+    let banners = detach_banners(document.as_table_mut());
+    let section = document.get_mut(section)?.as_table_mut()?;
+
+    // Headers with the same position are written in the order of their keys.
+    let position = section.get(other)?.as_table().and_then(Table::position);
+    if let Some(table) = section.get_mut(key)?.as_table_mut() {
+        visit_headers(table, &mut |table| table.set_position(position));
+    }
+    let mut order: Vec<String> = section.iter().map(|(key, _)| key.to_owned()).collect();
+    order.retain(|it| it != key);
+    order.insert(order.iter().position(|it| it == other)?, key.to_owned());
+    let rank = |key: &str| order.iter().position(|it| it == key);
+    section.sort_values_by(|one, _, next, _| rank(one).cmp(&rank(next)));
+
+    attach_banners(&mut document, banners);
+    Some(with_line_ends_of(text, &document))
+}
+
+fn with_line_ends_of(text: &str, document: &DocumentMut) -> String {
+    if text.contains("\r\n") {
         document.to_string().replace('\n', "\r\n")
     } else {
         document.to_string()
-    })
+    }
 }
 
 /// Returns the byte range of the old value if it is written in one piece, and whether its entry has

@@ -98,7 +98,7 @@ pub(crate) enum Step {
 }
 
 impl Step {
-    /// Returns whether only the Details view shows this step's results.
+    /// Returns whether only released topics have this step's results, which no page shows.
     pub(crate) fn is_for_details(self) -> bool {
         self.is_long() && !matches!(self, Step::Check(_))
     }
@@ -173,7 +173,11 @@ impl Runner {
         let n = match step {
             Step::First => {
                 let form = self.forms(0, Depth::Trials, stop).of_draft(task)?;
-                publish("form", json!({ "title": forms::title_of(task), "form": form }));
+                let grids = form.grids_of_page();
+                publish(
+                    "form",
+                    json!({ "title": forms::title_of(task), "form": form, "grids": grids }),
+                );
                 self.publish_lever(task, stop, publish)?;
 
                 let n_known =

@@ -2,7 +2,8 @@
 
 use super::Side;
 use super::what_ifs::Field;
-use crate::edit::{adjoining_limit, amount_as_toml, join, quoted, read_amount, stage_path};
+use crate::edit::{Tree, adjoining_limit, amount_as_toml, join, quoted, read_amount, stage_path};
+use crate::editor::MONTHS;
 use crate::roles::{
     MANY_MEMBERS, Step, committee, funders_step, groups_of, main_kind, only_advises, paid_by,
     pledged, usual_steps,
@@ -141,10 +142,36 @@ pub(super) fn more_meetings(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
 }
 
 fn halve_interval(Side { scenario, resolved, .. }: &Side, body: &Body) -> Option<Vec<Edit>> {
-    let path = join("bodies", &body.name) + ".meets.every";
+    let meets = join("bodies", &body.name) + ".meets";
+    if let Some(months) = resolved.at(&format!("{meets}.months")).and_then(Tree::elements) {
+        let names: Vec<&str> = months.iter().map(Tree::plain).collect();
+        return Some(vec![(format!("{meets}.months"), with_months_between(&names)?)]);
+    }
+
+    let path = meets + ".every";
     let days =
         resolved.at(&path).and(body.meets.as_ref()).map(|it| scenario.clock.days(it.every))?;
     (days >= 2.0).then(|| vec![(path, format!("{} days", (days / 2.0).round()))])
+}
+
+/// Returns some months and one halfway to each next, as a TOML list; `None` if two are neighbours.
+fn with_months_between(names: &[&str]) -> Option<String> {
+    let place = |name: &&str| MONTHS.iter().position(|month| month.eq_ignore_ascii_case(name));
+    let mut months: Vec<usize> = names.iter().map(place).collect::<Option<_>>()?;
+    months.sort_unstable();
+
+    let next_year = months.first()? + MONTHS.len();
+    let mut all = months.clone();
+    for (month, next) in months.iter().zip(months[1..].iter().chain([&next_year])) {
+        if next - month < 2 {
+            return None;
+        }
+        all.push(month.midpoint(*next) % MONTHS.len());
+    }
+
+    all.sort_unstable();
+    let names: Vec<String> = all.iter().map(|month| quoted(MONTHS[*month])).collect();
+    Some(format!("[{}]", names.join(", ")))
 }
 
 /// Returns the edit that gives the committee a facilitator. One of its own members takes the role,

@@ -5,7 +5,7 @@ use super::{Presenter, Setup};
 use crate::edit::Tree;
 use crate::editor::Meeting;
 use crate::rejection::Rejection;
-use crate::results::slides::{Aspect, Slide};
+use crate::results::slides::{Bars, Slide};
 use crate::results::{DRAFT, Depth, N_FIRST_RUNS, TRIALS_BEFORE_CHECK};
 use crate::roles::describe_changed_rows;
 use crate::session::levers::Lever;
@@ -30,8 +30,12 @@ pub(super) enum Topic {
     Rules,
     Today,
     Lever,
-    Proposal(NamedProposal, Aspect),
-    Event { id: String, label: String },
+    /// An amendment, with its place among the others, from 1.
+    Proposal(NamedProposal, usize),
+    Event {
+        id: String,
+        label: String,
+    },
     Comparison,
 }
 
@@ -41,14 +45,14 @@ impl Topic {
             Topic::Rules => "Who decides what".to_owned(),
             Topic::Today => "Today".to_owned(),
             Topic::Lever => "One rule".to_owned(),
-            Topic::Proposal(proposal, aspect) => format!("{}: {}", proposal.name, aspect.title()),
+            Topic::Proposal(proposal, _) => proposal.name.clone(),
             Topic::Event { label, .. } => label.clone(),
             Topic::Comparison => "Side by side".to_owned(),
         }
     }
 
     fn has_verdicts(&self) -> bool {
-        matches!(self, Topic::Proposal(_, Aspect::Throughput))
+        matches!(self, Topic::Proposal(..) | Topic::Comparison)
     }
 }
 
@@ -91,9 +95,8 @@ impl Presenter {
         if !Lever::all_of(&pair.sides).is_empty() {
             topics.push(Topic::Lever);
         }
-        for proposal in proposals {
-            topics.extend(Aspect::ALL.map(|aspect| Topic::Proposal(proposal.clone(), aspect)));
-        }
+        topics
+            .extend(proposals.into_iter().zip(1..).map(|(it, number)| Topic::Proposal(it, number)));
         for choice in Meeting::of(&self.session, pair).what_ifs {
             if choice.is_event && choice.is_chosen {
                 topics.push(Topic::Event { id: choice.id.to_owned(), label: choice.label });
@@ -176,7 +179,7 @@ impl Presenter {
         };
         let task = self.stage(&draft, named, Settings::new())?;
         let runner = &self.runner;
-        if has_verdicts && topic.has_verdicts() {
+        if has_verdicts && matches!(topic, Topic::Proposal(..)) {
             runner.check(&task, stop)?;
         }
 
@@ -194,22 +197,34 @@ impl Presenter {
                     table.ok_or_else(|| Rejection::invalid("These rules have no lever."))?;
                 runner.comparisons(&task, n, Depth::Requests, stop)?.slide_of_lever(table)
             }
-            Topic::Proposal(_, aspect) => {
-                let depth = match aspect {
-                    Aspect::Changes => Depth::Trials,
-                    Aspect::Power => Depth::Disputes,
-                    Aspect::Throughput => Depth::Requests,
-                };
-                let look = runner.comparisons(&task, n, depth, stop)?;
+            Topic::Proposal(proposal, number) => {
+                let look = runner.comparisons(&task, n, Depth::Disputes, stop)?;
                 let changes = describe_proposal(&self.session)?;
-                Slide { changes, ..look.slide_of_proposal(&topic.title(), *aspect) }
+                Slide { changes, ..look.slide_of_proposal(&proposal.name, *number) }
             }
             Topic::Event { id, label } => self.slide_of_event(id, label, &task, n, stop)?,
-            Topic::Comparison => {
-                let form = runner.forms(n, Depth::Disputes, stop).overall(&task)?;
-                Slide::of_form("Which do we try, and when do we look again?", form)
-            }
+            Topic::Comparison => self.slide_of_all(&task, n, has_verdicts, stop)?,
         })
+    }
+
+    /// Returns the slide with all amendments side by side. Their verdicts are those of their own
+    /// slides.
+    fn slide_of_all(
+        &mut self,
+        task: &Staged,
+        n: usize,
+        has_verdicts: bool,
+        stop: &AtomicBool,
+    ) -> Result<Slide, Rejection> {
+        let form = self.runner.forms(n, Depth::Disputes, stop).overall(task)?;
+        let mut bars = Bars::side_by_side(&form);
+        for (proposal, number) in self.proposals().into_iter().zip(1..).filter(|_| has_verdicts) {
+            let own = self.slide_on(&Topic::Proposal(proposal, number), n, true, stop)?;
+            own.bars.iter().for_each(|own| bars.take_verdicts(own));
+        }
+
+        let slide = Slide::of_form("Which do we try, and when do we look again?", form);
+        Ok(Slide { bars: Some(bars), ..slide })
     }
 
     /// Returns the slide of the event `id`. `calm` holds the same rule sets without any event, for
@@ -224,15 +239,17 @@ impl Presenter {
     ) -> Result<Slide, Rejection> {
         let mut events = self.setup.events.clone();
         events.retain(|own, _| own == id);
-        let task = self.stage(&self.setup.texts[1].clone(), self.proposals(), events)?;
+        let task = self.stage(&self.setup.texts[0].clone(), self.proposals(), events)?;
 
         // A proposal that the event does not fit has no column.
         let mut calm = calm.clone();
         calm.named.retain(|it| task.named.iter().any(|own| own.name == it.name));
 
         let forms = self.runner.forms(n, Depth::Requests, stop);
-        let form = forms.of_named(&task)?.beside(&forms.of_named(&calm)?);
-        Ok(self.runner.comparisons(&task, n, Depth::Requests, stop)?.slide_of_event(title, &form))
+        let with = forms.of_named(&task)?;
+        let without = forms.of_named(&calm)?;
+        let look = self.runner.comparisons(&task, n, Depth::Requests, stop)?;
+        Ok(look.slide_of_event(title, with, &without))
     }
 }
 

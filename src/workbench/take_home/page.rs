@@ -1,8 +1,10 @@
 //! Writes a meeting, or the start page, as one HTML file, and reads the meeting of such a file.
 
+use super::deck::Topic;
 use super::{Presenter, Setup, State, metrics};
-use crate::editor::{Choice, Meeting};
+use crate::editor::Meeting;
 use crate::rejection::Rejection;
+use crate::results::slides::Bars;
 use crate::results::{RequestPicture, Runner, Summary};
 use crate::roles::{UNTITLED, title_of};
 use crate::session::Settings;
@@ -14,15 +16,13 @@ use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
-use folkmoot_base::format::{distinct, with_unbroken_numbers};
+use folkmoot_base::format::with_unbroken_numbers;
 use folkmoot_base::text::{visible, visible_lines};
 use folkmoot_model::scenario::{Problem, Problems};
 use folkmoot_study::export::brief::FONTS;
 use serde_json::{Value, json};
 use std::io::{Read, Write};
 use std::sync::atomic::AtomicBool;
-
-const MAX_STORED_STATES: usize = 64;
 
 /// The most bytes to which the data embedded in a saved page may decompress.
 const MAX_DATA_BYTES: u64 = 500_000_000;
@@ -99,7 +99,8 @@ impl Shell {
 
     fn page_without_results(&self, title: &str, data: &Value) -> String {
         let data = Shell::packed(data.to_string().as_bytes());
-        PageTemplate { title, state: None, shell: self, is_interactive: true, data }.to_string()
+        PageTemplate { title, state: None, bars: None, shell: self, is_interactive: true, data }
+            .to_string()
     }
 }
 
@@ -157,7 +158,20 @@ impl Page {
         let stores_more = is_interactive && shell.engine.is_empty();
         let n_parts = (1 + topics.len() + usize::from(stores_more)) as f64;
 
-        report(0.0, "The meeting view");
+        let mut slides = Vec::new();
+        for (at, topic) in topics.iter().enumerate() {
+            let part = format!("Slide {} of {}: {}", at + 1, topics.len(), topic.title());
+            report(at as f64 / n_parts, &part);
+            slides.push(presenter.slide(at, n, has_verdicts, stop)?);
+        }
+
+        // The deck shows each event by itself. All at once, they would be a disaster that nobody
+        // has discussed.
+        if is_interactive {
+            presenter.setup.events.clear();
+        }
+
+        report(topics.len() as f64 / n_parts, "The meeting view");
         let first = presenter.state(None, n, has_verdicts, stop)?;
         let mut first = presenter.with_lever(first, n, stop)?;
         if stores_more && let Some(table) = &mut first.lever {
@@ -166,21 +180,12 @@ impl Page {
         }
         let mut states = vec![first];
 
-        let mut slides = Vec::new();
-        for (at, topic) in topics.iter().enumerate() {
-            report(
-                (at + 1) as f64 / n_parts,
-                &format!("Slide {} of {}: {}", at + 1, topics.len(), topic.title()),
-            );
-            slides.push(presenter.slide(at, n, has_verdicts, stop)?);
-        }
-
         if stores_more {
             let lever = states[0].lever.as_ref().and_then(|it| LeverRule::of_what_if(it.id));
-            let others = other_settings(&states[0].meeting, lever);
+            let others = settings_of_rows(&states[0].meeting, lever);
             for (at, settings) in others.iter().enumerate() {
                 let done = n_parts - 1.0 + at as f64 / others.len() as f64;
-                report(done / n_parts, &format!("What-if {} of {}", at + 1, others.len()));
+                report(done / n_parts, &format!("Value {} of {}", at + 1, others.len()));
 
                 // Some what-ifs rule each other out.
                 match presenter.state(Some(settings), n, false, stop) {
@@ -208,8 +213,11 @@ impl Page {
         let data = Shell::packed(data.to_string().as_bytes());
 
         let first = states.swap_remove(0);
-        let html = PageTemplate { title: &title, state: Some(&first), shell, is_interactive, data }
-            .to_string();
+        let has_comparison = matches!(topics.last(), Some(Topic::Comparison));
+        let bars = slides.last().filter(|_| has_comparison).and_then(|slide| slide.bars.as_ref());
+        let state = Some(&first);
+        let html =
+            PageTemplate { title: &title, state, bars, shell, is_interactive, data }.to_string();
         Ok(Page { summary: first.summary, html })
     }
 }
@@ -272,56 +280,31 @@ fn unpacked(element: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// Lists the other choices of what-ifs whose results a page without the engine stores, cut off
-/// below `MAX_STORED_STATES`. These are each value of the lever with each combination of the chosen
-/// what-ifs (if few enough), each what-if toggled alone, and each event for each group in its menu.
-/// Other levers are toggled only if they are chosen.
-fn other_settings(
+/// Lists the choices of what-ifs that the other rows of the lever table stand for. A page without
+/// the engine stores their results.
+fn settings_of_rows(
     Meeting { what_ifs, settings, .. }: &Meeting,
     lever: Option<LeverRule>,
 ) -> Vec<Settings> {
     let shown = what_ifs.iter().find(|it| it.is_lever && LeverRule::of_what_if(it.id) == lever);
-    let is_shown = |choice: &Choice| shown.is_some_and(|it| it.id == choice.id);
+    let Some(choice) = shown else { return Vec::new() };
+    let [field] = &choice.fields[..] else { return Vec::new() };
 
-    let with = |settings: &Settings, id: &str, values: Option<Vec<String>>| {
-        let mut settings = settings.clone();
-        settings.remove(id);
-        settings.extend(values.map(|values| (id.to_owned(), values)));
-        settings
-    };
-    let alternatives = |choice: &Choice| match &choice.fields[..] {
-        [field] if is_shown(choice) => {
-            // Only the teams' limit has its present value among its options.
-            let values = field.options.iter().map(|[value, _]| value);
-            let others = values.filter(|it| choice.id != LIMIT || **it != field.usual);
-            others.map(|it| Some(vec![it.clone()])).chain([None]).collect()
+    let mut present = settings.clone();
+    present.remove(choice.id);
+    let mut all = Vec::new();
+    for [value, _] in &field.options {
+        // Only the teams' limit has its present value among its options.
+        if choice.id != LIMIT || *value != field.usual {
+            let mut own = present.clone();
+            own.insert(choice.id.to_owned(), vec![value.clone()]);
+            all.push(own);
         }
-        _ if choice.is_lever && !choice.is_chosen => Vec::new(),
-        _ => vec![None, Some(choice.values.clone())],
-    };
-    let varied = |all: Vec<Settings>, choice: &Choice| {
-        let each = |from: &Settings| {
-            alternatives(choice).into_iter().map(|it| with(from, choice.id, it)).collect::<Vec<_>>()
-        };
-        all.iter().flat_map(each).collect::<Vec<_>>()
-    };
-    let chosen = what_ifs.iter().filter(|choice| choice.is_chosen || is_shown(choice));
-    let combined = Some(chosen.fold(vec![settings.clone()], varied));
-    let combined = combined.filter(|all| all.len() <= MAX_STORED_STATES).unwrap_or_default();
-    let alone = what_ifs.iter().flat_map(|choice| varied(vec![settings.clone()], choice));
-    // Every funder should find its own name.
-    let by_name = what_ifs.iter().filter(|choice| choice.is_event).flat_map(|choice| {
-        let names = choice.fields.iter().take(1).flat_map(|field| &field.options);
-        names.map(|[name, _]| {
-            with(
-                settings,
-                choice.id,
-                Some([std::slice::from_ref(name), &choice.values[1..]].concat()),
-            )
-        })
-    });
-    let all = distinct(combined.into_iter().chain(alone).chain(by_name)).into_iter();
-    all.filter(|other| other != settings).take(MAX_STORED_STATES - 1).collect()
+    }
+
+    all.push(present);
+    all.retain(|other| other != settings);
+    all
 }
 
 #[derive(Template)]
@@ -329,6 +312,8 @@ fn other_settings(
 struct PageTemplate<'p> {
     title: &'p str,
     state: Option<&'p State>,
+    /// The bars of the amendments side by side, with which a saved meeting opens.
+    bars: Option<&'p Bars>,
     shell: &'p Shell,
     is_interactive: bool,
     /// The page's data as JSON, compressed and encoded in Base64.

@@ -20,9 +20,9 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
         "Throughput: who decides what",
         "Power balance",
         "spending it can stop",
-        "What changes with ‘review’?",
+        "What changes with the right to object?",
         "If three of the core team overcharge",
-        "Without ‘review’, ",
+        "Without the right to object, ",
         "Plots: out/plots",
     ];
     let places =

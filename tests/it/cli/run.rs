@@ -636,7 +636,7 @@ fn check_warns_of_a_queue_that_grows_and_of_money_that_runs_out() {
            |
         10 | work = { arrivals = "1 per day", size = 140, selective = false }
            |        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-        hint: give it a higher `day_rate`, more `members` or smaller `work`, or expect long delays
+        hint: give it a higher `day_rate`, more `members` or smaller `work`, or expect long delays; for grants that others carry out, use a stream with `pays = "at_once"`
     "#]]
     .assert_eq(&warnings(140, 4_200));
     assert_eq!(warnings(134, 8_041), "", "89 % of its time and 60 days of money are enough");

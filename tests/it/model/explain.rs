@@ -265,7 +265,7 @@ fn judges_put_off_a_ruling_until_the_request_lapses_and_no_longer() {
 fn a_step_that_is_only_renamed_is_no_change() {
     let text = said("explain @partnership.toml @board_approval.toml");
     assert!(
-        text.contains("Strategy decisions (board)") && !text.contains("Allocation decisions ("),
+        text.contains(" Strategy Core team: all agree") && text.contains("Unchanged: Budget;"),
         "{text}"
     );
 }

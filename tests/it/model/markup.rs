@@ -9,7 +9,7 @@ fn no_text_of_a_scenario_becomes_markup() {
     // it appears.
     let text = "`live` <live> [l](live.html) **live** https://live.example %%{live}%%";
     let mut scenario = place.read("small.toml");
-    for old in ["Partners can object", "€", "core team", "budget", "cell"] {
+    for old in ["Funders can object", "€", "core team", "budget", "cell"] {
         assert!(
             scenario.contains(&format!("\"{old}\"")),
             "the shipped scenario has other values now"

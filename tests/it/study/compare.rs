@@ -198,77 +198,75 @@ fn a_comparison_reads_in_plain_words() {
         metrics,
     ]);
     expect![[r#"
-        Now: ‘Partners can object’.
-        Proposed: ‘Day’.
+        Now: ‘Funders can object’. Proposed: ‘Day’.
 
-        What changes (from the rules)
-          Operational, above €10 000
-              now        The core team must agree at a meeting; any one member can block; the proposer may
-                         not take part.
-                       * Then it passes unless two of the stakeholders object within 3 days.
-                         If the stakeholders block it, the stakeholders decide within 7 days by a majority;
-                         at least half of all votes must be cast.
-              proposed   The core team must agree at a meeting; any one member can block; the proposer may
-                         not take part.
-                       * Then it passes unless two of the stakeholders object within 1 day.
-                         If the stakeholders block it, the stakeholders decide within 7 days by a majority;
-                         at least half of all votes must be cast.
-          Unchanged: Operational, up to €10 000; Budget; Strategy; Dismissal.
+        What changes (rules)   Requests ────  Now ────────────────────  Proposed ───────────────  Wait, days
+                               a year  money                                                      simulated
+         Operational, up to    –              Own team: all agree       same steps                – → –
+         €2 000
+         Operational, €2 000   –              Core team: all agree,     same steps                – → –
+         to €10 000                           without the proposer
+         Operational, above    –              Core team: all agree,     Core team: all agree,     – → –
+         €10 000                              without the proposer      without the proposer
+                                              then Funders: two can     then Funders: two can
+                                              object within 3 days (if  object within 1 day (if
+                                              stopped, Funders:         stopped, Funders:
+                                              majority within 7 days,   majority within 7 days,
+                                              quorum half)              quorum half)
+         Unchanged: Budget; Strategy; Dismissal.
 
-        Power balance (from the rules)              now                         proposed
-         Each group, voting as one against all others (Operational, above €10 000)
-          Each of: lead funder (70 % of contributions), institutional funder (12 % of contributions), domain
-          expert (3 % of contributions), community (3 % of contributions)
-                                                    votes, cannot block         votes, cannot block
-                                                    stakeholders: 1 of 6 seats  stakeholders: 1 of 6 seats
-          Strategic partners (12 % of contributions)
-                                                    votes, cannot block         votes, cannot block
-                                                    stakeholders: 2 of 6 seats  stakeholders: 2 of 6 seats
-          Core team                                 can block                   can block
-                                                    core team: 4 of 4 seats     core team: 4 of 4 seats
-          All who pay, together                     can block                   can block
-                                                    stakeholders: 6 of 6 seats  stakeholders: 6 of 6 seats
-         How few it takes at each step
-          Core team: consent
-              both       4 of 4 approve (1 at the lowest turnout); 1 blocks
-          Stakeholders: right to object
-              both       passes unless 2 of 6 object; then the stakeholders vote (an objection can be
-                         overruled)
-          Stakeholders: vote
-              both       4 of 6 approve (2 at the lowest turnout); 3 block (only if an earlier step refers
-                         it)
-         Misuse
-          Fewest who could pay themselves, against all others
-              both       4 people, such as all four of the core team, by splitting requests (perhaps fewer
-                         if others miss a meeting; without splitting it takes 7, or 4 if nobody objects)
-              Operational, above €10 000
-          What the limits allow them in a year      no limit                    no limit
-              both       in parts of at most €10 000
-              Operational, above €10 000
-         Leaving
-          An outvoted funder can leave with a refund before the request is paid
-                                                    no                          no
-              both       the money is committed as soon as it is approved
+        The steps in full    Now ──────────────────────────────────  Proposed ──────────────────────────────
+         Operational, above  The core team must agree at a meeting;  The core team must agree at a meeting;
+         €10 000             any one member can block; the proposer  any one member can block; the proposer
+                             may not take part.                      may not take part.
+                             Then it passes unless two of the        Then it passes unless two of the
+                             funders object within 3 days.           funders object within 1 day.
+                             If an objection stands, the funders     If an objection stands, the funders
+                             decide within 7 days by a majority; at  decide within 7 days by a majority; at
+                             least half of all votes must be cast.   least half of all votes must be cast.
 
-        The chosen metrics (means of 20 simulations of two years, if three of the core team overcharge)
-                                                    now           proposed
-          Harmful or dishonest requests passed      52 %          53 %  little or no change
-          Long wait                                 12 days       11 days  little or no change
-          Captured                                  70 %          100 %  ●○○ could go either way
-          ●●● holds under nearly all other assumptions tried; ●●○ holds less often; ●○○ may be chance, or
-          turn the other way.
+        Risk of misuse (rules)           Now ──────────────────────  Proposed ─────────────────
+         Fewest who can pay themselves   Operational, above €10 000  Operational, above €10 000
+         – against all others            7 people                    same
+         – if others are silent or away  4 or fewer                  same
+         Most they can take in a year    no limit                    same
+        ! Now and proposed: all four of the core team could split a larger sum into requests of €10 000
+          (operational; no limit).
+
+        Votes needed (rules)             Now ─────────────────────────────────────────────────────  Proposed
+         Operational, above €10 000      Core team   Funders: objection                    Funders
+         Must take part (quorum)         no minimum  –                                     3        same
+         Yes votes to pass, if all vote  4 of 4      –                                     4 of 6   same
+         – at the lowest turnout         1           –                                     2        same
+         Votes against that block it     1           2 of 6, unless overruled; then the    3        same
+                                                     funders vote
+         Absences that block it          4           –                                     4        same
+
+        Power balance
+         Unchanged (Operational, above €10 000). Lead funder (pays 70 %): cannot block. Institutional funder
+         (pays 12 %): cannot block. Strategic partners (pays 12 %): cannot block. Domain expert (pays 3 %):
+         cannot block. Community (pays 3 %): cannot block. Core team: can block. All who pay, together: can
+         block.
+         An outvoted funder can leave with a refund before the request is paid: no (unchanged).
+
+        The chosen metrics (simulated)         Now ───  Proposed ───────────────────────
+         Harmful or dishonest requests passed  52 %     53 %     little or no change
+         Long wait                             12 days  11 days  little or no change
+         Captured                              70 %     100 %    ●○○ could go either way
+         Means of 20 simulations of two years, if three of the core team overcharge.
+         ●●● holds under nearly all other assumptions tried; ●●○ holds less often; ●○○ may be chance, or
+         turn the other way.
 
         Assumptions
-          All groups have the same aims.
-          Check against your records: The simulation decides about 52 operational requests a year, of which
-          1 in 27 fail. The stakeholders object to 1 in 26 of those that reach them. If your minutes differ,
-          give their figures under [facts.operational].
-          Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms
-          attract funders, or a refund tempts them to leave; whether a control deters a thief; the most that
-          a thief would take.
-
+         All groups have the same aims.
+         Check against your records: The simulation decides about 52 operational requests a year, of which 1
+         in 27 fail. The funders object to 1 in 26 of those that reach them. If your minutes differ, give
+         their figures under [facts.operational].
+         Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms
+         attract funders, or a refund tempts them to leave; whether a control deters a thief; the most that
+         a thief would take.
         Other assumptions were not tried: that takes 100 replicates.
-        From ‘Partners can object’ to ‘Day’
+        From ‘Funders can object’ to ‘Day’
           Under both rule sets the money runs out in month 21 to 22 of 24 (35 % to 60 % of runs).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
@@ -426,7 +424,7 @@ fn a_folder_holds_tables_and_a_picture() {
     assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));
     if cfg!(feature = "plots") {
         let svg = read("plots/contrasts_partnership_day.svg");
-        assert!(svg.contains("From ‘Partners can object’ to ‘Day’") && !svg.contains("NaN"));
+        assert!(svg.contains("From ‘Funders can object’ to ‘Day’") && !svg.contains("NaN"));
     }
     let again = folkmoot(&args);
     assert_eq!(again.status.code(), Some(2));
@@ -570,7 +568,7 @@ fn files_and_versions_stand_in_one_table() {
         "3",
     ]);
     assert!(
-        ["‘Partners can object’", "‘Everybody is honest’", "‘Day’"]
+        ["‘Funders can object’", "‘Everybody is honest’", "‘Day’"]
             .iter()
             .all(|name| text.contains(name)),
         "{text}"

@@ -178,7 +178,10 @@ fn a_flood_buries_a_theft_and_is_not_called_alone() {
         "s",
     ]);
 
-    assert!(screen.contains("if the others do not vote") && !screen.contains("alone"), "{screen}");
+    assert!(
+        screen.contains("if the others do not vote") && !screen.contains(", alone"),
+        "{screen}"
+    );
     assert!(place.rows("s/lines.csv")[0]["taken"].parse::<f64>().unwrap() > 80_000.0, "{screen}");
 }
 
@@ -258,8 +261,8 @@ fn the_screen_says_what_two_can_take_once_nobody_can_pay_alone() {
     place.write("hall.toml", HALL);
     let screen = place.printed(&["stress", "hall.toml", "--replicates", "10"]).replace('\n', " ");
 
-    assert!(screen.contains("nobody can pay alone; one member takes about €"), "{screen}");
-    assert!(screen.contains("  up to two members  "), "{screen}");
+    assert!(screen.contains("also needs the signature of one member of the board"), "{screen}");
+    assert!(screen.contains(" Up to two members  "), "{screen}");
 }
 
 #[test]
@@ -272,7 +275,7 @@ fn a_total_that_lowers_no_theft_is_not_recommended() {
     place.write("hall.toml", signed.replace("100_000", "1_500"));
     let screen = place.printed(&["stress", "hall.toml", "--replicates", "10"]);
 
-    assert!(screen.contains("tried helps little\n  Spending in any"), "{screen}");
+    assert!(screen.contains("tried helps little: Spending in any"), "{screen}");
 }
 
 #[test]

@@ -69,6 +69,6 @@ fn the_screen_compares_numbers_of_members() {
     place.write("firm.toml", FIRM);
     let screen = place.printed(&["stress", "firm.toml", "--replicates", "10", "--out", "out"]);
 
-    assert!(screen.contains("\n  up to two members"), "{screen}");
+    assert!(screen.contains("\n Up to two members"), "{screen}");
     assert!(place.read("out/remedy.toml").contains("bars_thieves = true"));
 }

@@ -26,7 +26,7 @@ fn a_run_states_what_compare_says_of_the_rule() {
     let lost = row(&place, "run", "drained_share")[1];
     let told = text
         .replace("\n ", "")
-        .split("Without ‘review’, ")
+        .split("Without the right to object, ")
         .nth(1)
         .and_then(|rest| rest.split(' ').next()?.parse::<f64>().ok());
     assert!(
@@ -88,7 +88,7 @@ fn a_resolved_scenario_keeps_its_rule() {
 fn where_nobody_attacks_there_is_no_word_of_theft() {
     let place = Place::new();
     let text = stdout(&place.folkmoot(&["run", "small.toml", "--set", "adversary=none"]));
-    assert!(text.contains("What changes with ‘review’?"), "{text}");
+    assert!(text.contains("What changes with the right to object?"), "{text}");
     for word in ["attack", "stolen", "captured", "drained_share", "dishonest"] {
         assert!(!text.contains(word), "`{word}` in\n{text}");
     }

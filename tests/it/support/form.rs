@@ -15,9 +15,18 @@ pub fn lines(report: &Value) -> Vec<&Value> {
     items(&report["form"]["sections"]).iter().flat_map(|it| items(&it["lines"])).collect()
 }
 
-/// Returns the lines that screens and pages show.
+/// Returns the simulated lines that every screen and page of a comparison must show.
 fn shown_lines(report: &Value) -> Vec<&Value> {
-    lines(report).into_iter().filter(|line| line["id"] != "useful_work").collect()
+    let sections = items(&report["form"]["sections"]).iter();
+    let simulated = sections.filter(|it| ["dispute", "throughput"].contains(&text(&it["id"])));
+    let details = ["useful_work", "wait", "money_runs_out", "standstill", "harmful_approved"];
+
+    // A side that holds every vote has no line.
+    let may_be_idle = |line: &Value| {
+        text(&line["id"]).starts_with("stop_share") && texts(line).iter().all(|it| *it == "100 %")
+    };
+    let lines = simulated.flat_map(|it| items(&it["lines"]));
+    lines.filter(|line| !details.contains(&text(&line["id"])) && !may_be_idle(line)).collect()
 }
 
 /// Returns the first line that has an id.
@@ -43,9 +52,9 @@ pub fn remark(line: &Value) -> &str {
     text(&line["cells"][1]["verdict"]["remark"])
 }
 
-/// Removes what only a layout adds: spaces, and the stars before changed clauses.
+/// Removes the spaces, which depend on the layout.
 fn squeezed(text: &str) -> String {
-    text.replace(|it: char| it.is_whitespace() || it == '*', "")
+    text.replace(char::is_whitespace, "")
 }
 
 /// Returns the text that a browser shows for some HTML, which begins within a tag.
@@ -58,66 +67,65 @@ fn shown(html: &str) -> String {
     squeezed(&text)
 }
 
-/// Returns where the brief of two rule sets departs from the form of a report.
+/// Returns the figure and the verdict of each cell of a line.
+fn figures(line: &Value) -> Vec<String> {
+    let figure = |cell: &Value| [&cell["text"], &cell["verdict"]["text"]].map(text).concat();
+    items(&line["cells"]).iter().map(|cell| squeezed(&figure(cell))).collect()
+}
+
+/// Returns the texts of the cells in each row of a page that has an id, with their rule sets.
+fn rows_of_page(html: &str, id: &str) -> Vec<Vec<(usize, String)>> {
+    let mut rows = Vec::new();
+    for row in html.split(&format!(" data-line=\"{id}\"")).skip(1) {
+        let (row, _) = row.split_once("</tr>").expect("a row ends");
+        let cells = row.split("<td class=\"set").skip(1);
+        rows.push(cells.map(|cell| (usize::from(!cell.starts_with('0')), shown(cell))).collect());
+    }
+    rows
+}
+
+/// Returns the numbers of a report's form that the brief of two rule sets lacks.
 pub fn page_faults(report: &Value, html: &str) -> Vec<String> {
-    let lines = shown_lines(report);
-    let rows: Vec<&str> = html.split(" data-line=\"").skip(1).collect();
-    if rows.len() != lines.len() {
-        return vec![format!("the page has {} lines, not {}", rows.len(), lines.len())];
+    let mut faults = Vec::new();
+    for line in shown_lines(report) {
+        let expected: Vec<(usize, String)> = figures(line).into_iter().enumerate().collect();
+        let rows = rows_of_page(html, text(&line["id"]));
+        if !rows.contains(&expected) {
+            faults.push(format!("the page has {rows:?}, not {expected:?}"));
+        }
     }
 
-    let mut faults = Vec::new();
-    for (line, row) in lines.iter().zip(rows) {
-        let mut expected = vec![squeezed(&[&line["label"], &line["note"]].map(text).concat())];
-        for cell in items(&line["cells"]) {
-            let parts = [&cell["text"], &cell["verdict"]["text"], &cell["note"]];
-            expected.push(squeezed(&parts.map(text).concat()));
-        }
-
-        let (row, _) = row.split_once("</tr>").expect("a row ends");
-        let mut found: Vec<String> = row.split("<td").map(shown).collect();
-        // A cell across both columns stands for each of them.
-        if let [label, only] = &found[..]
-            && let Some(common) = only.strip_prefix("inboth")
-        {
-            found = vec![label.clone(), common.to_owned(), common.to_owned()];
-        }
-        if found != expected || !row.starts_with(text(&line["id"])) {
-            faults.push(format!("the page has {found:?}, not {expected:?}"));
+    // A count stands in some column of its rule set's block, unless its step has no column.
+    let counts = ["votes_to_approve", "votes_at_lowest_turnout", "votes_to_block", "absences"];
+    for line in lines(report).into_iter().filter(|line| counts.contains(&text(&line["id"]))) {
+        let cells = rows_of_page(html, text(&line["id"])).concat();
+        for (set, cell) in items(&line["cells"]).iter().enumerate() {
+            let Some(count) = cell["value"].as_f64() else { continue };
+            let own: Vec<&String> = cells.iter().filter(|it| it.0 == set).map(|it| &it.1).collect();
+            let has_it =
+                |it: &&String| *it == "same" || it.split("of").next() == Some(&count.to_string());
+            if !own.is_empty() && !own.iter().any(has_it) {
+                faults.push(format!("the page has {own:?}, and not {count} for {}", line["id"]));
+            }
         }
     }
     faults
 }
 
-/// Returns the lines of a report's form that the screen of two rule sets lacks.
+/// Returns the simulated lines of a report's form whose figures the screen of two rule sets lacks.
 pub fn screen_faults(report: &Value, screen: &str) -> Vec<String> {
-    let screen = squeezed(screen);
+    let rows: Vec<String> = screen.lines().map(squeezed).collect();
     let is_shown = |line: &Value| {
-        let cells = [0, 1].map(|at| &line["cells"][at]);
-        let texts = cells.map(|it| [&it["text"], &it["verdict"]["text"]].map(text).concat());
-        let notes = cells.map(|it| text(&it["note"]));
-
-        // A note follows its own text in brackets, or the notes follow both texts.
-        let [now, proposed] = [0, 1].map(|at| match notes[at] {
-            "" => texts[at].clone(),
-            note => format!("{} ({note})", texts[at]),
-        });
-        let mut ways = arrangements(&now, &proposed);
-        for above in arrangements(&texts[0], &texts[1]) {
-            ways.extend(arrangements(notes[0], notes[1]).iter().map(|it| format!("{above}{it}")));
-        }
-        ways.iter().any(|way| screen.contains(&squeezed(&[text(&line["label"]), way].concat())))
+        // A text such as "not computed" may be broken over lines.
+        let has_numbers = items(&line["cells"]).iter().all(|cell| cell["value"].is_number());
+        let whole = figures(line).concat();
+        let without_verdict = squeezed(&texts(line).concat());
+        let is_broken = |row: &String| {
+            row.rfind(&without_verdict).is_some_and(|at| whole.starts_with(&row[at..]))
+        };
+        !has_numbers || rows.iter().any(|row| row.ends_with(&whole) || is_broken(row))
     };
 
     let missing = shown_lines(report).into_iter().filter(|line| !is_shown(line));
-    missing.map(|line| format!("the screen lacks {line}")).collect()
-}
-
-/// Returns the ways to print two texts: in columns, one below the other, or once for both.
-fn arrangements(now: &str, proposed: &str) -> Vec<String> {
-    let named =
-        |side, text: &str| if text.is_empty() { String::new() } else { [side, text].concat() };
-    let mut all = vec![[now, proposed].concat(), named("now", now) + &named("proposed", proposed)];
-    all.extend((now == proposed).then(|| named("both", now)));
-    all
+    missing.map(|line| format!("the screen lacks {:?} for {}", figures(line), line["id"])).collect()
 }

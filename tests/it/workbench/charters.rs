@@ -243,7 +243,7 @@ fn no_word_in_a_cell_of_a_long_route_leaves_a_warning() {
 fn an_appeal_goes_with_the_cell_that_led_to_it() {
     let mut page = Page::of(open("scenarios/partnership.toml")).proposing();
     let row = json!({ "path": "decisions.operational", "above": 1_000_000 });
-    page.set_cell(&row, &json!("Stakeholders"), "").unwrap();
+    page.set_cell(&row, &json!("Funders"), "").unwrap();
 
     let appeal = "decisions.operational.route.vote";
     assert_eq!([0, 1].map(|side| page.at(side, appeal).is_some()), [true, false]);

@@ -59,9 +59,7 @@ fn the_deck_follows_the_hour() {
             "Who decides what",
             "Today",
             "One rule",
-            "Members decide: what changes",
-            "Members decide: power balance",
-            "Members decide: speed and effort",
+            "Members decide",
             "A tenth of the members leave",
             "Twice the requests",
             "Side by side"
@@ -72,11 +70,11 @@ fn the_deck_follows_the_hour() {
 #[test]
 #[ignore = "slow"]
 fn the_slide_of_a_proposal_is_without_the_events_whatever_came_before() {
-    let first = slide(&mut presenter(), 5);
+    let first = slide(&mut presenter(), 3);
     let mut presenter = presenter();
-    slide(&mut presenter, 7);
+    slide(&mut presenter, 5);
 
-    assert_eq!(slide(&mut presenter, 5), first);
+    assert_eq!(slide(&mut presenter, 3), first);
     assert!(first["changes"][0].as_str().unwrap().starts_with("Contract, above $3 000"), "{first}");
 }
 
@@ -91,12 +89,25 @@ fn the_first_slide_says_who_the_bodies_are_and_on_what_terms_members_leave() {
 
 #[test]
 #[ignore = "gate"]
-fn the_slides_of_an_amendment_have_the_lines_of_the_meeting_view() {
+fn every_figure_of_the_bars_is_a_cell_of_the_form_in_the_meeting_view() {
     let mut presenter = presenter();
-    let view = json!(summary(&mut presenter, json!({}), N_RUNS));
-    let slides = [3, 4, 5].map(|at| slide(&mut presenter, at));
+    let view = summary(&mut presenter, json!({}), N_RUNS).form;
+    let lines: Vec<_> = view.sections.iter().flat_map(|section| &section.lines).collect();
 
-    assert_eq!(slides.iter().flat_map(lines).collect::<Vec<_>>(), lines(&view));
+    // The slides of the amendment, and of all amendments side by side.
+    for at in [3, 6] {
+        let bars = slide(&mut presenter, at)["bars"].take();
+        let columns = bars["columns"].as_array().unwrap();
+        assert!(columns.len() >= 2, "{bars}");
+
+        for (column, heading) in columns.iter().enumerate() {
+            let line = lines.iter().find(|it| *heading == it.short_label || *heading == it.label);
+            let cells = &line.unwrap_or_else(|| panic!("the form lacks {heading}")).cells;
+            for (row, cell) in cells.iter().enumerate() {
+                assert_eq!(bars["rows"][row]["cells"][column]["text"], cell.text, "{heading}");
+            }
+        }
+    }
 }
 
 #[test]
@@ -118,7 +129,7 @@ fn useful_work_under_an_event_has_the_base_of_the_present_rules_without_it() {
     let calm = summary(&mut presenter, json!({}), N_RUNS).form;
     let base = line(&calm, "followed_work").cells[0].value.unwrap();
 
-    let event = presenter.slide(7, N_RUNS, false, &AtomicBool::new(false)).unwrap().form.unwrap();
+    let event = presenter.slide(5, N_RUNS, false, &AtomicBool::new(false)).unwrap().form.unwrap();
     let cells = &line(&event, "followed_work").cells;
     assert_eq!(cells[0].note, "(100)");
     for cell in cells {
@@ -181,7 +192,7 @@ fn the_figure_of_the_wait_is_a_gain_if_it_is_shorter_and_a_drawback_if_longer() 
 
         let outline = slide(&mut presenter, 0)["outline"].take();
         let mut titles = outline.as_array().expect("it is a list").iter();
-        let at = titles.position(|it| it.to_string().contains("speed and effort"));
+        let at = titles.position(|it| it.to_string().contains("The amendment"));
         let figures = slide(&mut presenter, at.expect("it has the slide"))["figures"].take();
         assert!(figures[0]["text"].to_string().contains("days"), "{figures}");
         assert_eq!(figures[0]["is_gain"], is_gain, "{window}: {figures}");

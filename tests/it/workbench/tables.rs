@@ -509,3 +509,18 @@ fn notice_petitions_term_limits_and_shares_of_all_members_reach_their_keys() {
         "{copied}"
     );
 }
+
+#[test]
+fn a_second_paste_may_rename_a_group_that_others_are_chosen_from() {
+    let tables = "in the bank\t90000\nname\tpeople\tchosen from\telected by\tterm\tdecides\n\
+         Patrons\t3\t\t\t\tno vote\nMembers\t8\t\t\t\tno vote\n\
+         Delegates\t2\tMembers\tMembers\t1 year\tno vote\n\
+         Committee\t5\tPatrons, Delegates\t\t\tmonthly\n\
+         decision\tasked by\ta year\ttypically\tCommittee\n\
+         Grant\tCommittee\tabout 12\t1000\tmajority";
+    let mut page = Page::pasted(tables);
+
+    let renamed = tables.replace("Patrons", "Sponsors");
+    page.edit(json!({ "edit": "paste_tables", "text": renamed })).unwrap();
+    assert!(page.at(0, "bodies.committee.among").unwrap().contains("sponsors"));
+}

@@ -9,15 +9,13 @@ mod text;
 
 use super::arguments::shared_habits::SharedHabits;
 use super::command_line::{Line, file_name};
-use super::run_options;
 use super::scenario::EditOptions;
 use super::variant::{self, Files};
-use super::{EXIT_CODES, Failure, Output, brief, messages, result_folders};
+use super::{EXIT_CODES, Failure, Output, brief, messages, result_folders, run_options};
 use crate::experiment::compare::CompareRequest;
 use crate::folder::CHECKPOINT;
-use crate::report::form_of_rules;
 use crate::report::json::merge;
-use crate::report::{CompareReport, compared_metrics};
+use crate::report::{CompareReport, compared_metrics, form_of_rules};
 use crate::scenario::MOST_RUNS;
 use crate::stress::Halt;
 use crate::stress::tactics::sincere;
@@ -124,7 +122,8 @@ pub(crate) struct Args {
     #[command(flatten)]
     sets: EditOptions,
     /// Metrics to compare
-    /// [default: all organisation-wide metrics, the wait by kind of decision, and voting power and benefit by group]
+    /// [default: all organisation-wide metrics, the wait by kind of decision, and voting power and
+    /// benefit by group]
     #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// Add every metric with its interval, and the requests that ended differently
@@ -133,7 +132,8 @@ pub(crate) struct Args {
     /// Do not check the differences under other plausible assumptions
     #[arg(long, visible_alias = "quick")]
     no_verdicts: bool,
-    /// Repeat the leading findings under each rule set's best tactic, as `stress --goal tactics` finds it
+    /// Repeat the leading findings under each rule set's best tactic, as `stress --goal tactics`
+    /// finds it
     #[arg(long, conflicts_with = "assumptions")]
     tactics: bool,
     /// Report which assumptions would change the recommendation if halved or doubled for all rule
@@ -213,9 +213,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 
     // Whoever waits at a terminal can read the rules meanwhile.
     let form = form_of_rules(&variants);
-    let mut rules = screen::render_rules(&form, args.all);
-    if !args.json && std::io::stdout().is_terminal() {
-        messages::print(&std::mem::take(&mut rules))?;
+    let has_rules = !args.json && std::io::stdout().is_terminal();
+    if has_rules {
+        messages::print(&screen::render_rules(&form, args.all))?;
     }
 
     let mut passes = Passes { request: &contest, checkpoint: kept.as_mut(), n_done: 0 };
@@ -237,7 +237,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let text = || {
         let tactics = tactics.iter().map(|check| check.render(&report));
         let details = all.then(|| text::render(&report));
-        [rules.clone(), screen::render_results(&report, &form, all)]
+        [screen::render(&report, &form, has_rules, all)]
             .into_iter()
             .chain(tactics)
             .chain(details)

@@ -1,8 +1,9 @@
-//! The screen of `compare`: the form, with its results last so that they end up in view.
+//! The screen of `compare`: the grids of the form, with the results last so that they end up in
+//! view.
 
 use super::robustness;
 use crate::cli::number_format::aligned_table;
-use crate::cli::reports::form_text::{render_columns, render_sections};
+use crate::cli::reports::form_text::{render_columns, render_grids};
 use crate::cli::trace_text::wrapped;
 use crate::report::CompareReport;
 use crate::text::message_line;
@@ -11,17 +12,23 @@ use folkmoot_study::experiment::finding::Finding;
 use folkmoot_study::experiment::view::{View, heading};
 use folkmoot_study::form::ComparisonForm;
 
-/// Renders the part that needs no runs. Beside several amendments, the counts are left to `--all`.
+/// Renders the part that needs no runs, for a reader who waits at a terminal.
 pub(super) fn render_rules(form: &ComparisonForm, all: bool) -> String {
-    let ids: &[&str] =
-        if all || form.columns.len() <= 2 { &["changes", "rules"] } else { &["changes"] };
-    render_columns(form) + &render_sections(form, ids)
+    render_columns(form) + &render_grids(&form.grids(all))
 }
 
-/// Renders the simulated part.
-pub(super) fn render_results(report: &CompareReport, form: &ComparisonForm, all: bool) -> String {
-    let mut text =
-        render_sections(form, &["dispute", "throughput", "assumptions", "overall"]) + "\n";
+/// Renders the form. If the reader `has_rules` already, only its simulated part follows.
+pub(super) fn render(
+    report: &CompareReport,
+    form: &ComparisonForm,
+    has_rules: bool,
+    all: bool,
+) -> String {
+    let mut text = if has_rules {
+        render_grids(&form.only(&["dispute", "throughput", "assumptions"]).grids(all))
+    } else {
+        render_rules(form, all)
+    };
     text.extend(robustness::describe_skipping(report).map(|it| wrapped(&it, "")));
     if !all {
         return text

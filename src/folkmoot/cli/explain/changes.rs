@@ -2,7 +2,7 @@
 
 use super::layout::hanging;
 use crate::cli::Output;
-use crate::cli::reports::form_text::render_sections;
+use crate::cli::reports::form_text::render_grids;
 use crate::report::explain::RuleDiffReport;
 use crate::scenario::Scenario;
 use crate::story::constitution::{PowerShift, Redline, Shift};
@@ -21,7 +21,7 @@ pub(crate) fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     } else {
         format!("From \"{old}\" to \"{new}\"")
     };
-    let form = render_sections(&report.form, &["changes", "rules"]);
+    let form = render_grids(&report.form.grids(false));
     let text = format!("{}{form}\n{}", hanging("", &heading), render_rule_diff(&report));
     Output::new(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
 }

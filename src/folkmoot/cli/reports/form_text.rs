@@ -1,165 +1,256 @@
-//! Lays out a comparison form for the terminal. Short cells stand in columns, and longer ones one
-//! below another, so that no sentence is interleaved with its neighbour.
+//! Lays out grids for the terminal. The columns shrink until a grid fits a line. Its blocks stand
+//! one below another if that takes fewer lines.
 
-use crate::cli::trace_text::{wrapped, wrapped_after};
+use crate::cli::trace_text::wrapped_after;
 use crate::text::{visible, width};
-use folkmoot_study::form::{ComparisonForm, FormCell, FormLine, FormSection};
+use folkmoot_base::format::words;
+use folkmoot_study::form::{ComparisonForm, FROM_THE_RULES, Grid, GridCell};
 
 const LINE_WIDTH: usize = 100;
-
-/// The width of the labels beside two rule sets, and beside more.
-const WIDE_LABELS: usize = 44;
-const NARROW_LABELS: usize = 36;
-
-/// The width of the first rule set's column of simulated figures. It has no verdict, so it needs
-/// less room than the others.
-const FIGURE_WIDTH: usize = 14;
+/// The spaces between two columns.
+const GAP: usize = 2;
+/// A word that is wider than this is broken, if its column must shrink.
+const MAX_WHOLE_WORD: usize = 16;
 
 /// Renders the names of the rule sets, with their authors' summaries.
 pub(crate) fn render_columns(form: &ComparisonForm) -> String {
-    let mut text = String::new();
+    let name = |side: &str, name: &str| format!("{side}: \u{2018}{name}\u{2019}.");
+    let names: Vec<String> = form.columns.iter().map(|it| name(&it.side, &it.name)).collect();
+    let mut text = paragraph("", &names.join(" "));
+
     for column in &form.columns {
-        let line = format!("{}: \u{2018}{}\u{2019}. {}", column.side, column.name, column.summary);
-        text += &wrapped_after("", &visible(line.trim_end()), "  ");
+        for (at, line) in column.summary.lines().enumerate() {
+            let start = if at == 0 { format!("{}: ", column.side) } else { "  ".to_owned() };
+            text += &paragraph(&start, line);
+        }
     }
     text
 }
 
-/// Renders the sections with these ids in the given order, skipping any that the form lacks.
-pub(crate) fn render_sections(form: &ComparisonForm, ids: &[&str]) -> String {
-    let sections = ids.iter().filter_map(|id| form.section(id));
-    sections.map(|section| Layout::new(form, section).render(section)).collect()
+/// Renders some grids, each after an empty line.
+pub(crate) fn render_grids(grids: &[Grid]) -> String {
+    grids.iter().map(render_grid).collect()
 }
 
-struct Layout {
-    /// What each rule set is called in a heading.
-    sides: Vec<String>,
-    /// The place on the line at which each column begins.
-    starts: Vec<usize>,
+fn render_grid(grid: &Grid) -> String {
+    let mut text = "\n".to_owned();
+    if grid.lines.is_empty() {
+        text += &paragraph("", &grid.title);
+    } else {
+        let stacked =
+            grid.stacked().iter().map(|part| Table::of(part).render()).collect::<String>();
+        let table = Table::of(grid);
+        let layouts = [table.fits().then(|| table.render()), Some(stacked), render_as_list(grid)];
+        text.extend(layouts.into_iter().flatten().min_by_key(|layout| layout.lines().count()));
+    }
+
+    text.extend(grid.warnings.iter().map(|warning| paragraph("! ", warning)));
+    text.extend(grid.notes.iter().map(|note| paragraph(" ", note)));
+    text
 }
 
-impl Layout {
-    fn new(form: &ComparisonForm, section: &FormSection) -> Layout {
-        let n_sets = form.columns.len();
-        let labels = if n_sets > 2 { NARROW_LABELS } else { WIDE_LABELS };
-        let first =
-            if section.is_from_rules() { (LINE_WIDTH - labels) / n_sets } else { FIGURE_WIDTH };
-        let others = (LINE_WIDTH - labels - first) / (n_sets - 1).max(1);
+/// Renders a grid of sentences with each rule set's text below the last; `None` for any other grid.
+fn render_as_list(grid: &Grid) -> Option<String> {
+    if grid.id != "clauses" || grid.blocks.len() < 2 {
+        return None;
+    }
 
-        let further = (0..n_sets - 1).map(|at| labels + first + at * others);
-        Layout {
-            sides: form.columns.iter().map(|column| column.side.to_lowercase()).collect(),
-            starts: [labels].into_iter().chain(further).collect(),
+    let room = grid.blocks.iter().map(|block| width(&block.title)).max()?;
+    let mut text = paragraph("", &grid.title);
+    for line in &grid.lines {
+        let mut label = format!("{}. ", line.label);
+        for (block, cell) in grid.blocks.iter().zip(&line.cells).filter(|(_, it)| it.is_changed) {
+            let start = format!(" {}", padded(&visible(&block.title.to_lowercase()), room + GAP));
+            let sentences = std::mem::take(&mut label) + &cell.texts.join(" ");
+            text += &wrapped_after(&start, &visible(&sentences), &" ".repeat(width(&start)));
+        }
+    }
+    Some(text)
+}
+
+fn paragraph(start: &str, text: &str) -> String {
+    let margin = if start == " " { " " } else { "  " };
+    wrapped_after(start, &visible(text), margin)
+}
+
+/// The texts of a grid with the width of each column. The labels are the first column.
+struct Table<'g> {
+    grid: &'g Grid,
+    /// The texts of each cell of each row. The headings of the columns are a row too.
+    rows: Vec<Vec<Vec<String>>>,
+    widths: Vec<usize>,
+}
+
+impl<'g> Table<'g> {
+    fn of(grid: &'g Grid) -> Table<'g> {
+        let mut rows = Vec::new();
+        if grid.has_column_headings() {
+            let headings = [&grid.corner].into_iter().chain(grid.columns());
+            rows.push(headings.map(|text| vec![visible(text).into_owned()]).collect());
+        }
+        for line in &grid.lines {
+            let cells = line.cells.iter().enumerate().map(|(at, cell)| texts_of(grid, at, cell));
+            rows.push([vec![visible(&line.label).into_owned()]].into_iter().chain(cells).collect());
+        }
+
+        let mut table = Table { grid, rows, widths: Vec::new() };
+        table.widths = table.measure(&|text| width(text).min(LINE_WIDTH));
+        table.shrink();
+        table
+    }
+
+    /// Returns the width of each column in which all its texts, and the title of its block, take
+    /// the room that `room_of` gives them.
+    fn measure(&self, room_of: &dyn Fn(&str) -> usize) -> Vec<usize> {
+        let mut widths = vec![1; 1 + self.grid.columns().count()];
+        for row in &self.rows {
+            for (most, texts) in widths.iter_mut().zip(row) {
+                *most = texts.iter().map(|text| room_of(text)).fold(*most, usize::max);
+            }
+        }
+
+        let mut first = 1;
+        for block in &self.grid.blocks {
+            let own = &mut widths[first..first + block.columns.len()];
+            let title = width(&visible(&block.title)).min(LINE_WIDTH / 4);
+            own[0] += title.saturating_sub(span(own));
+            first += block.columns.len();
+        }
+        widths
+    }
+
+    fn fits(&self) -> bool {
+        span(&self.widths) < LINE_WIDTH
+    }
+
+    /// Narrows the columns until the table fits: each time the one that adds the fewest lines for
+    /// the room that it gives, and of equals the widest.
+    fn shrink(&mut self) {
+        let longest_word = |text: &str| words(text).into_iter().map(width).max().unwrap_or(0);
+        let least = self.measure(&|text| longest_word(text).min(MAX_WHOLE_WORD));
+
+        while !self.fits() {
+            let height = self.height(&self.widths);
+            let excess = span(&self.widths) + 1 - LINE_WIDTH;
+            let mut best: Option<(f64, usize, usize)> = None;
+            for (column, now) in self.widths.iter().enumerate() {
+                for step in [1, 3, 8, 20].map(|step: usize| step.min(excess)) {
+                    if *now < least[column] + step {
+                        continue;
+                    }
+
+                    let mut widths = self.widths.clone();
+                    widths[column] -= step;
+                    let added = self.height(&widths).saturating_sub(height) as f64;
+                    let cost = (added + 0.5) / step as f64 / *now as f64;
+                    if best.is_none_or(|(lowest, ..)| cost < lowest) {
+                        best = Some((cost, column, step));
+                    }
+                }
+            }
+
+            let Some((_, column, step)) = best else { return };
+            self.widths[column] -= step;
         }
     }
 
-    fn render(&self, section: &FormSection) -> String {
-        let basis =
-            if section.basis.is_empty() { String::new() } else { format!(" ({})", section.basis) };
-        let title = visible(&format!("{}{basis}", section.title)).into_owned();
-        let has_columns = section.lines.iter().any(|line| line.cells[0].clauses.is_empty());
-
-        let mut text = "\n".to_owned();
-        if has_columns && self.fit(&self.sides) {
-            text += &self.row("", &title, &self.sides);
-        } else {
-            text += &wrapped(&title, "");
-        }
-
-        for lines in section.shown_lines().chunk_by(|one, other| one.heading == other.heading) {
-            text += &paragraph(&lines[0].heading, " ");
-            text.extend(lines.iter().map(|line| self.render_line(line)));
-        }
-        text.extend(section.notes.iter().map(|note| paragraph(note, "  ")));
-        text
-    }
-
-    fn render_line(&self, line: &FormLine) -> String {
-        let part = |of: &dyn Fn(&FormCell) -> String| -> Vec<String> {
-            line.cells.iter().map(|cell| visible(of(cell).trim_end()).into_owned()).collect()
+    fn height(&self, widths: &[usize]) -> usize {
+        let of_row = |row: &Vec<Vec<String>>| {
+            row.iter().zip(widths).map(|(texts, room)| wrap(texts, *room).len()).max()
         };
-        let verdict =
-            |cell: &FormCell| cell.verdict.as_ref().map(|it| it.text.clone()).unwrap_or_default();
-        let with_verdict = |cell: &FormCell| format!("{}  {}", cell.text, verdict(cell));
-        let whole = part(&with_verdict);
-        let [texts, verdicts, notes] =
-            [part(&|it| it.text.clone()), part(&verdict), part(&|it| it.note.clone())];
-
-        let label = visible(&line.label);
-        let small_print = paragraph(&line.note, "      ");
-        let mut text = if !line.cells[0].clauses.is_empty() {
-            paragraph(&label, "  ") + &self.render_clauses(line)
-        } else if self.fit(&whole) {
-            self.row("  ", &label, &whole)
-        } else if self.fit(&texts) && self.fit(&verdicts) {
-            self.row("  ", &label, &texts) + &self.row("", "", &verdicts)
-        } else {
-            // Each note follows its own text, so that a rule set is named only once.
-            let texts = part(&|cell| match cell.note.as_str() {
-                "" => with_verdict(cell),
-                note => format!("{} ({note})", with_verdict(cell).trim_end()),
-            });
-            return paragraph(&label, "  ") + &self.stacked(&texts) + &small_print;
-        };
-
-        if notes.iter().any(|note| !note.is_empty()) {
-            let are_in_columns = self.fit(&texts) && self.fit(&notes);
-            text += &if are_in_columns { self.row("", "", &notes) } else { self.stacked(&notes) };
-        }
-        text + &small_print
+        self.rows.iter().filter_map(of_row).sum()
     }
 
-    /// Renders each sentence on a line of its own, with a star before those that differ.
-    fn render_clauses(&self, line: &FormLine) -> String {
-        let mut text = String::new();
-        for (side, cell) in self.sides.iter().zip(&line.cells) {
-            for (at, clause) in cell.clauses.iter().enumerate() {
-                let mark = if clause.is_changed { '*' } else { ' ' };
-                text += &beside(if at == 0 { side } else { "" }, mark, &visible(&clause.text));
+    fn render(&self) -> String {
+        let mut text = self.render_titles();
+        for row in &self.rows {
+            let cells: Vec<Vec<String>> =
+                row.iter().zip(&self.widths).map(|(texts, room)| wrap(texts, *room)).collect();
+            for at in 0..cells.iter().map(Vec::len).max().unwrap_or(0) {
+                let mut line = " ".to_owned();
+                for (cell, room) in cells.iter().zip(&self.widths) {
+                    line += &padded(cell.get(at).map_or("", String::as_str), room + GAP);
+                }
+                text += &format!("{}\n", line.trim_end());
             }
         }
         text
     }
 
-    fn stacked(&self, texts: &[String]) -> String {
-        if texts.iter().all(|text| *text == texts[0]) {
-            return beside(if texts.len() == 2 { "both" } else { "all" }, ' ', &texts[0]);
+    /// Renders the title of the grid and those of its blocks. A long title gets a line of its own.
+    fn render_titles(&self) -> String {
+        let Grid { title, basis, blocks, .. } = self.grid;
+        let basis = if basis == FROM_THE_RULES { "rules" } else { basis };
+        let title = if basis.is_empty() { title.clone() } else { format!("{title} ({basis})") };
+        let room = 1 + self.widths[0] + GAP;
+        let mut text = if width(&title) < room {
+            padded(&title, room)
+        } else {
+            paragraph("", &title) + &" ".repeat(room)
+        };
+
+        let mut first = 1;
+        for block in blocks {
+            let room = span(&self.widths[first..first + block.columns.len()]);
+            let title = wrap(&[visible(&block.title).into_owned()], room).remove(0);
+            let start = if title.is_empty() || width(&title) == room { title } else { title + " " };
+            text += &format!("{start}{}  ", "\u{2500}".repeat(room.saturating_sub(width(&start))));
+            first += block.columns.len();
         }
-
-        let named = self.sides.iter().zip(texts).filter(|(_, text)| !text.is_empty());
-        named.map(|(side, text)| beside(side, ' ', text)).collect()
-    }
-
-    fn fit(&self, texts: &[String]) -> bool {
-        let ends = self.starts[1..].iter().map(|next| next - 2).chain([LINE_WIDTH]);
-        self.starts
-            .iter()
-            .zip(ends)
-            .zip(texts)
-            .all(|((start, end), text)| start + width(text) <= end)
-    }
-
-    /// Renders texts that fit their columns. A longer label gets a line above them.
-    fn row(&self, margin: &str, label: &str, texts: &[String]) -> String {
-        let mut above = String::new();
-        let mut line = format!("{margin}{label}");
-        if width(&line) + 2 > self.starts[0] {
-            above = wrapped(label, margin);
-            line.clear();
-        }
-
-        for (start, text) in self.starts.iter().zip(texts) {
-            line += &(" ".repeat(start - width(&line)) + text);
-        }
-        above + line.trim_end() + "\n"
+        format!("{}\n", text.trim_end())
     }
 }
 
-fn beside(side: &str, mark: char, text: &str) -> String {
-    let start = format!("      {side:<9}{mark} ");
-    wrapped_after(&start, text, &" ".repeat(width(&start)))
+/// Returns the texts of a cell in a column. The verdicts of a column begin at the same place.
+fn texts_of(grid: &Grid, column: usize, cell: &GridCell) -> Vec<String> {
+    if cell.is_joined {
+        return vec!["as above".to_owned()];
+    }
+
+    let mut texts: Vec<String> = cell.texts.iter().map(|text| visible(text).into_owned()).collect();
+    if let Some(last) = texts.last_mut().filter(|_| !cell.verdict.is_empty()) {
+        let judged =
+            grid.lines.iter().map(|it| &it.cells[column]).filter(|it| !it.verdict.is_empty());
+        let room = judged.flat_map(|it| &it.texts).map(|text| width(text)).max().unwrap_or(0);
+        *last = padded(last, room + GAP) + &cell.verdict;
+    }
+    texts
 }
 
-fn paragraph(text: &str, margin: &str) -> String {
-    if text.is_empty() { String::new() } else { wrapped(&visible(text), margin) }
+/// Returns the width of some columns with the gaps between them.
+fn span(widths: &[usize]) -> usize {
+    widths.iter().sum::<usize>() + GAP * (widths.len() - 1)
+}
+
+fn padded(text: &str, room: usize) -> String {
+    format!("{text}{}", " ".repeat(room.saturating_sub(width(text))))
+}
+
+/// Breaks some texts into lines of at most `room` columns. Each text begins a line.
+fn wrap(texts: &[String], room: usize) -> Vec<String> {
+    let mut lines = Vec::new();
+    for text in texts {
+        let mut line = String::new();
+        for word in words(text) {
+            if !line.is_empty() && width(&line) + 1 + width(word) > room {
+                lines.push(std::mem::take(&mut line).trim_end().to_owned());
+            } else if !line.is_empty() {
+                line.push(' ');
+            }
+
+            if width(word) <= room {
+                line += word;
+                continue;
+            }
+            for letter in word.chars() {
+                if !line.is_empty() && width(&line) + width(letter.encode_utf8(&mut [0; 4])) > room
+                {
+                    lines.push(std::mem::take(&mut line));
+                }
+                line.push(letter);
+            }
+        }
+        lines.push(line);
+    }
+    lines
 }

@@ -10,6 +10,7 @@ use crate::scenario::Scenario;
 use crate::stats::{Paired, holm};
 use crate::story::words::list;
 use crate::text::{capital, message_line};
+use folkmoot_base::rules::Asks;
 use folkmoot_study::experiment::finding::{
     Finding, Findings, Quantity, Role, Theme, attack_clause, loss_metric, quoted,
 };
@@ -43,9 +44,18 @@ fn describe_effects(findings: &Findings, most: usize) -> Option<String> {
     (!clauses.is_empty()).then(|| format!("{}.", capital(&clauses.join("; "))))
 }
 
+/// Names the rules under study. The only right to object needs no name, which no screen has shown.
 fn name_rules(scenario: &Scenario) -> String {
-    let name =
-        |path: &String| quoted(&scenario.called(path.rsplit('.').next().unwrap_or_default()));
+    let mut vetoes = Vec::new();
+    for kind in &scenario.kinds {
+        let own = kind.route.iter().filter(|stage| stage.mechanism.asks() == Asks::Objection);
+        vetoes.extend(own.map(|stage| format!("decisions.{}.route.{}", kind.name, stage.name)));
+    }
+
+    let name = |path: &String| match &vetoes[..] {
+        [only] if only == path => "the right to object".to_owned(),
+        _ => quoted(&scenario.called(path.rsplit('.').next().unwrap_or_default())),
+    };
     list(&scenario.without.iter().map(name).collect::<Vec<_>>())
 }
 

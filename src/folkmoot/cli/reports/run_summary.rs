@@ -9,7 +9,7 @@ use crate::export::brief::numbers::duration_words;
 use crate::metrics::{DECIDED_PER_YEAR, PowerBalance, REQUEST_WAIT, id};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
-use crate::text::message_line;
+use crate::text::{message_line, visible};
 use folkmoot_base::format::{count_of, trimmed, with_noun};
 use folkmoot_model::control::flows::asks_for_money;
 use folkmoot_study::experiment::authority::Authority;
@@ -99,16 +99,16 @@ pub(crate) fn opening(
     are_honest: bool,
     power: Option<String>,
 ) -> String {
-    let condition = if are_honest { ", if everybody is honest" } else { ", under attack" };
+    let condition = if are_honest { "Everybody is honest." } else { "Some are dishonest." };
     let alerts = describe_alerts_of(&[scenario], &[], !are_honest, &|_, id| mean(id));
     let answer: Vec<_> = alerts
         .into_iter()
         .chain(power)
         .chain(throughput(scenario, mean))
-        .map(|it| message_line(&it))
+        .map(|it| visible(&it).into_owned())
         .collect();
     format!(
-        "{}{condition}\n\n{}{}",
+        "Rule set \u{2018}{}\u{2019}. {condition}\n\n{}{}",
         message_line(&scenario.display_name()),
         wrapped(&answer.join(" "), ""),
         caveats(mean, scenario)
@@ -189,7 +189,7 @@ fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> 
         files += " (with the attack; `--honest` for the figures above)";
     }
     format!(
-        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}{files}\nTo reproduce: {again}\nMore: --resume --all (every metric and step, with intervals)\n",
+        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}{files}\nTo reproduce: {again}\nFor every metric and step, with intervals, repeat with `--resume --all`.\n",
         count_of(runs.total(), "run"),
         failed.unwrap_or_default(),
     )

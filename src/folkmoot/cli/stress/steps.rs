@@ -92,7 +92,7 @@ impl<'r> Steps<'r> {
         let output =
             renderer.with_files(Output::from_text(String::new()), &summary, found, remedies);
         if tables::remove_stale_files(output, renderer.folder).save(renderer.folder).is_ok() {
-            self.screen.replace(renderer.render_screen(summary, found));
+            self.screen.replace(renderer.render_screen(&summary, found));
         }
     }
 

@@ -87,6 +87,19 @@ pub struct Row {
     /// By rule set, whether nobody can stop its requests.
     #[serde(skip)]
     pub needs_no_approval: Vec<bool>,
+    /// By rule set, the parts of the texts in `ways`.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub short_ways: Vec<ShortWay>,
+}
+
+/// The way of a row under one rule set, in few words.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+pub struct ShortWay {
+    pub steps: Vec<String>,
+    /// The sentences, without full stops, on each difference that `steps` do not show.
+    pub hidden_changes: Vec<String>,
 }
 
 /// One piece of text in the table, marked if it differs between rule sets: a stage of a way, or a
@@ -223,6 +236,7 @@ fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
             changed_accounts: Vec::new(),
             needs_no_approval: ways.iter().map(Way::needs_no_approval).collect(),
             ways: way::marked(&ways),
+            short_ways: way::shortened(&ways),
         }
     };
     bands.into_iter().map(row).collect()

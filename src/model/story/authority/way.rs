@@ -1,7 +1,7 @@
 //! The way of a request: its stages in order, each as a body and a few words.
 
 use super::rule_words::{describe_advice, describe_rule, describe_terms};
-use super::{Cell, Course, Waypoint, only_in, streams};
+use super::{Cell, Course, ShortWay, Waypoint, only_in, streams};
 use crate::scenario::Scenario;
 use crate::story::constitution::{body_name, plain, stage_sentences};
 use crate::story::words::length;
@@ -123,12 +123,24 @@ impl<'s> Way<'s> {
         }
 
         let mut cells: Vec<Cell> = self.passages.iter().map(|it| Cell::new(&it.text)).collect();
-        let mut details = vec![Vec::new(); cells.len()];
+        for other in others {
+            for (cell, is_changed) in cells.iter_mut().zip(self.changes_from(other)) {
+                cell.is_changed |= is_changed;
+            }
+        }
+
+        for (cell, details) in cells.iter_mut().zip(self.hidden_changes(others)) {
+            details.iter().for_each(|detail| cell.text += &format!(". {detail}"));
+        }
+        cells
+    }
+
+    /// Returns, by passage, the sentences of the rules that differ from any of the `others`, where
+    /// a few words hide that difference.
+    fn hidden_changes(&self, others: &[Way]) -> Vec<Vec<String>> {
+        let mut details = vec![Vec::new(); self.passages.len()];
         for other in others {
             for (at, is_changed) in self.changes_from(other).into_iter().enumerate() {
-                cells[at].is_changed |= is_changed;
-
-                // Where a few words hide the difference, the text of the rules gives it.
                 let own = &self.passages[at];
                 let twin = other.passages.iter().find(|it| it.text == own.text);
                 if let Some(twin) = twin.filter(|twin| is_changed && twin.terms != own.terms) {
@@ -138,11 +150,16 @@ impl<'s> Way<'s> {
                 }
             }
         }
+        details.into_iter().map(distinct).collect()
+    }
 
-        for (cell, details) in cells.iter_mut().zip(details) {
-            distinct(details).iter().for_each(|detail| cell.text += &format!(". {detail}"));
+    /// Returns the few words of each stage, and the changes from the `others` that they hide.
+    fn in_short(&self, others: &[Way]) -> ShortWay {
+        let mut steps: Vec<String> = self.passages.iter().map(|it| it.text.clone()).collect();
+        if steps.is_empty() {
+            steps.extend(self.cells(others).into_iter().map(|cell| cell.text));
         }
-        cells
+        ShortWay { steps, hidden_changes: distinct(self.hidden_changes(others).concat()) }
     }
 }
 
@@ -168,6 +185,12 @@ pub(super) fn changed_deciders(ways: &[Way]) -> Vec<String> {
 pub(super) fn marked(ways: &[Way]) -> Vec<Vec<Cell>> {
     let later = ways[1..].iter().map(|way| way.cells(&ways[..1]));
     [ways[0].cells(&ways[1..])].into_iter().chain(later).collect()
+}
+
+/// Returns a row's ways in short, compared like [`marked`].
+pub(super) fn shortened(ways: &[Way]) -> Vec<ShortWay> {
+    let later = ways[1..].iter().map(|way| way.in_short(&ways[..1]));
+    [ways[0].in_short(&ways[1..])].into_iter().chain(later).collect()
 }
 
 fn terms_of(scenario: &Scenario, stage: &Stage) -> Terms {

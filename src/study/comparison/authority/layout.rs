@@ -79,7 +79,7 @@ impl Authority {
 
         let outcomes = self.outcome_columns(&chosen);
         let mut headings =
-            if outcomes.is_empty() { Vec::new() } else { vec!["a year", "wait, days"] };
+            if outcomes.is_empty() { Vec::new() } else { vec!["requests a year", "wait, days"] };
         headings.extend(outcomes.iter().map(|column| column.heading));
         ShownTable {
             headings,

@@ -70,35 +70,37 @@ pub fn html(page: &Handout) -> String {
 mod tests {
     use super::super::{Appendix, Doubt, Episode, ListedFinding, Overview, RuleSet, TimelineRow};
     use super::*;
-    use crate::form::{Clause, FormCell, FormColumn, FormLine, FormSection, Standing};
+    use crate::form::{FormColumn, FormSection, Grid, GridBlock, GridCell, GridLine};
 
     #[test]
     fn nothing_that_somebody_wrote_becomes_markup() {
         let evil = || "</p><img src=x onerror='alert(1)'>\"&\u{1b}[2J".to_owned();
-        let plain = FormCell { text: evil(), note: evil(), ..FormCell::default() };
-        let cells = vec![
-            FormCell { standing: Some(Standing::Votes), ..plain.clone() },
-            FormCell {
-                clauses: [true, false].map(|is_changed| Clause { text: evil(), is_changed }).into(),
-                ..plain.clone()
-            },
-            plain,
-        ];
-        let lines = vec![FormLine {
-            heading: evil(),
-            label: evil(),
-            note: evil(),
-            cells,
-            ..FormLine::default()
-        }];
         let form = ComparisonForm {
-            columns: vec![FormColumn { side: "Now".to_owned(), name: evil(), summary: evil() }; 3],
+            columns: vec![FormColumn { side: "Now".to_owned(), name: evil(), summary: evil() }; 2],
             sections: vec![FormSection {
                 id: "rules",
                 title: evil(),
                 basis: evil(),
-                lines,
+                lines: Vec::new(),
                 notes: vec![evil()],
+                grids: vec![Grid {
+                    id: "power",
+                    title: evil(),
+                    basis: evil(),
+                    corner: evil(),
+                    blocks: vec![
+                        GridBlock::of_set(0, vec![evil()]),
+                        GridBlock::shared(&evil(), &[&evil()]),
+                    ],
+                    lines: vec![GridLine::new(
+                        "standing",
+                        evil(),
+                        vec![GridCell::shared(evil()); 2],
+                    )],
+                    warnings: vec![evil()],
+                    notes: vec![evil()],
+                    is_detail: false,
+                }],
             }],
         };
 

@@ -8,8 +8,7 @@ use super::released::overview;
 use crate::form::ComparisonForm;
 
 use super::appendix::{power, tables};
-use super::{Episode, Handout};
-use super::{finding, robustness, rule_sets, timeline};
+use super::{Episode, Handout, finding, robustness, rule_sets, timeline};
 use crate::experiment::brief::{Attempt, End, Remedy};
 use folkmoot_base::format;
 
@@ -50,7 +49,7 @@ fn sheets(context: &Context, form: &ComparisonForm) -> Vec<ComparisonForm> {
         return vec![form.clone()];
     }
 
-    let mut sheets = vec![form.only(&["overall", "assumptions"])];
+    let mut sheets = vec![form.only(&["dispute", "throughput", "assumptions"])];
     sheets.extend(context.sets().skip(1).map(|set| form.of_amendment(&context.compared, set)));
     sheets
 }

@@ -7,7 +7,10 @@ mod clauses;
 mod rows;
 mod settings;
 
-use super::{Clause, FormCell, FormLine, FormSection};
+use super::grids::steps::RowResults;
+use super::grids::{self};
+use super::workload::describe_workload;
+use super::{Clause, FROM_THE_RULES, FormCell, FormLine, FormSection, Grid};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, with_labels_of};
 use folkmoot_model::story::constitution::plain::{self, LaterChange, Owner, Topic};
@@ -18,7 +21,7 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
     let relabelled: Vec<_> = sets.iter().map(|set| with_labels_of(sets, set)).collect();
     let sets: Vec<&Scenario> = relabelled.iter().map(AsRef::as_ref).collect();
     let mut section =
-        FormSection { id: "changes", basis: "from the rules".into(), ..FormSection::default() };
+        FormSection { id: "changes", basis: FROM_THE_RULES.into(), ..FormSection::default() };
 
     let mut topics = topics_of(&sets);
     if let [only] = sets[..] {
@@ -35,12 +38,47 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         section.notes = rows::notes(&sets, table, &section.lines);
     }
 
+    section.grids = grids_of(&sets, table, &section.lines);
     if table.has_phases {
-        section
-            .notes
-            .push("The steps are those of the first day; the rules can change later.".into());
+        let note = "The steps are those of the first day; the rules can change later.";
+        section.notes.push(note.to_owned());
+        section.grids[0].notes.push(note.to_owned());
     }
     section
+}
+
+/// Returns the grid of the steps and that of the other changes, first the one that shows a change.
+fn grids_of(sets: &[&Scenario], table: &AuthorityTable, lines: &[FormLine]) -> Vec<Grid> {
+    let mut steps = grids::steps::grid(sets, table);
+    if sets.len() > 1 && lines.is_empty() {
+        steps.warnings.push(rows::NOTHING_DIFFERS.to_owned());
+    }
+
+    let comes_first = sets.len() > 1 && !table.rows.iter().any(grids::steps::has_changed_steps);
+    let title = match sets {
+        [_] => "Other terms",
+        _ if comes_first => "What changes",
+        _ => "Other changes",
+    };
+    let (rows, others): (Vec<&FormLine>, Vec<&FormLine>) =
+        lines.iter().partition(|it| it.id == "row");
+
+    let mut all = vec![steps];
+    if let Some(clauses) = grids::clauses::grid(title, sets, table, &others) {
+        all.insert(usize::from(!comes_first), clauses);
+    }
+    all.extend(grids::clauses::in_full(&rows));
+    all
+}
+
+/// Fills in how many requests each row has, and how long they wait.
+pub(super) fn add_figures(section: &mut FormSection, results: &RowResults) {
+    for line in section.lines.iter_mut().filter(|line| line.id == "row") {
+        line.note = describe_workload(&line.about, results.sets, results.authority);
+    }
+    for grid in section.grids.iter_mut().filter(|grid| grid.id == grids::steps::ID) {
+        grids::steps::add_figures(grid, results);
+    }
 }
 
 /// Returns the topics of each rule set, with the settings that no rule words.

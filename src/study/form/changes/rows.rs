@@ -7,6 +7,8 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row};
 use folkmoot_model::story::constitution::plain;
 
+pub(super) const NOTHING_DIFFERS: &str = "Nothing differs between the rule sets.";
+
 /// Returns the lines of the rows whose steps differ, or of a single rule set's paying rows.
 pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<FormLine> {
     let any_pays = table.rows.iter().any(|row| row.pays);
@@ -41,7 +43,7 @@ pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<FormLine>
 /// Names the rows that have no line: those that another change concerns, and the unchanged ones.
 pub(super) fn notes(sets: &[&Scenario], table: &AuthorityTable, lines: &[FormLine]) -> Vec<String> {
     if lines.is_empty() {
-        return vec!["Nothing differs between the rule sets.".to_owned()];
+        return vec![NOTHING_DIFFERS.to_owned()];
     }
 
     let mut concerned = Vec::new();

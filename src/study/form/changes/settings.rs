@@ -227,7 +227,9 @@ fn flatten(path: &str, value: &Value, values: &mut Values) {
             }
         }
         _ => {
-            values.insert(path.to_owned(), in_words(value));
+            let key =
+                if path == "size, lognormal, sigma" { "spread of the costs (sigma)" } else { path };
+            values.insert(key.to_owned(), in_words(value));
         }
     }
 }

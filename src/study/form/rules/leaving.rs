@@ -1,8 +1,10 @@
 //! The line on leaving, which sets the notice against the time from the last vote to the payment.
 
-use super::{NO_SUCH_DECISION, RowWays, join_rows, pays_out};
+use super::{NO_SUCH_DECISION, RowWays, pays_out};
+use crate::form::released::join_rows;
 use crate::form::{FormCell, FormLine, Subject};
 use crate::rights::row_way::RowWay;
+use folkmoot_base::format::percent;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{MainWay, Visit};
 use folkmoot_base::rules::{Asks, Ending, Stage, Step, route};
@@ -64,6 +66,13 @@ fn cell(way: Option<&RowWay>) -> FormCell {
     }
     if exit.fork.is_some() {
         conditions.push("if enough leave together".to_owned());
+    }
+
+    if exit.bound_by_yes {
+        conditions.push("without a yes vote on another open request".to_owned());
+    }
+    if exit.penalty.num > 0 {
+        conditions.push(format!("at a penalty of {}", percent(exit.penalty.value())));
     }
 
     let text = match (is_in_time, conditions.is_empty()) {

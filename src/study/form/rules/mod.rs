@@ -6,29 +6,32 @@
 //!                                         +--> delays --> whether a funder can leave in time
 //!   row --> the rings of `stress` --> who could pay themselves, and how much
 //! ```
+//!
+//! The modules here return facts. `grids` lays them out, and `released` fills the JSON.
 
-mod groups;
+pub(super) mod groups;
 mod leaving;
-mod misuse;
-mod standing;
-mod step_cells;
-mod steps;
+pub(super) mod rings;
+pub(super) mod standing;
+pub(super) mod steps;
 
-use super::{FormCell, FormSection};
+use super::{FROM_THE_RULES, FormSection, grids, released};
 use crate::requests::demand::HonestDemand;
 use crate::rights::row_way::{RowWay, seeded};
-use folkmoot_base::format::distinct;
+use crate::stress::Rings;
 use folkmoot_model::control::CostBand;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
+use groups::Groups;
+use rings::PayingRow;
 
-const NO_SUCH_DECISION: &str = "no such decision";
+pub(super) const NO_SUCH_DECISION: &str = "no such decision";
 
 /// A row of who decides what, with its way under each rule set that has such requests.
-struct RowWays<'w> {
-    row: &'w Row,
-    by_set: Vec<Option<RowWay<'w>>>,
+pub(super) struct RowWays<'w> {
+    pub row: &'w Row,
+    pub by_set: Vec<Option<RowWay<'w>>>,
 }
 
 pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection {
@@ -48,20 +51,40 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         rows.push(RowWays { row, by_set });
     }
 
-    let mut lines = groups::lines(&sets, &rows);
+    let paying: Vec<&RowWays> =
+        rows.iter().filter(|it| has_steps && pays_out(&sets, it.row)).collect();
+    let kinds: Vec<&str> = paying.iter().map(|it| it.row.kind.as_str()).collect();
+    let rings: Vec<Rings> = sets.iter().map(|set| Rings::of_kinds(set, &kinds)).collect();
+    let paying: Vec<PayingRow> = paying.iter().map(|it| PayingRow::of(it, &rings)).collect();
+    let groups = Groups::of(&sets, &rows);
+    let leaving = leaving::line(&sets, &rows);
+
+    let mut lines = released::groups::lines(&groups, &rows);
+    let mut grids = Vec::new();
     if has_steps {
-        lines.extend(steps::lines(sets[0], &rows));
-        lines.extend(misuse::lines(&sets, &rows));
+        lines.extend(released::steps::lines(sets[0], &rows));
+        lines.extend(released::misuse::lines(sets[0], &paying));
+        grids.extend(grids::misuse::grid(sets[0], &paying));
+        grids.extend(grids::votes::grid(sets[0], &rows));
     }
-    lines.extend(leaving::line(&sets, &rows));
+    grids.extend(grids::power::grid(&groups, &rows, leaving.as_ref()));
+    lines.extend(leaving);
 
     let mut notes = Vec::new();
     if rows.iter().flat_map(|row| row.by_set.iter().flatten()).any(RowWay::allows_proxies) {
         notes.push("Proxies are allowed, but are left out of these counts.".to_owned());
     }
 
-    let basis = if table.has_phases { "from the rules of the first day" } else { "from the rules" };
-    FormSection { id: "rules", title: "Power balance".into(), basis: basis.into(), lines, notes }
+    let basis = if table.has_phases { "from the rules of the first day" } else { FROM_THE_RULES };
+    for grid in &mut grids {
+        basis.clone_into(&mut grid.basis);
+    }
+    if let Some(last) = grids.last_mut() {
+        last.notes.extend(notes.clone());
+    }
+
+    let title = "Power balance".to_owned();
+    FormSection { id: "rules", title, basis: basis.into(), lines, notes, grids }
 }
 
 /// Returns the changed rows. A single rule set has its paying rows, or all rows if none pays.
@@ -96,7 +119,7 @@ fn pays_out(sets: &[&Scenario], row: &Row) -> bool {
 }
 
 /// Returns each distinct key with its items, in the order of their first appearance.
-fn gather<K: PartialEq, T>(all: impl IntoIterator<Item = (K, T)>) -> Vec<(K, Vec<T>)> {
+pub(super) fn gather<K: PartialEq, T>(all: impl IntoIterator<Item = (K, T)>) -> Vec<(K, Vec<T>)> {
     let mut gathered: Vec<(K, Vec<T>)> = Vec::new();
     for (key, item) in all {
         match gathered.iter_mut().find(|(known, _)| *known == key) {
@@ -109,6 +132,11 @@ fn gather<K: PartialEq, T>(all: impl IntoIterator<Item = (K, T)>) -> Vec<(K, Vec
 
 /// Names some rows, and joins the adjacent bands of a kind.
 pub(super) fn name_rows(scenario: &Scenario, rows: &[&Row]) -> String {
+    joined_rows(scenario, rows).iter().map(Row::label).collect::<Vec<_>>().join("; ")
+}
+
+/// Joins the adjacent bands of a kind.
+pub(super) fn joined_rows(scenario: &Scenario, rows: &[&Row]) -> Vec<Row> {
     let mut joined: Vec<Row> = Vec::new();
     for &row in rows {
         match joined.last_mut() {
@@ -119,23 +147,5 @@ pub(super) fn name_rows(scenario: &Scenario, rows: &[&Row]) -> String {
             _ => joined.push(row.clone()),
         }
     }
-    joined.iter().map(Row::label).collect::<Vec<_>>().join("; ")
-}
-
-/// Joins the cells of several rows into one, which names the rows if their texts differ.
-fn join_rows(scenario: &Scenario, cells: &[(FormCell, &Row)]) -> FormCell {
-    let notes = cells.iter().map(|(cell, _)| cell.note.as_str()).filter(|note| !note.is_empty());
-    let note = distinct(notes).join("; ");
-
-    let by_text = gather(cells.iter().map(|(cell, row)| (&cell.text, *row)));
-    if by_text.len() == 1 {
-        return FormCell { note, ..cells[0].0.clone() };
-    }
-
-    let mut clauses = Vec::new();
-    for (text, rows) in by_text {
-        let text = format!("{}: {text}.", name_rows(scenario, &rows));
-        clauses.push(super::Clause { text, is_changed: false });
-    }
-    FormCell { note, ..FormCell::of_clauses(clauses) }
+    joined
 }

@@ -1,19 +1,52 @@
 //! What some groups can do about the requests of one row, if they vote as one against all others.
 
-use crate::form::{FormCell, Standing};
+use crate::form::Standing;
 use crate::rights::route_game::RouteGame;
 use crate::rights::row_way::{RowWay, StreamWay};
 
 use crate::rights::step_seats::{StageSeats, body_name, group_of_seat, members, members_of};
-use folkmoot_base::format::{count, distinct, percent};
+use folkmoot_base::format::distinct;
 use folkmoot_base::power::Seat;
-use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider};
+use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, PartyId, StageId};
 use folkmoot_model::story::authority::Row;
 
+/// What some groups can do about the requests of one row, where their standing is highest.
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::form) struct GroupStanding {
+    /// The standing on a request within all limits, and on one beyond the limit of a body.
+    pub within: Standing,
+    pub beyond: Standing,
+    pub reach: Reach,
+    /// Whether the groups can block only by staying away.
+    pub needs_absence: bool,
+    pub reviews_instalments: bool,
+}
+
+/// The requests of a row on which some groups have their highest standing.
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::form) enum Reach {
+    All,
+    Own,
+    Some,
+}
+
+/// The seats that some groups hold in one body.
+#[derive(Clone, PartialEq)]
+pub(in crate::form) struct SeatShare {
+    /// What people call the body.
+    pub body: String,
+    pub n_own: usize,
+    pub n_seats: usize,
+    /// Whether the seats only say who can be drawn.
+    pub is_drawn: bool,
+    /// The share of the votes; `None` unless they are weighted.
+    pub votes: Option<f64>,
+}
+
 /// The voting games of one row under one rule set. In all of them, the proposer keeps any vote.
-pub(super) struct RowGames<'w> {
+pub(in crate::form) struct RowGames<'w> {
     way: &'w RowWay<'w>,
     reviewers: Option<BodyId>,
     by_stream: Vec<StreamGames<'w>>,
@@ -40,67 +73,53 @@ impl<'w> RowGames<'w> {
         RowGames { way, reviewers: way.reviewers(row), by_stream }
     }
 
-    /// Returns the standing of some groups, on the requests where it is highest.
-    pub(super) fn cell(&self, groups: &[usize]) -> FormCell {
+    /// Returns the standing of some groups; `None` if seats do not tell who wins.
+    pub(in crate::form) fn standing_of(&self, groups: &[usize]) -> Option<GroupStanding> {
         let mut found = Vec::new();
         for StreamGames { stream, within_limit, beyond_limit } in &self.by_stream {
-            let within = self.standing(groups, stream, &stream.within_limit, within_limit);
-            let beyond = beyond_limit
-                .as_ref()
-                .map_or(within, |game| self.standing(groups, stream, &stream.entered, game));
-            let Some(both) = within.zip(beyond) else { return FormCell::not_computed() };
-            found.push((both, stream.source.own_body));
+            let within = self.standing(groups, stream, &stream.within_limit, within_limit)?;
+            let beyond = match beyond_limit {
+                Some(game) => self.standing(groups, stream, &stream.entered, game)?,
+                None => within,
+            };
+            found.push(((within, beyond), stream.source.own_body));
         }
-        let Some(best) = found.iter().map(|(both, _)| *both).max() else {
-            return FormCell::not_computed();
+
+        let mut best = found.iter().map(|(both, _)| *both).max()?;
+        let mut reach = if found.iter().all(|(both, _)| *both == best) {
+            Reach::All
+        } else if found.iter().all(|(both, team)| (*both == best) == self.sits_in(groups, *team)) {
+            Reach::Own
+        } else {
+            Reach::Some
         };
+        let parties = members_of(self.way.world.scenario(), groups);
+        let needs_absence = best.0 == Standing::CanBlock
+            && !self.by_stream.iter().any(|it| it.within_limit.can_outvote(&parties));
 
         if best == (Standing::NoVote, Standing::NoVote)
-            && let Some(words) = self.describe_own_requests(groups)
+            && let Some(own) = self.standing_on_own_requests(groups)
         {
-            return FormCell::of_text(format!("{words}; only on its own requests"));
+            best = (own, own);
+            reach = Reach::Own;
         }
 
         let (within, beyond) = best;
-        let mut remarks = Vec::new();
-        if found.iter().any(|(both, _)| *both != best) {
-            let is_own =
-                found.iter().all(|(both, team)| (*both == best) == self.sits_in(groups, *team));
-            remarks.push(
-                if is_own { "only on its own requests" } else { "only on some requests" }
-                    .to_owned(),
-            );
-        }
-        if beyond != within {
-            remarks.push(format!("above the limit: {}", beyond.words()));
-        }
-        if within < Standing::CanBlock && self.reviewers.is_some_and(|it| self.sits_in(groups, it))
-        {
-            remarks.push("votes on later instalments".to_owned());
-        }
-
-        let standing = remarks.is_empty().then_some(within);
-        if within != Standing::NoVote || remarks.is_empty() {
-            remarks.insert(0, within.words().to_owned());
-        }
-        FormCell { standing, ..FormCell::of_text(remarks.join("; ")) }
+        let is_reviewer = self.reviewers.is_some_and(|body| self.sits_in(groups, body));
+        let reviews_instalments = within < Standing::CanBlock && is_reviewer;
+        Some(GroupStanding { within, beyond, reach, needs_absence, reviews_instalments })
     }
 
-    /// Words the standing of groups whose team may ask, and would then decide as `own_cell`,
+    /// Returns the standing of groups whose team may ask, and would then decide as `own_cell`,
     /// although no stream comes from it. Returns `None` for any other groups.
-    fn describe_own_requests(&self, groups: &[usize]) -> Option<&'static str> {
+    fn standing_on_own_requests(&self, groups: &[usize]) -> Option<Standing> {
         let RowWay { world, kind, cost, .. } = *self.way;
         let scenario = world.scenario();
-        let mut deciders = Vec::new();
-        for id in route::reachable(&kind.route, cost) {
-            let stage = &kind.route[id.idx()];
-            if stage.mechanism.asks() != Asks::Nothing {
-                deciders.push(stage.decider);
-            }
-        }
-        if !kind.pays_out || !deciders.contains(&Decider::OwnCell) {
-            return None;
-        }
+        let reachable = route::reachable(&kind.route, cost);
+        let stages = reachable.iter().map(|id| &kind.route[id.idx()]);
+        let (own, others): (Vec<&Stage>, Vec<&Stage>) = stages
+            .filter(|stage| stage.mechanism.asks() != Asks::Nothing)
+            .partition(|stage| stage.decider == Decider::OwnCell);
 
         let mut teams: Vec<BodyId> = (0..scenario.bodies.len()).map(BodyId::at).collect();
         teams.retain(|body| {
@@ -108,17 +127,17 @@ impl<'w> RowGames<'w> {
                 && kind.own_cell_of(&scenario.bodies, *body) == *body
                 && self.sits_in(groups, *body)
         });
-        if teams.is_empty() {
+        if !kind.pays_out || own.is_empty() || teams.is_empty() {
             return None;
         }
 
         let parties = members_of(scenario, groups);
         let fills = |body: &BodyId| members(world, *body).iter().all(|it| parties.contains(it));
-        let is_alone = deciders.iter().all(|decider| *decider == Decider::OwnCell);
-        Some(if is_alone && teams.iter().any(fills) {
-            Standing::CanApprove.words()
-        } else {
-            "votes"
+        let needs_consent = own.iter().any(|stage| stage.mechanism.asks() == Asks::Consent);
+        Some(match teams.iter().any(fills) {
+            true if others.is_empty() => Standing::CanApprove,
+            false if !needs_consent => Standing::Votes,
+            _ => Standing::CanBlock,
         })
     }
 
@@ -180,8 +199,8 @@ impl<'w> RowGames<'w> {
         false
     }
 
-    /// Describes the seats of some groups in each body on the way.
-    pub(super) fn describe_seats(&self, groups: &[usize]) -> Vec<String> {
+    /// Returns the seats of some groups in each body on the way.
+    pub(in crate::form) fn seats_of(&self, groups: &[usize]) -> Vec<SeatShare> {
         let votes = |seat: &Seat| seat.weight.0 as f64;
 
         let mut all = Vec::new();
@@ -198,20 +217,14 @@ impl<'w> RowGames<'w> {
                 continue;
             }
 
-            let mut text = format!("{}: ", body_name(self.way.world.scenario(), body));
-            let noun = if seats.panel.is_some() { "who can be drawn" } else { "seats" };
-            text += &match seats.held.len() {
-                1 => "the only vote".to_owned(),
-                n_seats => format!("{} of {} {noun}", count(own.len()), count(n_seats)),
-            };
-            if seats.is_weighted() {
-                let total: f64 = seats.held.iter().map(|(_, seat)| votes(seat)).sum();
-                text += &format!(
-                    ", {} of the votes",
-                    percent(own.iter().map(votes).sum::<f64>() / total)
-                );
-            }
-            all.push(text);
+            let all_votes: f64 = seats.held.iter().map(|(_, seat)| votes(seat)).sum();
+            all.push(SeatShare {
+                body: body_name(self.way.world.scenario(), body),
+                n_own: own.len(),
+                n_seats: seats.held.len(),
+                is_drawn: seats.panel.is_some(),
+                votes: seats.is_weighted().then(|| own.iter().map(votes).sum::<f64>() / all_votes),
+            });
         }
         distinct(all)
     }

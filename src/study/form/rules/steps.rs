@@ -1,227 +1,111 @@
-//! The lines on steps: four for a step whose counts differ between the rule sets, or else one.
+//! The steps on the way of a row: who is asked, when, and what follows a refusal.
 
-use super::step_cells::{StepCells, StepOnWay};
-use super::{RowWays, gather, name_rows};
-use crate::form::{FormCell, FormLine, Subject};
-use crate::rights::row_way::RowWay;
-use crate::rights::step_pairs::{pair_steps, resemblance};
-use crate::rights::step_seats::body_name;
-use folkmoot_base::format::{distinct, list};
-use folkmoot_base::rules::route::Decider;
-use folkmoot_base::rules::{Asks, Mechanism, Stage};
+use super::gather;
+use crate::rights::row_way::{RowWay, StreamWay};
+use crate::rights::step_counts::Fewest;
+use crate::rights::step_seats::{StageSeats, body_name};
+use folkmoot_base::format::list;
+use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
+use folkmoot_base::text::verb_ending_after;
+use folkmoot_base::units::BodyId;
+use folkmoot_model::story::members_in_words;
 use std::cmp::Reverse;
 
-const HEADING: &str = "How few it takes at each step";
+/// The most groups by which the members behind a count are named.
+const MAX_NAMED_GROUPS: usize = 3;
 
-/// The ids and the labels of the four counts.
-const COUNTS: [(&str, &str); 4] = [
-    ("votes_to_approve", "Votes to approve, if all vote"),
-    ("votes_at_lowest_turnout", "Votes to approve, at the lowest valid turnout"),
-    ("votes_to_block", "Votes to block, if all vote"),
-    ("absences", "Absences that prevent a decision"),
-];
-
-/// A step of one body on one row, under one rule set.
-struct CountedStep<'w> {
-    /// `None` for a review of instalments.
-    stage: Option<&'w Stage>,
-    /// The position in the route.
-    place: usize,
-    body_key: &'w str,
-    body_name: String,
-    cells: StepCells,
+/// A stage as the requests of one stream meet it.
+pub(in crate::form) struct StepOnWay<'a> {
+    pub way: &'a RowWay<'a>,
+    pub stream: &'a StreamWay<'a>,
+    pub seats: &'a StageSeats<'a>,
 }
 
-/// What steps must have in common to share their lines.
-#[derive(PartialEq)]
-struct StepContent<'a> {
-    /// `None` for the team that asks.
-    body_key: Option<&'a str>,
-    action: &'static str,
-    by_set: Vec<Option<&'a StepCells>>,
-}
-
-/// One step on one row, with its version in each rule set that has it.
-struct PairedStep<'a> {
-    row: &'a Row,
-    versions: Vec<&'a CountedStep<'a>>,
-}
-
-pub(super) fn lines(scenario: &Scenario, rows: &[RowWays]) -> Vec<FormLine> {
-    let mut counted: Vec<Vec<Vec<CountedStep>>> = Vec::new();
-    for RowWays { row, by_set } in rows {
-        let steps = by_set.iter().map(|way| way.as_ref().map(|way| count_steps(way, row)));
-        counted.push(steps.map(Option::unwrap_or_default).collect());
-    }
-
-    let mut all = Vec::new();
-    for (ways, by_set) in rows.iter().zip(&counted) {
-        let by_set: Vec<&[CountedStep]> = by_set.iter().map(Vec::as_slice).collect();
-        let mut paired = pair_steps(&by_set, &score_pair);
-
-        // The order of the lines must not depend on that of the rule sets.
-        paired.stable_sort_by_key(|it| {
-            it.iter().flatten().map(|it| (it.place, it.body_key, it.action())).max()
-        });
-        for by_set in paired {
-            let versions: Vec<&CountedStep> = by_set.iter().flatten().copied().collect();
-            let actions = distinct(versions.iter().map(|it| it.action()));
-            let is_own_team =
-                versions.iter().all(|it| it.stage.is_some_and(|it| it.decider == Decider::OwnCell));
-            let content = StepContent {
-                body_key: (!is_own_team).then_some(versions[0].body_key),
-                action: if actions.len() == 1 { actions[0] } else { "decision" },
-                by_set: by_set.iter().map(|step| step.map(|it| &it.cells)).collect(),
-            };
-            all.push((content, PairedStep { row: ways.row, versions }));
-        }
-    }
-
-    let shared = gather(all);
-    let mut lines = Vec::new();
-    for (content, steps) in &shared {
-        let bodies = distinct(steps.iter().map(|it| it.versions[0].body_name.clone()));
-        let mut title = format!("{}: {}", capital(&list(&bodies)), content.action);
-
-        // Only their names tell two votes of one body on the same request apart.
-        let alike = shared
-            .iter()
-            .filter(|(it, _)| (it.body_key, it.action) == (content.body_key, content.action));
-        let n_on_row = alike.flat_map(|(_, all)| all).filter(|it| it.row == steps[0].row).count();
-        if content.body_key.is_some() && n_on_row > 1 {
-            let names = distinct(steps.iter().flat_map(PairedStep::stage_names));
-            let names: Vec<String> = names.iter().map(|name| scenario.called(name)).collect();
-            title += &format!(" \u{201c}{}\u{201d}", names.join("\u{201d}, \u{201c}"));
+impl<'a> StepOnWay<'a> {
+    /// Returns each stage of a way that asks anybody, once for each body that it can ask.
+    pub(in crate::form) fn all_of(way: &'a RowWay<'a>) -> Vec<(BodyId, StepOnWay<'a>)> {
+        let mut steps = Vec::new();
+        for stream in &way.streams {
+            for seats in stream.entered.iter().map(|id| &stream.seats[id.idx()]) {
+                steps.extend(seats.body.map(|body| (body, StepOnWay { way, stream, seats })));
+            }
         }
 
-        let own_rows = distinct(steps.iter().map(|it| it.row));
-        let scope = (own_rows.len() < rows.len()).then(|| name_rows(scenario, &own_rows));
-        let about = distinct(steps.iter().flat_map(PairedStep::subjects));
-        lines.extend(content.lines(title, scope, about));
+        // The stream in which fewest members stand aside stands for the others.
+        steps.stable_sort_by_key(|(body, it)| (it.seats.id, *body, Reverse(it.seats.held.len())));
+        steps.dedup_by_key(|(body, step)| (step.seats.id, *body));
+        steps
     }
 
-    // The single lines share one heading.
-    lines.stable_sort_by_key(|line| line.id == "step");
-    lines
-}
+    /// Says when the step is taken, and what else its counts depend on.
+    pub(in crate::form) fn conditions(&self) -> Option<String> {
+        let StageSeats { id, stage, .. } = *self.seats;
+        let is_within_limit = self.stream.within_limit.contains(&id);
+        let is_main = self.way.is_main(id);
+        let all = [
+            (!is_within_limit, "only above the limit"),
+            (is_within_limit && !is_main, "only if an earlier step refers it"),
+            (stage.optional.is_some(), "optional"),
+            (self.way.is_advice(id), "advice only"),
+            (self.seats.panel.is_some(), "drawn by lot"),
+            (self.seats.judges.is_some(), "an objection can be overruled"),
+            (self.seats.may_lose_asker, "the proposer has no vote, so fewer may block"),
+            (stage.recuses_beneficiaries, "those who benefit do not vote"),
+        ];
+        let true_ones: Vec<&str> = all.iter().filter(|it| it.0).map(|it| it.1).collect();
+        (!true_ones.is_empty()).then(|| true_ones.join("; "))
+    }
 
-fn count_steps<'w>(way: &'w RowWay<'w>, row: &Row) -> Vec<CountedStep<'w>> {
-    let scenario = way.world.scenario();
-    let mut candidates = Vec::new();
-    for stream in &way.streams {
-        for seats in stream.entered.iter().map(|id| &stream.seats[id.idx()]) {
-            candidates.extend(
-                seats.body.map(|body| ((seats.id, body), StepOnWay { way, stream, seats })),
-            );
+    /// Says what follows a block or a lapse; `None` if that ends the request, or for mere advice.
+    pub(in crate::form) fn sequel(&self, ending: Ending) -> Option<String> {
+        if self.way.is_advice(self.seats.id) {
+            return None;
         }
-    }
 
-    // The stream in which fewest members stand aside stands for the others.
-    candidates.stable_sort_by_key(|(key, step)| (*key, Reverse(step.seats.held.len())));
-    candidates.dedup_by_key(|(key, _)| *key);
-
-    let mut steps = Vec::new();
-    for ((id, body), step) in candidates {
-        steps.push(CountedStep {
-            stage: Some(step.seats.stage),
-            place: id.idx(),
-            body_key: &scenario.bodies[body.idx()].name,
-            body_name: body_name(scenario, body),
-            cells: step.cells(),
-        });
-    }
-    if let Some(body) = way.reviewers(row) {
-        steps.push(CountedStep {
-            stage: None,
-            place: usize::MAX,
-            body_key: &scenario.bodies[body.idx()].name,
-            body_name: body_name(scenario, body),
-            cells: StepCells::of_review(way, body),
-        });
-    }
-    steps
-}
-
-fn score_pair(one: &CountedStep, other: &CountedStep) -> Option<u8> {
-    if one.body_key != other.body_key {
-        return None;
-    }
-    match (one.stage, other.stage) {
-        (Some(one), Some(other)) => Some(resemblance(one, other)),
-        (None, None) => Some(0),
-        _ => None,
-    }
-}
-
-impl CountedStep<'_> {
-    /// Says in a word or three what the body does.
-    fn action(&self) -> &'static str {
-        let Some(stage) = self.stage else { return "review of instalments" };
-        match stage.mechanism.asks() {
-            Asks::Objection => "right to object",
-            Asks::Consent => "consent",
-            Asks::Choice(_) => "choice among requests",
-            Asks::Ballot if matches!(stage.mechanism, Mechanism::Vote(_)) => "vote",
-            Asks::Ballot | Asks::Nothing => "approval",
-        }
-    }
-}
-
-impl PairedStep<'_> {
-    fn stage_names(&self) -> Vec<&str> {
-        let stages = self.versions.iter().filter_map(|it| it.stage);
-        let mut names = distinct(stages.map(|stage| stage.name.as_str()));
-        names.sort_unstable();
-        names
-    }
-
-    fn subjects(&self) -> Vec<Subject> {
-        let mut all =
-            vec![Subject::of_row(self.row), Subject::Body(self.versions[0].body_key.to_owned())];
-        for stage in self.stage_names() {
-            all.push(Subject::Step { kind: self.row.kind.clone(), stage: stage.to_owned() });
-        }
-        if self.versions[0].stage.is_none() {
-            all.push(Subject::Clause("instalments".to_owned()));
-        }
-        all
-    }
-}
-
-impl StepContent<'_> {
-    /// Returns the step's one line, or its four.
-    ///
-    /// * `scope`: the names of the step's rows, unless it is on all rows of the section.
-    fn lines(&self, title: String, scope: Option<String>, about: Vec<Subject>) -> Vec<FormLine> {
-        let do_counts_differ = distinct(self.by_set.iter().flatten().map(|it| it.counts)).len() > 1;
-        let by_count: Option<Vec<_>> =
-            self.by_set.iter().map(|it| (*it)?.by_count.as_ref()).collect();
-
-        let (Some(by_count), true) = (by_count, do_counts_differ) else {
-            let summary = |step: &Option<&StepCells>| {
-                step.map_or(FormCell::of_text("no such step"), |it| it.summary.clone())
-            };
-            let line = FormLine::new("step", title, self.by_set.iter().map(summary).collect());
-            return vec![FormLine {
-                about,
-                heading: HEADING.into(),
-                note: scope.unwrap_or_default(),
-                ..line
-            }];
+        let next = match self.way.after(self.seats.id, ending) {
+            Step::Enter(id) | Step::Escalate(id) => &self.stream.seats[id.idx()],
+            Step::Passed => return Some("the request passes".to_owned()),
+            Step::Revise(..) | Step::Rejected | Step::Lapsed | Step::Withdrawn => return None,
         };
+        let Some(body) = next.body else { return Some("the request goes on".to_owned()) };
 
-        let mut heading = title;
-        heading.extend(scope.map(|scope| format!(" ({scope})")));
+        let name = body_name(self.way.world.scenario(), body);
+        Some(match next.stage.mechanism.asks() {
+            Asks::Objection => format!("the {name} can object"),
+            Asks::Ballot if next.held.len() > 1 => {
+                format!("the {name} vote{}", verb_ending_after(&name))
+            }
+            _ => format!("the {name} decide{}", verb_ending_after(&name)),
+        })
+    }
 
-        let mut lines = Vec::new();
-        for (at, (id, label)) in COUNTS.into_iter().enumerate() {
-            let line = FormLine::new(id, label, by_count.iter().map(|it| it[at].clone()).collect());
-            lines.push(FormLine { about: about.clone(), heading: heading.clone(), ..line });
+    /// Says who the members of a count are; `None` if any members will do.
+    pub(in crate::form) fn name_heaviest(&self, fewest: Fewest) -> Option<String> {
+        let seats = self.seats;
+        let Fewest::Members(n_members @ 1..) = fewest else { return None };
+        if seats.stage.mechanism.play() != Ok(GameForm::Seats) {
+            return Some("counted by group".to_owned());
         }
-        lines
+        if seats.is_even() || n_members as usize == seats.held.len() {
+            return None;
+        }
+        if !seats.is_weighted() {
+            return Some("the chair breaks a tie".to_owned());
+        }
+
+        let heaviest = &seats.held[..n_members as usize];
+        let by_group = gather(heaviest.iter().map(|(party, _)| (seats.group_of(*party), party)));
+        if by_group.len() > MAX_NAMED_GROUPS || by_group.iter().any(|(group, _)| group.is_none()) {
+            return Some("those with the most votes".to_owned());
+        }
+
+        let scenario = seats.world.scenario();
+        let mut names = Vec::new();
+        for (group, own) in by_group {
+            let size = scenario.groups[group?].count;
+            names.push(members_in_words(&scenario.people(group?), own.len() as u32, size));
+        }
+        Some(format!("{}, with the most votes", list(&names)))
     }
 }

@@ -34,21 +34,20 @@ const INKS: [[Ink; 2]; N_COLOURS] = [
     [Ink(232, 217, 192, 1.0), BLACK],
 ];
 
-pub(super) fn caption(rights: &Rights) -> String {
-    if side_bars::n_rows(rights) == 0 {
-        CAPTION.to_owned()
-    } else {
-        format!("{} {CAPTION}", side_bars::CAPTION)
-    }
-}
-
-/// Draws the bars alone as SVG.
+/// Draws as SVG what the sides can do in a dispute or, if none is staged, who pays and who decides.
 ///
 /// # Errors
 /// When it cannot be drawn.
 pub(crate) fn draw(picture: &Picture, rights: &Rights) -> Result<String, Error> {
+    if side_bars::n_rows(rights) > 0 {
+        let heights = std::iter::once(side_bars::height(rights));
+        return multi_scenario_page::draw(picture, side_bars::CAPTION, heights, |canvas, rooms| {
+            side_bars::draw(canvas, rooms[0], rights);
+        });
+    }
+
     let heights = std::iter::once(height(rights));
-    multi_scenario_page::draw(picture, &caption(rights), heights, |canvas, rooms| {
+    multi_scenario_page::draw(picture, CAPTION, heights, |canvas, rooms| {
         draw_bars(canvas, rooms[0], rights);
     })
 }

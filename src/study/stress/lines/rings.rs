@@ -97,7 +97,7 @@ impl Rings {
     /// Returns the rings of some kinds of decision. Their bounds leave out all other kinds.
     pub(crate) fn of_kinds(rules: &Scenario, kinds: &[&str]) -> Rings {
         // An adversary can be added only to rules that have their text.
-        if rules.resolved.is_empty() {
+        if rules.resolved.is_empty() || kinds.is_empty() {
             return Rings::default();
         }
 

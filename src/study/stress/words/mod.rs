@@ -7,14 +7,15 @@
 //!
 //! Start with `summary`, which builds the one `Summary` that the terminal, the page and the plot
 //! lay out. `opening` writes its first sentences, `lines` its rows of thefts, `ring_sizes` what a
-//! change achieves, and `remedy` its drawbacks. `cards` arranges the same sentences for the
-//! workbench, and `tactics` covers lawful tactics.
+//! change achieves, and `remedy` its drawbacks. `grids` fills the first screen. `cards` arranges
+//! the same sentences for the workbench, and `tactics` covers lawful tactics.
 //!
 //! Two sums are kept apart: a ring "can take" what the rules allow, and "takes" what the simulation
 //! gives it. Simulated sums are rounded to two digits. A member is said to act "alone" only if the
 //! rules need nobody else, not even their silence.
 
 mod cards;
+mod grids;
 mod lines;
 mod opening;
 mod remedy;

@@ -19,6 +19,8 @@ use folkmoot_model::metrics::id;
 const MIN_RISE_IN_FAILURES: f64 = 0.02;
 const MAX_STOPPED_ROWS: usize = 3;
 
+pub(super) const NO_DRAWBACK: &str = "No large drawback showed in honest runs.";
+
 impl Wording<'_> {
     /// Says in one sentence what the recommended remedy achieves.
     pub(super) fn describe_best_remedy(
@@ -81,14 +83,6 @@ impl Wording<'_> {
 
     /// Says what the recommended remedy leaves and costs, and names the runner-up.
     pub(super) fn assess(&self, found: &Vulnerabilities, remedies: &Remedies) -> Vec<String> {
-        let too_costly = remedies.too_costly.as_ref().map(|it| {
-            format!("Set aside, because in the runs it costs too much honest work: {}.", it.words)
-        });
-        let backfires = remedies.backfires.as_ref().map(|it| {
-            format!("Set aside, because in the runs some thieves then take more: {}.", it.words)
-        });
-        let runner_up = remedies.runner_up.as_ref().map(|it| format!("Runner-up: {}.", it.words));
-
         let Some(best) = remedies.recommended() else {
             let mut text = format!("Tried: {}.", count_of(remedies.n_tried, "change"));
             let n_left_out = remedies.n_too_costly + remedies.n_obstructable;
@@ -97,16 +91,12 @@ impl Wording<'_> {
                     " Of those, {n_left_out} would help, but stop too much honest work or let one member halt it."
                 );
             }
-            return [
-                Some(text),
-                too_costly,
-                backfires,
-                runner_up,
-                describe_halt(&remedies.baseline, None),
-            ]
-            .into_iter()
-            .flatten()
-            .collect();
+            let halt = describe_halt(&remedies.baseline, None);
+            return [text]
+                .into_iter()
+                .chain(describe_other_changes(remedies))
+                .chain(halt)
+                .collect();
         };
 
         let cost = [Some(describe_drawbacks(best)), describe_halt(&remedies.baseline, Some(best))];
@@ -114,11 +104,8 @@ impl Wording<'_> {
             self.describe_slowing(found, best),
             self.describe_what_is_left(best),
             Some(cost.into_iter().flatten().collect::<Vec<_>>().join(" ")),
-            too_costly,
-            backfires,
-            runner_up,
         ];
-        paragraphs.into_iter().flatten().collect()
+        paragraphs.into_iter().flatten().chain(describe_other_changes(remedies)).collect()
     }
 
     /// Names the largest loss that remains, in a report without lines.
@@ -132,10 +119,29 @@ impl Wording<'_> {
     }
 }
 
+/// Names the changes that were set aside, and the runner-up.
+pub(super) fn describe_other_changes(remedies: &Remedies) -> Vec<String> {
+    let changes = [
+        ("Set aside, because in the runs it costs too much honest work", &remedies.too_costly),
+        ("Set aside, because in the runs some thieves then take more", &remedies.backfires),
+        ("Runner-up", &remedies.runner_up),
+    ];
+    let sentence = |(opening, change): (&str, &Option<Amendment>)| {
+        Some(format!("{opening}: {}.", change.as_ref()?.words))
+    };
+    changes.into_iter().filter_map(sentence).collect()
+}
+
 /// Says what a remedy costs honest work. It claims no gain: a signer who refuses the rent also
 /// saves money.
 pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
-    let mut drawbacks: Vec<String> = remedy.authority.iter().flat_map(stopped_requests).collect();
+    let mut drawbacks = Vec::new();
+    for StoppedRequests { row, fate, shares } in remedy.authority.iter().flat_map(stopped_requests)
+    {
+        let [old, new] = shares.map(whole_percent);
+        drawbacks
+            .push(format!("{new} of the requests under {} {fate} (today {old})", quoted(&row)));
+    }
     for finding in super::largest_drawbacks(&remedy.findings) {
         let mut finding = finding.clone();
         if finding.quantity.id == id::FOLLOWED_VALUE_PER_MONTH {
@@ -145,14 +151,23 @@ pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
     }
 
     if drawbacks.is_empty() {
-        return "No large drawback showed in honest runs.".to_owned();
+        return NO_DRAWBACK.to_owned();
     }
     format!("If everybody is honest, {}.", drawbacks.join("; "))
 }
 
-/// Names the rows in which a remedy leaves clearly more honest requests unpaid or unapproved.
-fn stopped_requests(authority: &Authority) -> Vec<String> {
-    let mut clauses = Vec::new();
+/// The honest requests of one row that fail in one way.
+pub(super) struct StoppedRequests {
+    pub row: String,
+    /// What becomes of them: `go unpaid` or `are not approved`.
+    pub fate: &'static str,
+    /// Their share, today and with a remedy.
+    pub shares: [f64; 2],
+}
+
+/// Returns the rows in which a remedy leaves clearly more honest requests unpaid or unapproved.
+pub(super) fn stopped_requests(authority: &Authority) -> Vec<StoppedRequests> {
+    let mut stopped = Vec::new();
     for (row, figures) in authority.table.rows.iter().zip(&authority.figures) {
         let [Some(now), Some(then)] = figures[..] else { continue };
         let unpaid = [now, then].map(|it| it.no_money_share.unwrap_or(0.0));
@@ -162,22 +177,19 @@ fn stopped_requests(authority: &Authority) -> Vec<String> {
         for ([before, after], fate) in [(unpaid, "go unpaid"), (refused, "are not approved")] {
             let error = sqrt((before + after) / then.n_requests.max(1) as f64);
             if after - before >= MIN_RISE_IN_FAILURES.max(2.0 * error) {
-                let [old, new] = [before, after].map(whole_percent);
-                let clause = format!(
-                    "{new} of the requests under {} {fate} (today {old})",
-                    quoted(&row.label())
-                );
-                clauses.push((after - before, clause));
+                stopped.push(StoppedRequests { row: row.label(), fate, shares: [before, after] });
             }
         }
     }
 
-    clauses.sort_by(|one, other| other.0.total_cmp(&one.0));
-    clauses.into_iter().take(MAX_STOPPED_ROWS).map(|(_, clause)| clause).collect()
+    let rise = |it: &StoppedRequests| it.shares[1] - it.shares[0];
+    stopped.sort_by(|one, other| rise(other).total_cmp(&rise(one)));
+    stopped.truncate(MAX_STOPPED_ROWS);
+    stopped
 }
 
 /// Says how few members could halt the work today, and with a remedy; `None` if it takes many.
-fn describe_halt(today: &Remedy, remedy: Option<&Remedy>) -> Option<String> {
+pub(super) fn describe_halt(today: &Remedy, remedy: Option<&Remedy>) -> Option<String> {
     if [today].into_iter().chain(remedy).all(|it| it.fewest_to_halt.is_none()) {
         return None;
     }

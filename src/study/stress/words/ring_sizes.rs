@@ -15,7 +15,7 @@ impl Wording<'_> {
     /// Returns the table of the most that up to so many members take, today and with a remedy.
     pub(super) fn ring_size_section(&self, remedy: &Remedy) -> Section {
         let mut section = Section::new("the most that they take, by the same plans");
-        for row in shown_rows(remedy) {
+        for row in shown_rows(remedy.by_ring_size()) {
             let lines = [row.today, row.with_remedy];
             let losses = lines.map(|line| self.sum_or_nothing(line)).into_iter().zip(row.sums());
             let way = row.with_remedy.map(|it| format!("with the remedy: {}", describe_takers(it)));
@@ -30,13 +30,13 @@ impl Wording<'_> {
         section
     }
 
-    fn sum_or_nothing(&self, line: Option<&TheftLine>) -> String {
+    pub(super) fn sum_or_nothing(&self, line: Option<&TheftLine>) -> String {
         line.map_or("nothing".to_owned(), |line| self.sum_of_line(line))
     }
 
     /// Says what the smallest ring, those who take most and a stranger take with a remedy.
     pub(super) fn describe_sums_with(&self, remedy: &Remedy) -> String {
-        let rows = shown_rows(remedy);
+        let rows = shown_rows(remedy.by_ring_size());
         let by_members = || rows.iter().filter(|row| row.thieves != Thieves::Stranger);
         let smallest_ring =
             by_members().find(|row| row.today.is_some_and(|it| !it.rings.is_empty()));
@@ -90,10 +90,10 @@ fn ends_paying_alone(remedy: &Remedy) -> bool {
     has_sole_payer(&remedy.lines_today) && !has_sole_payer(&remedy.lines)
 }
 
-/// Returns the rows of a remedy, without those in which more members take about what fewer do.
-fn shown_rows(remedy: &Remedy) -> Vec<SizeRow<'_>> {
+/// Leaves out the rows in which more members take about what fewer do.
+pub(super) fn shown_rows(rows: Vec<SizeRow<'_>>) -> Vec<SizeRow<'_>> {
     let mut shown: Vec<SizeRow> = Vec::new();
-    for row in remedy.by_ring_size() {
+    for row in rows {
         let by_fewer = shown.last().map_or([0.0; 2], SizeRow::sums);
         let adds = row.sums().into_iter().zip(by_fewer).any(|(sum, less)| sum > MIN_RISE * less);
         if adds || row.thieves == Thieves::Stranger {
@@ -103,7 +103,7 @@ fn shown_rows(remedy: &Remedy) -> Vec<SizeRow<'_>> {
     shown
 }
 
-fn label(thieves: Thieves) -> String {
+pub(super) fn label(thieves: Thieves) -> String {
     match thieves {
         Thieves::Members(1) => "one member".to_owned(),
         Thieves::Members(n_members) => format!("up to {} members", count(n_members)),

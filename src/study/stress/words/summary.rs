@@ -3,6 +3,7 @@
 
 use super::{Wording, leading_line, row_label};
 use crate::comparison::authority::ShownTable;
+use crate::grid::Grid;
 use crate::quantity::quoted;
 use crate::stress::remedy_drafts::removes_thieves;
 use crate::stress::rows::{MIN_RISE, attack_of};
@@ -28,6 +29,8 @@ pub struct Summary {
 
     /// The parts of the table of attacks; empty if no attack was found.
     pub sections: Vec<Section>,
+    /// The first screen of a report with lines; empty for any other, or if no attack works.
+    pub grids: Vec<Grid>,
     /// What follows the first discovery, and what else is lost.
     pub aftermath: String,
     /// Whether the changes are recommended, as a heading.
@@ -127,12 +130,14 @@ impl Wording<'_> {
         }
         sections.retain(|section| !section.rows.is_empty());
 
+        let has_grids = !found.lines.is_empty() && !found.holes.is_empty();
         let parts = best.map_or_else(Vec::new, |it| it.change.parts());
         Summary {
             title: self.title(found),
             is_unfinished: false,
             answer,
             sections,
+            grids: if has_grids { self.grids(found, remedies) } else { Vec::new() },
             aftermath: self.describe_aftermath(found),
             remedy_heading: self.heading_of_remedy(best),
             changes: parts.into_iter().map(|part| format!("{}.", capital(part))).collect(),

@@ -25,7 +25,7 @@ const MAX_AMOUNT: f64 = 1e13;
 const MAX_COUNT: u32 = 1_000_000;
 
 #[rustfmt::skip]
-const MONTHS: [&str; 12] = [
+pub(crate) const MONTHS: [&str; 12] = [
     "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December",
 ];
 

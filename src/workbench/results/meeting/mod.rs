@@ -33,7 +33,7 @@ use super::frame::assumption;
 use crate::session::Staged;
 use folkmoot_base::format;
 use folkmoot_study::export::brief::numbers::duration_words;
-use folkmoot_study::form::ComparisonForm;
+use folkmoot_study::form::{ComparisonForm, Grid};
 use folkmoot_study::rights::Rights;
 use released::{PowerBlock, figures, voting_power};
 use serde::Serialize;
@@ -91,6 +91,8 @@ pub struct Summary {
     agreement: String,
     /// The comparison form's lines on the power balance; empty if the draft changes nothing.
     pub rights: PowerBlock,
+    /// The layout of `form` and `kept` for the page. Its content is not promised.
+    pub grids: Vec<Grid>,
 }
 
 impl Look<'_> {
@@ -122,6 +124,11 @@ impl Look<'_> {
             rates: self.habits.rates.clone(),
             agreement: self.habits.agreement.clone(),
             rights: PowerBlock::of(&self.form),
+            grids: [&self.form]
+                .into_iter()
+                .chain(&self.kept)
+                .flat_map(ComparisonForm::grids_of_page)
+                .collect(),
         }
     }
 

@@ -137,11 +137,6 @@ fn caption(look: &Look) -> String {
         let (mean, half) = found.estimate(last, of).unwrap_or_default();
         money(&found.scenarios[last].currency, mean, half)
     };
-    let is_noticeable = found
-        .estimate(last, |it| it.withdrawn)
-        .is_some_and(|(mean, _)| mean > 0.02 * found.trials.paid_in(last));
-    let withdrawals = is_noticeable
-        .then(|| format!(" Funders who leave take back {}.", amount(|it| it.withdrawn)));
     format!(
         "At the end{}, on average: {} spent, {}{} promised, {} left.{}",
         if found.differs { ", with the amendment" } else { "" },
@@ -151,6 +146,19 @@ fn caption(look: &Look) -> String {
             .map_or_else(String::new, |sum| format!("{sum} paid on dishonest requests, ")),
         amount(|it| it.promised),
         amount(|it| it.left),
-        withdrawals.unwrap_or_default()
+        describe_refunds(look).map(|refunds| format!(" {refunds}")).unwrap_or_default()
     )
+}
+
+/// Says what funders who leave take back; `None` if that is a small part of the money.
+pub(super) fn describe_refunds(look: &Look) -> Option<String> {
+    let found = &look.proposal;
+    let last = look.n_sides() - 1;
+    let (mean, half) = found.estimate(last, |it| it.withdrawn)?;
+    if mean <= 0.02 * found.trials.paid_in(last) {
+        return None;
+    }
+
+    let sum = money(&found.scenarios[last].currency, mean, half);
+    Some(format!("Funders who leave take back {sum}."))
 }

@@ -70,13 +70,34 @@ fn another_seed_or_number_of_runs_adds_drops_and_moves_no_line() {
 
 #[test]
 #[ignore = "gate"]
-fn the_terminal_the_brief_and_the_json_have_the_same_text_in_each_line() {
+fn another_seed_adds_drops_and_moves_no_line_or_column_of_a_page() {
+    let place = partnership(&[]);
+    let [first, other] = [1, 2].map(|seed| {
+        place.exits(
+            &format!("brief now.toml new.toml --replicates 2 --quick --force --seed {seed}"),
+            0,
+        );
+        let page = place.read("output/brief/brief.html");
+        let headings = page.split("<th ").skip(1).filter_map(|it| it.split_once("</th>"));
+        headings.map(|(heading, _)| heading.to_owned()).collect::<Vec<_>>()
+    });
+
+    assert!(first.len() > 30, "{first:?}");
+    assert_eq!(first, other);
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_terminal_the_brief_and_the_json_have_the_same_numbers() {
     for place in [garden(), partnership(&[])] {
         let (mut report, screen, page) = agreeing_layouts(&place);
 
         // Both readers must notice cells that have changed places.
-        let cells = &mut report["form"]["sections"][0]["lines"][0]["cells"];
-        cells.as_array_mut().expect("a rule changes").reverse();
+        let sections = report["form"]["sections"].as_array_mut().unwrap();
+        let throughput = sections.iter_mut().find(|it| it["id"] == "throughput").unwrap();
+        let lines = throughput["lines"].as_array_mut().unwrap();
+        let wait = lines.iter_mut().find(|line| line["id"] == "mean_wait").unwrap();
+        wait["cells"].as_array_mut().unwrap().reverse();
         assert_eq!(form::screen_faults(&report, &screen).len(), 1);
         assert_eq!(form::page_faults(&report, &page).len(), 1);
     }

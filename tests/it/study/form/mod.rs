@@ -2,5 +2,6 @@
 
 mod changes;
 mod counts;
+mod grids;
 mod layouts;
 mod rules;

@@ -33,8 +33,8 @@ fn the_sum_if_nobody_objects_counts_no_objections() {
     let scenario = case("sum_if_nobody_objects_counts_objections", &[]);
     let text = screen("stress --replicates 10 --no-mitigations", &scenario);
 
-    let opening = "The manager can take all the money if nobody objects. With the assumed vigilance, that member takes about €";
-    assert!(text.contains(opening), "{text}");
+    assert!(text.contains("The manager bills if nobody objects all "), "{text}");
+    assert!(text.contains("One member the manager (the others can object) €"), "{text}");
 }
 
 #[test]

@@ -11,8 +11,8 @@ export const isOffered = () => true
 /** Whether a row or an assumption of the lever table can be chosen. @type {(edit: import('./types').LeverEdit) => boolean} */
 export const isLeverOffered = () => true
 
-/** Says whether the runs that only Details show are needed. A server always makes them. @type {(areNeeded: boolean) => void} */
-export const needDetails = () => {}
+/** The slides of a saved meeting. @type {import('./types').Slide[]} */
+export const savedSlides = []
 
 /** Requests that may fit a record or run a simulation. */
 const SLOW = ['open', 'import', 'story', 'fact', 'slide']

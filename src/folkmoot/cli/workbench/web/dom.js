@@ -145,11 +145,3 @@ export const SIDES = ['Baseline', 'Draft']
 export function mark(side) {
   return h(`i.mark.s${side}`)
 }
-
-/**
- * @param {number} side
- * @param {number} share
- */
-export function bar(side, share) {
-  return h(`i.bar.s${side}`, { vars: { size: share } })
-}

@@ -1,96 +1,45 @@
-// The comparison form. `templates/form.html` of the crate `folkmoot-study` has the same markup for the brief and for readers without scripts.
+// The grids of the comparison form. `templates/form.html` of the crate `folkmoot-study` has the same markup for the brief and for readers without scripts.
 
-/** @import { Form, FormCell, FormLine, FormSection } from './types' */
+/** @import { Grid, GridCell } from './types' */
 import { h } from './dom.js'
-import { state } from './store.js'
 
-const FROM_RULES = ['changes', 'rules']
-const BADGES = { no_vote: 'none', elects: 'votes', advises: 'votes', votes: 'votes', can_block: 'blocks', can_approve: 'approves' }
-
-// The lines that only `compare` and the brief show, or only their JSON.
-const UNSHOWN = ['useful_work', 'value_for_money', 'money_left']
-
-/** @param {Form} form */
-export function formView({ columns, sections }) {
-  const heads = columns.map(({ side, name }, set) => h(`p.set${set}`, {}, h('b', {}, side), name))
-  const hasHead = columns.length > 1 && sections.some(({ lines }) => lines.length > 0)
-  return h(`div.form.columns${columns.length}`, {},
-    hasHead && h('div.form-head', {}, h('span'), heads),
-    sections.map((section) => sectionView(section, columns.map(({ side }) => side))))
+/** @param {Grid[]} grids */
+export function formView(grids) {
+  return h('div.form', {}, grids.map(gridView))
 }
 
-/**
- * @param {FormSection} section
- * @param {string[]} sides
- */
-function sectionView({ id, title, basis, lines, notes }, sides) {
-  const body = (/** @type {FormLine[]} */ group) => h('tbody', {},
-    group[0].heading && h('tr', {}, h('th', { scope: 'rowgroup', colspan: sides.length + 1 }, group[0].heading)),
-    group.map((line) => lineView(line, FROM_RULES.includes(id))))
-
-  return h(`div.form-section.form-${id}`, { key: id },
-    h('div.form-title', {}, h('h2', {}, title), ' ', h('small', {}, basis)),
-    lines.length > 0 && h('table', {},
-      h('thead', {}, h('tr', {}, h('td'), sides.map((side) => h('th', { scope: 'col' }, side)))),
-      byHeading(lines.filter((line) => !UNSHOWN.includes(line.id))).map(body)),
-    h('div.form-notes', {}, notes.map((note) => note && h('p.form-note', {}, note))))
+/** @param {Grid} grid */
+function gridView(grid) {
+  const { id, title, lines, warnings, notes } = grid
+  return h(`div.grid.grid-${id}`, { key: id },
+    lines.length > 0 ? h('div.grid-table', { role: 'group', 'aria-label': title, tabindex: 0 }, tableView(grid)) : h('h2', {}, title),
+    warnings.map((warning) => h('p.grid-warning', {}, warning)),
+    h('div.grid-notes', {}, notes.map((note) => h('p.grid-note', {}, note))))
 }
 
-/**
- * Groups the neighbouring lines that share a heading.
- * @param {FormLine[]} lines
- */
-function byHeading(lines) {
-  /** @type {FormLine[][]} */
-  const groups = []
-  for (const line of lines) {
-    const last = groups.at(-1)
-    if (last?.[0].heading === line.heading) last.push(line)
-    else groups.push([line])
-  }
-  return groups
+/** @param {number | null} set */
+function colour(set) {
+  return set === null ? 'shared' : `set${set}`
 }
 
-/**
- * Lines from the rules are tinted where they differ, and simulated ones are grey where they do not.
- * @param {FormLine} line
- * @param {boolean} isFromRules
- */
-function lineView({ id, label, note, cells, differs }, isFromRules) {
-  let look = 'even'
-  if (differs) look = isFromRules ? 'tinted' : 'moved'
-  else if (!isFromRules && cells.length > 1) look = 'quiet'
+/** @param {Grid} grid */
+function tableView({ title, basis, corner, blocks, lines }) {
+  const titles = blocks.map((block) =>
+    h(`th.${colour(block.set)}`, { scope: 'colgroup', colspan: block.columns.length, class: block.name && 'named' }, h('b', {}, block.title), ' ', block.name))
+  const headings = blocks.flatMap(({ columns }) => columns)
+  const hasHeadings = Boolean(corner) || headings.some(Boolean)
 
-  // The parts of a share arrive last, and their length would move all that is below them.
-  const foldsNotes = id === 'stop_share' && !state.isPresenting && !state.isPrinting
-  const columns = cells.map((cell, set) => h(`td.set${set}`, {}, cellView(cell, foldsNotes)))
-
-  // What the rules have in common is shown once, across all columns.
-  const common = isFromRules && !differs && cells.length > 1 && h('td.set0', { colspan: cells.length },
-    h('span.form-verdict', {}, cells.length === 2 ? 'in both' : 'in all'), ' ', cellView(cells[0], false))
-  return h('tr', { class: look, 'data-line': id },
-    h('th', { scope: 'row' }, label, ' ', h('small', {}, note)),
-    common || columns)
+  return h('table', {},
+    h('thead', {},
+      h('tr', {}, h('td', {}, h('h2', {}, title), ' ', h('small', {}, basis)), titles),
+      hasHeadings && h('tr.headings', {}, h('td', {}, corner), headings.map((heading) => h('th', { scope: 'col' }, heading)))),
+    h('tbody', {}, lines.map(({ id, label, cells }) => h('tr', { 'data-line': id }, h('th', { scope: 'row' }, label), cells.map(cellView)))))
 }
 
-/**
- * @param {FormCell} cell
- * @param {boolean} foldsNote
- */
-function cellView(cell, foldsNote) {
-  const { verdict, bar, note } = cell
-  const small = h('small', {}, note)
-  return [
-    textView(cell),
-    verdict && [' ', h('span.form-verdict', {}, verdict.text)],
-    bar !== null && h('svg.form-bar', { 'aria-hidden': true }, h('rect', { width: `${100 * bar}%`, height: '100%' })),
-    note && [' ', foldsNote ? h('details', {}, h('summary', {}, 'by row'), small) : small],
-  ]
-}
-
-/** @param {FormCell} cell */
-function textView({ text, clauses, standing }) {
-  if (standing) return h(`span.standing.${BADGES[standing]}`, {}, text)
-  if (clauses.length === 0) return h('span.level', {}, text)
-  return clauses.map((clause) => [h('p', {}, clause.is_changed ? h('b', {}, clause.text) : clause.text), ' '])
+/** @param {GridCell} cell */
+function cellView({ set, texts, is_changed, n_joined, is_joined, bar, verdict }) {
+  return !is_joined && h(`td.${colour(set)}`, { class: is_changed && 'differing', rowspan: n_joined + 1 },
+    texts.map((text) => [h('p', {}, text), ' ']),
+    bar !== null && h('svg.grid-bar', { 'aria-hidden': true }, h('rect', { width: `${100 * bar}%`, height: '100%' })),
+    verdict && h('small', {}, verdict))
 }

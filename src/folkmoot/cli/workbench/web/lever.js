@@ -5,6 +5,9 @@ import { HOST, isLeverOffered } from './api.js'
 import { h, withValue } from './dom.js'
 import { current, send, state } from './store.js'
 
+/** The value of the row that has the present rules, where all others include a further change. */
+const PRESENT_RULES = 'present_rules'
+
 /**
  * The table with its controls, for the meeting view and the slide.
  * @param {LeverTable} table
@@ -71,7 +74,16 @@ function tableView({ heading, columns, rows }, headView) {
   const labels = [heading, ...columns.map(({ label }) => label)]
   return h('table', {},
     h('thead', {}, h('tr', {}, labels.map((label) => h('th', { scope: 'col' }, label)))),
-    h('tbody', { onclick: chooseClickedRow }, rows.map(rowView)))
+    h('tbody', { onclick: chooseClickedRow }, rows.map((row) => [rowView(row), row.value === PRESENT_RULES && otherChangeView(labels.length)])))
+}
+
+/**
+ * Names the amendment that all further rows include.
+ * @param {number} nColumns
+ */
+function otherChangeView(nColumns) {
+  const kept = state.topics.editor?.meeting?.named.find(([, isDraft]) => isDraft)
+  return h('tr.with', {}, h('th', { scope: 'rowgroup', colspan: nColumns }, `With ${kept?.[0] ?? 'the amendment'}`))
 }
 
 /** @param {Event} event */

@@ -1,7 +1,9 @@
 // The meeting view: the map and the what-ifs beside the results.
 
-/** @import { Form, Meeting, Summary } from './types' */
+/** @import { Meeting, Sheet, Summary } from './types' */
 /** @import { Child } from './dom.js' */
+import { HOST, savedSlides } from './api.js'
+import { barsView } from './bars.js'
 import { h } from './dom.js'
 import { habitsView, moneyView } from './figures.js'
 import { formView } from './form.js'
@@ -21,11 +23,12 @@ export function meetingView(meeting, { tools, notes, source, command }) {
   const props = { class: !current(summary) && 'stale', 'data-runs': summary?.n, 'data-checked': summary?.is_checked, 'data-command': command }
   const pictures = [lever && leverView(lever), requestsView()]
   const results = sheet && !failure && [
+    savedBarsView(),
     h('div.opening', {}, lever?.comes_first && pictures),
     ledeView(sheet.title, sheet.form.columns[1]?.summary),
     printedView(meeting),
     h('div.notes', {}, meeting.what_ifs.map(({ note }) => note && h('p.small', {}, note)), notes),
-    comparisonView(sheet.form, meeting),
+    comparisonView(sheet, meeting),
     !lever?.comes_first && pictures,
     summary && state.requests && belowView(summary, meeting),
   ]
@@ -47,19 +50,28 @@ function ledeView(title, summary) {
   return h('section.lede.outcome', { class: current(state.sheet) && 'fresh' }, h('h1', { 'aria-live': 'polite' }, title), h('p', {}, summary))
 }
 
+/** A saved meeting opens on its last slide: the amendments side by side, without events. An edit would outdate them. */
+function savedBarsView() {
+  const last = savedSlides.at(-1)
+  const isComparison = last?.outline.at(-1) === 'Side by side'
+  return (HOST === 'stored' || state.isLocked) && isComparison && last.bars && barsView(last.bars, 'Side by side')
+}
+
+/** The grids that stand below the pictures: the kept amendments, and the assumptions. */
+const LAST_GRIDS = ['overall', 'assumptions']
+
 /**
- * The form without its assumptions, which stand last.
- * @param {Form} form
+ * @param {Sheet} sheet
  * @param {Meeting} meeting
  */
-function comparisonView({ columns, sections }, meeting) {
+function comparisonView({ form, grids }, meeting) {
   const classes = [current(state.sheet) && 'fresh', hasEvents(meeting) && 'under-event']
-  const shown = sections.filter(({ id }) => id !== 'assumptions')
+  const shown = grids.filter(({ id }) => !LAST_GRIDS.includes(id))
 
   // The map already says who decides today, so what the sides can stop comes first.
   const rank = (/** @type {string} */ id) => Number(!['dispute', 'throughput'].includes(id))
-  if (columns.length === 1) shown.sort((one, other) => rank(one.id) - rank(other.id))
-  return h('div.comparison.outcome', { class: classes.filter(Boolean).join(' ') }, formView({ columns, sections: shown }))
+  if (form.columns.length === 1) shown.sort((one, other) => rank(one.id) - rank(other.id))
+  return h('div.comparison.outcome', { class: classes.filter(Boolean).join(' ') }, formView(shown))
 }
 
 /**
@@ -68,12 +80,13 @@ function comparisonView({ columns, sections }, meeting) {
  * @param {Meeting} meeting
  */
 function belowView(summary, meeting) {
-  const { money, kept, form: { columns, sections } } = summary
+  const { money, grids } = summary
+  const [kept, assumptions] = LAST_GRIDS.map((wanted) => grids.filter(({ id }) => id === wanted))
   return [
     hasEvents(meeting) && money && moneyView(money),
     h('div.below.outcome', {},
-      kept && h('div.named', {}, formView(kept)),
-      formView({ columns, sections: sections.filter(({ id }) => id === 'assumptions') }),
+      kept.length > 0 && h('div.named', {}, formView(kept)),
+      formView(assumptions),
       guessesView(meeting.map),
       habitsView(summary)),
   ]

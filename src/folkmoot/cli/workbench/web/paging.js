@@ -1,11 +1,7 @@
 // Continues a long slide on further pages. The type never shrinks, and no line is left out.
 
-/** What stays together on a page, and what is shown only around some of that. */
-const UNITS = '[data-line], .form-note, .picture > table > tbody > tr, .money-left'
-const FRAMES = '.form, .form-section, .form table, .form tbody'
-
-/** What makes no sense without the line above it. */
-const FOLLOWERS = '[data-line=stop_share_if_present], .form-note'
+/** What stays together on a page. */
+const UNITS = '.picture > p, .picture > table > tbody > tr, .money-left, .bars'
 
 /**
  * Shows one page of a slide, or its last if there are fewer. Returns the number of pages.
@@ -22,7 +18,7 @@ export function showPage(slide, wanted) {
 }
 
 /**
- * Returns the units of each page. A section that does not fit below another starts a page.
+ * Returns the units of each page.
  * @param {Element} slide
  */
 function divide(slide) {
@@ -30,11 +26,9 @@ function divide(slide) {
   const pages = [[]]
   for (const unit of slide.querySelectorAll(UNITS)) {
     const page = pages[pages.length - 1]
-    const section = [...unit.closest('.form-section')?.querySelectorAll(UNITS) ?? []]
-    showOnly(slide, [...page, ...(section[0] === unit ? section : [unit])])
+    showOnly(slide, [...page, unit])
 
     if (page.length === 0 || slide.scrollHeight <= slide.clientHeight) page.push(unit)
-    else if (unit.matches(FOLLOWERS) && page.length > 1) pages.push([...page.splice(-1), unit])
     else pages.push([unit])
   }
   return pages
@@ -45,7 +39,5 @@ function divide(slide) {
  * @param {Element[]} units
  */
 function showOnly(slide, units) {
-  for (const element of slide.querySelectorAll(`${UNITS}, ${FRAMES}`)) {
-    element.toggleAttribute('data-off-page', !units.some((unit) => element.contains(unit)))
-  }
+  for (const element of slide.querySelectorAll(UNITS)) element.toggleAttribute('data-off-page', !units.includes(element))
 }

@@ -2,10 +2,10 @@
 
 /** @import { Meeting, Slide } from './types' */
 import { HOST, call } from './api.js'
+import { barsView } from './bars.js'
 import { canPlay, clockView, describeDay, isPlaying, playOrPause, stopAt } from './clock.js'
 import { h, link } from './dom.js'
 import { moneyView } from './figures.js'
-import { formView } from './form.js'
 import { leverView } from './lever.js'
 import { showPage } from './paging.js'
 import { pictureView } from './requests.js'
@@ -137,11 +137,12 @@ export function presentationView(meeting) {
   const slide = deck.slides[state.slide]
   const lever = !shownRequests() && shownLever()
   const title = deck.outline[state.slide]
+  const isTitleShown = !lever && !isHidden() && !shownRequests() && slide?.sentence === title
   const page = nPages > 1 && h('span.part-of-slide', {}, `(${state.pageOfSlide + 1}/${nPages})`)
   return h('main.meeting.present', { class: state.showsWhatIfs && 'with-choices' },
     state.showsWhatIfs && h('div.choices', {}, whatIfsView(meeting, null, undefined)),
     h('div.slide', { tabindex: -1, 'data-slide': title, 'aria-busy': !slide },
-      h('p.topic', {}, h('b', {}, title), page, h('span.spacer'), h('span', {}, state.topics.editor?.title), `${state.slide + 1} of ${deck.outline.length}`),
+      h('p.topic', {}, h('b', { class: isTitleShown && 'for-readers' }, title), page, h('span.spacer'), h('span', {}, state.topics.editor?.title), `${state.slide + 1} of ${deck.outline.length}`),
       lever ? leverView(lever) : slide ? slideView(slide) : h('h1', {}, deck.hasFailed ? 'This slide could not be made.' : 'Preparing this slide\u2026'),
       keysView()))
 }
@@ -177,10 +178,11 @@ function slideView(slide) {
 }
 
 /** @param {Slide} slide */
-function resultView({ sentence, summary, form, chart: { table, money }, footnote }) {
+function resultView({ sentence, summary, bars, chart: { table, money }, footnote }) {
+  const lines = [summary, ...bars?.lines ?? []].filter(Boolean).map((line) => h('p', {}, line))
   return [
     h('h1', { 'aria-live': 'polite' }, sentence),
-    h('div.picture.lines', {}, summary && h('p', {}, summary), form ? formView(form) : table && tableView(table), money && moneyView(money)),
+    h('div.picture.lines', { class: bars && 'with-bars' }, lines, money && moneyView(money), bars ? barsView(bars) : table && tableView(table)),
     footnote && h('p.footnote', {}, footnote),
   ]
 }

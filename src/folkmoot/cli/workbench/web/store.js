@@ -1,7 +1,7 @@
 // The state of the page, and the queue that sends requests one at a time.
 
-/** @import { Answers, Dialog, Frame, LeverTable, Library, RequestPicture, Sheet, Slide, Story, Subject, Summary, Topics } from './types' */
-import { HOST, call, needDetails } from './api.js'
+/** @import { Answers, Dialog, LeverTable, Library, RequestPicture, Sheet, Slide, Story, Subject, Summary, Topics } from './types' */
+import { HOST, call } from './api.js'
 import { h, link } from './dom.js'
 import { note } from './memory.js'
 import { Refusal } from './refusal.js'
@@ -15,8 +15,6 @@ export const fileState = () => ({
   selectedRow: 0,
   /** The page on screen of a slide that continues. */
   pageOfSlide: 0,
-  /** The results on screen: the latest that were current. @type {Frame | null} */
-  frame: null,
   /** @type {Summary | null} */
   summary: null,
   /** The form on screen, which comes before its results. @type {Sheet | null} */
@@ -92,7 +90,6 @@ export function change(changes = {}) {
   queueMicrotask(() => {
     isScheduled = false
     if (isSettled()) state.typed.clear()
-    state.frame = current(state.topics.results) ?? state.frame
     state.summary = current(state.topics.meeting) ?? state.summary
     state.requests = current(state.topics.requests) ?? state.requests
 
@@ -102,7 +99,6 @@ export function change(changes = {}) {
       state.lever = lever.table && withKnownFigures(lever.table)
       state.sheet = current(state.topics.meeting) ?? current(state.topics.form) ?? state.sheet
     }
-    needDetails(state.showsDetails && !state.isPresenting)
     render()
   })
 }

@@ -65,22 +65,24 @@ export interface Meeting {
   ticked: string[], proposal: string,
 }
 
-// Without an amendment, a form has one column.
-export interface FormCell {
-  text: string, clauses: { text: string, is_changed: boolean }[], note: string, bar: number | null, verdict: { text: string } | null,
-  standing: 'no_vote' | 'elects' | 'advises' | 'votes' | 'can_block' | 'can_approve' | null,
+// Without an amendment, a grid has the block of one rule set.
+export interface GridCell { set: number | null, texts: string[], is_changed: boolean, n_joined: number, is_joined: boolean, bar: number | null, verdict: string }
+export interface Grid {
+  id: string, title: string, basis: string, corner: string, blocks: { set: number | null, title: string, name: string, columns: string[] }[],
+  lines: { id: string, label: string, cells: GridCell[] }[], warnings: string[], notes: string[],
 }
-export interface FormLine { id: string, heading: string, label: string, note: string, cells: FormCell[], differs: boolean }
-export interface FormSection { id: string, title: string, basis: string, lines: FormLine[], notes: string[] }
-export interface Form { columns: { side: string, name: string, summary: string }[], sections: FormSection[] }
-export interface Sheet { revision: number, title: string, form: Form }
+export interface Sheet { revision: number, title: string, form: { columns: { summary: string }[] }, grids: Grid[] }
+export interface Bars {
+  lines: string[], columns: string[], note: string,
+  rows: { label: string, colour: number | null, cells: { text: string, bar: number | null, verdict: string }[] }[],
+}
 export interface Label { at: number, text: string }
 export interface Chart {
   description: string, caption: string | null, n_letters: number, lines: string[], band: string, reference: [points: string, label: string] | null,
   amounts: Label[], months: Label[], run_out: Label | null,
 }
 export interface Summary extends Sheet {
-  n: number, is_checked: boolean, kept: Form | null, money: Chart | null, habits?: string, agreement: string,
+  n: number, is_checked: boolean, money: Chart | null, habits?: string, agreement: string,
   rates: { kind: string, path: string, label: string, text: string, simulated: string | null, is_guess: boolean }[],
 }
 export interface LeverRow {
@@ -94,7 +96,7 @@ export interface LeverTable {
 export interface LeverEdit { op: 'lever' | 'assume', id: string, value?: string }
 export interface Slide {
   outline: string[], question: string | null, changes: string[], sentence: string, footnote: string, awaits_verdicts: boolean,
-  summary: string, form: Form | null, requests: RequestPicture | null, lever: LeverTable | null, chart: { money?: Chart, table?: string[][] },
+  summary: string, bars: Bars | null, requests: RequestPicture | null, lever: LeverTable | null, chart: { money?: Chart, table?: string[][] },
 }
 
 // Times are days since the start. A mark without a name is counted, but not drawn.
@@ -119,17 +121,6 @@ export interface StoredState { meeting: Meeting, summary: Omit<Summary, 'revisio
 export interface Saved { stem: string, setup: { texts: string[] } }
 export interface PageData { setup?: Saved['setup'], states?: StoredState[], slides?: Slide[], first_run?: Record<string, number | null> }
 
-export interface Bar { text: string, bar: number }
-export interface Row {
-  id: string, label: string, note: string, sides: Bar[],
-  difference: { marks: number[], verdict: string, text: string, interval: string, robustness: string | null } | null,
-}
-export interface Frame {
-  revision: number, n: number, progress: number, status: string, method: string, failures: string | null,
-  headline: string[], assumption: string, rows: Row[], narrowing: number[][] | null,
-  power: { headline: string, groups: { label: string, columns: Bar[][] }[] },
-  timeline: { label: string, lanes: { text: string, marks: number[] | null }[] }[],
-}
 export interface Subject { replicate: number, proposal: string }
 export interface Lane { outcome: string, detail: string, steps: { label: string, from: number, to: number, sentence: string }[], objections: number[] }
 export interface Story { revision: number, subject: Subject, request: string, caveat: string, span: string, lanes: Lane[], traces?: string[] }
@@ -147,14 +138,9 @@ export interface Autosaved { name: string, scenario: string, amendments: string[
 export interface Topics {
   editor?: Editor | null,
   warnings?: { revision: number, problems: Problem[] },
-  results?: Frame,
   failure?: { revision: number, message: string },
   flow?: { revision: number, method: string, kinds: Record<string, { texts: string[], arrows: Record<string, number> } | undefined> },
   examples?: { revision: number, subjects: Subject[], first: Story | null },
-  robustness?: {
-    revision: number, question: string, cells: { label: string, text: string, side: number | null }[],
-    tipping_point: string | null, find_out_first: string | null, warning: string | null,
-  },
   form?: Sheet,
   meeting?: Summary,
   /** Whether the browser's storage has refused the meeting. */

@@ -114,15 +114,6 @@ let [nLongRequests, computing] = [0, Promise.resolve()]
 /** @type {Task | undefined} */
 let latestTask
 
-/** Whether Details are on screen, and what lets a task go on that waits for them. */
-let [areDetailsNeeded, resume] = [false, () => {}]
-
-/** @param {boolean} areNeeded */
-export function needDetails(areNeeded) {
-  areDetailsNeeded = areNeeded
-  if (areNeeded) resume()
-}
-
 /**
  * Asks the results worker for something that a newer task does not wait for.
  * @param {object} request
@@ -145,10 +136,9 @@ function simulate(task) {
     let next = latestTask === task && (await results.ask({ task: { setup, revision } }))
     if (next) checks.ask({ warnings: { text, revision } }).then((found) => receive('warnings', found), () => {})
 
-    while (next && latestTask === task) {
-      // The worker stays free for the slides, which use its runs.
-      if (next.is_for_details && !areDetailsNeeded) await new Promise((done) => (resume = () => done(null)))
-      else next = await (next.is_long ? askAtLength({ step: next.step }) : results.ask({ step: next.step }))
+    // No page shows the further runs that other programs get from a server.
+    while (next && !next.is_for_details && latestTask === task) {
+      next = await (next.is_long ? askAtLength({ step: next.step }) : results.ask({ step: next.step }))
     }
   }
   computing = computing.then(compute).catch(({ message }) => receive('failure', { revision, message }))

@@ -19,6 +19,9 @@ pub struct PlainWay {
     pub steps: Vec<String>,
     /// The spending limits on the way, and for a single rule set the quorums of its meetings.
     pub background: Vec<String>,
+    /// The entries of `steps` that give details of a step which another rule set lacks.
+    #[doc(hidden)]
+    pub details_of_new_steps: Vec<String>,
 }
 
 /// Words the way of a row under one of several rule sets.
@@ -30,6 +33,7 @@ pub fn way(sets: &[&Scenario], set: usize, row: &Row) -> PlainWay {
         return PlainWay {
             steps: Prose::of("there is no such decision").0,
             background: Vec::new(),
+            details_of_new_steps: Vec::new(),
         };
     };
     let kind = &sets[set].kinds[id.idx()];
@@ -42,6 +46,7 @@ pub fn way(sets: &[&Scenario], set: usize, row: &Row) -> PlainWay {
         course: &course,
         visited: Vec::new(),
         sentences: Vec::new(),
+        details_of_new_steps: Vec::new(),
     };
 
     if row.needs_no_approval[set] || course.main.is_empty() {
@@ -71,7 +76,11 @@ pub fn way(sets: &[&Scenario], set: usize, row: &Row) -> PlainWay {
         }
     }
     background = background.and_any(walker.text.kind_limit_text(kind).filter(is_kept));
-    PlainWay { steps: walker.sentences, background: folkmoot_base::format::distinct(background.0) }
+    PlainWay {
+        steps: walker.sentences,
+        background: folkmoot_base::format::distinct(background.0),
+        details_of_new_steps: walker.details_of_new_steps,
+    }
 }
 
 /// Words the spending limits of all bodies and kinds of decision.
@@ -165,6 +174,7 @@ struct WayWriter<'s> {
     course: &'s Course<'s>,
     visited: Vec<StageId>,
     sentences: Vec<String>,
+    details_of_new_steps: Vec<String>,
 }
 
 impl WayWriter<'_> {
@@ -200,6 +210,9 @@ impl WayWriter<'_> {
             .map(|other| changed_details(own, id, (*other)?, self.cost))
             .collect();
         for detail in details(own, id.idx()).0 {
+            if changed.iter().any(Option::is_none) {
+                self.details_of_new_steps.push(detail.clone());
+            }
             if changed.iter().any(|it| it.as_ref().is_none_or(|it| it.contains(&detail))) {
                 self.sentences.push(detail);
             }
@@ -220,8 +233,11 @@ impl WayWriter<'_> {
         }
 
         let does = if is_plural(&who) { "do" } else { "does" };
-        let verb = if stage.mechanism.asks() == Asks::Objection { "block" } else { "refuse" };
-        let refused = format!("if {who} {verb}{} it, ", verb_ending_after(&who));
+        let refused = if stage.mechanism.asks() == Asks::Objection {
+            "if an objection stands, ".to_owned()
+        } else {
+            format!("if {who} refuse{} it, ", verb_ending_after(&who))
+        };
         let undecided = format!("if {who} {does} not decide, ");
         let is_advice = self.course.is_advice(waypoint.id);
         for (case, next, step) in [

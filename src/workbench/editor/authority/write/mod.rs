@@ -27,7 +27,7 @@ use super::columns::{self, is_body};
 use super::tables::{Field, Row, Tables, refusal};
 use super::values::{Manner, ONCE, Quorum, Sum, USUAL_PERIOD, read_count, read_money};
 use super::word::Rule;
-use crate::edit::{Tree, amount_as_toml, join, part_names, quoted, rewrite};
+use crate::edit::{Tree, amount_as_toml, join, move_above, part_names, quoted, rewrite};
 use crate::editor::parts::free_key;
 use crate::rejection::Rejection;
 use folkmoot_base::text::{count, snake_case};
@@ -61,7 +61,28 @@ pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Re
     writer.remove_people()?;
     writer.link_limits();
     writer.link_stages(&before);
-    Ok(rewrite("", text, writer.tree)?)
+    order_bodies(rewrite("", text, writer.tree)?)
+}
+
+/// Moves each body above those that are chosen `among` it, as a scenario requires. Bodies that are
+/// chosen among each other stay out of order, and loading reports them.
+fn order_bodies(mut text: String) -> Result<String, Rejection> {
+    let n_bodies = Tree::parse("", &text)?.child("bodies").map_or(0, |it| it.entries().len());
+    for _ in 0..n_bodies * n_bodies {
+        let tree = Tree::parse("", &text)?;
+        let bodies = tree.child("bodies").map_or(&[][..], Tree::entries);
+        let late_source = bodies.iter().enumerate().find_map(|(at, (key, body))| {
+            let among = body.child("among")?.elements()?;
+            let is_source = |name: &str| among.iter().any(|it| it.plain() == name);
+            Some((&bodies[at + 1..].iter().find(|(name, _)| is_source(name))?.0, key))
+        });
+
+        match late_source.and_then(|(source, key)| move_above(&text, "bodies", source, key)) {
+            Some(moved) => text = moved,
+            None => break,
+        }
+    }
+    Ok(text)
 }
 
 /// Fills in the table values that follow from others, such as a ballot for a body that votes, and

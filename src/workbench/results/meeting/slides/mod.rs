@@ -1,12 +1,16 @@
-//! The slides of a presentation. Most show some sections of the comparison form.
+//! The slides of a presentation. Most show bars, which are figures of the comparison form.
 
+mod bars;
 mod rules;
+
+pub(crate) use bars::Bars;
 
 use super::lever::LeverTable;
 use super::picture::RequestPicture;
 use super::released::{self, PowerBlock, SlideFigure, voting_power};
 use super::{Look, money};
-use folkmoot_study::form::ComparisonForm;
+use crate::roles::describe_changed_rows;
+use folkmoot_study::form::{ComparisonForm, SimulatedForm};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -22,8 +26,8 @@ pub struct Slide {
     pub sentence: String,
     /// The author's description of an amendment; may be empty.
     pub summary: String,
-    /// The sections of the comparison form that the slide shows. Beside them, a page draws `chart`
-    /// only if it is the chart of the money.
+    /// The sections of the comparison form behind the slide. This key is released; pages show
+    /// `bars`.
     pub form: Option<ComparisonForm>,
     /// The table that compares values of one rule. Set only for the slide "One rule" and the start
     /// page.
@@ -39,6 +43,9 @@ pub struct Slide {
     pub figures: Vec<SlideFigure>,
     pub rights: Option<PowerBlock>,
     pub shows_requests: bool,
+    /// The figures that the slide shows. Above them, a page draws `chart` only if it is the chart
+    /// of the money.
+    pub bars: Option<Bars>,
 }
 
 #[derive(Serialize)]
@@ -48,27 +55,6 @@ pub enum Chart {
     Money(Box<money::Chart>),
     /// A table of texts, whose first row has the headings.
     Table(Vec<Vec<String>>),
-}
-
-/// The topic of a slide about an amendment: its changes, the power balance, or speed and effort.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Aspect {
-    Changes,
-    Power,
-    Throughput,
-}
-
-impl Aspect {
-    pub(crate) const ALL: [Aspect; 3] = [Aspect::Changes, Aspect::Power, Aspect::Throughput];
-
-    /// Returns the words after the amendment's name in the title.
-    pub(crate) fn title(self) -> &'static str {
-        match self {
-            Aspect::Changes => "what changes",
-            Aspect::Power => "power balance",
-            Aspect::Throughput => "speed and effort",
-        }
-    }
 }
 
 impl Slide {
@@ -88,6 +74,7 @@ impl Slide {
             figures: Vec::new(),
             rights: None,
             shows_requests: false,
+            bars: None,
         }
     }
 
@@ -111,6 +98,7 @@ impl Look<'_> {
         Slide {
             question: Some(question.to_owned()),
             chart: Chart::Say(voting_power::stacks(self, 1)),
+            bars: Some(Bars::of_today(&self.form, &self.rights, self.proposal.scenarios[0])),
             requests: RequestPicture::of_proposal(&self.proposal),
             ..Slide::of_form("Today", self.form.only(&["dispute", "throughput"]))
         }
@@ -126,42 +114,42 @@ impl Look<'_> {
         }
     }
 
-    pub(crate) fn slide_of_proposal(&self, title: &str, aspect: Aspect) -> Slide {
-        let slide = |ids: &[&str]| Slide::of_form(title, self.form.only(ids));
-        match aspect {
-            Aspect::Changes => Slide {
-                summary: self.form.columns.get(1).map(|it| it.summary.clone()).unwrap_or_default(),
-                ..slide(&["changes"])
-            },
-            Aspect::Power => Slide {
-                question: Some("Who could then approve a request, and who block it?".to_owned()),
-                rights: Some(PowerBlock::of(&self.form)),
-                ..slide(&["rules", "dispute"])
-            },
-            Aspect::Throughput => Slide {
-                question: Some("How long would a request then wait?".to_owned()),
-                requests: RequestPicture::of_proposal(&self.proposal),
-                ..slide(&["throughput"])
-            },
+    /// Returns the slide of an amendment.
+    ///
+    /// * `number`: the amendment's place among those of the deck, from 1.
+    pub(crate) fn slide_of_proposal(&self, name: &str, number: usize) -> Slide {
+        let scenarios = self.proposal.scenarios;
+        let bars = Bars::of_amendment(&self.form, name, number, describe_changed_rows(scenarios));
+        let form = self.form.only(&["changes", "rules", "dispute", "throughput"]);
+        Slide {
+            question: Some("Who gains, and how long would a request then wait?".to_owned()),
+            summary: self.form.columns.get(1).map(|it| it.summary.clone()).unwrap_or_default(),
+            bars: Some(bars.assuming(&self.rights, scenarios[1])),
+            rights: Some(PowerBlock::of(&self.form)),
+            requests: RequestPicture::of_proposal(&self.proposal),
+            ..Slide::of_form(name, form)
         }
     }
 
-    /// Returns the slide of an event, given the form of all rule sets under that event.
-    pub(crate) fn slide_of_event(&self, title: &str, form: &ComparisonForm) -> Slide {
-        let mut slide = Slide::of_form(title, form.only(&["throughput"]));
+    /// Returns the slide of an event, given the forms of all rule sets with it and without it. The
+    /// pictures show the present rules.
+    pub(crate) fn slide_of_event(
+        &self,
+        title: &str,
+        with: SimulatedForm,
+        without: &SimulatedForm,
+    ) -> Slide {
+        let mut bars = Bars::of_event(&with, without);
+        let mut slide = Slide::of_form(title, with.beside(without).only(&["throughput"]));
         slide.question = self.task.events.first().map(|event| format!("What happens if {event}?"));
-
-        // The pictures show one amendment, in the colour that the table gives to the first.
-        if form.columns.len() > 2 {
-            return slide;
-        }
-
         slide.requests = RequestPicture::of_proposal(&self.proposal);
+
         if self.proposal.is_about_spending()
             && let Some(chart) = money::chart(self)
         {
             slide.chart = Chart::Money(Box::new(chart));
+            bars.lines.extend(money::describe_refunds(self));
         }
-        slide
+        Slide { bars: Some(bars), ..slide }
     }
 }

@@ -3,7 +3,7 @@
 
 mod authority;
 mod changes;
-mod edits;
+pub mod edits;
 mod one_answer;
 pub mod reading;
 mod ring_laws;
@@ -13,7 +13,7 @@ mod side_laws;
 mod stated_figures;
 mod stress;
 mod sweep_laws;
-mod twins;
+pub mod twins;
 mod unreported;
 
 use crate::engine::random;

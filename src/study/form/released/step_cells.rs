@@ -1,20 +1,14 @@
 //! Puts the counts of one step into words, for one line and for four.
 
-use super::gather;
 use crate::form::FormCell;
-use crate::rights::row_way::{RowWay, StreamWay};
+use crate::form::rules::steps::StepOnWay;
+use crate::rights::row_way::RowWay;
 
 use crate::rights::step_counts::{Absence, Fewest, StepCounts};
-use crate::rights::step_seats::{StageSeats, body_name, members};
-use folkmoot_base::format::{count, exact_money, list, verb_ending};
-use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
-use folkmoot_base::text::verb_ending_after;
+use crate::rights::step_seats::members;
+use folkmoot_base::format::{count, exact_money, verb_ending};
+use folkmoot_base::rules::{Asks, Ending};
 use folkmoot_base::units::BodyId;
-
-use folkmoot_model::story::members_in_words;
-
-/// The most groups by which the members behind a count are named.
-const MAX_NAMED_GROUPS: usize = 3;
 
 /// What the form can say of one step under one rule set.
 #[derive(Clone, PartialEq)]
@@ -23,13 +17,6 @@ pub(super) struct StepCells {
     pub summary: FormCell,
     /// A cell for each of the four counts; `None` for a step that needs no votes in favour.
     pub by_count: Option<[FormCell; 4]>,
-}
-
-/// A stage as the requests of one stream meet it.
-pub(super) struct StepOnWay<'a> {
-    pub way: &'a RowWay<'a>,
-    pub stream: &'a StreamWay<'a>,
-    pub seats: &'a StageSeats<'a>,
 }
 
 impl StepCells {
@@ -134,77 +121,6 @@ impl StepOnWay<'_> {
         cell.text.extend(self.sequel(Ending::Block).map(|sequel| format!("; then {sequel}")));
         cell.note = join_notes([self.conditions(), self.name_heaviest(counts.to_block)]);
         cell
-    }
-
-    /// Says when the step is taken, and what else its counts depend on.
-    fn conditions(&self) -> Option<String> {
-        let StageSeats { id, stage, .. } = *self.seats;
-        let is_within_limit = self.stream.within_limit.contains(&id);
-        let is_main = self.way.is_main(id);
-        let all = [
-            (!is_within_limit, "only above the limit"),
-            (is_within_limit && !is_main, "only if an earlier step refers it"),
-            (stage.optional.is_some(), "optional"),
-            (self.way.is_advice(id), "advice only"),
-            (self.seats.panel.is_some(), "drawn by lot"),
-            (self.seats.judges.is_some(), "an objection can be overruled"),
-            (self.seats.may_lose_asker, "the proposer has no vote, so fewer may block"),
-            (stage.recuses_beneficiaries, "those who benefit do not vote"),
-        ];
-        let true_ones: Vec<&str> = all.iter().filter(|it| it.0).map(|it| it.1).collect();
-        (!true_ones.is_empty()).then(|| true_ones.join("; "))
-    }
-
-    /// Says what follows a block or a lapse; `None` if that ends the request, or for mere advice.
-    fn sequel(&self, ending: Ending) -> Option<String> {
-        if self.way.is_advice(self.seats.id) {
-            return None;
-        }
-
-        let next = match self.way.after(self.seats.id, ending) {
-            Step::Enter(id) | Step::Escalate(id) => &self.stream.seats[id.idx()],
-            Step::Passed => return Some("the request passes".to_owned()),
-            Step::Revise(..) | Step::Rejected | Step::Lapsed | Step::Withdrawn => return None,
-        };
-        let Some(body) = next.body else { return Some("the request goes on".to_owned()) };
-
-        let name = body_name(self.way.world.scenario(), body);
-        Some(match next.stage.mechanism.asks() {
-            Asks::Objection => format!("the {name} can object"),
-            Asks::Ballot if next.held.len() > 1 => {
-                format!("the {name} vote{}", verb_ending_after(&name))
-            }
-            _ => format!("the {name} decide{}", verb_ending_after(&name)),
-        })
-    }
-
-    /// Says who the members of a count are; `None` if any members will do.
-    fn name_heaviest(&self, fewest: Fewest) -> Option<String> {
-        let seats = self.seats;
-        let Fewest::Members(n_members @ 1..) = fewest else { return None };
-        if seats.stage.mechanism.play() != Ok(GameForm::Seats) {
-            return Some("counted by group".to_owned());
-        }
-        if seats.is_even() || n_members as usize == seats.held.len() {
-            return None;
-        }
-        if !seats.is_weighted() {
-            return Some("the chair breaks a tie".to_owned());
-        }
-
-        let heaviest = &seats.held[..n_members as usize];
-        let by_group = gather(heaviest.iter().map(|(party, _)| (seats.group_of(*party), party)));
-        if by_group.len() > MAX_NAMED_GROUPS || by_group.iter().any(|(group, _)| group.is_none()) {
-            return Some("those with the most votes".to_owned());
-        }
-
-        let scenario = seats.world.scenario();
-        let mut names = Vec::new();
-        for (group, own) in by_group {
-            let size = scenario.groups[group?].count;
-            names.push(members_in_words(&scenario.people(group?), own.len() as u32, size));
-        }
-        Some(format!("{}, with the most votes", list(&names)))
     }
 }
 

@@ -1,0 +1,24 @@
+// The bars of a slide: a row for each rule set, and a column for each measure. `templates/bars.html` of the crate `folkmoot-workbench` has the same markup.
+
+/** @import { Bars } from './types' */
+import { h } from './dom.js'
+
+/**
+ * @param {Bars} bars
+ * @param {string} [title] The heading, outside a slide.
+ */
+export function barsView({ columns, rows, note }, title) {
+  const rowView = (/** @type {Bars['rows'][0]} */ { label, colour, cells }) =>
+    h('tr', { class: colour !== null && `set${colour}` }, h('th', { scope: 'row' }, label), cells.map(cellView))
+  return h('section.lever.bars.outcome', { class: title && 'first' },
+    title && h('h2', {}, title),
+    h('table', {},
+      h('thead', {}, h('tr', {}, h('td'), columns.map((heading) => h('th', { scope: 'col' }, heading)))),
+      h('tbody', {}, rows.map(rowView))),
+    note && h('p.small', {}, note))
+}
+
+/** @param {Bars['rows'][0]['cells'][0]} cell */
+function cellView({ text, bar, verdict }) {
+  return h('td', {}, h('b', {}, text), bar !== null && h('i.bar', { vars: { size: bar } }), h('small', {}, verdict))
+}

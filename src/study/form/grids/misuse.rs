@@ -1,0 +1,124 @@
+//! Grid 3: the fewest who can pay themselves on each changed row, and the most that they can take.
+
+use super::columns::{self, Column, name_rows_among};
+use crate::authority::side_name;
+use crate::form::rules::gather;
+use crate::form::rules::rings::{PayingRow, RowRings, ThinMeeting, limits_of_ring};
+use crate::form::{Grid, GridLine};
+use crate::stress::Ring;
+use folkmoot_base::format::{count, exact_money, list};
+use folkmoot_base::text::capital;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::Row;
+
+const LINES: [(&str, &str); 3] = [
+    ("smallest_ring", "\u{2013} against all others"),
+    ("unopposed_ring", "\u{2013} if others are silent or away"),
+    ("limits_allow", "Most they can take in a year"),
+];
+
+/// A ring from several bodies is named if it has at most so many members.
+const MAX_NAMED_MEMBERS: u32 = 3;
+
+pub(in crate::form) fn grid(scenario: &Scenario, rows: &[PayingRow]) -> Option<Grid> {
+    let n_sets = rows.first()?.by_set.len();
+    let mut grid = Grid::new("misuse", "Risk of misuse", "");
+    grid.corner = "Fewest who can pay themselves".to_owned();
+    grid.lines = LINES.map(|(id, label)| GridLine::new(id, label, Vec::new())).into();
+
+    let mut by_set = Vec::new();
+    for set in 0..n_sets {
+        let column = |it: &PayingRow<'_>| Some(cells(it.row, it.by_set[set].as_ref()?));
+        let all = rows.iter().filter_map(|it| {
+            Some(Column { subject: String::new(), rows: vec![it.row], cells: column(it)? })
+        });
+        by_set.push(columns::joined(all.collect()));
+    }
+
+    let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
+    columns::fill(&mut grid, &by_set, &|column| name_rows_among(scenario, &column.rows, &all));
+    grid.warnings = warn_of_splitting(rows, n_sets);
+    Some(grid)
+}
+
+fn cells(row: &Row, rings: &RowRings) -> Vec<Vec<String>> {
+    let plain = |texts: [&str; 3]| texts.map(|text| vec![text.to_owned()]).into();
+    let Some(smallest) = rings.own.first() else {
+        return plain(if rings.is_barred {
+            ["nobody", "nobody", "nothing"]
+        } else {
+            ["not computed"; 3]
+        });
+    };
+
+    let against_all = match rings.against_all() {
+        Some(ring) => describe(ring),
+        None if rings.is_uncounted => "not computed".to_owned(),
+        None => "nobody".to_owned(),
+    };
+
+    let ring = rings.against_all().unwrap_or(smallest);
+    let mut limits = vec![limits_of_ring(rings.way.world.scenario(), row, ring).text];
+    limits.extend(rings.describe_larger_rings(row, ring));
+    vec![vec![against_all], vec![describe_unopposed(rings, smallest)], limits]
+}
+
+fn people(n_members: u32) -> String {
+    if n_members == 1 { "1 person".to_owned() } else { format!("{} people", count(n_members)) }
+}
+
+/// Counts a ring, and names it if it is small or from one body.
+fn describe(ring: &Ring) -> String {
+    match ring.n_members() {
+        n_members if !ring.payers.is_proven => format!("{} or fewer", count(n_members)),
+        1 => format!("{}, alone", ring.people),
+        _ if ring.parts.len() == 1 => ring.people.clone(),
+        n_members @ ..=MAX_NAMED_MEMBERS => {
+            format!("{}, such as {}", people(n_members), ring.people)
+        }
+        n_members => people(n_members),
+    }
+}
+
+/// Counts the smallest ring of a row if the others neither object nor vote, or miss a meeting.
+fn describe_unopposed(rings: &RowRings, smallest: &Ring) -> String {
+    let n_members = smallest.n_members();
+    match ThinMeeting::of(rings.way, smallest) {
+        Some(ThinMeeting::Exactly(fewer)) => people(fewer),
+        Some(ThinMeeting::AtLeast(least)) => format!("{} to {}", count(least), count(n_members)),
+        None if smallest.payers.is_proven => people(n_members),
+        None | Some(ThinMeeting::Unknown) => format!("{} or fewer", count(n_members)),
+    }
+}
+
+/// Names, for each kind of decision and rule set, the fewest who can avoid the steps of a dearer
+/// row by splitting a sum.
+fn warn_of_splitting(rows: &[PayingRow], n_sets: usize) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for set in 0..n_sets {
+        for of_kind in rows.chunk_by(|one, next| one.row.kind == next.row.kind) {
+            let splitting = of_kind.iter().filter_map(|it| {
+                let rings = it.by_set[set].as_ref()?;
+                Some((rings.splitting?, it.row, rings.way.world.scenario()))
+            });
+            let Some((ring, row, scenario)) = splitting.min_by_key(|(ring, ..)| ring.n_members())
+            else {
+                continue;
+            };
+
+            let most = exact_money(&scenario.currency, ring.largest_request().unwrap_or_default());
+            let kind = scenario.called(&row.kind);
+            let limits = limits_of_ring(scenario, row, ring).text;
+            let sentence = format!(
+                "{} could split a larger sum into requests of {most} ({kind}; {limits}).",
+                ring.people
+            );
+            sentences.push((sentence, side_name(set, n_sets)));
+        }
+    }
+
+    let with_sides = |(sentence, sides): (String, Vec<String>)| {
+        capital(&if n_sets == 1 { sentence } else { format!("{}: {sentence}", list(&sides)) })
+    };
+    gather(sentences).into_iter().map(with_sides).collect()
+}

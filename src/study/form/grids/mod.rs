@@ -1,0 +1,72 @@
+//! The grids of a form, in their order:
+//!
+//! 1. `steps`: who approves each row, and how long its requests wait.
+//! 2. `clauses`: each changed sentence that those few words do not state.
+//! 3. `misuse`: the fewest who can pay themselves.
+//! 4. `votes`: the counts of each step.
+//! 5. `power`: the standing of each group.
+//! 6. and 7. `figures`: the simulated lines on a dispute, and on throughput.
+//!
+//! The first five are built with their sections, from the same facts. The others are read from the
+//! sections' lines when they are shown, because their figures arrive later.
+
+pub(super) mod clauses;
+mod columns;
+mod figures;
+pub(super) mod misuse;
+pub(super) mod power;
+pub(super) mod steps;
+pub(super) mod votes;
+
+use super::{ComparisonForm, FormColumn, Grid};
+
+/// The most columns that stand side by side on a page.
+const MAX_COLUMNS_OF_A_PAGE: usize = 8;
+
+impl ComparisonForm {
+    /// Returns the grids of the form's sections. With `shows_all`, they include what only a
+    /// researcher needs, and the counts of three or more rule sets.
+    pub fn grids(&self, shows_all: bool) -> Vec<Grid> {
+        let mut grids = Vec::new();
+        for section in &self.sections {
+            match section.id {
+                "rules" if self.columns.len() > 2 && !shows_all => {}
+                "changes" | "rules" => {
+                    grids.extend(
+                        section.grids.iter().filter(|it| shows_all || !it.is_detail).cloned(),
+                    );
+                }
+                "overall" if self.section("throughput").is_some() => {}
+                _ => grids.extend(figures::grid(self, section, shows_all)),
+            }
+        }
+
+        let mut has_names = false;
+        for grid in grids.iter_mut().filter(|_| self.columns.len() > 1) {
+            for block in &mut grid.blocks {
+                let sets = block.set.iter().chain(&block.further_sets);
+                let columns: Vec<&FormColumn> = sets.map(|set| &self.columns[*set]).collect();
+                if columns.is_empty() {
+                    continue;
+                }
+
+                block.title =
+                    columns.iter().map(|it| it.side.as_str()).collect::<Vec<_>>().join(", ");
+                if !has_names {
+                    block.name =
+                        columns.iter().map(|it| it.name.as_str()).collect::<Vec<_>>().join(", ");
+                }
+            }
+            has_names |= !grid.blocks.is_empty();
+        }
+        grids
+    }
+
+    /// Returns the grids for a page, with the blocks of a wide one stacked.
+    pub fn grids_of_page(&self) -> Vec<Grid> {
+        let fitted = |grid: Grid| {
+            if grid.columns().count() > MAX_COLUMNS_OF_A_PAGE { grid.stacked() } else { vec![grid] }
+        };
+        self.grids(false).into_iter().flat_map(fitted).collect()
+    }
+}

@@ -1,0 +1,170 @@
+//! The one shape in which screens and pages show facts: a line for each fact, and a block of
+//! columns for each rule set. A cell is a number or a few words.
+
+use serde::Serialize;
+
+/// The basis of all that needs no simulation.
+pub const FROM_THE_RULES: &str = "from the rules";
+
+/// A table with a title.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Grid {
+    pub id: &'static str,
+    /// Empty for a part that continues the grid above it.
+    pub title: String,
+    /// Where the cells come from: `from the rules` or `simulated`.
+    pub basis: String,
+    /// The heading above the labels of the lines; may be empty.
+    pub corner: String,
+    pub blocks: Vec<GridBlock>,
+    pub lines: Vec<GridLine>,
+    /// Sentences in full type below the lines.
+    pub warnings: Vec<String>,
+    /// Footnotes, each on a line of its own.
+    pub notes: Vec<String>,
+    /// Whether only `--all` shows the grid.
+    #[serde(skip)]
+    pub is_detail: bool,
+}
+
+/// The columns of one rule set, or some that all rule sets share.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct GridBlock {
+    /// The index of the rule set; `None` for shared columns.
+    pub set: Option<usize>,
+    /// The rule sets that have the same cells, and no block of their own.
+    #[serde(skip)]
+    pub further_sets: Vec<usize>,
+    pub title: String,
+    /// What people call the rule set. Only the first grid of a page has that.
+    pub name: String,
+    /// The heading of each column; it may be empty.
+    pub columns: Vec<String>,
+}
+
+/// One fact.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct GridLine {
+    /// The id of the form's line that has the same fact, if there is one.
+    pub id: String,
+    pub label: String,
+    /// A cell for each column of each block.
+    pub cells: Vec<GridCell>,
+    /// The row of who decides what that the line shows, if it shows one.
+    #[serde(skip)]
+    pub row: Option<Subject>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct GridCell {
+    /// The index of the rule set; `None` in a shared column.
+    pub set: Option<usize>,
+    /// The steps or sentences, each on a line of its own. Most cells have one.
+    pub texts: Vec<String>,
+    /// Whether another rule set differs here. Pages tint such a cell.
+    pub is_changed: bool,
+    /// The number of equal cells below that this one covers.
+    pub n_joined: usize,
+    /// Whether the cell above covers this one.
+    pub is_joined: bool,
+    /// The length of a bar, from 0 to 1.
+    pub bar: Option<f64>,
+    /// How a simulated figure differs from that of the first rule set; may be empty.
+    pub verdict: String,
+}
+
+/// What a line is about, by its names in the scenario file.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Subject {
+    /// A row of who decides what. The bounds of its costs are in major units.
+    Row {
+        kind: String,
+        cost_above: Option<f64>,
+        cost_at_most: Option<f64>,
+    },
+    Step {
+        kind: String,
+        stage: String,
+    },
+    Body(String),
+    Group(String),
+    /// A side in a dispute.
+    Side(String),
+    /// A clause that belongs to no row, such as `exit`.
+    Clause(String),
+}
+
+impl Grid {
+    pub(crate) fn new(id: &'static str, title: &str, basis: &str) -> Grid {
+        Grid { id, title: title.to_owned(), basis: basis.to_owned(), ..Grid::default() }
+    }
+
+    pub fn columns(&self) -> impl Iterator<Item = &String> {
+        self.blocks.iter().flat_map(|block| &block.columns)
+    }
+
+    /// Returns whether the grid needs a line for the headings of its columns.
+    pub fn has_column_headings(&self) -> bool {
+        !self.corner.is_empty() || self.columns().any(|heading| !heading.is_empty())
+    }
+
+    /// Returns a grid for each rule set's block, to stand one below another. The first has the
+    /// shared columns too.
+    pub fn stacked(&self) -> Vec<Grid> {
+        let sets: Vec<Option<usize>> =
+            self.blocks.iter().map(|block| block.set).filter(Option::is_some).collect();
+        if sets.len() < 2 {
+            return vec![self.clone()];
+        }
+
+        let mut parts = Vec::new();
+        for (at, own) in sets.iter().enumerate() {
+            let is_kept = |set: Option<usize>| set == *own || set.is_none() && at == 0;
+            let mut part = self.clone();
+            part.blocks.retain(|block| is_kept(block.set));
+            for line in &mut part.lines {
+                line.cells.retain(|cell| is_kept(cell.set));
+            }
+
+            if at > 0 {
+                part.title.clear();
+                part.basis.clear();
+            }
+            if at + 1 < sets.len() {
+                part.warnings.clear();
+                part.notes.clear();
+            }
+            parts.push(part);
+        }
+        parts
+    }
+}
+
+impl GridBlock {
+    /// Returns the block of a rule set. The form gives it its title.
+    pub(crate) fn of_set(set: usize, columns: Vec<String>) -> GridBlock {
+        GridBlock { set: Some(set), columns, ..GridBlock::default() }
+    }
+
+    pub(crate) fn shared(title: &str, columns: &[&str]) -> GridBlock {
+        let columns = columns.iter().map(|heading| (*heading).to_owned()).collect();
+        GridBlock { title: title.to_owned(), columns, ..GridBlock::default() }
+    }
+}
+
+impl GridLine {
+    pub(crate) fn new(id: &str, label: impl Into<String>, cells: Vec<GridCell>) -> GridLine {
+        GridLine { id: id.to_owned(), label: label.into(), cells, row: None }
+    }
+}
+
+impl GridCell {
+    pub(crate) fn shared(text: impl Into<String>) -> GridCell {
+        GridCell { texts: vec![text.into()], ..GridCell::default() }
+    }
+
+    pub(crate) fn of_set(set: usize, texts: Vec<String>, is_changed: bool) -> GridCell {
+        GridCell { set: Some(set), texts, is_changed, ..GridCell::default() }
+    }
+}

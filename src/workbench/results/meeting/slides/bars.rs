@@ -1,0 +1,288 @@
+//! The bars of a slide: a row for each rule set or side, and a column for each measure. Every
+//! figure is a cell of the comparison form, or of the power balance.
+
+use folkmoot_base::format::{distinct, fixed, list, whole_percent};
+use folkmoot_base::text::capital;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_study::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
+use folkmoot_study::rights::{Rights, leaving_verb};
+use serde::Serialize;
+
+/// The most columns that a room can read. Beyond that, sides whose figures do not differ go.
+const MAX_COLUMNS: usize = 6;
+
+/// The index of useful work at which its bar is full, on every slide.
+const FULL_WORK: f64 = 150.0;
+
+/// The colours of rule sets that a page tells apart. Later amendments share the last.
+const N_COLOURS: usize = 4;
+
+const WORK: &str = "followed_work";
+const UNCHANGED: &str = "Unchanged: who can approve, block or pay themselves.";
+
+#[derive(Clone, Default, Serialize)]
+pub struct Bars {
+    /// The sentences above the table.
+    pub lines: Vec<String>,
+    pub columns: Vec<String>,
+    pub rows: Vec<BarRow>,
+    /// The sentences below the table; may be empty.
+    pub note: String,
+}
+
+#[derive(Clone, Serialize)]
+pub struct BarRow {
+    pub label: String,
+    /// The colour: 0 for the present rules, an amendment's number, or `None` for grey.
+    pub colour: Option<usize>,
+    pub cells: Vec<BarCell>,
+}
+
+#[derive(Clone, Default, Serialize)]
+pub struct BarCell {
+    pub text: String,
+    /// The length of the bar, from 0 to 1.
+    pub bar: Option<f64>,
+    /// How the figure differs from that of the present rules; may be empty.
+    pub verdict: String,
+}
+
+impl BarCell {
+    fn of_share(share: Option<f64>) -> BarCell {
+        let text = share.map_or("\u{2013}".to_owned(), whole_percent);
+        BarCell { text, bar: share, verdict: String::new() }
+    }
+}
+
+impl Bars {
+    /// Returns the bars of the present rules: what each side pays, can stop and can withdraw, and
+    /// then the wait. Without a dispute, the present rules are the only row.
+    pub(crate) fn of_today(form: &ComparisonForm, rights: &Rights, scenario: &Scenario) -> Bars {
+        if !rights.has_dispute() {
+            return Bars::of_rule_sets(form, &main_lines(form));
+        }
+
+        let leaving = format!("Money it can {}", leaving_verb(&[scenario]));
+        let mut bars = Bars {
+            columns: vec!["Pays".to_owned(), "Spending it can stop".to_owned(), leaving],
+            note: describe_taking_part(rights, scenario),
+            ..Bars::default()
+        };
+        for power in rights.disputing() {
+            let figures = &power.by_rule_set[0];
+            let shares = [
+                Some(power.side.money_share(scenario)),
+                figures.stop_share,
+                figures.withdraw_share,
+            ];
+            let cells = shares.map(BarCell::of_share).into();
+            bars.rows.push(BarRow { label: capital(&power.side.name), colour: Some(0), cells });
+        }
+
+        for line in main_lines(form).iter().filter(|line| line.id == "mean_wait") {
+            bars.lines.push(format!("{}: {}.", line.label, line.cells[0].text));
+        }
+        bars
+    }
+
+    /// Returns the bars of the present rules and one amendment.
+    ///
+    /// * `changes`: what differs in the table of who decides what.
+    /// * `number`: the amendment's place in the deck, from 1.
+    pub(crate) fn of_amendment(
+        form: &ComparisonForm,
+        name: &str,
+        number: usize,
+        changes: Vec<String>,
+    ) -> Bars {
+        let mut bars = Bars::of_rule_sets(form, &main_lines(form));
+        if let Some(row) = bars.rows.get_mut(1) {
+            name.clone_into(&mut row.label);
+            row.colour = Some(number.min(N_COLOURS - 1));
+        }
+
+        let rights = describe_changed_rights(form);
+        let rights = if rights.is_empty() { vec![UNCHANGED.to_owned()] } else { rights };
+        Bars { lines: [changes, rights].concat(), ..bars }
+    }
+
+    /// Returns the bars of all rule sets in a form that has only its section "Overall".
+    pub(crate) fn side_by_side(form: &ComparisonForm) -> Bars {
+        let mut lines: Vec<FormLine> =
+            form.sections.iter().flat_map(|it| it.lines.clone()).collect();
+        lines.retain(|line| line.id != "useful_work");
+        Bars::of_rule_sets(form, &lines)
+    }
+
+    /// Returns the bars of all rule sets under an event, below the present rules without it.
+    pub(crate) fn of_event(with: &SimulatedForm, without: &SimulatedForm) -> Bars {
+        let mut lines = Vec::new();
+        for id in ["money_runs_out", WORK, "mean_wait", "money_stolen"] {
+            let calm = lines_of(&without.form).find(|line| line.id == id);
+            if id == WORK {
+                lines.extend(work_line(with, without));
+            } else if let Some(line) = lines_of(&with.form).find(|line| line.id == id) {
+                let nothing = FormCell { text: "\u{2013}".to_owned(), ..FormCell::default() };
+                let first = calm.map_or(nothing, |it| it.cells[0].clone());
+                lines
+                    .push(FormLine { cells: [&[first], &line.cells[..]].concat(), ..line.clone() });
+            }
+        }
+
+        let mut rows = vec![("Without it".to_owned(), None)];
+        rows.extend(labels(&with.form));
+        Bars::of_lines(&lines, rows)
+    }
+
+    /// Copies the verdicts of an amendment's own bars to its row, wherever both have the same
+    /// figures. A wait can cover other rows beside other amendments.
+    pub(crate) fn take_verdicts(&mut self, own: &Bars) {
+        let [now, amended] = &own.rows[..] else { return };
+        let Some(at) = self.rows.iter().rposition(|row| row.label == amended.label) else { return };
+
+        for (column, heading) in self.columns.iter().enumerate() {
+            if let Some(twin) = own.columns.iter().position(|it| it == heading)
+                && self.rows[0].cells[column].text == now.cells[twin].text
+                && self.rows[at].cells[column].text == amended.cells[twin].text
+            {
+                self.rows[at].cells[column].verdict.clone_from(&amended.cells[twin].verdict);
+            }
+        }
+    }
+
+    /// Adds the assumption behind what the sides can stop.
+    #[must_use]
+    pub(crate) fn assuming(mut self, rights: &Rights, scenario: &Scenario) -> Bars {
+        self.note =
+            format!("{} {}", self.note, describe_taking_part(rights, scenario)).trim().to_owned();
+        self
+    }
+
+    fn of_rule_sets(form: &ComparisonForm, lines: &[FormLine]) -> Bars {
+        let is_idle =
+            |line: &FormLine| line.id == "stop_share" && (line.is_detail || !line.differs);
+        let (idle, shown): (Vec<FormLine>, Vec<FormLine>) = if lines.len() > MAX_COLUMNS {
+            lines.iter().cloned().partition(is_idle)
+        } else {
+            (Vec::new(), lines.to_vec())
+        };
+
+        let mut bars = Bars::of_lines(&shown, labels(form));
+        if !idle.is_empty() {
+            let names: Vec<String> = idle.iter().map(|line| line.short_label.clone()).collect();
+            bars.note = format!("About the same: {}.", list(&names).to_lowercase());
+        }
+        bars
+    }
+
+    fn of_lines(lines: &[FormLine], rows: Vec<(String, Option<usize>)>) -> Bars {
+        let heading = |line: &FormLine| match line.short_label.as_str() {
+            "" => line.label.clone(),
+            short => short.to_owned(),
+        };
+        let row = |(at, (label, colour))| BarRow {
+            label,
+            colour,
+            cells: lines.iter().map(|line| cell_of(line, at)).collect(),
+        };
+        Bars {
+            columns: lines.iter().map(heading).collect(),
+            rows: rows.into_iter().enumerate().map(row).collect(),
+            ..Bars::default()
+        }
+    }
+}
+
+fn lines_of(form: &ComparisonForm) -> impl Iterator<Item = &FormLine> {
+    form.sections.iter().filter(|it| it.id != "overall").flat_map(|section| &section.lines)
+}
+
+/// Returns the lines of "Overall", and what can be withdrawn if the terms of exit differ.
+fn main_lines(form: &ComparisonForm) -> Vec<FormLine> {
+    let mut lines = form.overall().lines;
+    lines.retain(|line| line.id != "useful_work");
+    if lines_of(form).any(|line| line.id == "refund_money") {
+        lines.extend(lines_of(form).filter(|line| line.id == "withdraw_share").cloned());
+    }
+    lines
+}
+
+/// Returns the name and the colour of each rule set.
+fn labels(form: &ComparisonForm) -> Vec<(String, Option<usize>)> {
+    let names = form.columns.iter().enumerate().map(|(at, column)| match at {
+        0 => ("Now".to_owned(), Some(0)),
+        _ => (column.side.clone(), Some(at.min(N_COLOURS - 1))),
+    });
+    names.collect()
+}
+
+fn cell_of(line: &FormLine, at: usize) -> BarCell {
+    let cell = &line.cells[at];
+    let bar = match line.id.as_str() {
+        "mean_wait" => {
+            let longest = line.cells.iter().filter_map(|it| it.value).fold(1.0, f64::max);
+            cell.value.map(|days| days / longest)
+        }
+        WORK => {
+            let base = line.cells[0].value.filter(|base| *base > 0.0);
+            cell.value.zip(base).map(|(work, base)| 100.0 * work / base / FULL_WORK)
+        }
+        _ => cell.value,
+    };
+    BarCell {
+        text: cell.text.clone(),
+        bar: bar.map(|size| size.clamp(0.0, 1.0)),
+        verdict: cell.verdict.as_ref().map(|it| it.text.clone()).unwrap_or_default(),
+    }
+}
+
+/// Returns the useful work without an event, which is 100, and that of each rule set with it.
+fn work_line(with: &SimulatedForm, without: &SimulatedForm) -> Option<FormLine> {
+    let base = without.followed_base?;
+    let cell = |work: &Option<f64>| FormCell {
+        value: *work,
+        text: work.map_or("\u{2013}".to_owned(), |work| fixed(100.0 * work / base, 0)),
+        ..FormCell::default()
+    };
+
+    let cells = [Some(base)].iter().chain(&with.followed_work).map(cell).collect();
+    Some(FormLine {
+        id: WORK.to_owned(),
+        label: "Useful work".to_owned(),
+        cells,
+        ..FormLine::default()
+    })
+}
+
+/// Lists each standing and each count of the fewest who could pay themselves that differs.
+fn describe_changed_rights(form: &ComparisonForm) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for line in lines_of(form) {
+        let [now, then] = &line.cells[..] else { continue };
+        let label = match line.id.as_str() {
+            "standing" if now.text != then.text => line.short_label.clone(),
+            "smallest_ring" if now.value != then.value => {
+                format!("Fewest who can pay themselves ({})", line.note)
+            }
+            _ => continue,
+        };
+
+        let words = |cell: &FormCell| match cell.value {
+            Some(n_members) => fixed(n_members, 0),
+            None => cell.text.trim_end_matches('.').to_owned(),
+        };
+        sentences.push(format!("{label}: {} \u{2192} {}.", words(now), words(then)));
+    }
+    sentences
+}
+
+fn describe_taking_part(rights: &Rights, scenario: &Scenario) -> String {
+    let sides = rights.disputing().map(|power| &power.side);
+    let changed = sides.clone().filter(|side| side.has_changed_right);
+    let mut sentences = distinct(changed.filter_map(|side| side.describe_taking_part(scenario)));
+    if sentences.is_empty() {
+        let paying = sides.filter(|side| side.money_share(scenario) > 0.0);
+        sentences = distinct(paying.filter_map(|side| side.describe_taking_part(scenario)));
+    }
+    sentences.join(" ")
+}

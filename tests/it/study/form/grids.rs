@@ -1,0 +1,119 @@
+//! The grids state every change, keep their shape under any seed, and fit a screen.
+
+use crate::study::advice::auditor::edits::{ALL, OF_RIGHTS};
+use crate::study::advice::auditor::twins::shapes;
+use crate::support::{Place, edited, parse, printed};
+use folkmoot::scenario::Scenario;
+use folkmoot_study::form::{ComparisonForm, Grid};
+use toml::Table;
+
+/// A board of twelve needs nine present.
+const BOARD: &str = r#"schema = 1
+question = "Who can block?"
+currency = "€"
+horizon = "1 year"
+people.donors = { archetype = "hands_off_funder", count = 4, pledge = 20_000, seats = ["board"] }
+people.residents = { archetype = "community_representative", count = 8, seats = ["board"] }
+bodies.board = { kind = "council", meets = { every = "1 month", quorum = "75%", attendance = "70%" } }
+cells.works = { members = 3, work = { arrivals = "2 per month", size = 1_000 } }
+decisions.operational.route = [{ name = "board", vote = { body = "board" } }]
+"#;
+
+const SECOND_CALL: (&str, &str) =
+    ("bodies.board.meets.reconvene", "{ after = '7 days', quorum = '50%' }");
+
+fn grids(sets: [&Scenario; 2]) -> Vec<Grid> {
+    ComparisonForm::of_rules(&sets, &[String::new(), String::new()]).grids(false)
+}
+
+/// Returns the texts of the cells of a rule set in the first line whose label begins so.
+fn texts(grids: &[Grid], label: &str, set: usize) -> Vec<String> {
+    let mut lines = grids.iter().flat_map(|grid| &grid.lines);
+    let line = lines.find(|line| line.label.starts_with(label)).expect("there is such a line");
+    line.cells
+        .iter()
+        .filter(|cell| cell.set == Some(set))
+        .map(|cell| cell.texts.join("; "))
+        .collect()
+}
+
+#[test]
+fn a_quorum_is_counted_at_both_calls() {
+    let grids = grids([&parse(BOARD), &edited(BOARD, &[SECOND_CALL])]);
+
+    assert_eq!(texts(&grids, "Must take part", 0), ["9"]);
+    assert_eq!(texts(&grids, "Must take part", 1), ["9; second call: 6"]);
+    assert_eq!(texts(&grids, "Yes votes to pass", 1), ["same"]);
+}
+
+#[test]
+fn a_group_that_can_only_break_the_quorum_blocks_by_absence() {
+    let grids = grids([&parse(BOARD), &edited(BOARD, &[SECOND_CALL])]);
+
+    assert_eq!(texts(&grids, "Donors", 0), ["can block by absence"]);
+    assert_eq!(texts(&grids, "Donors", 1), ["cannot block"]);
+}
+
+#[test]
+fn a_second_call_has_a_figure_of_its_own() {
+    let place = Place::new();
+    place.write("now.toml", BOARD);
+    let with = format!("Again:{}={}", SECOND_CALL.0, SECOND_CALL.1);
+    let report = place.json(&["compare", "now.toml", "--with", &with, "--replicates", "20"]);
+
+    let line = crate::support::form::line(&report, "missed_quorum_after_second_call");
+    let shares = crate::support::form::values(line);
+    assert!(shares[0] > 0.35 && shares[1] < 0.1, "{shares:?}");
+}
+
+/// Returns the amended side of the grids on what changes.
+fn changes(now: &Scenario, rules: &Table) -> Option<Vec<(String, Vec<String>)>> {
+    let amended = Scenario::parse("amended", &rules.to_string()).ok()?;
+    let mut texts = Vec::new();
+    for grid in grids([now, &amended]).iter().filter(|it| ["steps", "clauses"].contains(&it.id)) {
+        for line in &grid.lines {
+            let cells = line.cells.iter().flat_map(|cell| cell.texts.clone());
+            texts.push((line.label.clone(), cells.collect()));
+        }
+    }
+    Some(texts)
+}
+
+#[test]
+#[ignore = "gate"]
+fn neither_of_two_edits_hides_the_other() {
+    let edits: Vec<_> = ALL.iter().chain(&OF_RIGHTS).collect();
+    let mut n_checked = 0;
+    for (seed, (name, now)) in shapes().iter().enumerate() {
+        let Some(source) = now.dearest_source() else { continue };
+        let kind = &now.kinds[now.sources[source.idx()].kind.idx()].name;
+
+        for (at, first) in edits.iter().enumerate() {
+            let second = edits[(at + 1 + seed) % edits.len()];
+            let versions = [vec![*first], vec![second], vec![*first, second]].map(|own| {
+                let mut rules: Table = now.resolved.parse().unwrap();
+                own.iter().try_for_each(|(_, edit)| edit(&mut rules, kind).map(drop))?;
+                Some((Scenario::parse("amended", &rules.to_string()).ok()?.resolved, rules))
+            });
+            let [Some(one), Some(other), Some(both)] = versions else { continue };
+
+            for alone in [one, other].iter().filter(|alone| alone.0 != both.0) {
+                let what = format!("{name}: {} and {}", first.0, second.0);
+                assert_ne!(changes(now, &alone.1), changes(now, &both.1), "{what}");
+                n_checked += 1;
+            }
+        }
+    }
+    assert!(n_checked > 40, "{n_checked}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_three_rule_sets_of_the_readme_take_80_lines() {
+    let files = ["funder_control", "partnership", "partnership_budgets"];
+    let [now, one, other] = files.map(|name| format!("scenarios/{name}.toml"));
+    let screen = printed(&["compare", &now, &one, &other]);
+
+    assert!(screen.lines().count() <= 80, "{screen}");
+    assert!(screen.lines().all(|line| line.chars().count() <= 100), "{screen}");
+}
