@@ -1,7 +1,8 @@
 //! `folkmoot merge`: joins the shards of a sweep, byte-identical to an unsharded sweep.
 
-use super::run_options::FolderArgs;
-use super::{Failure, messages, sweep::execution};
+use super::run_options::{FolderArgs, on_own_threads};
+use super::sweep::execution;
+use super::{Failure, messages};
 use crate::experiment::sweep::{Parts, SweepRequest};
 use crate::plan::{Overrides, Plan};
 use std::path::PathBuf;
@@ -45,13 +46,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let is_litter = |path: &&PathBuf| {
         args.folders.len() > 1 && path.file_name().is_some_and(crate::folder::is_litter)
     };
-    let parts = Parts::gather(
-        &args.folders.iter().filter(|path| !is_litter(path)).cloned().collect::<Vec<_>>(),
-    )?;
+    let folders: Vec<_> = args.folders.iter().filter(|path| !is_litter(path)).cloned().collect();
+    let parts = on_own_threads(|| Parts::gather(&folders))??;
 
     let manifest = parts.manifest();
     let is_current = parts.manifest().is_current_model();
-    let mut plan = match Plan::load(&parts.experiment(), Overrides::default()) {
+    let mut plan = match on_own_threads(|| Plan::load(&parts.experiment(), Overrides::default()))? {
         Err(_) if !is_current => {
             return Err(manifest.model_mismatch(parts.folder(0), "merge these shards").into());
         }

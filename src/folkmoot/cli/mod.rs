@@ -58,9 +58,9 @@ mod workbench;
 use crate::folder::{BUILD, Build};
 use crate::report::{command_line, number_format};
 use crate::runs::MODEL_VERSION;
+use arguments::new_files::NewFiles;
 use arguments::{
-    help, new_files::NewFiles, plot_option, result_folders, run_options, scenario, short_help,
-    usage_errors, variant,
+    help, plot_option, result_folders, run_options, scenario, short_help, usage_errors, variant,
 };
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
@@ -69,6 +69,7 @@ use output::Output;
 use records::{backtest, fit, import, recount};
 use reports::{balance_text, habits_text, run_summary, run_text, stage_table, trace_text};
 use std::ffi::OsString;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::LazyLock;
@@ -161,9 +162,23 @@ pub fn main() -> ExitCode {
     // The `folkmoot` program has already set the commit of its checkout; this is for other callers.
     embedding::record_commit(env!("FOLKMOOT_PACKAGED_COMMIT"));
     match parse_command_line() {
-        Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.report(json)),
+        Ok((verb, json)) => {
+            report_panic(|| verb.run().unwrap_or_else(|failure| failure.report(json)))
+        }
         Err(error) => report_parse_error(&error),
     }
+}
+
+/// Runs a command, and prints the message of its panic. No hook has printed one that began on a
+/// thread of a pool.
+fn report_panic(command: impl FnOnce() -> ExitCode) -> ExitCode {
+    catch_unwind(AssertUnwindSafe(command)).unwrap_or_else(|panic| {
+        let message = crate::runs::panic_message(panic.as_ref());
+        messages::say(&format!(
+            "error: {message}\nhint: this is a bug in Folkmoot; please report it with the command and its files"
+        ));
+        ExitCode::from(101)
+    })
 }
 
 /// Parses the command line, and returns the command and whether `--json` was given.
@@ -176,7 +191,10 @@ fn parse_command_line() -> Result<(Verb, bool), clap::Error> {
         help::group_commands(program)
     };
     let line = command.try_get_matches_from(["folkmoot".into()].into_iter().chain(arguments))?;
-    line.subcommand().into_iter().for_each(|(_, args)| plot_option::record_choice(args));
+    if let Some((_, args)) = line.subcommand() {
+        plot_option::record_choice(args);
+        run_options::record_threads(args);
+    }
     let json = line
         .subcommand()
         .is_some_and(|(_, args)| matches!(args.try_get_one::<bool>("json"), Ok(Some(true))));

@@ -3,6 +3,7 @@
 
 use super::command_line::Line;
 use super::{Failure, Output, messages, result_folders};
+use crate::cli::run_options::on_own_threads;
 use crate::export::survey::SweepContext;
 use crate::folder::{Kind, refuse_results, write_outputs};
 use crate::report::stored_sweep::{stored_context, sweep_origin};
@@ -104,9 +105,13 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// folder.
 pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<ExitCode, Failure> {
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
-    let context = context.unwrap_or_else(|| {
-        stored_context(&args.folder, sweep_origin(&args.folder, &tables).as_ref(), &tables)
-    });
+    let context = match context {
+        Some(context) => context,
+        None => {
+            let origin = on_own_threads(|| sweep_origin(&args.folder, &tables))?;
+            stored_context(&args.folder, origin.as_ref(), &tables)
+        }
+    };
     let command = reproducing_command(args, &tables);
     let data =
         plot_data_in(context, &tables, [&args.metrics, &args.by], args.front.as_deref(), command)?

@@ -61,7 +61,7 @@ pub(crate) struct Args {
 /// When there is no such run, or the folder cannot be read.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (folder, row) = find_run(&args.run_id, args.folder.as_deref())?;
-    let origin = Origin::of(&folder)?;
+    let origin = run_options::on_own_threads(|| Origin::of(&folder))??;
     run_options::install_handlers();
 
     if args.trace {

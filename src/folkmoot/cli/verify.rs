@@ -65,7 +65,7 @@ const MAX_LISTED_MISMATCHES: usize = 5;
 /// # Errors
 /// When the folder holds no results, or cannot be read.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let origin = Origin::of(&args.folder)?;
+    let origin = run_options::on_own_threads(|| Origin::of(&args.folder))??;
     run_options::install_handlers();
     let threads = run_options::thread_count(args.threads);
     let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };

@@ -1,7 +1,7 @@
 //! The options and steps that every experiment with a result folder shares: single scenarios,
 //! sweeps and merges.
 
-use super::worker_cache::WorkerCache;
+use super::worker_cache::{SharedDisputes, WorkerCache};
 use crate::error::Error;
 use crate::facts::WatchedRuns;
 use crate::folder::{Counts, ExistingRows, Folder, Format, Manifest, Mode, Rows, State};
@@ -121,12 +121,13 @@ pub(crate) fn run_all(
     let plan = schedule.plan();
     let layout = rows.layout().clone();
     let wanted = watch.watched.wanted();
+    let disputes = SharedDisputes::default();
 
     loop {
         let round = schedule.round().clone();
         let done = schedule.done();
         let bench = || {
-            let mut bench = WorkerCache::new(plan, limit, watch.stop);
+            let mut bench = WorkerCache::new(plan, limit, watch.stop).sharing(&disputes);
             let mut found = earlier.reader(&layout);
             let round = &round;
             let layout = &layout;

@@ -7,6 +7,7 @@ use folkmoot_model::event::Event;
 use folkmoot_model::world::World;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 /// The most design points whose buffers a thread keeps.
@@ -14,12 +15,38 @@ const MAX_WORKERS: usize = 64;
 /// The most memory that one thread's cached buffers may take together, in bytes.
 const MAX_CACHE_BYTES: f64 = 100e6;
 
+/// The staged disputes of the design points that were run recently. All threads share them, so that
+/// a point's scenarios are staged once.
+#[derive(Clone, Default)]
+pub(crate) struct SharedDisputes<'p>(Arc<Mutex<BTreeMap<u32, Arc<DisputeMetrics<'p>>>>>);
+
+impl<'p> SharedDisputes<'p> {
+    fn of_point(
+        &self,
+        point: u32,
+        prepare: impl FnOnce() -> DisputeMetrics<'p>,
+    ) -> Arc<DisputeMetrics<'p>> {
+        let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(known) = lock().get(&point) {
+            return Arc::clone(known);
+        }
+
+        let prepared = Arc::new(prepare());
+        let mut by_point = lock();
+        if by_point.len() >= MAX_WORKERS {
+            by_point.pop_first();
+        }
+        Arc::clone(by_point.entry(point).or_insert(prepared))
+    }
+}
+
 /// One thread's cache of workers, with a worker for each design point that it ran recently.
 pub struct WorkerCache<'p> {
     plan: &'p Plan,
     stop: &'p AtomicBool,
     run_time_limit: Option<Duration>,
-    workers_by_point: BTreeMap<u32, (Worker<'p>, DisputeMetrics<'p>)>,
+    workers_by_point: BTreeMap<u32, (Worker<'p>, Arc<DisputeMetrics<'p>>)>,
+    disputes: SharedDisputes<'p>,
     /// The estimated bytes that the cached workers' buffers take.
     used_bytes: f64,
 }
@@ -33,8 +60,13 @@ impl<'p> WorkerCache<'p> {
             stop,
             run_time_limit: limit,
             workers_by_point: BTreeMap::new(),
+            disputes: SharedDisputes::default(),
             used_bytes: 0.0,
         }
+    }
+
+    pub(crate) fn sharing(self, disputes: &SharedDisputes<'p>) -> WorkerCache<'p> {
+        WorkerCache { disputes: disputes.clone(), ..self }
     }
 
     /// Estimates the bytes that one thread needs to run the points of a plan.
@@ -73,8 +105,10 @@ impl<'p> WorkerCache<'p> {
 
         let limit = self.run_time_limit;
         let (worker, disputes) = self.workers_by_point.entry(job.point).or_insert_with(|| {
-            let disputes = DisputeMetrics::new(&point.scenario, self.plan.ids(), self.stop);
-            (worker(self.plan, number, self.stop).with_limit(limit), disputes.with_limit(limit))
+            let disputes = self.disputes.of_point(job.point, || {
+                DisputeMetrics::new(&point.scenario, self.plan.ids(), self.stop).with_limit(limit)
+            });
+            (worker(self.plan, number, self.stop).with_limit(limit), disputes)
         });
         let run = worker.run_watched(u64::from(job.replicate), watch)?;
 

@@ -1,29 +1,36 @@
 //! A thread pool that runs jobs in any order and delivers their results in plan order.
 //!
 //! ```text
-//!   threads claim jobs --> [ bounded window of finished results ] --> one consumer, in order
+//!   the caller queues a window of jobs --> tasks answer them --> the caller takes them in order
 //! ```
 //!
 //! # Why
 //! A plain parallel map keeps every result until the end; the window keeps memory flat in the
 //! number of jobs.
+//!
+//! # No task waits
+//! Only the caller waits, and the caller is no thread of Rayon's. So nothing hangs as long as each
+//! job ends:
+//!
+//! - A queue that is not empty has a task, because both change under one lock.
+//! - A task answers every job that it takes, also after a panic, and each answer has room.
+//! - A task ends when the queue is empty, however the caller leaves.
 
 use super::machine;
 use crate::error::Error;
 use folkmoot_base::random::Key;
 use rayon::ThreadPool;
-use std::collections::BTreeMap;
+use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::ops::Range;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Barrier, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::mpsc::{SyncSender, sync_channel};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// The largest number of finished results that may wait to be delivered.
-const MAX_BUFFERED_RESULTS: u64 = 256;
-
-/// The largest number of jobs that have been started but not delivered. Shuffling moves a job by
-/// fewer positions than this.
-const MAX_JOBS_AHEAD: u64 = MAX_BUFFERED_RESULTS / 2;
+/// The usual window has this many jobs for each thread, so that a slow job leaves no thread idle.
+const WINDOW_PER_THREAD: u64 = 16;
+const MIN_WINDOW: u64 = 128;
 
 /// The order in which jobs are started. It must not affect any result, and `Shuffled` exists to
 /// check that.
@@ -31,7 +38,7 @@ const MAX_JOBS_AHEAD: u64 = MAX_BUFFERED_RESULTS / 2;
 pub enum Order {
     /// Jobs start in ascending order.
     Plan,
-    /// Shuffled within blocks, by this seed.
+    /// Shuffled within the window, by this seed.
     Shuffled(u64),
 }
 
@@ -103,21 +110,25 @@ impl<'a> Pool<'a> {
 }
 
 /// Runs `jobs` in parallel, and passes their results to `take` in the order of the jobs, on the
-/// calling thread. Each thread makes one worker, which returns a job's result or gives the job up
-/// with `None`.
+/// calling thread. Each busy thread makes at least one worker, which returns a job's result or
+/// gives the job up with `None`. A caller that is a thread of any Rayon pool runs all jobs itself.
 ///
 /// Returns the number of results taken, counted from the first job: all, unless the work was
 /// stopped or a job was given up.
 ///
 /// # Errors
 /// The first error of `take`. No job is started after it.
+///
+/// # Panics
+/// When a worker or `take` does.
 pub fn in_order<T: Send, W: FnMut(u64) -> Option<T>, E>(
     jobs: Range<u64>,
     pool: &Pool,
     worker: impl Fn() -> W + Sync,
     take: impl FnMut(T) -> Result<(), E>,
 ) -> Result<u64, E> {
-    in_order_within(MAX_JOBS_AHEAD, jobs, pool, worker, take)
+    let window = MIN_WINDOW.max(WINDOW_PER_THREAD * pool.size() as u64);
+    in_order_within(window, jobs, pool, worker, take)
 }
 
 /// Runs jobs like `in_order`, with at most `ahead` jobs started but not delivered. This bounds the
@@ -127,158 +138,94 @@ pub fn in_order<T: Send, W: FnMut(u64) -> Option<T>, E>(
 /// As [`in_order`].
 pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
     ahead: u64,
-    jobs: Range<u64>,
+    mut jobs: Range<u64>,
     pool: &Pool,
     worker: impl Fn() -> W + Sync,
     mut take: impl FnMut(T) -> Result<(), E>,
 ) -> Result<u64, E> {
-    // A thread of the pool cannot both take the results and be one of the workers.
-    if !machine::HAS_THREADS || pool.threads.current_thread_index().is_some() {
-        return jobs.map_while(worker()).try_fold(0, |n, answer| take(answer).map(|()| n + 1));
+    let goes_on = || !pool.stop.load(Ordering::Relaxed);
+    let count = |n: u64, answer: T| take(answer).map(|()| n + 1);
+    if !machine::HAS_THREADS || rayon::current_thread_index().is_some() {
+        return jobs.take_while(|_| goes_on()).map_while(worker()).try_fold(0, count);
     }
 
-    let threads = &pool.threads;
-    let desk = Dispatcher::new(jobs, threads.current_num_threads(), ahead);
-    let all_started = Barrier::new(threads.current_num_threads());
-    threads.in_place_scope(|scope| {
-        scope.spawn_broadcast(|_, _| {
-            // A job that waits for parallel work lends its thread to what is pending. A worker
-            // that started there would fill the window, and then wait for ever for that job.
-            all_started.wait();
+    let queue = Queue::new(pool.size(), pool.job_order);
+    let answer_jobs = || {
+        let mut own = None;
+        while let Some((job, reply)) = queue.pop() {
+            let run = || goes_on().then(|| own.get_or_insert_with(&worker)(job)).flatten();
+            // Nobody listens once the caller has left.
+            let _ = reply.send(catch_unwind(AssertUnwindSafe(run)));
+        }
+    };
 
-            let _leaving = WorkerExitGuard(&desk);
-            desk.run_jobs(pool, &mut worker());
-        });
-        let taken = desk.deliver_in_order(take);
-        desk.update_and_notify(|state| state.is_closed = true);
+    pool.threads.in_place_scope(|scope| {
+        let mut window = VecDeque::new();
+        let next_answer = || {
+            let room = ahead.max(1) - window.len() as u64;
+            for job in jobs.by_ref().take(usize::try_from(room).unwrap_or(usize::MAX)) {
+                let (reply, answer) = sync_channel(1);
+                window.push_back(answer);
+                if queue.push(job, reply) {
+                    scope.spawn(|_| answer_jobs());
+                }
+            }
+            window.pop_front()?.recv().ok()?.unwrap_or_else(|panic| resume_unwind(panic))
+        };
+
+        let taken = std::iter::from_fn(next_answer).try_fold(0, count);
+        queue.lock().jobs.clear();
         taken
     })
 }
 
-/// The shared state that hands jobs to the worker threads and puts their results back in order.
-struct Dispatcher<T> {
-    jobs: Range<u64>,
-    max_jobs_ahead: u64,
-    state: Mutex<Queue<T>>,
-    state_changed: Condvar,
-}
+/// Where a job's answer goes: its result, `None` if it was given up, or its panic.
+type Reply<T> = SyncSender<std::thread::Result<Option<T>>>;
 
+/// The jobs that no task has taken yet.
 struct Queue<T> {
-    /// The number of jobs that have been started.
-    n_claimed: u64,
-    /// The number of results that have been delivered.
-    n_delivered: u64,
-    /// Answers that wait for their turn, by position.
-    pending: BTreeMap<u64, T>,
-    /// No job may be started any more.
-    is_closed: bool,
-    /// The number of worker threads that have not ended.
-    n_working: usize,
+    order: Order,
+    state: Mutex<QueueState<T>>,
 }
 
-impl<T> Dispatcher<T> {
-    fn new(jobs: Range<u64>, n_working: usize, max_jobs_ahead: u64) -> Dispatcher<T> {
-        let state = Queue {
-            n_claimed: 0,
-            n_delivered: 0,
-            pending: BTreeMap::new(),
-            is_closed: false,
-            n_working,
-        };
-        Dispatcher { jobs, max_jobs_ahead, state: Mutex::new(state), state_changed: Condvar::new() }
+struct QueueState<T> {
+    jobs: VecDeque<(u64, Reply<T>)>,
+    /// The number of tasks that may still be started.
+    n_idle: usize,
+}
+
+impl<T> Queue<T> {
+    fn new(n_threads: usize, order: Order) -> Queue<T> {
+        Queue { order, state: Mutex::new(QueueState { jobs: VecDeque::new(), n_idle: n_threads }) }
     }
 
-    fn n_jobs(&self) -> u64 {
-        self.jobs.end.saturating_sub(self.jobs.start)
-    }
-
-    /// Locks the queue and ignores poisoning: nothing panics under the lock, so the state stays
-    /// consistent.
-    fn lock_state(&self) -> MutexGuard<'_, Queue<T>> {
+    /// Ignores poisoning: no other code runs under the lock, so the state stays consistent.
+    fn lock(&self) -> MutexGuard<'_, QueueState<T>> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn wait_for_change<'g>(&self, state: MutexGuard<'g, Queue<T>>) -> MutexGuard<'g, Queue<T>> {
-        self.state_changed.wait(state).unwrap_or_else(PoisonError::into_inner)
+    /// Adds a job, and returns whether the caller must start a task.
+    fn push(&self, job: u64, reply: Reply<T>) -> bool {
+        let mut state = self.lock();
+        let n_queued = state.jobs.len();
+        let place = match self.order {
+            Order::Plan => n_queued,
+            Order::Shuffled(seed) => (Key(seed).nth(job).0 % (n_queued as u64 + 1)) as usize,
+        };
+        state.jobs.insert(place, (job, reply));
+
+        let needs_task = state.n_idle > 0;
+        state.n_idle -= usize::from(needs_task);
+        needs_task
     }
 
-    fn run_jobs(&self, pool: &Pool, worker: &mut impl FnMut(u64) -> Option<T>) {
-        while let Some(position) = self.claim_job(pool) {
-            let answer = worker(self.jobs.start + position);
-            self.update_and_notify(|state| {
-                state.is_closed |= answer.is_none();
-                state.pending.extend(answer.map(|answer| (position, answer)));
-            });
-        }
+    /// Returns the next job. If there is none, the calling task must end.
+    fn pop(&self) -> Option<(u64, Reply<T>)> {
+        let mut state = self.lock();
+        let job = state.jobs.pop_front();
+        state.n_idle += usize::from(job.is_none());
+        job
     }
-
-    /// Waits for room in the window, and returns the position of the next job; `None` if no job is
-    /// left, or no more may start.
-    fn claim_job(&self, pool: &Pool) -> Option<u64> {
-        let mut state = self.lock_state();
-        loop {
-            if state.is_closed
-                || state.n_claimed == self.n_jobs()
-                || pool.stop.load(Ordering::Relaxed)
-            {
-                return None;
-            }
-            if state.n_claimed < state.n_delivered + self.max_jobs_ahead {
-                let claimed = state.n_claimed;
-                state.n_claimed += 1;
-                return Some(job_position(claimed, self.n_jobs(), pool.job_order));
-            }
-            state = self.wait_for_change(state);
-        }
-    }
-
-    fn deliver_in_order<E>(&self, mut take: impl FnMut(T) -> Result<(), E>) -> Result<u64, E> {
-        let mut state = self.lock_state();
-        while state.n_delivered < self.n_jobs() {
-            let turn = state.n_delivered;
-            if let Some(answer) = state.pending.remove(&turn) {
-                drop(state);
-                take(answer)?;
-                state = self.lock_state();
-                state.n_delivered += 1;
-                self.state_changed.notify_all();
-            } else if state.n_working == 0 {
-                break;
-            } else {
-                state = self.wait_for_change(state);
-            }
-        }
-        Ok(state.n_delivered)
-    }
-
-    /// Changes the queue under its lock, and wakes all waiting threads.
-    fn update_and_notify(&self, change: impl FnOnce(&mut Queue<T>)) {
-        change(&mut self.lock_state());
-        self.state_changed.notify_all();
-    }
-}
-
-/// Signs a thread off however it ends, so that the taker never waits for a thread that is gone.
-struct WorkerExitGuard<'d, T>(&'d Dispatcher<T>);
-
-impl<T> Drop for WorkerExitGuard<'_, T> {
-    fn drop(&mut self) {
-        self.0.update_and_notify(|state| {
-            state.n_working -= 1;
-            // The lost result never arrives, so the other threads must not wait for its turn.
-            state.is_closed |= std::thread::panicking();
-        });
-    }
-}
-
-/// Returns the position of the job that starts after `claimed` others. Shuffling stays within
-/// blocks, so that the job whose result is due next can always be started.
-fn job_position(claimed: u64, len: u64, order: Order) -> u64 {
-    let Order::Shuffled(seed) = order else { return claimed };
-    let start = claimed - claimed % MAX_JOBS_AHEAD;
-    let mut block: Vec<u64> = (start..len.min(start + MAX_JOBS_AHEAD)).collect();
-    block.sort_by_key(|&position| Key(seed).nth(position).0);
-    block[(claimed - start) as usize]
 }
 
 #[cfg(test)]
@@ -310,10 +257,13 @@ mod tests {
     }
 
     #[test]
-    fn a_shuffle_starts_each_job_once() {
-        let mut started: Vec<u64> =
-            (0..600).map(|claimed| job_position(claimed, 600, Order::Shuffled(9))).collect();
-        assert_ne!(started, (0..600).collect::<Vec<u64>>());
+    fn a_shuffle_hands_out_each_job_once() {
+        let queue = Queue::<()>::new(1, Order::Shuffled(9));
+        let n_tasks = (0..600).filter(|job| queue.push(*job, sync_channel(1).0)).count();
+        assert_eq!(n_tasks, 1);
+
+        let mut started: Vec<u64> = std::iter::from_fn(|| Some(queue.pop()?.0)).collect();
+        assert!(!started.is_sorted());
         started.sort_unstable();
         assert_eq!(started, (0..600).collect::<Vec<u64>>());
     }
@@ -334,7 +284,7 @@ mod tests {
             Ok::<(), ()>(())
         });
         assert_eq!(taken, Ok(5000));
-        assert!(most.into_inner() <= MAX_BUFFERED_RESULTS);
+        assert!(most.into_inner() <= MIN_WINDOW);
     }
 
     #[test]
@@ -383,29 +333,63 @@ mod tests {
     }
 
     #[test]
-    fn a_job_may_do_parallel_work_while_another_thread_is_late() {
-        static IS_FREE: AtomicBool = AtomicBool::new(false);
-
-        let n_jobs = 2 * MAX_JOBS_AHEAD;
-        let answers = unless_it_hangs(move || {
-            let pool = pool(2);
-            let (sender, is_busy) = mpsc::channel();
-            pool.threads.spawn(move || {
-                sender.send(()).expect("the test waits for this");
-                std::thread::sleep(Duration::from_millis(200));
-                IS_FREE.store(true, Ordering::SeqCst);
-            });
-            is_busy.recv().expect("one thread should be busy");
-
-            let run = |job| {
-                // A job yields in the same way while it waits for a pool of its own.
-                rayon::yield_now();
-                // No job may start before the late thread has become a worker.
-                IS_FREE.load(Ordering::SeqCst).then_some(job)
-            };
-            pool.answers(n_jobs, || run)
+    fn a_panic_while_a_result_is_taken_reaches_the_caller() {
+        let has_panicked = unless_it_hangs(|| {
+            let take = |job| if job == 4 { panic!("a bug in the taker") } else { Ok::<(), ()>(()) };
+            catch_unwind(AssertUnwindSafe(|| in_order(0..1_000, &pool(2), || Some, take))).is_err()
         });
-        assert_eq!(answers, Some((0..n_jobs).collect()));
+        assert!(has_panicked);
+    }
+
+    #[test]
+    fn the_taker_may_use_the_pool() {
+        let taken = unless_it_hangs(|| {
+            let pool = pool(2);
+            in_order(0..200, &pool, || Some, |_| pool.threads().install(|| Ok::<(), ()>(())))
+        });
+        assert_eq!(taken, Ok(200));
+    }
+
+    #[test]
+    fn two_callers_share_a_pool_while_a_job_waits_for_another_pool() {
+        let answers = unless_it_hangs(|| {
+            let (shared, other) = (pool(2), pool(1));
+            let (has_begun, begun) = mpsc::channel();
+            let run = |job| {
+                if job == 0 {
+                    has_begun.send(()).expect("the second caller waits for this");
+                    other.install(|| std::thread::sleep(Duration::from_millis(200)));
+                }
+                Some(job)
+            };
+
+            std::thread::scope(|scope| {
+                let first = scope.spawn(|| shared.answers(300, || run));
+                begun.recv().expect("the first job should begin");
+                let second = shared.answers(300, || Some);
+                [first.join().expect("no job panics"), second]
+            })
+        });
+        assert_eq!(answers, [(); 2].map(|()| Some((0..300).collect())));
+    }
+
+    #[test]
+    fn any_window_serves_any_order() {
+        for (ahead, order) in [(4, Order::Shuffled(1)), (0, Order::Plan)] {
+            let taken = unless_it_hangs(move || {
+                let pool = pool(2).ordered(order);
+                in_order_within(ahead, 0..300, &pool, || Some, |_| Ok::<(), ()>(()))
+            });
+            assert_eq!(taken, Ok(300), "a window of {ahead}, {order:?}");
+        }
+    }
+
+    #[test]
+    fn a_thread_of_a_stopped_pool_starts_no_job() {
+        let stop = AtomicBool::new(true);
+        let pool = started(2, &stop);
+        let taken = pool.install(|| in_order(0..1_000, &pool, || Some, |_| Ok::<(), ()>(())));
+        assert_eq!(taken, Ok(0));
     }
 
     #[test]

@@ -11,9 +11,7 @@ fn limited(place: &Place, line: &str) -> Output {
         return place.folkmoot(&line.split(' ').collect::<Vec<_>>());
     }
     // Every thread reserves address space that it does not use.
-    place.shell(&format!(
-        "ulimit -v 500000; RAYON_NUM_THREADS=1 MALLOC_ARENA_MAX=1 exec folkmoot {line}"
-    ))
+    place.shell(&format!("ulimit -v 500000; MALLOC_ARENA_MAX=1 exec folkmoot {line}"))
 }
 
 #[track_caller]

@@ -1,14 +1,18 @@
 //! Options shared by commands that simulate: threads, existing results and interruptions.
 
 use crate::cli::plot_option::{self, PlotsArgs};
-use crate::cli::{Failure, messages, progress::Bar, terminal::environment_variable};
+use crate::cli::progress::Bar;
+use crate::cli::terminal::environment_variable;
+use crate::cli::{Failure, messages};
 use crate::error::Error;
 use crate::experiment::sweep::{SweepRequest, SweepResults, sweep};
 use crate::experiment::{Completion, RunOptions};
 use crate::folder::{Counts, Format, Mode};
+use crate::runs::Pool;
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::process::ExitCode;
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -22,6 +26,25 @@ pub fn thread_count(asked: Option<NonZeroUsize>) -> usize {
     let given_by_slurm = || environment_variable("SLURM_CPUS_PER_TASK")?.to_str()?.parse().ok();
     let threads = asked.or_else(given_by_slurm).or(cores).map_or(1, usize::from);
     cores.map_or(threads, |cores| threads.min(cores.into()))
+}
+
+/// The command's `--threads`, if it has that option and it was given.
+static ASKED_THREADS: OnceLock<NonZeroUsize> = OnceLock::new();
+
+pub(crate) fn record_threads(args: &clap::ArgMatches) {
+    if let Ok(Some(threads)) = args.try_get_one::<NonZeroUsize>("threads") {
+        ASKED_THREADS.get_or_init(|| *threads);
+    }
+}
+
+/// Does work whose parallel iterators would otherwise start a thread for each core, such as loading
+/// a sweep. It must simulate nothing: runs that it starts would share one thread.
+///
+/// # Errors
+/// When the machine has no thread to spare.
+pub(crate) fn on_own_threads<T: Send>(work: impl FnOnce() -> T + Send) -> Result<T, Failure> {
+    let pool = Pool::start(thread_count(ASKED_THREADS.get().copied()), u64::MAX, 0.0, &STOP)?;
+    Ok(pool.threads().install(work))
 }
 
 /// How tables are written.

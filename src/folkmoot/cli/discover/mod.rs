@@ -7,6 +7,7 @@ mod text;
 use super::command_line::Line;
 use super::result_folders::{self, default_folder};
 use super::{Failure, Output, default_args, messages};
+use crate::cli::run_options::on_own_threads;
 use crate::discovery::{Criterion, PeelOptions, Search};
 use crate::report::DiscoveryReport;
 use folkmoot_base::format;
@@ -113,8 +114,9 @@ pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
         level: SIGNIFICANCE_LEVEL,
         seed: args.seed,
     };
-    let report =
-        DiscoveryReport::new(&tables, &args.folder, &args.condition, &args.inputs, search)?;
+    let report = on_own_threads(|| {
+        DiscoveryReport::new(&tables, &args.folder, &args.condition, &args.inputs, search)
+    })??;
     let output = Output::new(
         args.json,
         || text::render(&report, &reproducing_command(args, &args.folder.to_string_lossy())),

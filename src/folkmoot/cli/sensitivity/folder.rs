@@ -3,6 +3,7 @@
 use super::{Args, chart, text};
 use crate::cli::command_line::{Line, file_name};
 use crate::cli::result_folders::{self, default_folder};
+use crate::cli::run_options::on_own_threads;
 use crate::cli::sweep::notices::{count_habits, report_caveats, report_doubts};
 use crate::cli::{Failure, Output, messages, plot_option, run_options};
 use crate::experiment::RunOptions;
@@ -48,7 +49,7 @@ fn analyse_sweep_folder(
     json: bool,
     again: &str,
 ) -> Result<(String, bool), Failure> {
-    let answer = sensitivity(folder, asked)?;
+    let answer = on_own_threads(|| sensitivity(folder, asked))??;
     result_folders::warn_of_changed(folder, &answer.swept.tables);
 
     // The picture does not say where the folder lies: the same bytes everywhere.
@@ -75,8 +76,8 @@ fn analyse_sweep_folder(
 /// # Errors
 /// As [`run_on_folder`], and what is wrong with the experiment.
 pub(crate) fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
-    let plan =
-        Plan::load(&args.target, Overrides { seed: args.seed, replicates: args.replicates })?;
+    let overrides = Overrides { seed: args.seed, replicates: args.replicates };
+    let plan = on_own_threads(|| Plan::load(&args.target, overrides))??;
     crate::cli::scenario::warn(&plan.warnings);
     foresee(&args.target, &plan, &args.metrics)?;
     report_caveats(&plan, !args.json)?;

@@ -4,6 +4,7 @@ mod text;
 
 use super::number_format::prefixed;
 use super::{Failure, Output, habits_text, messages, result_folders};
+use crate::cli::run_options::on_own_threads;
 use crate::export::answers;
 use crate::export::survey::SweepContext;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
@@ -131,8 +132,11 @@ pub(crate) fn analyse(args: &Args, context: Option<SweepContext>) -> Result<Stri
     }
 
     // A sweep tells of the habits itself, and JSON has neither them nor the context.
-    let origin =
-        if context.is_some() || args.json { None } else { sweep_origin(&args.folder, &tables) };
+    let origin = if context.is_some() || args.json {
+        None
+    } else {
+        on_own_threads(|| sweep_origin(&args.folder, &tables))?
+    };
     let context = context.unwrap_or_else(|| stored_context(&args.folder, origin.as_ref(), &tables));
 
     let mut habits = String::new();

@@ -200,7 +200,7 @@ pub(crate) struct Args {
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let clock = Stopwatch::start();
-    let plan = load_plan(args)?;
+    let plan = run_options::on_own_threads(|| load_plan(args))??;
     let loading_time = clock.elapsed();
     super::scenario::warn(&plan.warnings);
     execution::check_cases(&plan, &args.experiment)?;

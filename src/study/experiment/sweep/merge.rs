@@ -17,14 +17,15 @@ use crate::experiment::execution::{Progress, RunContext};
 use crate::folder::{Entries, Layout, RAW, RUNS, Rows, raw_header};
 use crate::plan::round::Round;
 use crate::plan::{Job, Schedule};
-use crate::runs::in_order_within;
+
 use crate::runs::variants::Halt;
+use rayon::prelude::*;
 use std::ops::Range;
 use std::path::Path;
-use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::atomic::Ordering;
 
-/// The most batches that may wait for the writer.
-const MAX_PENDING_BATCHES: u64 = 4;
+/// The number of batches that are read, and then parsed in parallel.
+const BATCHES_AT_ONCE: u64 = 4;
 
 /// The hint for shards whose rows do not fit together.
 const RERUN_HINT: &str = "run the shards again with `--force`: they do not belong to one sweep";
@@ -45,69 +46,55 @@ pub(crate) fn merge(
     } else {
         LineReader::of(&parts.tables(RAW), &raw_header(&layout))?
     };
-    let readers = ShardReaders::new(
-        schedule.plan().is_adaptive(),
-        LineReader::of(&parts.tables(RUNS), &layout.header)?,
-        dated,
-    );
+    let mut readers = ShardReaders {
+        is_sharded_by_point: schedule.plan().is_adaptive(),
+        run_readers: LineReader::of(&parts.tables(RUNS), &layout.header)?,
+        dated_row_readers: dated,
+    };
 
     let target = schedule.target();
     loop {
         let round = schedule.round().clone();
-        readers.lock().next_batch = 0;
         // A batch is a block of rows, if one begins with the round.
         let size = layout.rows_of_block() as u64;
         let aligned = rows.at_block();
-        let worker = || {
-            let readers = &readers;
-            let round = &round;
-            let layout = &layout;
-            let jobs = move |at: u64| at * size..round.len().min((at + 1) * size);
-            move |at: u64| {
-                let batch = readers.take_batch_in_turn(layout, parts, round, at, jobs(at));
-                Some(batch.and_then(|batch| batch.parse_rows(layout, parts, target, aligned)))
-            }
-        };
+        let n_batches = round.len().div_ceil(size);
 
-        let report = &mut *watch.report;
-        let batches = round.len().div_ceil(size);
-        let taken = in_order_within(
-            MAX_PENDING_BATCHES,
-            0..batches,
-            watch.pool,
-            worker,
-            |batch: Result<ParsedRows, Error>| {
+        for first in (0..n_batches).step_by(BATCHES_AT_ONCE as usize) {
+            if watch.stop.load(Ordering::Relaxed) {
+                return Err(Halt::Interruption);
+            }
+
+            let mut batches = Vec::new();
+            for at in first..n_batches.min(first + BATCHES_AT_ONCE) {
+                let jobs = at * size..round.len().min((at + 1) * size);
+                batches.push(readers.read_batch(&layout, parts, &round, jobs));
+            }
+            let parse = |batch: Result<RawRowBatch, Error>| {
+                batch?.parse_rows(&layout, parts, target, aligned)
+            };
+            let parsed: Vec<_> =
+                watch.pool.install(|| batches.into_par_iter().map(parse).collect());
+
+            for batch in parsed {
                 let ParsedRows { run_entries, target_values } = batch?;
                 rows.append_all(&run_entries)?;
                 for (at, run) in run_entries.heads.iter().enumerate() {
-                    schedule.see(
-                        run.point,
-                        target_values.get(at).copied().filter(|value| !value.is_nan()),
-                    );
-                    report(Progress::New(run));
+                    let value = target_values.get(at).copied().filter(|value| !value.is_nan());
+                    schedule.see(run.point, value);
+                    (watch.report)(Progress::New(run));
                 }
-                Ok::<(), Error>(())
-            },
-        )?;
-
-        if taken < batches {
-            return Err(Halt::Interruption);
+            }
         }
+
         if !schedule.next_round() {
             return Ok(readers.ensure_exhausted(parts)?);
         }
     }
 }
 
-/// The readers of the shards, which threads use in turn, in the order of their batches.
+/// The readers of all shards.
 struct ShardReaders {
-    merge_state: Mutex<MergeState>,
-    turn_changed: Condvar,
-}
-
-struct MergeState {
-    /// The batch whose turn it is.
-    next_batch: u64,
     /// Whether all runs of a design point are in the same shard.
     is_sharded_by_point: bool,
     run_readers: Vec<LineReader>,
@@ -116,68 +103,19 @@ struct MergeState {
 }
 
 impl ShardReaders {
-    fn new(
-        is_sharded_by_point: bool,
-        run_readers: Vec<LineReader>,
-        dated_row_readers: Vec<LineReader>,
-    ) -> ShardReaders {
-        ShardReaders {
-            merge_state: Mutex::new(MergeState {
-                next_batch: 0,
-                is_sharded_by_point,
-                run_readers,
-                dated_row_readers,
-            }),
-            turn_changed: Condvar::new(),
-        }
-    }
-
-    /// Locks the readers, ignoring poisoning: a panic elsewhere leaves the readers where they are.
-    fn lock(&self) -> MutexGuard<'_, MergeState> {
-        self.merge_state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    /// Waits for the turn of a batch and takes the lines of its jobs.
-    fn take_batch_in_turn(
-        &self,
-        layout: &Layout,
-        parts: &Parts,
-        round: &Round,
-        at: u64,
-        jobs: Range<u64>,
-    ) -> Result<RawRowBatch, Error> {
-        let mut state = self
-            .turn_changed
-            .wait_while(self.lock(), |state| state.next_batch != at)
-            .unwrap_or_else(PoisonError::into_inner);
-        let taken = state.read_batch(layout, parts, round, jobs);
-        state.next_batch += 1;
-        self.turn_changed.notify_all();
-        taken
-    }
-
     /// Returns an error if any shard has rows left after the merge.
-    fn ensure_exhausted(self, parts: &Parts) -> Result<(), Error> {
-        let mut state = self.lock();
-        let MergeState { run_readers: rows, dated_row_readers, .. } = &mut *state;
-        for (number, lines) in
-            rows.iter_mut().enumerate().chain(dated_row_readers.iter_mut().enumerate())
-        {
+    fn ensure_exhausted(&mut self, parts: &Parts) -> Result<(), Error> {
+        let of_runs = self.run_readers.iter_mut().enumerate();
+        for (number, lines) in of_runs.chain(self.dated_row_readers.iter_mut().enumerate()) {
             let folder = parts.folder(number);
             if lines.next().map_err(Error::io("read", folder))?.is_some() {
-                return Err(refusal(
-                    folder,
-                    "more rows",
-                    "only the runs of this shard",
-                    RERUN_HINT,
-                ));
+                let expected = "only the runs of this shard";
+                return Err(refusal(folder, "more rows", expected, RERUN_HINT));
             }
         }
         Ok(())
     }
-}
 
-impl MergeState {
     fn read_batch(
         &mut self,
         layout: &Layout,

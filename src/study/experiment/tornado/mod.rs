@@ -13,6 +13,7 @@ mod perturbations;
 pub use perturbations::{Direction, moved_together};
 
 use crate::error::Error;
+use crate::runs::Pool;
 use crate::runs::variants::{Evaluator, Sample, holm_adjusted, unless_interrupted};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{self, Kind, Paired};
@@ -106,7 +107,8 @@ pub fn tornado(
     stop: &AtomicBool,
     seen: &mut dyn FnMut(usize),
 ) -> Result<Option<Tornado>, Error> {
-    let steps = perturbations(request.scenario, request.assumptions);
+    let steps = Pool::start(request.threads, u64::MAX, 0.0, stop)?
+        .install(|| perturbations(request.scenario, request.assumptions));
     let scenarios =
         std::iter::once(request.scenario).chain(steps.iter().map(|step| &step.scenario)).collect();
     let evaluator = Evaluator { metrics: request.metrics, threads: request.threads, stop };
