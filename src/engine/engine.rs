@@ -77,6 +77,7 @@ impl<'s> Simulation<'s> {
     /// Restarts the simulation as run number `replicate`, and keeps the allocated buffers.
     pub fn reset(&mut self, replicate: u64) {
         self.world.restart(replicate);
+        self.consultation.forget();
         self.end = Tick(0) + self.world.scenario().horizon;
         self.hold_elections();
     }
@@ -100,10 +101,18 @@ impl<'s> Simulation<'s> {
     /// Runs one tick like [`Simulation::step`], but `voter` responds for the groups that it claims.
     /// A voter that keeps the built-in responses changes nothing.
     pub fn step_with(&mut self, voter: &mut dyn agents::Voter) -> bool {
+        let mut has_resumed = false;
         self.step_revising(|sim, first| {
+            if !std::mem::replace(&mut has_resumed, true) {
+                for (member, slot) in sim.consultation.resume(View::new(&sim.world)) {
+                    sim.world.give_turn(member, slot);
+                }
+            }
+
             let view = View::new(&sim.world);
             let (reads, _) = sim.world.due_to_act();
             sim.consultation.revise(view, &reads[first..], voter, &mut sim.intents);
+            sim.world.keep_turns_open(|member, slot| sim.consultation.has_put_off(member, slot));
         })
     }
 
@@ -385,6 +394,7 @@ impl<'s> Simulation<'s> {
         }
         self.world.give_planned_notices();
         if self.world.should_consider_exits() {
+            self.world.queue_claims();
             self.collect_and_apply(agents::decide_to_leave);
             self.world.open_fork();
         }

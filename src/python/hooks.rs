@@ -12,12 +12,18 @@ use folkmoot::scenario::Scenario;
 use folkmoot::units::{GroupId, Tick, Ticks};
 use folkmoot::world::World;
 use pyo3::prelude::*;
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The responses, in the order of their codes in `_voters.py`.
-const RESPONSES: [Response; 5] =
-    [Response::Yes, Response::No, Response::Abstain, Response::Object, Response::Nothing];
+const RESPONSES: [Response; 6] = [
+    Response::Yes,
+    Response::No,
+    Response::Abstain,
+    Response::Object,
+    Response::Nothing,
+    Response::Later,
+];
 
 /// The callbacks. They are read from the attributes of a Python object.
 #[derive(FromPyObject)]
@@ -72,7 +78,8 @@ pub(crate) fn run_here(
             }
 
             let abort = Abort { stop, error: OnceCell::new() };
-            let mut voter = PythonVoter { point, scenario, claims: &claims, hooks, abort: &abort };
+            let mut voter =
+                PythonVoter { point, staging: 0, scenario, claims: &claims, hooks, abort: &abort };
             let mut record = hooks.observe.as_ref().map(|_| RunRecord::new(scenario, wanted));
             let mut watch = |world: &World, events: &[Event]| {
                 record.iter_mut().for_each(|record| record.observe(world, events));
@@ -83,9 +90,9 @@ pub(crate) fn run_here(
             };
 
             let run = worker.run_with(replicate, Some(&mut voter), &mut watch);
+            let run = run.and_then(|run| voter.stage_disputes(&disputes, run));
             abort.error.into_inner().map_or(Ok(()), Err)?;
-            let run =
-                run.and_then(|run| disputes.complete(run)).expect("only an exception stops a run");
+            let run = run.expect("only an exception stops a run");
 
             if let Some(observe) = &hooks.observe {
                 let tables = record.filter(|_| run.status == Status::Ok).map(RunRecord::finish);
@@ -97,8 +104,11 @@ pub(crate) fn run_here(
     Ok(())
 }
 
+#[derive(Clone, Copy)]
 struct PythonVoter<'a> {
     point: usize,
+    /// The number of this run among those of a replicate's disputes, from 1; 0 for the run itself.
+    staging: usize,
     scenario: &'a Scenario,
     /// For each group of the scenario, its index in [`Hooks::groups`], if Python votes for it.
     claims: &'a [Option<usize>],
@@ -107,8 +117,17 @@ struct PythonVoter<'a> {
 }
 
 impl PythonVoter<'_> {
+    /// Adds the measures of power to a run. Python keeps a state of its own for each staged run.
+    fn stage_disputes(self, disputes: &DisputeMetrics, run: Run) -> Option<Run> {
+        let n_staged = Cell::new(0);
+        disputes.complete_with(run, &|scenario| {
+            n_staged.set(n_staged.get() + 1);
+            Box::new(PythonVoter { staging: n_staged.get(), scenario, ..self })
+        })
+    }
+
     /// Returns the numbers of a reading, in the order of `_COLUMNS` in `_voters.py`.
-    fn row(&self, reading: &Reading) -> [f64; 21] {
+    fn row(&self, reading: &Reading) -> [f64; 23] {
         let seen = reading.seen;
         let code = |position: Option<usize>| position.expect("a known value") as f64;
         let asked = [Asks::Ballot, Asks::Consent, Asks::Objection];
@@ -135,6 +154,8 @@ impl PythonVoter<'_> {
             seen.weight_for.votes(),
             seen.weight_against.votes(),
             seen.electorate.votes(),
+            self.scenario.clock.days(seen.time_open),
+            reading.random_today,
         ]
     }
 
@@ -163,7 +184,7 @@ impl Voter for PythonVoter<'_> {
         let names: Vec<_> = readings.iter().flat_map(|reading| self.names(reading)).collect();
         let seen = readings[0].seen;
         let is_counterfactual = self.scenario.unmoved.is_some() && !seen.has_counterfactual;
-        let run = (self.point, seen.replicate, is_counterfactual);
+        let run = (self.point, seen.replicate, self.staging, is_counterfactual);
 
         self.abort.check(Python::attach(|py| {
             let codes: Vec<u8> =

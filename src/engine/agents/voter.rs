@@ -2,7 +2,7 @@
 
 use super::{Opinion, ballots_and_objections, bloc_members};
 use crate::event::Ballot;
-use crate::world::{Intent, Seen, Slot, View};
+use crate::world::{Intent, OpenStage, Seen, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{GroupId, PartyId, ProposalId, Tick};
 
@@ -35,11 +35,13 @@ pub struct Reading {
     /// The member's opinion of the proposal, from which the built-in response follows. A member
     /// with a doubt has taken its second look.
     pub opinion: Opinion,
-    /// Whether the built-in response ignores the opinion, because the member has proposed it or
-    /// follows the adversary's plan.
+    /// Whether the built-in response ignores the opinion, because the member has proposed it,
+    /// follows the adversary's plan, or is on the side that refuses in a staged dispute.
     pub is_committed: bool,
     /// A uniform number in [0, 1) for this member, proposal and stage.
     pub random: f64,
+    /// A uniform number in [0, 1) for this member, proposal and tick.
+    pub random_today: f64,
     /// The built-in response.
     pub response: Response,
     /// What the member can see of the proposal and its stage.
@@ -60,6 +62,9 @@ pub enum Response {
     Object,
     /// Stay silent.
     Nothing,
+    /// Do nothing now, and be asked again in the next tick if the member may then still act. It
+    /// costs no attention. At a meeting, stay silent.
+    Later,
 }
 
 /// Buffers for consulting a [`Voter`]. They stay empty in a run without one.
@@ -67,9 +72,49 @@ pub enum Response {
 pub(crate) struct Consultation {
     readings: Vec<Reading>,
     responses: Vec<Response>,
+    /// The answers that were put off in this tick, sorted.
+    put_off: Vec<Turn>,
+    /// The answers that were put off in the last tick and are asked for again, sorted.
+    resumed: Vec<Turn>,
+}
+
+/// A member's turn to respond to a proposal in one stage.
+#[derive(Clone, Copy)]
+struct Turn {
+    member: PartyId,
+    slot: Slot,
+    stage: OpenStage,
+}
+
+impl Turn {
+    fn key(&self) -> (usize, PartyId) {
+        (self.slot.idx(), self.member)
+    }
+
+    fn is_among(turns: &[Turn], member: PartyId, slot: Slot) -> bool {
+        turns.binary_search_by_key(&(slot.idx(), member), Turn::key).is_ok()
+    }
 }
 
 impl Consultation {
+    /// Forgets the answers that were put off, for a new run.
+    pub(crate) fn forget(&mut self) {
+        self.put_off.clear();
+    }
+
+    /// Begins a tick, and returns the members who have put off an answer and may still give it.
+    pub(crate) fn resume(&mut self, view: View) -> impl Iterator<Item = (PartyId, Slot)> + use<'_> {
+        let is_open = |turn: &Turn| {
+            view.open_stage(turn.slot) == turn.stage && view.may_act(turn.member, turn.slot)
+        };
+        self.resumed.clear();
+        self.resumed.extend(self.put_off.drain(..).filter(is_open));
+        self.resumed.iter().map(|turn| (turn.member, turn.slot))
+    }
+
+    pub(crate) fn has_put_off(&self, member: PartyId, slot: Slot) -> bool {
+        Turn::is_among(&self.put_off, member, slot)
+    }
     /// Asks a custom `voter` about today's readings by the groups that it claims, and replaces each
     /// intent for which its response differs from the built-in one.
     pub(crate) fn revise(
@@ -79,7 +124,7 @@ impl Consultation {
         voter: &mut dyn Voter,
         intents: &mut Vec<Intent>,
     ) {
-        let Consultation { readings, responses } = self;
+        let Consultation { readings, responses, put_off, resumed } = self;
         let key = |reading: &Reading| (reading.proposal, reading.member);
         let claimed = reads.iter().filter(|(member, _)| voter.claims(view.group(*member)));
         readings.clear();
@@ -94,9 +139,13 @@ impl Consultation {
         responses.extend(readings.iter().map(|reading| reading.response));
         voter.respond(view.now(), readings, responses);
 
+        // A resumed turn has no built-in intent yet.
+        let is_new = |reading: &Reading, response: Response| {
+            response != reading.response || Turn::is_among(resumed, reading.member, reading.slot)
+        };
         let is_replaced = |member: PartyId, slot: Slot| {
             let found = readings.binary_search_by_key(&(view.proposal(slot), member), key);
-            found.is_ok_and(|at| responses[at] != readings[at].response)
+            found.is_ok_and(|at| is_new(&readings[at], responses[at]))
         };
         intents.retain(|intent| match *intent {
             Intent::Vote(member, slot, ..)
@@ -106,8 +155,15 @@ impl Consultation {
             | Intent::ChangeMind(member, slot, _) => !is_replaced(member, slot),
             _ => true,
         });
-        let changed = readings.iter().zip(&*responses).filter(|(it, new)| it.response != **new);
-        intents.extend(changed.filter_map(|(reading, new)| intent(view, reading, *new)));
+        for (reading @ Reading { member, slot, .. }, &response) in readings.iter().zip(&*responses)
+        {
+            if response == Response::Later && !view.is_at_meeting(*slot) {
+                put_off.push(Turn { member: *member, slot: *slot, stage: view.open_stage(*slot) });
+            } else if is_new(reading, response) {
+                intents.extend(intent(view, reading, response));
+            }
+        }
+        put_off.sort_unstable_by_key(Turn::key);
     }
 }
 
@@ -120,12 +176,7 @@ fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
         return None;
     }
 
-    let crowd = view.crowd(group, proposal.source);
-    let built_in = match view.bloc_stand(member, &proposal) {
-        Some(stand) => bloc_members::act(view, member, &proposal, &crowd, stand),
-        None => ballots_and_objections::act(view, member, &proposal, &crowd),
-    };
-    let response = match built_in {
+    let response = match built_in_intent(view, member, slot) {
         Some(Intent::Vote(_, _, Ballot::Yes, _)) => Response::Yes,
         Some(Intent::Vote(_, _, Ballot::No, _)) => Response::No,
         Some(Intent::Vote(_, _, Ballot::Abstain, _)) => Response::Abstain,
@@ -139,16 +190,31 @@ fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
         proposal: view.proposal(slot),
         asks: proposal.asks,
         opinion: Opinion::of_reader(view, member, &proposal),
-        is_committed: view.is_behind(member, &proposal) || view.is_against(member, &proposal),
-        random: view.voter_draw(member, slot),
+        is_committed: view.is_behind(member, &proposal)
+            || view.is_against(member, &proposal)
+            || (view.is_in_dispute(member) && !proposal.is_motion()),
+        random: view.voter_draw(member, slot, None),
+        random_today: view.voter_draw(member, slot, Some(view.now())),
         response,
         seen: view.seen(member, slot),
         slot,
     })
 }
 
+fn built_in_intent(view: View, member: PartyId, slot: Slot) -> Option<Intent> {
+    let proposal = view.matter(slot);
+    let crowd = view.crowd(view.group(member), proposal.source);
+    match view.bloc_stand(member, &proposal) {
+        Some(stand) => bloc_members::act(view, member, &proposal, &crowd, stand),
+        None => ballots_and_objections::act(view, member, &proposal, &crowd),
+    }
+}
+
 fn intent(view: View, reading: &Reading, response: Response) -> Option<Intent> {
     let Reading { member, slot, asks, opinion, .. } = *reading;
+    if response == reading.response {
+        return built_in_intent(view, member, slot);
+    }
     let proposal = view.matter(slot);
     let ground =
         if proposal.is_motion() { view.pretext(&proposal) } else { opinion.worst_ground() };
@@ -159,6 +225,6 @@ fn intent(view: View, reading: &Reading, response: Response) -> Option<Intent> {
         (Response::Object, Asks::Ballot) if proposal.may_veto => vote(Ballot::Veto, Some(ground)),
         (Response::No | Response::Object, Asks::Ballot) => vote(Ballot::No, Some(ground)),
         (Response::No | Response::Object, _) => Some(Intent::Object(member, slot, ground)),
-        (Response::Yes | Response::Abstain | Response::Nothing, _) => None,
+        (Response::Yes | Response::Abstain | Response::Nothing | Response::Later, _) => None,
     }
 }

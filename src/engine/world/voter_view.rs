@@ -1,6 +1,6 @@
 //! What a [`Voter`](crate::agents::Voter) is told besides the member's opinion.
 
-use crate::world::{Slot, View};
+use crate::world::{Slot, View, World};
 use folkmoot_base::random::Purpose;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{
@@ -27,6 +27,8 @@ pub struct Seen {
     pub stage: StageId,
     /// The time until the stage closes; `None` if no day is set.
     pub time_left: Option<Ticks>,
+    /// The time since the stage opened.
+    pub time_open: Ticks,
     /// The member's voting weight in the stage.
     pub weight: Weight,
     /// The weight in favour.
@@ -44,7 +46,36 @@ pub struct Seen {
     pub has_counterfactual: bool,
 }
 
+/// Tells the stage that is open in a slot from any other that has been or will be.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct OpenStage(ProposalId, StageId, Tick);
+
+impl World<'_> {
+    /// Lets a member who has read a proposal earlier respond to it in this tick.
+    pub(crate) fn give_turn(&mut self, member: PartyId, slot: Slot) {
+        self.attention.finished_reads.push((member, slot));
+    }
+
+    /// Keeps some of this tick's readers from counting as silent, so that they may respond later.
+    pub(crate) fn keep_turns_open(&mut self, is_put_off: impl Fn(PartyId, Slot) -> bool) {
+        self.attention.finished_reads.retain(|(member, slot)| !is_put_off(*member, *slot));
+    }
+}
+
 impl View<'_> {
+    pub(crate) fn open_stage(&self, slot: Slot) -> OpenStage {
+        let state = self.world.decisions.stage_state(slot);
+        OpenStage(self.proposal(slot), state.stage, state.opened)
+    }
+
+    pub(crate) fn is_at_meeting(&self, slot: Slot) -> bool {
+        self.world.decisions.stage(slot).at_meeting
+    }
+
+    /// Returns whether a member is on the side that refuses in a staged dispute.
+    pub(crate) fn is_in_dispute(&self, member: PartyId) -> bool {
+        !self.world.members.backs_own_proposals(&self.world.run, member)
+    }
     pub(crate) fn now(&self) -> Tick {
         self.world.now()
     }
@@ -76,6 +107,7 @@ impl View<'_> {
             stage: state.stage,
             time_left: (state.closes != Tick::NEVER)
                 .then(|| state.closes.max(world.now()).since(world.now())),
+            time_open: world.now().max(state.opened).since(state.opened),
             weight: state.weight.get(member.idx()).unwrap_or_default(),
             weight_for: state.count.yes.weight,
             weight_against: if has_ballot {
@@ -90,14 +122,15 @@ impl View<'_> {
     }
 
     /// Returns a member's uniform random number for a proposal, which is new in each stage, round
-    /// and revision.
-    pub(crate) fn voter_draw(&self, member: PartyId, slot: Slot) -> f64 {
+    /// and revision, and for each `tick` if one is given.
+    pub(crate) fn voter_draw(&self, member: PartyId, slot: Slot, tick: Option<Tick>) -> f64 {
         let decisions = &self.world.decisions;
         let state = &decisions.states[slot.idx()];
         let proposals = &decisions.proposals;
         let at = state.proposal.idx();
         let subject = proposals.lineage()[at].0.nth(state.stage_state.stage.0.into());
         let subject = subject.nth(state.round.into()).nth(proposals.revisions()[at].into());
+        let subject = tick.map_or(subject, |tick| subject.nth(tick.0.into()));
         self.world.members.uniform_draw(&self.world.run, member, Purpose::Voter, subject)
     }
 }

@@ -233,9 +233,6 @@ def _task(
     known = [*design.has_series, *disputes]
     for name in (name for name in ids if name not in known):
         raise unknown("metrics", name, "a metric of the scenario", known)
-    for name in (name for name in ids if voters and name in disputes):
-        hint = "a staged dispute does not call your voters: measure it without `voters`"
-        raise invalid("metrics", f"`{name}`", "a metric of the run itself", hint)
     for name in (name for name in voters if name not in design.groups):
         raise unknown("voters", name, "a group of the scenario", design.groups)
     series = [name for name in ids if design.has_series.get(name) and options.get("series")]

@@ -9,8 +9,8 @@ from numpy.typing import ArrayLike
 from ._errors import invalid, unknown
 from ._table import Column, Table
 
-# These four are in the order of `hooks.rs`.
-_RESPONSES = ["yes", "no", "abstain", "object", "nothing"]
+# These lists are in the order of `hooks.rs`.
+_RESPONSES = ["yes", "no", "abstain", "object", "nothing", "later"]
 _ASKS = ["ballot", "consent", "objection"]
 _COLUMNS = ["group", "member", "proposal", "asks", "course", "risk", "own", "merit", "loss"]
 _COLUMNS += ["strain", "opinion", "committed", "random", "response"]
@@ -24,6 +24,9 @@ _COLUMNS += [
     "electorate",
 ]
 _NAMES = ["kind", "source", "stage", "proposer_group"]
+
+# A table of readings has these columns last, because earlier releases fixed the order of the rest.
+_LAST_COLUMNS = ["days_open", "random_today"]
 
 
 class Readings(Table):
@@ -48,17 +51,17 @@ class Panel:
     def __init__(self, voters: Mapping[str, Voter]) -> None:
         self.voters = voters
         self.asked: set[str] = set()
-        self._run = (-1, -1)
+        self._run = (-1, -1, -1)
         self._states: dict[tuple[str, bool], dict[Any, Any]] = {}
 
     def consult(
-        self, run: tuple[int, int, bool], day: float, buffer: bytes, names: Sequence[str]
+        self, run: tuple[int, int, int, bool], day: float, buffer: bytes, names: Sequence[str]
     ) -> bytes:
         """Returns the code of the response to each reading."""
-        point, replicate, is_counterfactual = run
-        if self._run != (point, replicate):
-            self._run, self._states = (point, replicate), {}
-        rows = np.frombuffer(buffer).reshape(-1, len(_COLUMNS))
+        point, replicate, staging, is_counterfactual = run
+        if self._run != (point, replicate, staging):
+            self._run, self._states = (point, replicate, staging), {}
+        rows = np.frombuffer(buffer).reshape(-1, len(_COLUMNS + _LAST_COLUMNS))
         texts = np.array(names, object).reshape(-1, len(_NAMES))
         codes = np.empty(len(rows), np.uint8)
         for number, (group, voter) in enumerate(self.voters.items()):
@@ -72,7 +75,8 @@ class Panel:
 
 
 def _columns(rows: Column, texts: Column) -> dict[str, Column]:
-    columns = dict(zip(_COLUMNS[1:] + _NAMES, [*rows.T[1:], *texts.T], strict=True))
+    values = [*rows.T[1 : len(_COLUMNS)], *texts.T, *rows.T[len(_COLUMNS) :]]
+    columns = dict(zip(_COLUMNS[1:] + _NAMES + _LAST_COLUMNS, values, strict=True))
     for name, kind in [("member", int), ("proposal", int), ("proposer", int), ("committed", bool)]:
         columns[name] = columns[name].astype(kind)
     for name, words in [("asks", _ASKS), ("response", _RESPONSES)]:

@@ -2,6 +2,7 @@
 
 use crate::runs::{Run, Status, Worker};
 use folkmoot_base::units::share_of;
+use folkmoot_model::agents::Voter;
 use folkmoot_model::control::bands;
 use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::scenario::Pays;
@@ -61,10 +62,14 @@ pub(super) struct Accounts {
 impl Accounts {
     /// Runs a replicate, and returns its accounts, or the run if it failed; `None` if it was given
     /// up.
-    pub(super) fn of(worker: &mut Worker, replicate: u64) -> Option<Result<Accounts, Run>> {
+    pub(super) fn of(
+        worker: &mut Worker,
+        replicate: u64,
+        voter: Option<&mut dyn Voter>,
+    ) -> Option<Result<Accounts, Run>> {
         let mut accounts = Accounts::default();
-        let run =
-            worker.run_watched(replicate, &mut |world, events| accounts.observe(world, events))?;
+        let run = worker
+            .run_with(replicate, voter, &mut |world, events| accounts.observe(world, events))?;
         accounts.work = run.metrics.first().copied().flatten();
         Some(if run.status == Status::Ok { Ok(accounts) } else { Err(run) })
     }

@@ -115,8 +115,8 @@ impl Dispute<'_> {
         let new_worker = || {
             |run: u64| {
                 let scenario = &staged[run as usize % turns.len()];
-                let mut worker = Worker::for_metrics(scenario, &[], self.stop);
-                Some(Accounts::of(&mut worker, run % self.n_replicates)?.ok())
+                let mut worker = Worker::unmeasured(scenario, self.stop);
+                Some(Accounts::of(&mut worker, run % self.n_replicates, None)?.ok())
             }
         };
         self.pool.answers(n_runs, new_worker).ok_or(Halt::Interruption)

@@ -9,6 +9,7 @@ use super::{Side, SideRole};
 use crate::command_line::Edit;
 use crate::runs::{Run, Status, Worker};
 use folkmoot_base::units::PartyId;
+use folkmoot_model::agents::Voter;
 use folkmoot_model::metrics::{SideAction, SideMetric, id};
 use folkmoot_model::scenario::Scenario;
 use std::sync::OnceLock;
@@ -46,6 +47,22 @@ struct StagedScenario {
     lone_member: Option<PartyId>,
     /// The parsed scenario; the cell holds `None` if the edits make it invalid.
     scenario: OnceLock<Option<Scenario>>,
+}
+
+/// Makes the voter of one calm or staged run, given that run's scenario.
+type NewVoter<'a> = dyn Fn(&'a Scenario) -> Box<dyn Voter + 'a> + 'a;
+
+/// The replicate whose disputes are staged, with the caller's own voters if it has any.
+#[derive(Clone, Copy)]
+pub(super) struct Replicate<'a> {
+    number: u64,
+    new_voter: Option<&'a NewVoter<'a>>,
+}
+
+impl Replicate<'_> {
+    pub(super) fn built_in(number: u64) -> Self {
+        Replicate { number, new_voter: None }
+    }
 }
 
 /// Why a replicate gets no values.
@@ -180,12 +197,28 @@ impl<'s> DisputeMetrics<'s> {
 
     /// Adds the metrics of disputes to a run, which fails if a staged run does; `None` if a staged
     /// run was interrupted.
-    pub fn complete(&self, mut run: Run) -> Option<Run> {
+    pub fn complete(&self, run: Run) -> Option<Run> {
+        self.complete_replicate(Replicate::built_in(run.replicate), run)
+    }
+
+    /// Adds the metrics of disputes like [`DisputeMetrics::complete`], with a caller's own voting
+    /// behaviour. `new_voter` makes a voter for the calm run and for each staged run, given that
+    /// run's scenario, which has the groups of the original.
+    pub fn complete_with<'a>(
+        &'a self,
+        run: Run,
+        new_voter: &'a (dyn Fn(&'a Scenario) -> Box<dyn Voter + 'a> + 'a),
+    ) -> Option<Run> {
+        let replicate = Replicate { number: run.replicate, new_voter: Some(new_voter) };
+        self.complete_replicate(replicate, run)
+    }
+
+    fn complete_replicate<'a>(&'a self, replicate: Replicate<'a>, mut run: Run) -> Option<Run> {
         if self.metrics.is_empty() || run.status != Status::Ok {
             return Some(run);
         }
 
-        match self.fill_in(run.replicate, &mut run.metrics) {
+        match self.fill_in(replicate, &mut run.metrics) {
             Ok(_) => Some(run),
             Err(Abort::Interruption) => None,
             Err(Abort::Failure(failed)) => {
@@ -201,9 +234,9 @@ impl<'s> DisputeMetrics<'s> {
     }
 
     /// Writes the metrics of a replicate into their columns, and returns its calm run.
-    pub(super) fn fill_in(
-        &self,
-        replicate: u64,
+    pub(super) fn fill_in<'a>(
+        &'a self,
+        replicate: Replicate<'a>,
         values: &mut [Option<f64>],
     ) -> Result<Option<Accounts>, Abort> {
         let Some(calm) = self.accounts(&self.calm, replicate)? else { return Ok(None) };
@@ -220,16 +253,16 @@ impl<'s> DisputeMetrics<'s> {
         Ok(Some(calm))
     }
 
-    fn value(
+    fn value<'a>(
         &self,
-        metric: &DisputeMetric,
+        metric: &'a DisputeMetric,
         calm: &Accounts,
-        replicate: u64,
+        replicate: Replicate<'a>,
     ) -> Result<Option<f64>, Abort> {
         let share = if metric.action == Action::Refuse {
             self.share_stopped(metric, calm, replicate)?
         } else {
-            let day = &metric.ways[replicate as usize % metric.ways.len()];
+            let day = &metric.ways[replicate.number as usize % metric.ways.len()];
             match self.accounts(day, replicate)? {
                 Some(staged) if metric.action == Action::LeaveWork => calm.work_kept_in(&staged),
                 Some(staged) => calm.share_withdrawn_in(&staged, &metric.side.groups),
@@ -243,11 +276,11 @@ impl<'s> DisputeMetrics<'s> {
 
     /// Returns the largest share of the money requested that any way to refuse stops: 0 if the side
     /// has no way, and `None` if nothing is requested.
-    fn share_stopped(
+    fn share_stopped<'a>(
         &self,
-        metric: &DisputeMetric,
+        metric: &'a DisputeMetric,
         calm: &Accounts,
-        replicate: u64,
+        replicate: Replicate<'a>,
     ) -> Result<Option<f64>, Abort> {
         let can_block = |row| self.games.can_block(&metric.side, row);
 
@@ -266,15 +299,29 @@ impl<'s> DisputeMetrics<'s> {
         Ok(largest)
     }
 
-    fn accounts(&self, staged: &StagedScenario, replicate: u64) -> Result<Option<Accounts>, Abort> {
+    fn accounts<'a>(
+        &self,
+        staged: &'a StagedScenario,
+        replicate: Replicate<'a>,
+    ) -> Result<Option<Accounts>, Abort> {
         let scenario =
             staged.scenario.get_or_init(|| stage(self.scenario, &staged.edits, staged.lone_member));
         let Some(scenario) = scenario else { return Ok(None) };
 
-        let work = [id::DELIVERED_VALUE_PER_MONTH.to_owned()];
-        let mut worker =
-            Worker::for_metrics(scenario, &work, self.stop).with_limit(self.time_limit);
-        let ended = Accounts::of(&mut worker, replicate).ok_or(Abort::Interruption)?;
+        let worker = if self.metrics.iter().any(|metric| metric.action == Action::LeaveWork) {
+            Worker::for_metrics(scenario, &[id::DELIVERED_VALUE_PER_MONTH.to_owned()], self.stop)
+        } else {
+            Worker::unmeasured(scenario, self.stop)
+        };
+        let mut worker = worker.with_limit(self.time_limit);
+
+        let ended = match replicate.new_voter {
+            Some(new_voter) => {
+                Accounts::of(&mut worker, replicate.number, Some(&mut *new_voter(scenario)))
+            }
+            None => Accounts::of(&mut worker, replicate.number, None),
+        };
+        let ended = ended.ok_or(Abort::Interruption)?;
         ended.map(Some).map_err(|run| Abort::Failure(Box::new(run)))
     }
 }

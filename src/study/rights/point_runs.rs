@@ -2,7 +2,7 @@
 
 use super::absence::absentees_under_quorum;
 use super::accounts::{Accounts, RowId};
-use super::metrics::Abort;
+use super::metrics::{Abort, Replicate};
 use super::staging::N_DAYS_TO_LEAVE;
 use super::{DisputeMetrics, DisputeRunner};
 use crate::runs::variants::Halt;
@@ -72,7 +72,7 @@ impl DisputeRunner<'_> {
         let disputes = DisputeMetrics::new(scenario, ids, self.stop);
         let run = |replicate: u64| {
             let mut values = vec![None; ids.len()];
-            match disputes.fill_in(replicate, &mut values) {
+            match disputes.fill_in(Replicate::built_in(replicate), &mut values) {
                 Ok(calm) => Some(calm.map(|calm| StagedReplicate { values, calm })),
                 Err(Abort::Failure(_)) => Some(None),
                 Err(Abort::Interruption) => None,

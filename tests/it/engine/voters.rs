@@ -5,8 +5,11 @@ use folkmoot::agents::{Reading, Response, Voter};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Ballot, Event};
 use folkmoot::rules::Asks;
+use folkmoot::runs::Worker;
 use folkmoot::scenario::Scenario;
 use folkmoot::units::{GroupId, Tick};
+use folkmoot_study::rights::DisputeMetrics;
+use std::sync::atomic::AtomicBool;
 
 const RESPONSES: [Response; 5] =
     [Response::Yes, Response::No, Response::Object, Response::Abstain, Response::Nothing];
@@ -97,4 +100,89 @@ fn effect(reading: &Reading, events: &[Event]) -> &'static str {
         _ => None,
     };
     events.iter().find_map(word).unwrap_or_default()
+}
+
+/// Six funders who read at once, of whom two must object.
+const SIX_FUNDERS: &str = r#"
+schema = 1
+question = "What can funders stop who look now and then?"
+horizon = "2 years"
+people.funders = { archetype = "hands_off_funder", count = 6, pledge = 9_000_000, attention = 100, seats = ["funders"] }
+people.staff = { archetype = "core_team_member", count = 2, seats = ["staff"] }
+bodies.funders = { kind = "stakeholder_group" }
+bodies.staff = { kind = "council" }
+proposals.purchases = { kind = "spending", from = "staff", arrivals = "10 per month", size = 1_000 }
+decisions.spending.route = [
+    { name = "veto", optimistic = { body = "funders", window = "3 days", objections = { seats = 2 } } },
+]
+"#;
+
+/// Responds as built in, on each day with a chance.
+struct Inbox(f64);
+
+impl Voter for Inbox {
+    fn claims(&self, _: GroupId) -> bool {
+        true
+    }
+
+    fn respond(&mut self, _: Tick, readings: &[Reading], responses: &mut [Response]) {
+        for (response, reading) in responses.iter_mut().zip(readings) {
+            if reading.random_today >= self.0 {
+                *response = Response::Later;
+            }
+        }
+    }
+}
+
+/// Returns some measures of power in each of ten replicates, with voters if there is a `chance`.
+fn power(scenario: &Scenario, ids: &[&str], chance: Option<f64>) -> Vec<Vec<Option<f64>>> {
+    let ids: Vec<String> = ids.iter().map(|id| (*id).to_owned()).collect();
+    let stop = AtomicBool::new(false);
+    let disputes = DisputeMetrics::new(scenario, &ids, &stop);
+    let mut worker = Worker::new(scenario, &stop).without_series().with_metrics(&ids);
+
+    let measure = |replicate| {
+        let run = worker.run(replicate).expect("nobody stops it");
+        let run = match chance {
+            Some(chance) => disputes.complete_with(run, &|_| Box::new(Inbox(chance))),
+            None => disputes.complete(run),
+        };
+        run.expect("nobody stops it").metrics
+    };
+    (0..10).map(measure).collect()
+}
+
+#[test]
+fn funders_who_put_off_their_answer_stop_what_the_closed_form_says() {
+    for (chance, n_days) in [(0.1, 3), (0.3, 1), (0.02, 10)] {
+        let text = SIX_FUNDERS.replace("3 days", &format!("{n_days} days"));
+        let scenario = Scenario::parse("six", &text).unwrap();
+        let runs = power(&scenario, &["stop_share_funders"], Some(chance));
+        let found = runs.iter().map(|run| run[0].unwrap()).sum::<f64>() / 10.0;
+
+        let to_the = |base: f64, n| (0..n).map(|_| base).product::<f64>();
+        let misses = to_the(1.0 - chance, n_days);
+        let expected = 1.0 - to_the(misses, 6) - 6.0 * (1.0 - misses) * to_the(misses, 5);
+        assert!((found - expected).abs() < 0.04, "{chance}, {n_days}: {found} for {expected}");
+    }
+}
+
+#[test]
+fn a_voter_that_never_puts_off_its_answer_changes_no_measure_of_power() {
+    let edits = [("horizon".to_owned(), "\"180 days\"".to_owned())];
+    let (scenario, _) = Scenario::load_with("scenarios/partnership.toml", &edits).unwrap();
+    let ids = ["stop_share_funders", "withdraw_share_lead"];
+
+    let built_in = power(&scenario, &ids, None);
+    assert!(built_in.iter().flatten().all(Option::is_some));
+    assert_eq!(power(&scenario, &ids, Some(1.0)), built_in);
+    assert_ne!(power(&scenario, &ids, Some(0.1)), built_in);
+}
+
+#[test]
+fn answers_that_are_put_off_break_no_invariant() {
+    for (_, scenario) in shipped() {
+        let mut simulation = Simulation::new(&scenario, 0);
+        while simulation.step_with(&mut Inbox(0.5)) {}
+    }
 }

@@ -154,3 +154,51 @@ def test_members_have_their_traits_and_the_day_of_leaving(base):
     assert members.loc["lead_funder", "attention"] > 0
     assert set(members.loc["core", "context"]) == {base.get("people.core.context")}
     assert set(record.series["day"]) == set(base.run(1, series=True).series["day"])
+
+
+SIX_FUNDERS = """
+schema = 1
+question = "What can funders stop who look now and then?"
+horizon = "2 years"
+people.staff = { archetype = "core_team_member", count = 2, seats = ["staff"] }
+bodies.funders = { kind = "stakeholder_group" }
+bodies.staff = { kind = "council" }
+proposals.purchases = { kind = "spending", from = "staff", arrivals = "10 per month", size = 1_000 }
+
+[people.funders]
+archetype = "hands_off_funder"
+count = 6
+pledge = 9_000_000
+attention = 100
+seats = ["funders"]
+
+[[decisions.spending.route]]
+name = "veto"
+optimistic = { body = "funders", window = "3 days", objections = { seats = 2 } }
+"""
+
+
+@pytest.mark.parametrize(("chance", "n_days"), [(0.1, 3), (0.3, 1), (0.02, 10)])
+def test_funders_who_answer_later_stop_what_the_closed_form_says(chance, n_days, tmp_path):
+    def vote(readings):
+        assert readings["days_open"].max() < n_days
+        return np.where(readings["random_today"] < chance, readings["response"], "later")
+
+    file = tmp_path / "six.toml"
+    file.write_text(SIX_FUNDERS.replace("3 days", f"{n_days} days"))
+    runs = fm.load(file).run(6, ["stop_share_funders"], voters={"funders": vote})
+    misses = (1 - chance) ** n_days
+    expected = 1 - misses**6 - 6 * (1 - misses) * misses**5
+    assert runs["stop_share_funders"].mean() == pytest.approx(expected, abs=0.05)
+
+
+def test_each_staged_run_has_a_state_of_its_own():
+    def vote(readings):
+        assert readings.day >= readings.state.get("day", 0)
+        readings.state["day"] = readings.day
+        return readings["response"]
+
+    short = fm.load("partnership").set({"horizon": "180 days"})
+    plain = short.run(2, ["stop_share_funders"])
+    own = short.run(2, ["stop_share_funders"], voters={"funders": vote})
+    assert own["stop_share_funders"].tolist() == plain["stop_share_funders"].tolist()

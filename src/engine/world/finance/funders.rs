@@ -70,7 +70,7 @@ impl Finance {
 
         let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
         members.table.on_notice()[party.idx()]
-            || attitudes.satisfaction_terms(run, members, self, party).level() < group.renewal
+            || attitudes.is_below(run, members, self, party, group.renewal)
     }
 
     /// Returns a party's index among the treasury's funders; `None` if it is no funder.
@@ -164,17 +164,10 @@ impl Finance {
     }
 
     /// Returns the total refunds claimed from a party's account by the funders who gave notice of
-    /// leaving before it, or by all on notice if it gave none. A `party` of `None` stands for a
-    /// funder of the pool who gave no notice.
-    pub(crate) fn claims_ahead_of(
-        &self,
-        run: &Run,
-        members: &Members,
-        party: Option<PartyId>,
-    ) -> Money {
-        let account = party.and_then(|party| self.account_of(party));
-        let before =
-            members.exits.notices().iter().take_while(|notice| Some(notice.party) != party);
+    /// leaving before it, or by all on notice if it gave none.
+    pub(crate) fn claims_ahead_of(&self, run: &Run, members: &Members, party: PartyId) -> Money {
+        let account = self.account_of(party);
+        let before = members.exits.notices().iter().take_while(|notice| notice.party != party);
         before
             .filter_map(|notice| self.funder_index(notice.party))
             .filter(|f| self.treasury.funders()[*f].account == account)

@@ -23,6 +23,7 @@
 //! hundredths.
 
 mod budgets;
+mod claim_queue;
 mod commitments;
 mod costs;
 pub(super) mod dues;
@@ -51,12 +52,13 @@ pub(in crate::world) struct Finance {
     pub instalments: DueInstalments,
     pub stakes: Stakes,
     commitments: Commitments,
+    claim_queue: claim_queue::ClaimQueue,
 }
 
 impl Finance {
     /// Resets all money for a new run, in which the funders have pledged and paid in nothing yet.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
-        *self = emptied!(self as Finance: dues, instalments, commitments; treasury, stakes);
+        *self = emptied!(self as Finance: dues, instalments, commitments, claim_queue; treasury, stakes);
         let scenario = run.day_zero;
         let table = &members.table;
 

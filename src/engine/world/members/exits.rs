@@ -30,6 +30,11 @@ pub(in crate::world) struct ExitNotice {
 #[derive(Default)]
 pub(in crate::world) struct Exits {
     notices: Vec<ExitNotice>,
+    /// The serial number of each of `notices`, which therefore ascend.
+    serials: Vec<u32>,
+    /// The serial number of each party's latest notice, by which that is found without a scan.
+    serial_by_party: Vec<u32>,
+    n_given: u32,
     /// The members whom a declared change requires to leave, and who have not yet been able to give
     /// notice.
     planned: Vec<PartyId>,
@@ -44,7 +49,7 @@ pub(in crate::world) struct Exits {
     claims_on_account: Vec<Money>,
 }
 
-reusable!(Exits: notices, planned, leaving_today, claims, claims_on_account);
+reusable!(Exits: notices, serials, serial_by_party, planned, leaving_today, claims, claims_on_account);
 
 impl Exits {
     /// Returns the notices that have not run out, in the order in which they were given.
@@ -81,7 +86,30 @@ impl Exits {
     /// Removes a party's notice to leave, if it has given one. The column `on_notice` is not
     /// updated.
     pub(crate) fn drop_notice(&mut self, party: PartyId) {
-        self.notices.retain(|notice| notice.party != party);
+        if let Some(place) = self.place_of(party) {
+            self.notices.remove(place);
+            self.serials.remove(place);
+        }
+    }
+
+    /// Returns the index of a party's notice among those that have not run out.
+    pub(crate) fn place_of(&self, party: PartyId) -> Option<usize> {
+        let place = self.serials.binary_search(self.serial_by_party.get(party.idx())?).ok()?;
+        (self.notices[place].party == party).then_some(place)
+    }
+
+    fn note_serial(&mut self, party: PartyId, serial: u32) {
+        if self.serial_by_party.len() <= party.idx() {
+            self.serial_by_party.resize(party.idx() + 1, 0);
+        }
+        self.serial_by_party[party.idx()] = serial;
+    }
+
+    /// Removes the notices that have run out.
+    fn drop_due_notices(&mut self, now: Tick) {
+        let mut stays = self.notices.iter().map(|notice| notice.leaves > now);
+        self.serials.retain(|_| stays.next() == Some(true));
+        self.notices.retain(|notice| notice.leaves > now);
     }
 
     /// Returns the number of leavers who are being paid together.
@@ -136,18 +164,17 @@ impl Members {
 
     /// Reassigns the notice or planned exit of a member who moves to another row.
     pub(super) fn transfer_notice(&mut self, from: PartyId, to: PartyId) {
-        self.exits
-            .notices
-            .iter_mut()
-            .filter(|notice| notice.party == from)
-            .for_each(|notice| notice.party = to);
+        if let Some(place) = self.exits.place_of(from) {
+            self.exits.notices[place].party = to;
+            self.exits.note_serial(to, self.exits.serials[place]);
+        }
         self.exits.planned.iter_mut().filter(|party| **party == from).for_each(|party| *party = to);
     }
 
     /// Returns the notice that a party has given, if any.
     pub(crate) fn exit_notice_of(&self, party: PartyId) -> Option<&ExitNotice> {
         self.table.on_notice[party.idx()]
-            .then(|| self.exits.notices.iter().find(|notice| notice.party == party))
+            .then(|| Some(&self.exits.notices[self.exits.place_of(party)?]))
             .flatten()
     }
 
@@ -178,8 +205,8 @@ impl Members {
     /// Notes that a declared change requires a party to leave with notice. A notice that the party
     /// has already given keeps its date, and is no longer taken back.
     pub(crate) fn plan_exit(&mut self, party: PartyId) {
-        match self.exits.notices.iter_mut().find(|notice| notice.party == party) {
-            Some(notice) => notice.reason = Reason::Planned,
+        match self.exits.place_of(party) {
+            Some(place) => self.exits.notices[place].reason = Reason::Planned,
             None => self.exits.planned.push(party),
         }
     }
@@ -232,9 +259,7 @@ impl Members {
         party: PartyId,
         leaves: Tick,
     ) {
-        if self.table.on_notice[party.idx()] {
-            self.exits.notices.retain(|notice| notice.party != party);
-        }
+        self.exits.drop_notice(party);
         self.give_notice(
             events,
             ExitNotice {
@@ -252,6 +277,9 @@ impl Members {
     fn give_notice(&mut self, events: &mut Vec<Event>, notice: ExitNotice) {
         self.table.on_notice[notice.party.idx()] = true;
         self.exits.notices.push(notice);
+        self.exits.serials.push(self.exits.n_given);
+        self.exits.note_serial(notice.party, self.exits.n_given);
+        self.exits.n_given += 1;
         self.exits.earliest_expiry = self.exits.earliest_expiry.min(notice.leaves);
         events.push(Event::GaveNotice(notice.party, notice.reason));
     }
@@ -266,7 +294,7 @@ impl Members {
             .extend(self.exits.notices.iter().filter(|notice| notice.leaves <= now));
         self.settle_exit_claims(run, finance);
         self.exits.fork_closes_at = self.exits.fork_closes_at.filter(|closes| *closes > now);
-        self.exits.notices.retain(|notice| notice.leaves > now);
+        self.exits.drop_due_notices(now);
     }
 
     /// Computes the refund of each member who leaves today, into `exits.claims`. Each account pays
@@ -382,13 +410,18 @@ impl Members {
         }
     }
 
-    /// Returns whether the order of exits matters to members: they mind waiting, somebody is on
-    /// notice, and earlier leavers can be paid more.
+    /// Returns whether the order of exits matters to members: it can matter, and somebody is on
+    /// notice.
     pub(crate) fn does_exit_order_matter(&self, run: &Run) -> bool {
-        let is_ordered =
-            !matches!(run.in_force.organisation.exit.takes, Takes::ProRata | Takes::Nothing);
-        is_ordered
-            && run.in_force.organisation.feelings.waiting.0 > 0.0
-            && !self.exits.notices().is_empty()
+        run.can_exit_order_matter() && !self.exits.notices().is_empty()
+    }
+}
+
+impl Run<'_> {
+    /// Returns whether members mind waiting, and earlier leavers can be paid more.
+    pub(in crate::world) fn can_exit_order_matter(&self) -> bool {
+        let organisation = &self.in_force.organisation;
+        !matches!(organisation.exit.takes, Takes::ProRata | Takes::Nothing)
+            && organisation.feelings.waiting.0 > 0.0
     }
 }

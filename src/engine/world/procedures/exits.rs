@@ -9,19 +9,26 @@ use folkmoot_base::units::{BodyId, Money, PartyId, Ticks};
 impl World<'_> {
     /// Gives a party's notice to leave, or takes back the notice that it has given.
     pub(super) fn toggle_exit_notice(&mut self, party: PartyId) {
-        if self.members.table.on_notice()[party.idx()] {
-            self.members.take_notice_back(&mut self.events, party);
+        let World { run, members, finance, attitudes, events, .. } = self;
+        if members.table.on_notice()[party.idx()] {
+            finance.leave_queue(run, members, party);
+            members.take_notice_back(events, party);
         } else {
-            self.members.give_ordinary_notice(
-                &self.run,
-                &mut self.events,
-                party,
-                self.attitudes
-                    .satisfaction_terms(&self.run, &self.members, &self.finance, party)
-                    .reason(),
-            );
+            let ahead = if members.does_exit_order_matter(run) {
+                finance.queued_ahead_of(members, party)
+            } else {
+                Money(0)
+            };
+            let felt = attitudes.satisfaction_in_queue(run, members, finance, party, ahead);
+            members.give_ordinary_notice(run, events, party, felt.reason());
+            finance.join_queue(run, members, party);
         }
-        self.attitudes.sentiment.stir();
+        attitudes.sentiment.stir();
+    }
+
+    /// Adds up the claims of those on notice, before members decide whether to leave.
+    pub(crate) fn queue_claims(&mut self) {
+        self.finance.queue_claims(&self.run, &self.members);
     }
 
     /// Gives notice for the members whom a declared change requires to leave, if the terms allow it
