@@ -4,22 +4,25 @@
 //! results and judges the differences between them. Results do not depend on how the runs were
 //! scheduled.
 //!
-//! Start with `experiment`. The data of an experiment passes through these modules:
+//! Start with `experiment`, which with `export` gives the public paths. The data of an experiment
+//! passes through these modules:
 //!
 //! - `plan` turns an experiment file into design points and an order of runs.
 //! - `runs` executes the runs, singly or on many threads.
 //! - `folder` is the result folder that an experiment leaves behind.
-//! - `export` turns finished rows into final tables and plots, using `final_tables` and `plots`.
+//! - `execution` fills it with the runs of one scenario, and `sweep` with those of an experiment.
+//! - `final_tables` and `plots` turn finished rows into tables and plots.
 //! - `tables` reads and analyses a result folder from its tables alone.
 //!
 //! Other modules each answer one question:
 //!
-//! - `comparison`: how do rule sets differ? `form` lays out the answer.
+//! - `comparison`: how do rule sets differ? `form` and `brief` lay out the answer.
+//! - `sensitivity`: which assumptions and rules matter?
 //! - `stress`: what can dishonest members or a stranger take, and which change of the rules helps
 //!   most? `amendments` drafts the candidates.
 //! - `facts`: does the simulation agree with the organisation's minutes?
 //! - `requests`: where do requests go, and where do they wait?
-//! - `authority` and `rights`: who decides what, and what can each side do under the rules?
+//! - `power_balance`: who decides what, and what can each side do under the rules?
 //!
 //! The modules are declared below in reading order.
 
@@ -37,10 +40,7 @@ pub mod folder;
 pub mod tables;
 
 #[doc(hidden)]
-pub mod authority;
-
-#[doc(hidden)]
-pub mod rights;
+pub mod power_balance;
 
 mod stated_ranges;
 
@@ -59,13 +59,20 @@ pub mod amendments;
 
 mod comparison;
 
-pub mod experiment;
+mod execution;
+
+mod sweep;
 
 pub mod stress;
 
 #[doc(hidden)]
 pub mod form;
 
+mod sensitivity;
+
+mod brief;
+
+pub mod experiment;
 pub mod export;
 
 pub use folkmoot_base::discovery;

@@ -1,6 +1,6 @@
 //! What the Python package needs of the command line. It is no part of the library's interface.
 
-pub use folkmoot_study::rights::DisputeMetrics;
+pub use folkmoot_study::power_balance::DisputeMetrics;
 
 use super::reports::authority_text::render_rows;
 use super::reports::rights_text;
@@ -8,7 +8,7 @@ use super::shipped::{self, FILES, Kind};
 use crate::metrics::{PowerBalance, id};
 use crate::scenario::Scenario;
 use folkmoot_study::experiment::authority::Authority;
-use folkmoot_study::rights::{DisputeRunner, Rights};
+use folkmoot_study::power_balance::{DisputeRunner, Rights};
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;

@@ -1,6 +1,7 @@
 //! The report of `folkmoot run`.
 
-use super::{json, stage_highlights::highlights};
+use super::json;
+use super::stage_highlights::highlights;
 use crate::experiment::{Recovery, RunResults};
 use crate::metrics::{Milestone, PowerBalance, StageTotals, timeline};
 use crate::runs::MODEL_VERSION;
@@ -8,7 +9,7 @@ use crate::scenario::Scenario;
 use crate::stats::Summary;
 use crate::story::power_notes;
 use folkmoot_study::experiment::authority::Authority;
-use folkmoot_study::rights::Rights;
+use folkmoot_study::power_balance::Rights;
 use serde::Serialize;
 
 /// The results of one scenario over many runs.

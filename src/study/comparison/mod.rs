@@ -17,8 +17,7 @@
 //! A *finding*, in `finding`, is one difference with these judgements, its rank and its wording. It
 //! *counts* if it is significant, exceeds the metric's threshold, and is more than an effect of the
 //! end of the run. `rule_sets` joins the findings with and without the attack into the `View` of
-//! `view`. `alerts` words the warnings that open a report, and `authority` lays out the table of
-//! who decides what. `priced_change` is the shortest way to get the findings on one amendment.
+//! `view`. `alerts` words the warnings that open a report. `priced_change` is the shortest way to get the findings on one amendment.
 //!
 //! A difference is always the second rule set less the first. Findings are tested within their own
 //! pair of rule sets, so measuring more metrics changes none of them.
@@ -27,8 +26,7 @@
 
 #[doc(hidden)]
 pub mod alerts;
-#[doc(hidden)]
-pub mod authority;
+
 pub mod compare;
 pub(crate) mod credit;
 pub(crate) mod end_of_run;
@@ -50,8 +48,7 @@ mod significance;
 #[doc(hidden)]
 pub mod view;
 
-pub(crate) use crate::quantity::criterion::COSTS;
-pub(crate) use crate::quantity::criterion::Criterion;
+pub(crate) use crate::quantity::criterion::{COSTS, Criterion};
 pub use credit::NoCredit;
 pub(crate) use significance::significant_increase;
 pub use significance::{LEVEL, bounds};

@@ -1,12 +1,12 @@
 //! Joins the honest and the attacked comparison of some rule sets into the view of each pair.
 
 use super::alerts::{describe_alerts_of, describe_different_attacks};
-use super::authority::Authority;
 use super::compare::Comparison;
 use super::finding::{Finding, Role, Theme, attack_clause};
 use super::significance::SignificanceTest;
 use super::view::{Block, USEFUL_WORK, View};
 use crate::command_line::without_attack;
+use crate::power_balance::authority_text::Authority;
 use folkmoot_model::scenario::Scenario;
 
 /// Returns the rule sets with nobody dishonest. `None` if there is no attack, or if without it they

@@ -1,8 +1,8 @@
 //! One known fact, and whether a simulation agrees with it.
 
 use super::tally::{DAYS_PER_YEAR, Tally};
-use crate::authority::Authority;
 use crate::error::{Error, Refusal};
+use crate::power_balance::authority::Authority;
 use folkmoot_base::math::{ln, sqrt};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::quantile;

@@ -4,9 +4,9 @@
 use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
 use super::tally::{Counter, DAYS_PER_YEAR, Tally, WatchedRuns, counted_replicates};
 use super::workload::Workload;
-use crate::authority::Authority;
-use crate::authority::honest_runs::authority_of;
 use crate::command_line::without_attack;
+use crate::power_balance::authority::Authority;
+use crate::power_balance::authority::honest_runs::authority_of;
 use crate::quantity::duration_words;
 use crate::runs::variants::{Evaluator, Halt};
 use folkmoot_base::format::{count, count_of, list, trimmed, whole_percent, with_noun};

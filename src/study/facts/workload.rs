@@ -3,7 +3,7 @@
 
 use super::tally::Tally;
 use super::words::{odds, requests, yearly};
-use crate::authority::{Authority, MIN_NOTABLE_FAILURES};
+use crate::power_balance::authority::{Authority, MIN_NOTABLE_FAILURES};
 use folkmoot_base::units::share_of;
 use folkmoot_model::scenario::Scenario;
 

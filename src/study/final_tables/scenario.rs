@@ -1,10 +1,10 @@
 //! Builds the final tables and plots from the runs of one scenario.
 
 use super::sweep::{FinishedSweep, finish_raw, summarise_points};
-use crate::authority::Authority;
-use crate::authority::honest_runs::{HonestRuns, authority_of, mean_of_known};
 use crate::error::Error;
 use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
+use crate::power_balance::authority::Authority;
+use crate::power_balance::authority::honest_runs::{HonestRuns, authority_of, mean_of_known};
 use folkmoot_model::metrics::StageLedger;
 use folkmoot_model::scenario::Scenario;
 
@@ -76,7 +76,7 @@ pub(crate) fn finish_with(
         if plots != crate::plots::Plots::None {
             story.waits = waits_of(&story);
         }
-        let rights = crate::rights::Rights::read(folder, &plan.base, &authority)?;
+        let rights = crate::power_balance::Rights::read(folder, &plan.base, &authority)?;
         crate::plots::draw::write_all(
             folder,
             &story.with_rules(&authority, &rights),

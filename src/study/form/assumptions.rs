@@ -3,8 +3,8 @@
 use super::results::Results;
 use super::{FormSection, RECORDS};
 use crate::comparison::alerts::describe_suppositions;
-use crate::rights::watched_rows::steps_in_scope;
-use crate::rights::{TakingPart, differ_in_time_to_retract};
+use crate::power_balance::watched_rows::steps_in_scope;
+use crate::power_balance::{TakingPart, differ_in_time_to_retract};
 use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_base::text::capital;
 

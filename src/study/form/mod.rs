@@ -48,10 +48,10 @@ pub use html::STYLE;
 pub use line::{Clause, FormCell, FormLine, FormSection, Standing};
 pub use verdict::FormVerdict;
 
-use crate::authority::side_name;
 use crate::comparison::finding::Remark;
 use crate::comparison::view::ComparedRuleSets;
-use crate::rights::Rights;
+use crate::power_balance::Rights;
+use crate::power_balance::authority::side_name;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;

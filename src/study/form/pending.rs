@@ -4,7 +4,7 @@ use super::{ComparisonForm, FormCell};
 use crate::comparison::compare::Comparison;
 use crate::comparison::finding::Remark;
 use crate::comparison::view::{ComparedRuleSets, SignificanceTest};
-use crate::rights::Rights;
+use crate::power_balance::Rights;
 use folkmoot_model::scenario::Scenario;
 
 pub(super) const PENDING: &str = "\u{2026}";

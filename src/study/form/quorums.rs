@@ -2,8 +2,8 @@
 
 use super::results::Results;
 use super::{FormCell, FormLine, FormVerdict, Subject};
-use crate::rights::describe_taking_part_in;
-use crate::rights::watched_rows::{has_quorum, steps_in_scope};
+use crate::power_balance::describe_taking_part_in;
+use crate::power_balance::watched_rows::{has_quorum, steps_in_scope};
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{capital, verb_ending_after};
 use folkmoot_model::metrics::id::MISSED_QUORUM_SHARE;

@@ -1,12 +1,12 @@
 //! Turns the findings of paired runs into the cells of a form.
 
 use super::{FormCell, FormLine, FormVerdict};
-use crate::authority::Authority;
 use crate::comparison::compare::Comparison;
 use crate::comparison::finding::{Finding, Findings, Quantity, attack_clause};
 use crate::comparison::view::ComparedRuleSets;
+use crate::power_balance::Rights;
+use crate::power_balance::authority::Authority;
 use crate::quantity::STANDSTILL;
-use crate::rights::Rights;
 use folkmoot_model::scenario::Scenario;
 
 /// All that was simulated for a form.

@@ -1,8 +1,8 @@
 //! How many requests some rows of who decides what have in the runs, and how long they wait.
 
 use super::Subject;
-use crate::authority::Authority;
-use crate::comparison::authority::count_in_words;
+use crate::power_balance::authority::Authority;
+use crate::power_balance::authority_text::count_in_words;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::units::{Money, share_of};
 use folkmoot_model::scenario::{Pays, Scenario};

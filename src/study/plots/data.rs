@@ -88,7 +88,7 @@ pub enum Chart<'s> {
     Arrows(Vec<Arrow>),
     /// Who pays, who decides, and what each side can do.
     #[doc(hidden)]
-    Rights(crate::rights::Rights),
+    Rights(crate::power_balance::Rights),
     /// The names of the rule sets, and what attacks take under each.
     #[doc(hidden)]
     Losses(Vec<&'static str>, Vec<LossRow>),

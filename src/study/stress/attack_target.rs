@@ -3,7 +3,7 @@
 use super::{SearchOptions, two_digits};
 use crate::amendments::controls::sanctions_accused;
 use crate::amendments::two_digits_down;
-use crate::rights::absence::has_quorum;
+use crate::power_balance::absence::has_quorum;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};

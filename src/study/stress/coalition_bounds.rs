@@ -5,7 +5,7 @@
 //! when weights are equal and nearly so otherwise.
 
 use super::evolution::Phase;
-use crate::rights::absence::fewest_absentees;
+use crate::power_balance::absence::fewest_absentees;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::rules::quorum::least;

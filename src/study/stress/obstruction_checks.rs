@@ -5,8 +5,8 @@
 //! A veto for everybody ends theft, and lets anybody halt the work or ask a ransom for it.
 
 use super::lines::seats;
+use crate::power_balance::blocking::{can_stop, holders, is_stopped_by_absence};
 use crate::requests::demand::HonestDemand;
-use crate::rights::blocking::{can_stop, holders, is_stopped_by_absence};
 use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, share_of};

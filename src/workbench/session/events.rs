@@ -14,7 +14,7 @@ use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Group, Scenario};
 use folkmoot_study::command_line::Edit;
 use folkmoot_study::export::brief::numbers::duration_words;
-use folkmoot_study::rights::leaving_edit;
+use folkmoot_study::power_balance::leaving_edit;
 
 /// Returns the edits by which a tenth of each paying group of `MANY_MEMBERS` or more gives notice,
 /// a quarter of the way through the run. Returns `None` if there is no such group, or the scenario

@@ -8,7 +8,7 @@ use folkmoot::rules::Asks;
 use folkmoot::runs::Worker;
 use folkmoot::scenario::Scenario;
 use folkmoot::units::{GroupId, Tick};
-use folkmoot_study::rights::DisputeMetrics;
+use folkmoot_study::power_balance::DisputeMetrics;
 use std::sync::atomic::AtomicBool;
 
 const RESPONSES: [Response; 5] =

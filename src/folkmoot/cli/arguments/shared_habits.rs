@@ -5,8 +5,8 @@ use crate::cli::{Failure, habits_text};
 use crate::scenario::Scenario;
 use crate::text::name;
 use folkmoot_base::format::{distinct, list};
-use folkmoot_study::authority::Authority;
 use folkmoot_study::facts::{Habits, carried_values, check_against_rules, match_special_meetings};
+use folkmoot_study::power_balance::authority::Authority;
 use serde::Serialize;
 use std::num::NonZeroUsize;
 

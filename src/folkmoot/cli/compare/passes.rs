@@ -8,7 +8,7 @@ use crate::folder::Checkpoint;
 use crate::report::{Alternative, CompareReport};
 use crate::stress::Halt;
 use folkmoot_study::experiment::view::{finding_metrics, honest_rule_sets};
-use folkmoot_study::rights::{DisputeRunner, Rights};
+use folkmoot_study::power_balance::{DisputeRunner, Rights};
 
 /// The passes over the rule sets, and how far they have come.
 pub(super) struct Passes<'a> {

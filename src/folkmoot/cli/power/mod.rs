@@ -30,7 +30,7 @@ use crate::experiment::{BESIDE, measure_power_with_failures};
 use crate::report::power::PowerReport;
 use crate::scenario::{Repeats, Scenario};
 use crate::stress::Halt;
-use folkmoot_study::rights::{DisputeRunner, Rights};
+use folkmoot_study::power_balance::{DisputeRunner, Rights};
 use std::path::PathBuf;
 use std::process::ExitCode;
 

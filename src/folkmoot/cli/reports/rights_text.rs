@@ -7,7 +7,7 @@ use crate::scenario::Scenario;
 use crate::text::{message_line, name, shortened};
 use folkmoot_base::format::{count, distinct, whole_percent};
 use folkmoot_base::text::verb_ending_after;
-use folkmoot_study::rights::{
+use folkmoot_study::power_balance::{
     Holder, Rights, SidePower, SideRole, describe_blocked_budgets, leaving_verb,
 };
 

@@ -14,7 +14,7 @@ use folkmoot_study::experiment::sweep_notices::{
     describe_rare_steps, missing_sides, overloaded_teams, unshared_values,
 };
 use folkmoot_study::facts::Habits;
-use folkmoot_study::rights::{DisputeRunner, describe_full_turnout};
+use folkmoot_study::power_balance::{DisputeRunner, describe_full_turnout};
 use std::num::NonZeroUsize;
 
 /// Warns of settings that do not mean what they say, which is known before the first run. With

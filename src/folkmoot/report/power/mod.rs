@@ -9,7 +9,7 @@ pub mod stages;
 use crate::metrics::PowerBalance;
 use crate::scenario::{ChangeSet, Scenario};
 use crate::story::power_notes;
-use folkmoot_study::rights::Rights;
+use folkmoot_study::power_balance::Rights;
 use serde::Serialize;
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use super::{LEVEL, Pair};
 use crate::comparison::credit::{Evidence, Funding, criterion_like};
 use crate::comparison::{Criterion, significant_increase};
-use crate::rights::watched_rows::{has_quorum, steps_in_scope};
+use crate::power_balance::watched_rows::{has_quorum, steps_in_scope};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::{Kind, mean};
 use folkmoot_model::metrics::{Column, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};

@@ -5,7 +5,7 @@ use crate::comparison::Criterion;
 use crate::comparison::finding::{AUDIT_FEES, Finding, Findings, Role, loss_metric};
 use crate::comparison::metrics::DELIVERY_DELAY;
 use crate::comparison::significance::SignificanceTest;
-use crate::rights::differ_in_time_to_retract;
+use crate::power_balance::differ_in_time_to_retract;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 

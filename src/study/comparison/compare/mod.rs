@@ -28,11 +28,11 @@ pub(crate) use credit::evidence_metrics;
 pub use robustness::RangeCheck;
 
 use super::NoCredit;
-use super::authority::Authority;
 use super::power_balance::balance_of;
 use super::robustness::{Coverage, FirstQuestion, Robustness};
 use crate::error::Error;
-use crate::rights::Rights;
+use crate::power_balance::Rights;
+use crate::power_balance::authority_text::Authority;
 use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
 use crate::runs::{Pool, Run, Status, Worker, in_order};
 use folkmoot_base::stats::{self, Paired, Summary};

@@ -11,7 +11,7 @@ mod list;
 mod remark;
 mod words;
 
-use crate::comparison::authority::MeanOf;
+use crate::power_balance::authority_text::MeanOf;
 use crate::quantity::STANDSTILL;
 pub use crate::quantity::{
     Quantity, Role, Scale, Theme, attack_clause, attack_notice, headline_metrics, loss_metric,

@@ -1,10 +1,10 @@
 //! Grid 3: the fewest who can pay themselves on each changed row, and the most that they can take.
 
 use super::columns::{self, Column, name_rows_among};
-use crate::authority::side_name;
 use crate::form::rules::gather;
 use crate::form::rules::rings::{PayingRow, RowRings, ThinMeeting, limits_of_ring};
 use crate::form::{Grid, GridLine};
+use crate::power_balance::authority::side_name;
 use crate::stress::Ring;
 use folkmoot_base::format::{count, exact_money, list};
 use folkmoot_base::text::capital;

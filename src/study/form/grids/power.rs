@@ -1,11 +1,11 @@
 //! Grid 5: the seats of each group, and what it can do on each changed row if it acts as one.
 
 use super::columns::{self, Column, DASH, name_rows_among};
-use crate::authority::side_name;
 use crate::form::rules::groups::{GroupColumn, Groups};
 use crate::form::rules::standing::{GroupStanding, Reach, SeatShare};
 use crate::form::rules::{RowWays, name_rows};
 use crate::form::{FormLine, Grid, GridBlock, GridCell, GridLine, Standing};
+use crate::power_balance::authority::side_name;
 use folkmoot_base::format::{count, distinct, joined, percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::story::authority::Row;

@@ -1,10 +1,10 @@
 //! Grid 1: the steps of every paying or changed row, with its number of requests and its wait.
 
-use crate::authority::Authority;
-use crate::comparison::authority::count_in_words;
 use crate::form::rules::{gather, name_rows};
 use crate::form::workload::{Workload, wait_of};
 use crate::form::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
+use crate::power_balance::authority::Authority;
+use crate::power_balance::authority_text::count_in_words;
 use crate::quantity::rounded;
 use folkmoot_base::format::whole_percent;
 use folkmoot_model::scenario::Scenario;

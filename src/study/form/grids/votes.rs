@@ -1,13 +1,13 @@
 //! Grid 4: how many members it takes to pass or to block each step of the changed rows.
 
 use super::columns::{self, Column, DASH, name_rows_among};
-use crate::authority::side_name;
 use crate::form::rules::steps::StepOnWay;
 use crate::form::rules::{RowWays, gather};
 use crate::form::{Grid, GridLine};
-use crate::rights::row_way::RowWay;
-use crate::rights::step_counts::{Fewest, StepCounts};
-use crate::rights::step_seats::{body_name, members};
+use crate::power_balance::authority::side_name;
+use crate::power_balance::row_way::RowWay;
+use crate::power_balance::step_counts::{Fewest, StepCounts};
+use crate::power_balance::step_seats::{body_name, members};
 use folkmoot_base::format::{count, distinct, list};
 use folkmoot_base::rules::{Asks, Ending, Mechanism};
 use folkmoot_base::text::capital;

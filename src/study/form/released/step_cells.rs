@@ -2,10 +2,10 @@
 
 use crate::form::FormCell;
 use crate::form::rules::steps::StepOnWay;
-use crate::rights::row_way::RowWay;
+use crate::power_balance::row_way::RowWay;
 
-use crate::rights::step_counts::{Absence, Fewest, StepCounts};
-use crate::rights::step_seats::members;
+use crate::power_balance::step_counts::{Absence, Fewest, StepCounts};
+use crate::power_balance::step_seats::members;
 use folkmoot_base::format::{count, exact_money, verb_ending};
 use folkmoot_base::rules::{Asks, Ending};
 use folkmoot_base::units::BodyId;

@@ -3,7 +3,7 @@
 use super::{NO_SUCH_DECISION, RowWays, pays_out};
 use crate::form::released::join_rows;
 use crate::form::{FormCell, FormLine, Subject};
-use crate::rights::row_way::RowWay;
+use crate::power_balance::row_way::RowWay;
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{MainWay, Visit};

@@ -16,8 +16,8 @@ pub(super) mod standing;
 pub(super) mod steps;
 
 use super::{FROM_THE_RULES, FormSection, grids, released};
+use crate::power_balance::row_way::{RowWay, seeded};
 use crate::requests::demand::HonestDemand;
-use crate::rights::row_way::{RowWay, seeded};
 use crate::stress::Rings;
 use folkmoot_model::control::CostBand;
 use folkmoot_model::engine::Simulation;

@@ -2,9 +2,9 @@
 
 use super::RowWays;
 use crate::form::FormCell;
+use crate::power_balance::row_way::RowWay;
+use crate::power_balance::step_counts::{Fewest, StepCounts};
 use crate::quantity::Scale;
-use crate::rights::row_way::RowWay;
-use crate::rights::step_counts::{Fewest, StepCounts};
 use crate::stress::{Ring, Rings};
 use folkmoot_base::format::{count, exact_money};
 use folkmoot_base::units::Money;

@@ -1,10 +1,10 @@
 //! What some groups can do about the requests of one row, if they vote as one against all others.
 
 use crate::form::Standing;
-use crate::rights::route_game::RouteGame;
-use crate::rights::row_way::{RowWay, StreamWay};
+use crate::power_balance::route_game::RouteGame;
+use crate::power_balance::row_way::{RowWay, StreamWay};
 
-use crate::rights::step_seats::{StageSeats, body_name, group_of_seat, members, members_of};
+use crate::power_balance::step_seats::{StageSeats, body_name, group_of_seat, members, members_of};
 use folkmoot_base::format::distinct;
 use folkmoot_base::power::Seat;
 use folkmoot_base::rules::route::{self, Decider};

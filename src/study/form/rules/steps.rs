@@ -1,9 +1,9 @@
 //! The steps on the way of a row: who is asked, when, and what follows a refusal.
 
 use super::gather;
-use crate::rights::row_way::{RowWay, StreamWay};
-use crate::rights::step_counts::Fewest;
-use crate::rights::step_seats::{StageSeats, body_name};
+use crate::power_balance::row_way::{RowWay, StreamWay};
+use crate::power_balance::step_counts::Fewest;
+use crate::power_balance::step_seats::{StageSeats, body_name};
 use folkmoot_base::format::list;
 use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
 use folkmoot_base::sort::StableSort;

@@ -1,14 +1,13 @@
 //! The data for the plots of a run, by metric id. Missing data is drawn as absent.
 
 use super::super::{Head, RuleSetSummary};
-use crate::authority::Authority;
-use crate::authority::honest_runs::HonestRuns;
 use crate::folder::series::Spread;
-use crate::folder::{Counts, Date, Finding};
-use crate::folder::{LEVEL, known};
+use crate::folder::{Counts, Date, Finding, LEVEL, known};
+use crate::power_balance::Rights;
+use crate::power_balance::authority::Authority;
+use crate::power_balance::authority::honest_runs::HonestRuns;
 use crate::quantity::attack_notice;
 use crate::requests::Waits;
-use crate::rights::Rights;
 use folkmoot_base::format::with_noun;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;

@@ -5,7 +5,7 @@ use super::canvas::{Anchor, Canvas, wrap_text};
 use super::frame::Frame;
 use super::side_bars::{describe, fitted};
 use super::style::{AMBER, GREY, GRID, Ink, NAME, STRONG, TEAL};
-use crate::rights::{Rights, SidePower, SideRole, describe_time_to_decide, leaving_verb};
+use crate::power_balance::{Rights, SidePower, SideRole, describe_time_to_decide, leaving_verb};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;

@@ -6,7 +6,7 @@ use super::style::{BLACK, Font, Ink, NAME, PALE, PURPLE, STRONG, WHITE};
 use super::{multi_scenario_page, side_bars};
 use crate::error::Error;
 use crate::plots::Picture;
-use crate::rights::{N_COLOURS, Rights};
+use crate::power_balance::{N_COLOURS, Rights};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::capital;
 

@@ -7,15 +7,15 @@ use crate::amendments::steps::{meetings_path, money_steps};
 use crate::amendments::two_digits;
 use crate::facts::do_facts_confirm_refusals;
 use crate::plan::Plan;
+use crate::power_balance::{
+    SideMeasure, describe_blocked_budgets, describe_sides, describe_taking_part_in, exit_caveats,
+    side_measures,
+};
 use crate::quantity::failures::{
     ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures, describe_money_running_out,
 };
 use crate::quantity::{
     Threshold, attack_clause, attack_notice, moves_money, quoted, rounded_money,
-};
-use crate::rights::{
-    SideMeasure, describe_blocked_budgets, describe_sides, describe_taking_part_in, exit_caveats,
-    side_measures,
 };
 use folkmoot_base::format::{count, distinct, list, whole_percent, with_noun};
 use folkmoot_base::stats::mean;

@@ -4,7 +4,7 @@
 use super::{Response, SAMPLED, Survey, SweepContext};
 use crate::folder::LEVEL;
 use crate::plan::{Plan, ends_in};
-use crate::rights::absence::absentees_under_quorum;
+use crate::power_balance::absence::absentees_under_quorum;
 use crate::tables::Measure;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Summary, rank_settings};

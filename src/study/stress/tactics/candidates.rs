@@ -1,6 +1,6 @@
 //! The blocs that are tried: sets of groups, each in the order of the scenario.
 
-use crate::rights::absence::absence_stops;
+use crate::power_balance::absence::absence_stops;
 use folkmoot_base::format::distinct;
 use folkmoot_base::power::passes;
 use folkmoot_base::random::Key;

@@ -3,7 +3,7 @@
 use super::ring_sizes::has_gain;
 use super::summary::leading;
 use super::{Wording, row_label};
-use crate::comparison::authority::{Authority, ShownTable};
+use crate::power_balance::authority_text::{Authority, ShownTable};
 use crate::quantity::quoted;
 use crate::stress::obstruction_checks::MAX_OBSTRUCTORS;
 

@@ -2,8 +2,8 @@
 //! out.
 
 use super::{Wording, leading_line, row_label};
-use crate::comparison::authority::ShownTable;
 use crate::grid::Grid;
+use crate::power_balance::authority_text::ShownTable;
 use crate::quantity::quoted;
 use crate::stress::remedy_drafts::removes_thieves;
 use crate::stress::rows::{MIN_RISE, attack_of};

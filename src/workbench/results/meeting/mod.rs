@@ -34,7 +34,7 @@ use crate::session::Staged;
 use folkmoot_base::format;
 use folkmoot_study::export::brief::numbers::duration_words;
 use folkmoot_study::form::{ComparisonForm, Grid};
-use folkmoot_study::rights::Rights;
+use folkmoot_study::power_balance::Rights;
 use released::{PowerBlock, figures, voting_power};
 use serde::Serialize;
 

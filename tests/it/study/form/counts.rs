@@ -8,7 +8,7 @@ use folkmoot::rules::quorum::Quorum;
 use folkmoot::rules::{Asks, Count, Ending, Facts, GameForm, Mechanism, Side, Stage};
 use folkmoot::scenario::{Meetings, Scenario};
 use folkmoot::units::{SourceId, StageId, Ticks, Weight};
-use folkmoot_study::rights::counts_of_step;
+use folkmoot_study::power_balance::counts_of_step;
 use std::collections::BTreeSet;
 use std::path::Path;
 

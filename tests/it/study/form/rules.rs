@@ -61,12 +61,12 @@ fn a_dropped_step_leaves_the_next_one_beside_itself() {
         "31 of 60 approve (19 at the lowest turnout); 25 block by staying away, or 30 by voting";
     assert_eq!(steps[1], [ballot; 2]);
 
-    let rights = folkmoot_study::rights::Rights::of_rules(&[&now, &proposed]);
+    let rights = folkmoot_study::power_balance::Rights::of_rules(&[&now, &proposed]);
     assert!(
         rights
             .lines
             .iter()
-            .all(|it| it.measure != folkmoot_study::rights::Measure::FewestAbsentees)
+            .all(|it| it.measure != folkmoot_study::power_balance::Measure::FewestAbsentees)
     );
 }
 

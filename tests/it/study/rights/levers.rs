@@ -2,8 +2,8 @@
 
 use super::{CLUB, Edits, FUND, OBJECTIONS, PARTNERSHIP, ROUTE, WINDOW, measure};
 use crate::support::Place;
-use folkmoot_study::rights::SideFigures;
-use folkmoot_study::rights::SideRole::{self, Funders, Lead, Staff};
+use folkmoot_study::power_balance::SideFigures;
+use folkmoot_study::power_balance::SideRole::{self, Funders, Lead, Staff};
 
 const BUDGETS: &str = include_str!("../../../../scenarios/partnership_budgets.toml");
 const FUNDER_CONTROL: &str = include_str!("../../../../scenarios/funder_control.toml");

@@ -12,7 +12,7 @@ mod withdrawal;
 use crate::support::{Place, edited};
 use folkmoot::runs::Worker;
 use folkmoot::scenario::Scenario;
-use folkmoot_study::rights::{DisputeMetrics, DisputeRunner, Rights, SideFigures, SideRole};
+use folkmoot_study::power_balance::{DisputeMetrics, DisputeRunner, Rights, SideFigures, SideRole};
 use std::sync::atomic::AtomicBool;
 
 type Edits<'a> = &'a [(&'a str, &'a str)];

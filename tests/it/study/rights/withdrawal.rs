@@ -1,7 +1,7 @@
 //! What funders withdraw if they decide to leave on an ordinary day, and what that costs.
 
 use super::{Edits, figures_of, swept};
-use folkmoot_study::rights::SideRole::Funders;
+use folkmoot_study::power_balance::SideRole::Funders;
 
 /// The fund spends its money evenly, and nearly all of it.
 const FUND: &str = r#"

@@ -9,7 +9,7 @@ use crate::results::memo::{Memo, Pause};
 use folkmoot_base::stats::mean;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_study::rights::{DisputeMeans, DisputeRunner, absentees_who_stop};
+use folkmoot_study::power_balance::{DisputeMeans, DisputeRunner, absentees_who_stop};
 use folkmoot_study::runs::sha256;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;

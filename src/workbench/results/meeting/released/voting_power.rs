@@ -13,7 +13,7 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::{GroupBalance, PowerBalance};
 use folkmoot_model::scenario::{Body, Group, Scenario};
 use folkmoot_model::world::World;
-use folkmoot_study::rights::Holder;
+use folkmoot_study::power_balance::Holder;
 use serde::Serialize;
 
 #[derive(Serialize)]

@@ -5,7 +5,7 @@ use folkmoot_base::format::{distinct, fixed, list, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
-use folkmoot_study::rights::{Rights, leaving_verb};
+use folkmoot_study::power_balance::{Rights, leaving_verb};
 use serde::Serialize;
 
 /// The most columns that a room can read. Beyond that, sides whose figures do not differ go.

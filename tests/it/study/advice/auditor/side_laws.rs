@@ -10,7 +10,7 @@ use crate::support::{edited, parse};
 use folkmoot::scenario::Scenario;
 use folkmoot::story::authority::AuthorityTable;
 use folkmoot_study::form::{Standing, Subject, sections_from_rules};
-use folkmoot_study::rights::{Side, SideRole};
+use folkmoot_study::power_balance::{Side, SideRole};
 use std::collections::BTreeSet;
 use toml::Table;
 

@@ -13,7 +13,7 @@ use folkmoot::scenario::Scenario;
 use folkmoot::story::authority::AuthorityTable;
 use folkmoot::units::Money;
 use folkmoot_study::amendments::steps::{NewStep, must_go_first};
-use folkmoot_study::rights::Side;
+use folkmoot_study::power_balance::Side;
 
 fn drafted(text: &str, option: &str) -> Option<Plan> {
     let place = Place::new();

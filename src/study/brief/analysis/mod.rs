@@ -1,0 +1,431 @@
+//! The analysis behind a brief: how each rule set performs, which to choose, and which assumptions
+//! would reverse that choice.
+//!
+//! ```text
+//!   rule sets as they are             --> paired runs         --> the leads
+//!   160 plausible sets of assumptions --> a few runs each     --> verdicts, and the choice
+//!   every question halved and doubled --> screening runs      --> other choices? the whole table
+//!   answers that seem to reverse it   --> many runs           --> switching values
+//!   every rule of the choice, there   --> few runs, then many --> a change that helps
+//! ```
+//!
+//! Start with `analyse_rule_sets` in this file, which takes these steps in order. `trial_runner`
+//! simulates the runs, always with common random numbers, and `trials` holds their values.
+//! `priority` orders the criteria, `elimination` applies them one by one, and `recommendation`
+//! decides which differences count and how sure the choice is. `robustness` adds the verdicts, and
+//! `findings` compares the same runs as `compare` does. The last three steps are in `appendix`,
+//! which only released outputs need.
+//!
+//! A *trial* is one run of a rule set. In the code, a `row` is a `Criterion` and a `set` is the
+//! index of a rule set. A *switch* is an assumption for which another answer changes the
+//! recommendation.
+//!
+//! Once the assumptions have been checked, only a lead that holds eliminates a rule set. At least
+//! one rule set always remains.
+//!
+//! # Source
+//! Switching values: HM Treasury, "The Green Book" (2022), 5.63 and 5.64.
+
+mod appendix;
+mod elimination;
+mod findings;
+mod priority;
+mod recommendation;
+mod robustness;
+mod trial_runner;
+mod trials;
+
+pub use crate::comparison::{LEVEL, NoCredit, bounds};
+pub use crate::quantity::criterion::{Criterion, Means, Values};
+pub use crate::quantity::failures::hardly_ever_has_quorum;
+pub use appendix::example_proposal::{Attempt, End};
+pub use elimination::Shortlist;
+
+pub use crate::comparison::questions::Respondent;
+pub use appendix::leads::LostLead;
+pub use appendix::rule_change::Remedy;
+#[doc(hidden)]
+pub use findings::Comparisons;
+pub use priority::{Priorities, Priority};
+pub use recommendation::Recommendation;
+#[doc(hidden)]
+pub use robustness::RangeRunner;
+pub use trials::Trials;
+
+use crate::comparison::robustness::{SampleSize, Worlds};
+use crate::error::Error;
+use crate::power_balance::authority_text::Authority;
+use crate::runs::Pool;
+use crate::runs::variants::{Halt, Sample, unless_interrupted};
+use appendix::assumptions::{Assumption, questions};
+use appendix::screening::Screening;
+use appendix::{example_proposal, final_say, rule_change};
+use folkmoot_base::sort::StableSort;
+use folkmoot_model::scenario::{Parameter, Scenario};
+use std::sync::atomic::AtomicBool;
+use trial_runner::TrialRunner;
+use trials::{PowerDetail, authority_of};
+
+/// The input of a brief's analysis: the rule sets and the numbers of runs.
+pub struct BriefRequest<'a> {
+    /// The rule sets; all have the same seed.
+    pub scenarios: &'a [Scenario],
+    /// The numeric parameters of each rule set.
+    pub numbers: &'a [Vec<Parameter>],
+    /// The number of runs of each rule set.
+    pub trials: u64,
+    /// The number of screening runs for each changed assumption; 0 skips the screening.
+    pub screened: u64,
+    /// The number of threads; it does not affect the results.
+    pub threads: usize,
+}
+
+/// The result of a brief's analysis: the runs, the recommendation, and the assumptions that would
+/// change it.
+#[derive(serde::Serialize)]
+pub struct Brief {
+    /// The runs of the rule sets under the stated assumptions.
+    pub trials: Trials,
+    /// The recommended rule set.
+    pub choice: Recommendation,
+    /// By rule set and group, two shares in the final deciding stage on the first day: of the
+    /// votes, and of the Banzhaf power. Both are weighted by the money asked for.
+    pub first_day: Vec<Vec<[Option<f64>; 2]>>,
+    /// Every question that was varied, with the choice at each answer.
+    pub asked: Vec<Inquiry>,
+    /// The questions for which another answer changes the recommendation: a board's questions
+    /// first, then by the money at stake.
+    pub switches: Vec<DecisiveAssumption>,
+    /// A small change of the rule set to choose that makes it the choice in more cases; `None` if
+    /// no single step does.
+    pub change: Option<Remedy>,
+    /// One request under every rule set; `None` if none differs in its fate.
+    #[serde(skip)]
+    pub attempt: Option<Attempt>,
+    /// The choice if every lead under the stated assumptions counted, whether it holds or not.
+    /// `asked`, `switches` and `change` are about this one.
+    pub stated_choice: Recommendation,
+    /// The differences as `compare` finds them.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub comparisons: Comparisons,
+}
+
+/// What an analysis decides by, and what it includes.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub struct AnalysisOptions<'a> {
+    pub priorities: Priorities,
+    /// Whether differences get their verdicts.
+    pub checks_ranges: bool,
+    /// Whether to search for [`Brief::attempt`], which takes runs of its own.
+    pub finds_example: bool,
+    /// Called when the honest runs are done, with a function that builds their table of who decides
+    /// what.
+    pub on_honest_runs: &'a dyn Fn(&dyn Fn() -> Authority),
+}
+
+#[doc(hidden)]
+impl AnalysisOptions<'_> {
+    /// Returns the options of the released functions, which fill every field of a [`Brief`].
+    pub fn whole(priorities: Priorities, checks_ranges: bool) -> Self {
+        AnalysisOptions { priorities, checks_ranges, finds_example: true, on_honest_runs: &|_| () }
+    }
+}
+
+/// A question about an assumption, with the results under each answer.
+#[derive(serde::Serialize)]
+pub struct Inquiry {
+    /// The question.
+    pub ask: String,
+    /// A supposition, with `{}` for an answer.
+    pub when: String,
+    /// Who would ask the question, and could answer it.
+    pub asker: Respondent,
+    /// The result under each answer, in order, including the assumed answer.
+    pub steps: Vec<AssumptionResult>,
+}
+
+/// An assumption for which another answer changes the recommendation.
+#[derive(serde::Serialize)]
+pub struct DecisiveAssumption {
+    /// The question.
+    pub ask: String,
+    /// A supposition, with `{}` for an answer.
+    pub when: String,
+    /// Who would ask the question, and could answer it.
+    pub asker: Respondent,
+    /// The result under each answer, in order, including the assumed answer.
+    pub steps: Vec<AssumptionResult>,
+    /// The index in `steps` of the answer that changes the recommendation and is closest to the
+    /// assumed answer.
+    pub nearest: usize,
+    /// How much more money the recommended rule set loses under the `nearest` answer than the rule
+    /// set that is then best.
+    pub at_stake: f64,
+    /// What was assumed, if that is one percentage: `60 %`.
+    #[doc(hidden)]
+    pub assumed_share: Option<String>,
+    /// The index of the step that counts one person, and `when` with its verb in the singular.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub singular: Option<(usize, String)>,
+}
+
+/// The results of the rule sets under one answer to a question about an assumption.
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
+pub struct AssumptionResult {
+    /// The answer in words, such as `half as often`.
+    pub words: String,
+    /// Whether this is the answer that the scenarios assume.
+    pub assumed: bool,
+    /// The index of the rule set to choose under this answer.
+    pub best: usize,
+    /// The means of the criteria in `Criterion::ALL`, under each rule set.
+    pub means: Vec<Means>,
+    /// The number of trials behind the means.
+    pub n: usize,
+    /// Whether the recommended rule set loses significantly more money than its
+    /// [reference](Recommendation::reference), by more than half of the threshold.
+    pub loses: bool,
+    /// The criterion on which `best` wins; `None` if it ties with another rule set.
+    pub decided_by: Option<Criterion>,
+    /// The leads that the brief claims and that do not hold under this answer.
+    pub lost_leads: Vec<LostLead>,
+    /// The rows of [`Criterion::COMPARED`] under each rule set. Formal power may be a mean over
+    /// fewer trials than `n`.
+    #[serde(skip)]
+    pub values: Vec<Values>,
+    /// The means of the criteria of [`Criterion::EVERY`] that `values` lacks, under each rule set.
+    #[serde(skip)]
+    pub further_values: Vec<Vec<Option<f64>>>,
+}
+
+impl AssumptionResult {
+    /// Returns the mean of a criterion under a rule set.
+    pub fn value(&self, set: usize, row: Criterion) -> Option<f64> {
+        *self.values[set].iter().chain(&self.further_values[set]).nth(row as usize)?
+    }
+
+    /// Returns the mean money lost to theft and audit fees under a rule set, in major units.
+    pub fn taken(&self, set: usize) -> f64 {
+        self.means[set][Criterion::Taken as usize].unwrap_or(0.0)
+    }
+}
+
+/// Runs the analysis with the default priorities; `None` if `stop` was set. Calls `seen` as each
+/// step begins, with the number of steps.
+///
+/// # Errors
+/// When the machine has no room for the runs.
+pub fn brief(
+    request: &BriefRequest,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Option<Brief>, Error> {
+    brief_by_priority(request, Priorities::default(), stop, seen)
+}
+
+/// Runs the analysis as [`brief`] does, but `priorities` decide the choice, both as assumed and
+/// under every other assumption.
+///
+/// # Errors
+/// When the machine has no room for the runs.
+pub fn brief_by_priority(
+    request: &BriefRequest,
+    priorities: Priorities,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Option<Brief>, Error> {
+    unless_interrupted(analyse_rule_sets(
+        request,
+        AnalysisOptions::whole(priorities, false),
+        stop,
+        seen,
+    ))
+}
+
+/// Runs the rule sets, recommends one, and searches for assumptions that would change the
+/// recommendation.
+pub(crate) fn analyse_rule_sets(
+    request: &BriefRequest,
+    options: AnalysisOptions,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Brief, Halt> {
+    let AnalysisOptions { priorities, checks_ranges, .. } = options;
+    let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop)
+        .with_thefts_apart(request.scenarios);
+    let first_day: Vec<Vec<[Option<f64>; 2]>> =
+        request.scenarios.iter().map(final_say::first_day).collect();
+    let deciding: Vec<Option<usize>> =
+        first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
+
+    let bytes =
+        request.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
+    let pool = Pool::start(request.threads, u64::MAX, bytes, stop)?;
+    let ask = || {
+        if request.screened > 0 {
+            questions(request.scenarios, request.numbers, &deciding)
+        } else {
+            Vec::new()
+        }
+    };
+    let questions = pool.install(ask);
+    let all = questions.len() + 1 + if checks_ranges { SampleSize::USUAL.n_worlds } else { 0 };
+    seen(all);
+
+    let scenarios = Vec::from_iter(request.scenarios);
+    let on_honest =
+        |samples: &[Sample]| (options.on_honest_runs)(&|| authority_of(&scenarios, samples));
+    let trials = runner.run_watched(
+        scenarios.clone(),
+        0..request.trials,
+        PowerDetail::ByGroup,
+        &on_honest,
+    )?;
+    let stated_choice = trials.choice();
+    let (judged, choice, worlds) = if checks_ranges {
+        judge_across_ranges(request, trials.clone(), stop, &mut || seen(all))?
+    } else {
+        (trials.clone(), stated_choice.clone(), None)
+    };
+    let comparisons = trials.compare(request.scenarios, worlds.as_ref());
+
+    let pair @ [best, _] = [stated_choice.best, stated_choice.reference()];
+    let mut leads = trials.sized_leads(pair);
+    leads.retain(|(row, _)| judged.may_claim(row.metric_id(), pair));
+    let [runner, serial] =
+        [request.threads, 1].map(|threads| runner.reusing(request.scenarios, &trials, threads));
+    let screening = Screening { request, baseline: &trials, pair, leads, runner: &serial };
+    let answers = screening.answer_all(&questions, &pool, &mut || seen(all))?;
+
+    let mut asked = Vec::new();
+    let mut reversals = Vec::new();
+    for (question, steps) in questions.into_iter().zip(answers) {
+        let inquiry = Inquiry {
+            ask: question.ask.clone(),
+            when: question.when.clone(),
+            asker: question.asker,
+            steps,
+        };
+        reversals.extend(find_reversal(question, inquiry.steps.clone(), best));
+        asked.push(inquiry);
+    }
+    reversals.stable_sort_by(|(a, _), (b, _)| {
+        a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake))
+    });
+
+    let sought = reversals
+        .iter()
+        .enumerate()
+        .filter(|(number, (switch, _))| needs_rule_change(*number, switch, &trials));
+    let mut changes = sought.map(|(number, (switch, supposed))| {
+        rule_change::find_best(request, best, number, switch, supposed, &runner)
+    });
+    let change = changes.find_map(Result::transpose).transpose()?;
+
+    let attempt = if options.finds_example { example_proposal::find(request, stop)? } else { None };
+    let switches = reversals.into_iter().map(|(switch, _)| switch).collect();
+    Ok(Brief {
+        trials: judged,
+        choice,
+        first_day,
+        asked,
+        switches,
+        change,
+        attempt,
+        stated_choice,
+        comparisons,
+    })
+}
+
+/// Runs the plausible sets of assumptions. Returns the trials with their verdicts, the
+/// recommendation that follows, and the runs behind the verdicts.
+fn judge_across_ranges(
+    request: &BriefRequest,
+    mut trials: Trials,
+    stop: &AtomicBool,
+    done: &mut dyn FnMut(),
+) -> Result<(Trials, Recommendation, Option<Worlds>), Halt> {
+    let runner = RangeRunner { scenarios: request.scenarios, threads: request.threads, stop };
+    let worlds = runner.run(&trials, done)?.ok_or(Halt::Interruption)?;
+    if worlds.are_enough() {
+        trials.judge(&worlds);
+    }
+    let choice = trials.choice();
+    let pair = [choice.best, choice.reference()];
+    let mut rows: Vec<_> = trials.deciding_rows().collect();
+    rows.stable_sort_by_key(|row| !trials.is_apart(*row, pair));
+    runner.add_tipping_points(&mut trials, &worlds, pair, &rows)?.ok_or(Halt::Interruption)?;
+    Ok((trials, choice, Some(worlds)))
+}
+
+/// The most decisive assumptions for which a remedy is sought.
+const MAX_REVERSALS_TO_FIX: usize = 2;
+
+/// Returns whether to seek a remedy for the decisive assumption of rank `number`: it is among the
+/// first, readers can judge it, and a loss of money that counts decides it.
+fn needs_rule_change(number: usize, switch: &DecisiveAssumption, trials: &Trials) -> bool {
+    let is_about_money = switch.steps[switch.nearest].decided_by == Some(Criterion::Taken);
+    number < MAX_REVERSALS_TO_FIX
+        && switch.asker.is_no_modeller()
+        && is_about_money
+        && switch.at_stake > trials.matters(Criterion::Taken)
+}
+
+impl Brief {
+    /// Returns the decisive assumptions that qualify for the search for a remedy.
+    pub fn sought(&self) -> impl Iterator<Item = &DecisiveAssumption> {
+        let is_sought = |(number, switch): &(usize, &DecisiveAssumption)| {
+            needs_rule_change(*number, switch, &self.trials)
+        };
+        self.switches.iter().enumerate().filter(is_sought).map(|(_, switch)| switch)
+    }
+}
+
+/// The most trials of an answer that seems to change the recommendation.
+const MAX_ANSWER_REPLICATES: u64 = 400;
+
+/// Returns `question` as a decisive assumption if any answer makes another rule set than `best` the
+/// choice, with the scenarios of the nearest such answer.
+fn find_reversal(
+    question: Assumption,
+    steps: Vec<AssumptionResult>,
+    best: usize,
+) -> Option<(DecisiveAssumption, Vec<Scenario>)> {
+    let lost = |step: &AssumptionResult| step.taken(best) - step.taken(step.best);
+    let Assumption { ask, when, asker, below, above, assumed_share, .. } = question;
+    let assumed = below.len();
+    let nearest = (0..steps.len())
+        .filter(|&at| steps[at].best != best)
+        .min_by_key(|at| at.abs_diff(assumed))?;
+    let singular =
+        below.iter().enumerate().find_map(|(at, step)| Some((at, step.singular_when.clone()?)));
+    let supposed = below.into_iter().chain(above).nth(if nearest < assumed {
+        nearest
+    } else {
+        nearest - 1
+    })?;
+    let at_stake = lost(&steps[nearest]);
+    Some((
+        DecisiveAssumption { ask, when, asker, steps, nearest, at_stake, assumed_share, singular },
+        supposed.scenarios,
+    ))
+}
+
+#[deprecated(note = "renamed to `Criterion`")]
+#[doc(hidden)]
+pub use Criterion as Row;
+
+#[deprecated(note = "renamed to `Respondent`")]
+#[doc(hidden)]
+pub use Respondent as Asker;
+
+#[deprecated(note = "renamed to `DecisiveAssumption`")]
+#[doc(hidden)]
+pub type Switch = DecisiveAssumption;
+
+#[deprecated(note = "renamed to `AssumptionResult`")]
+#[doc(hidden)]
+pub type Reply = AssumptionResult;

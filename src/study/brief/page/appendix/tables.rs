@@ -1,0 +1,304 @@
+//! The brief's technical details: every number with its interval, every assumption, and what a
+//! paper must report.
+
+use super::{criteria, figures};
+use crate::brief::analysis::{AssumptionResult, Criterion, Trials, bounds};
+use crate::brief::page::context::Context;
+use crate::brief::page::{Appendix, RuleSet};
+use crate::comparison::robustness::Coverage;
+use crate::folder::csv_table;
+use crate::quantity::Scale;
+use folkmoot_model::metrics::id;
+
+/// Returns a criterion's name, the metrics from which it is computed and its unit.
+fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
+    let name = if row == Criterion::Dependence {
+        context.balances[0].reserves_label()
+    } else {
+        context.quantity(row).label
+    };
+    let metric = match row {
+        Criterion::Taken if !context.controls.is_empty() => {
+            "money_diverted - money_recovered + control_cost"
+        }
+        _ => row.metric_id(),
+    };
+    let unit = match context.quantity(row).scale {
+        Scale::Share | Scale::OfHundred => "%",
+        Scale::Time(_) => "days",
+        Scale::Money(_) => "money",
+        Scale::Index => "score a month",
+        Scale::Number => "groups",
+    };
+    [name, metric.to_owned(), unit.to_owned()]
+}
+
+/// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.
+fn format_value(row: Criterion, value: f64) -> String {
+    let value = if matches!(
+        row,
+        Criterion::Taken | Criterion::Work | Criterion::Value | Criterion::Blockers
+    ) || row.is_wait()
+    {
+        value
+    } else {
+        100.0 * value
+    };
+    let digits = if value.abs() >= 1000.0 { 0 } else { 2 };
+    format!("{value:.digits$}")
+}
+
+/// Returns the criteria of the appendix: not the blocking groups, and those about dishonest
+/// requests only if there are any.
+fn listed_rows(context: &Context) -> impl Iterator<Item = Criterion> {
+    let is_listed = |row: &Criterion| {
+        !matches!(row, Criterion::Taken | Criterion::Paid)
+            || context.has_attack()
+            || criteria::is_shown(context, *row)
+    };
+    criteria::ordered_rows(context)
+        .into_iter()
+        .filter(|row| *row != Criterion::Blockers)
+        .filter(is_listed)
+}
+
+/// Builds the tables of the appendix.
+pub(crate) fn tables(context: &Context) -> Vec<Appendix> {
+    let mut tables = vec![means_table(context), differences_table(context)];
+    if !context.brief.asked.is_empty() {
+        let mut rows = assumption_rows(context);
+        let head = rows.remove(0);
+        tables.push(Appendix { title: "Every assumption, one at a time".to_owned(), head, rows });
+    }
+    tables.push(reporting_checklist(context));
+    tables
+}
+
+fn means_table(context: &Context) -> Appendix {
+    let trials = context.trials;
+    let cell = |set: usize, row: Criterion| {
+        let values = trials.values(set, row);
+        let interval = figures::interval(trials, set, row);
+        let mean = trials
+            .typical(set, row)
+            .map_or_else(|| "no value".to_owned(), |mean| format_value(row, mean));
+        let interval = interval.map_or_else(String::new, |it| {
+            format!(" ({} to {})", format_value(row, it.low), format_value(row, it.high))
+        });
+        let some = if values.len() < trials.n() {
+            format!(", {} trials", values.len())
+        } else {
+            String::new()
+        };
+        mean + &interval + &some
+    };
+
+    let line = |row: Criterion| {
+        let [name, metric, unit] = labels_in(context, row);
+        let cells = (0..trials.sets()).map(|set| cell(set, row));
+        [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
+    };
+
+    Appendix {
+        title: format!("Means over {} trials; in brackets 95 % intervals", trials.n()),
+        head: ["what is compared".to_owned()].into_iter().chain(context.names.to_vec()).collect(),
+        rows: listed_rows(context).map(line).collect(),
+    }
+}
+
+fn differences_table(context: &Context) -> Appendix {
+    let trials = context.trials;
+    let others: Vec<usize> = (1..trials.sets()).collect();
+    let cell = |set: usize, row: Criterion| {
+        let Some(found) = trials.apart(row, [0, set]) else { return "no value".to_owned() };
+        let (low, high) = bounds(&found);
+        format!(
+            "{} ({} to {})",
+            format_value(row, found.difference),
+            format_value(row, low),
+            format_value(row, high)
+        )
+    };
+
+    let line = |row: Criterion| {
+        let [name, threshold] =
+            [labels_in(context, row)[0].clone(), format_value(row, trials.matters(row))];
+        [name]
+            .into_iter()
+            .chain(others.iter().map(|&set| cell(set, row)))
+            .chain([threshold])
+            .collect()
+    };
+
+    let head = ["what is compared"]
+        .into_iter()
+        .chain(others.iter().map(|&set| context.names[set].as_str()))
+        .chain(["counts above"]);
+    Appendix {
+        title: format!("Differences from {}, paired by common random numbers", context.name(0)),
+        head: head.map(str::to_owned).collect(),
+        rows: listed_rows(context).map(line).collect(),
+    }
+}
+
+/// Tabulates the best rule set, the money stolen and the wait for each value of each assumption.
+/// The first row is the header.
+pub(crate) fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
+    let names = context.names;
+    let asked = &context.brief.asked;
+    let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
+    let columns = ["money stolen", "days of waiting"]
+        .map(|what| names.iter().map(move |name| format!("{what}: {name}")));
+    let mut rows: Vec<Vec<String>> = vec![
+        head.chain(columns.into_iter().flatten())
+            .chain(["trials", "decided by"].map(str::to_owned))
+            .collect(),
+    ];
+
+    let row = |question: &str, answer: &str, step: &AssumptionResult| {
+        let taken = (0..names.len()).map(|set| format_value(Criterion::Taken, step.taken(set)));
+        let days = |wait: Option<f64>| {
+            wait.map_or_else(String::new, |wait| format_value(Criterion::Wait, wait))
+        };
+        let wait = step.means.iter().map(|means| days(means[Criterion::Wait as usize]));
+        let n = [step.n.to_string(), step.decided_by.map_or("", Criterion::id).to_owned()];
+        [question.to_owned(), answer.to_owned(), names[step.best].clone()]
+            .into_iter()
+            .chain(taken)
+            .chain(wait)
+            .chain(n)
+            .collect()
+    };
+
+    let baseline = asked.first().and_then(|asked| asked.steps.iter().find(|step| step.assumed));
+    rows.extend(baseline.map(|step| row("Everything", "as assumed", step)));
+    for asked in asked {
+        rows.extend(
+            asked
+                .steps
+                .iter()
+                .filter(|step| !step.assumed)
+                .map(|step| row(&asked.ask, &step.words, step)),
+        );
+    }
+    rows
+}
+
+/// The metrics by which the money lost differs from the money stolen.
+const ADJUSTMENTS: [&str; 2] = [id::MONEY_RECOVERED, id::CONTROL_COST];
+
+/// Returns a CSV table with one row per run and rule set.
+pub(crate) fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {
+    let head = ["trial", "rule_set"]
+        .map(str::to_owned)
+        .into_iter()
+        .chain(Criterion::ALL.map(|row| row.metric_id().to_owned()));
+    let further = &Criterion::EVERY[Criterion::ALL.len()..];
+    let head = head.chain(
+        ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned),
+    );
+
+    let adjustments: Vec<_> = (0..trials.sets())
+        .map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id)))
+        .collect();
+    let record = |trial: usize, set: usize| {
+        let [recovered, fees] = adjustments[set].each_ref().map(|values| values[trial]);
+        // The page inverts `survived` and adjusts `money_diverted`; the table has the metrics
+        // themselves.
+        let metric = |row: Criterion, value: f64| match row {
+            Criterion::Failed => 1.0 - value,
+            Criterion::Taken => {
+                (100.0 * (value + recovered.unwrap_or(0.0) - fees.unwrap_or(0.0))).round().abs()
+                    / 100.0
+            }
+            _ => value,
+        };
+        let values =
+            Criterion::ALL.map(|row| trials.value(set, trial, row).map(|value| metric(row, value)));
+        let values = values
+            .into_iter()
+            .chain([recovered, fees])
+            .chain(further.iter().map(|row| trials.value(set, trial, *row)));
+        let cells = values.map(|value| value.map_or_else(String::new, |value| value.to_string()));
+        [trial.to_string(), sets[set].name.clone()]
+            .into_iter()
+            .chain(cells)
+            .collect::<Vec<String>>()
+    };
+
+    let rows = (0..trials.n()).flat_map(|trial| (0..trials.sets()).map(move |set| (trial, set)));
+    csv_table(
+        [head.collect::<Vec<String>>()]
+            .into_iter()
+            .chain(rows.map(|(trial, set)| record(trial, set))),
+    )
+}
+
+/// Lists what the reporting guidelines for simulation studies ask for.
+///
+/// # Source
+/// Monks and others, "Strengthening the reporting of empirical simulation studies: Introducing the
+/// STRESS guidelines" (2019); Grimm and others, "The ODD Protocol for Describing Agent-Based and
+/// Other Simulation Models: A Second Update" (2020).
+fn reporting_checklist(context: &Context) -> Appendix {
+    let first = &context.scenarios[0];
+    let days = |ticks| folkmoot_model::story::words::length(first.clock, ticks);
+    let groups: Vec<String> = (0..first.groups.len())
+        .map(|group| format!("{} ({})", first.people(group), first.groups[group].count))
+        .collect();
+    let warm_up = if first.warm_up.0 == 0 {
+        "nothing".to_owned()
+    } else {
+        format!("the first {}", days(first.warm_up))
+    };
+
+    let varied = match context.brief.asked.len() {
+        0 => "None was varied.".to_owned(),
+        n => format!(
+            "{n} questions, each halved and doubled for all rule sets, are in the table above."
+        ),
+    };
+    let sampled = context.trials.coverage().map(|Coverage { n_assumptions, n_sets, .. }| {
+        format!(" The verdicts come from a Latin hypercube of {n_sets} sets of {n_assumptions} assumptions.")
+    });
+    let varied = varied + &sampled.unwrap_or_default();
+
+    let rows = [
+        ("Purpose (STRESS 1, ODD 1)", first.question.clone()),
+        (
+            "Entities, state variables, scales (ODD 2)",
+            format!("People in groups: {}; their bodies, requests for money, work, and one treasury. A step is {}, a trial {}.",
+                groups.join(", "), days(folkmoot_base::units::Ticks(1)), days(first.horizon)),
+        ),
+        (
+            "Process overview (STRESS 2, ODD 3)",
+            "Each step: money and requests arrive; people read, meet and form what they want; that happens; stages are judged; what was \
+             accepted is carried out and cells work; money and votes are checked for conservation.".to_owned(),
+        ),
+        (
+            "Design concepts (ODD 4)",
+            "People judge what they read with errors, learn whom to trust, tell each other of thefts and leave when dissatisfied. They see \
+             neither the truth nor the name of a rule. No outcome is written into them.".to_owned(),
+        ),
+        (
+            "Data and assumptions (STRESS 3, ODD 5 and 6)",
+            format!("All numbers stand in the scenario files, with defaults filled in by `folkmoot check --resolved`. {varied}"),
+        ),
+        (
+            "Experimentation (STRESS 4)",
+            format!("{} trials of each rule set; trial r of all of them uses the same random numbers. Seed: {}. Left out of the numbers: {warm_up}.",
+                context.trials.n(), first.seed),
+        ),
+        (
+            "Implementation and code (STRESS 5 and 6)",
+            format!("Folkmoot {}, {}: the same line gives the same page on every machine, whatever the threads. Random numbers: ChaCha8.",
+                env!("CARGO_PKG_VERSION"), env!("CARGO_PKG_LICENSE")),
+        ),
+    ];
+
+    Appendix {
+        title: "What a report of a simulation has to say".to_owned(),
+        head: Vec::new(),
+        rows: rows.map(|(item, text)| vec![item.to_owned(), text]).to_vec(),
+    }
+}

@@ -1,0 +1,154 @@
+//! The results that every section of the brief reads, and the differences that several sections
+//! quote.
+
+use super::alerts::describe_alerts_of;
+use super::numbers::money;
+use super::released::thefts::Thefts;
+use super::verdict::Verdict;
+use crate::brief::analysis::{Brief, Criterion, Trials};
+use crate::comparison::finding::Finding;
+use crate::comparison::view::{ComparedRuleSets, SignificanceTest, View};
+use crate::power_balance::authority_text::Authority;
+use crate::quantity::{Quantity, quoted};
+use folkmoot_model::metrics::PowerBalance;
+use folkmoot_model::scenario::Scenario;
+
+/// The rule sets and their results. A rule set is identified by its index.
+pub(crate) struct Context<'a> {
+    pub scenarios: &'a [Scenario],
+    pub names: &'a [String],
+    pub brief: &'a Brief,
+    /// The runs with unchanged assumptions.
+    pub trials: &'a Trials,
+    /// The recommended rule set.
+    pub best: usize,
+    /// The runner-up.
+    pub next: usize,
+    /// The rule set against which every gain and drawback is measured: the first, or the runner-up
+    /// if the first is the best.
+    pub reference: usize,
+    pub verdict: Verdict,
+    /// The metrics of the sanctions, audits and instalments that any rule set has.
+    pub controls: Vec<&'static str>,
+    /// By rule set, who gives the money and who holds power.
+    pub balances: Vec<PowerBalance>,
+    pub authority: Authority,
+    pub compared: ComparedRuleSets<'a>,
+    /// The findings on each further rule set against the first.
+    pub views: Vec<View>,
+    /// The results of the named attacks; `None` if they were not run.
+    pub thefts: Option<Thefts<'a>>,
+}
+
+impl<'a> Context<'a> {
+    pub(crate) fn new(
+        scenarios: &'a [Scenario],
+        names: &'a [String],
+        brief: &'a Brief,
+        has_priorities: bool,
+    ) -> Self {
+        let Brief { trials, choice, .. } = brief;
+        let controls = folkmoot_model::metrics::control_metrics(scenarios);
+        let balances = scenarios
+            .iter()
+            .enumerate()
+            .map(|(set, scenario)| trials.power_balance(set, scenario))
+            .collect();
+        let best = choice.best;
+        let next = choice.next;
+        let reference = choice.reference();
+
+        let compared = ComparedRuleSets {
+            scenarios: scenarios.iter().collect(),
+            names: names.iter().map(|name| quoted(name)).collect(),
+            n_runs: trials.n() as u64,
+            stated: &brief.comparisons.stated,
+            honest: brief.comparisons.honest.as_ref(),
+            test: SignificanceTest::USUAL,
+            judges_power: has_priorities,
+        };
+
+        // Rule sets that differ only in a theft have no honest comparison, but their trials are
+        // honest.
+        let authority = match compared.honest {
+            Some(_) => compared.authority(),
+            None => trials.authority(&compared.scenarios),
+        };
+        Context {
+            scenarios,
+            names,
+            brief,
+            trials,
+            best,
+            next,
+            reference,
+            verdict: Verdict::new(brief),
+            controls,
+            thefts: None,
+            balances,
+            authority,
+            views: (1..scenarios.len()).map(|set| compared.view([0, set])).collect(),
+            compared,
+        }
+    }
+
+    /// Returns the indices of the rule sets.
+    pub(crate) fn sets(&self) -> std::ops::Range<usize> {
+        0..self.scenarios.len()
+    }
+
+    /// Returns the recommended rule set; `None` if the best ones tie.
+    pub(crate) fn recommended(&self) -> Option<usize> {
+        self.verdict.is_clear().then_some(self.best)
+    }
+
+    /// Returns the alerts on the runs behind the criteria, for a report that shows only those.
+    pub(crate) fn alerts_of_criteria(&self) -> Vec<String> {
+        let names: Vec<_> = self.sets().map(|set| self.name(set)).collect();
+        let is_attacked = self.trials.includes_attack(Criterion::RunsOut.id());
+        describe_alerts_of(&Vec::from_iter(self.scenarios), &names, is_attacked, &|set, id| {
+            self.trials.mean_of(set, id)
+        })
+    }
+
+    /// Returns whether any rule set has an adversary.
+    pub(crate) fn has_attack(&self) -> bool {
+        self.scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some())
+    }
+
+    /// Returns the word for the money of [`Criterion::Taken`]. With controls it is net of recovery
+    /// and includes the cost of audits.
+    pub(crate) fn lost(&self) -> &'static str {
+        if self.controls.is_empty() { "stolen" } else { "lost" }
+    }
+
+    /// Returns the name of a rule set in quotation marks.
+    pub(crate) fn name(&self, set: usize) -> String {
+        quoted(&self.names[set])
+    }
+
+    /// Formats an amount in the scenarios' currency, rounded to what an interval of this half-width
+    /// supports.
+    pub(crate) fn money(&self, amount: f64, half_width: f64) -> String {
+        money(&self.scenarios[0].currency, amount, half_width)
+    }
+
+    /// Returns the two rule sets that the page is about, the earlier first. Every finding is worded
+    /// from the earlier to the later.
+    pub(crate) fn pair(&self) -> [usize; 2] {
+        [self.best.min(self.reference), self.best.max(self.reference)]
+    }
+
+    pub(crate) fn quantity(&self, row: Criterion) -> Quantity {
+        self.trials.quantity(row, &self.scenarios[0])
+    }
+
+    pub(crate) fn criterion_difference(&self, row: Criterion, pair: [usize; 2]) -> Option<Finding> {
+        self.trials.criterion_difference(row, pair, &Vec::from_iter(self.scenarios))
+    }
+
+    /// Returns the view of the two rule sets that the page is about.
+    pub(crate) fn main_view(&self) -> View {
+        self.compared.view(self.pair())
+    }
+}

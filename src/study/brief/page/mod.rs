@@ -1,0 +1,57 @@
+//! Presents a brief: words the results of [`crate::brief::analysis`], and renders them as
+//! self-contained HTML.
+//!
+//! ```text
+//!   results --> context --> form, choice, appendix --> page --> handout --> html
+//! ```
+//!
+//! Start with `report`, whose `BriefReport` runs the analysis and assembles everything that
+//! `folkmoot brief` prints or writes.
+//!
+//! - `context` gathers the results that all sections read.
+//! - `page` builds the `Handout`, which `handout` defines: finished sentences and numbers.
+//! - `finding` words the title and the choice, `verdict` classifies how clear the choice is, and
+//!   `robustness` says how it was checked. `rule_sets` describes the rule sets, `timeline` lists
+//!   their changes, and `numbers` rounds figures to what the runs support.
+//! - `html` fills the templates. All text is escaped, and the page has no scripts or network
+//!   requests.
+//!
+//! The main table of the page is the comparison form, which the crate's `form` module builds.
+//! `appendix` and `released` fill the appendix for researchers and the released JSON keys that the
+//! page does not show.
+//!
+//! Rule sets are identified by their index, and readers take the first for the present rules.
+
+mod appendix;
+mod context;
+mod finding;
+mod handout;
+mod html;
+mod page;
+mod released;
+mod robustness;
+mod rule_sets;
+mod timeline;
+mod verdict;
+
+// Shared with the other crates of the workspace; not part of the library's interface.
+#[doc(hidden)]
+pub use crate::comparison::alerts;
+#[doc(hidden)]
+pub mod numbers;
+#[doc(hidden)]
+pub mod report;
+
+pub use handout::{
+    Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, RuleSet, Tick,
+    TimelineRow,
+};
+#[doc(hidden)]
+pub use html::stress_html;
+pub use html::{FONTS, html};
+#[doc(hidden)]
+pub use released::overview::{ListedFinding, Overview};
+
+#[deprecated(note = "renamed to `RuleSet`")]
+#[doc(hidden)]
+pub type Set = RuleSet;

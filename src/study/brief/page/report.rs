@@ -1,0 +1,231 @@
+//! The reports of `folkmoot brief` and `folkmoot compare --assumptions`, which
+//! `folkmoot::report::brief` exports.
+
+pub use super::appendix::figures::{
+    Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, RobustnessFindings,
+    SensitivityFindings,
+};
+pub use super::page::PageOptions;
+
+use super::appendix::{figures, sensitivity, tables};
+use super::context::Context;
+use super::released::thefts::Thefts;
+use super::{Handout, MOST_SETS, page};
+use crate::brief::analysis::{
+    self as experiment, AnalysisOptions, Brief, BriefRequest, Priorities,
+};
+use crate::error::{Error, refusal};
+use crate::form::ComparisonForm;
+use crate::power_balance::authority_text::Authority;
+use crate::power_balance::{DisputeRunner, Rights};
+use crate::runs::variants::unless_interrupted;
+use folkmoot_model::metrics::PowerBalance;
+use folkmoot_model::story::authority::AuthorityTable;
+use serde::Serialize;
+use std::sync::atomic::AtomicBool;
+
+/// The longest name of a rule set that fits on the page, in characters.
+pub const MAX_NAME_LENGTH: usize = 36;
+
+/// A one-page comparison of rule sets, and the results behind it.
+#[derive(Serialize)]
+pub struct BriefReport {
+    /// The names of the rule sets. Every list by rule set has this order.
+    pub rule_sets: Vec<String>,
+    /// Which rule set to choose.
+    pub recommendation: Advice,
+    /// The order of priorities that decided.
+    pub priority: Priorities,
+    /// What each of the 23 other orders recommends.
+    pub other_orders: Vec<OtherOrder>,
+    /// Every criterion, in the order in which they decide.
+    pub rows: Vec<CriterionReport>,
+    /// By rule set, who gives the money and who holds power, as means over the runs.
+    pub power_balance: Vec<PowerBalance>,
+    /// The assumptions that change the recommendation.
+    pub sensitivity: SensitivityFindings,
+    /// The content of the page.
+    pub page: Handout,
+    /// The simulation results. Rule sets are in the order of `page.sets`.
+    pub results: Brief,
+    /// What the plausible sets of assumptions showed; `None` if they were not checked.
+    pub robustness: Option<RobustnessFindings>,
+    /// Who decides what.
+    #[doc(hidden)]
+    pub authority: Authority,
+    /// What each side can do.
+    #[doc(hidden)]
+    pub rights: Rights,
+    /// What the page shows, with a column for each rule set.
+    #[doc(hidden)]
+    pub form: ComparisonForm,
+}
+
+impl BriefReport {
+    /// Simulates two to five rule sets and builds the page with the default priorities. Returns
+    /// `None` if `stop` is set before the runs end.
+    ///
+    /// Unless `request.screened` is 0, only leads that hold across the plausible assumptions count.
+    /// `progress` is called at the start of each step, with the total number of steps.
+    ///
+    /// # Errors
+    /// If there are too few or too many rule sets, a name is too long or repeated, or the runs do
+    /// not fit in memory.
+    ///
+    /// # Panics
+    /// If `options` has fewer names or changes than there are scenarios.
+    pub fn compute(
+        request: &BriefRequest,
+        options: &PageOptions,
+        stop: &AtomicBool,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Option<BriefReport>, Error> {
+        BriefReport::compute_by_priority(request, Priorities::default(), options, stop, progress)
+    }
+
+    /// Builds the brief as [`BriefReport::compute`] does, but `priority` decides the
+    /// recommendation.
+    ///
+    /// # Errors
+    /// As [`BriefReport::compute`].
+    ///
+    /// # Panics
+    /// As [`BriefReport::compute`].
+    pub fn compute_by_priority(
+        request: &BriefRequest,
+        priority: Priorities,
+        options: &PageOptions,
+        stop: &AtomicBool,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Option<BriefReport>, Error> {
+        BriefReport::compute_with(
+            request,
+            AnalysisOptions::whole(priority, request.screened > 0),
+            options,
+            stop,
+            progress,
+        )
+    }
+
+    /// Builds the brief as [`BriefReport::compute_by_priority`] does. `analysis` says whether
+    /// differences get verdicts, whether or not the request halves and doubles assumptions.
+    ///
+    /// # Errors
+    /// As [`BriefReport::compute`].
+    #[doc(hidden)]
+    pub fn compute_with(
+        request: &BriefRequest,
+        analysis: AnalysisOptions,
+        options: &PageOptions,
+        stop: &AtomicBool,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Option<BriefReport>, Error> {
+        check_names(&options.names)?;
+        let mut scenarios = request.scenarios.to_vec();
+        AuthorityTable::set_scope(scenarios.iter_mut().collect());
+        let request = &BriefRequest { scenarios: &scenarios, ..*request };
+
+        let results = experiment::analyse_rule_sets(request, analysis, stop, progress);
+        let Some(mut results) = unless_interrupted(results)? else { return Ok(None) };
+        let thefts = if options.tries_thefts { Thefts::find(request, stop) } else { Ok(None) };
+        let Some(thefts) = unless_interrupted(thefts)? else { return Ok(None) };
+
+        let runner =
+            DisputeRunner { max_replicates: request.trials, threads: request.threads, stop };
+        let sets = &Vec::from_iter(request.scenarios);
+        let rights =
+            Rights::measure(sets, &runner).and_then(|it| it.with_watched_rows(sets, &runner));
+        let Some(rights) = unless_interrupted(rights)? else { return Ok(None) };
+        results.comparisons.stated.rights = rights.clone();
+
+        let has_priorities = options.has_priorities || analysis.priorities != Priorities::default();
+        let context = Context {
+            thefts,
+            ..Context::new(request.scenarios, &options.names, &results, has_priorities)
+        };
+        let mut form =
+            ComparisonForm::of_rules(sets, &options.names).with_results(&context.compared, &rights);
+        form.set_records(&options.habits);
+
+        Ok(Some(BriefReport {
+            rule_sets: options.names.clone(),
+            recommendation: figures::advice(&context),
+            priority: analysis.priorities,
+            other_orders: figures::other_orders(&context),
+            rows: figures::criterion_reports(&context),
+            sensitivity: figures::sensitivity_findings(&context),
+            page: page::build_page(&context, options, &form),
+            robustness: figures::robustness_findings(&context),
+            power_balance: context.balances,
+            authority: context.authority,
+            results,
+            rights,
+            form,
+        }))
+    }
+
+    /// Returns how many runs failed under the stated assumptions.
+    #[doc(hidden)]
+    pub fn n_failed(&self) -> u64 {
+        self.results.comparisons.stated.failed.iter().sum()
+    }
+
+    /// Returns the content of `trials.csv`: one row per run and rule set.
+    pub fn trials_csv(&self) -> Vec<u8> {
+        tables::trials_csv(&self.results.trials, &self.page.sets)
+    }
+}
+
+/// The best rule set when each assumption is halved and doubled.
+#[derive(Serialize)]
+pub struct AssumptionsReport {
+    /// The recommendation and the assumptions that reverse it, in one line.
+    pub summary: String,
+    /// A header, then one row per value of each assumption, as in `assumptions.csv`.
+    pub table: Vec<Vec<String>>,
+}
+
+impl AssumptionsReport {
+    /// Summarises the `results` that [`experiment::brief`] returned for `request`. `names` has one
+    /// name for each scenario.
+    pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
+        let context = Context::new(request.scenarios, names, results, true);
+        let sentences: Vec<_> = context
+            .alerts_of_criteria()
+            .into_iter()
+            .chain([sensitivity::summarise_assumptions(&context)])
+            .collect();
+        AssumptionsReport { summary: sentences.join(" "), table: tables::assumption_rows(&context) }
+    }
+}
+
+/// Checks that the rule sets fit on the page and can be distinguished.
+fn check_names(names: &[String]) -> Result<(), Error> {
+    if !(2..=MOST_SETS).contains(&names.len()) {
+        let found = format!("{} rule sets", names.len());
+        return Err(refusal(
+            "the command line".as_ref(),
+            found,
+            "two to five",
+            "`folkmoot compare` accepts any number",
+        ));
+    }
+
+    for (at, name) in names.iter().enumerate() {
+        if name.chars().count() > MAX_NAME_LENGTH {
+            let expected = format!("a name of at most {MAX_NAME_LENGTH} characters");
+            let hint = "set a shorter name with `title = \"...\"` in the scenario";
+            return Err(refusal("the page".as_ref(), format!("`{name}`"), expected, hint));
+        }
+        if names[..at].contains(name) {
+            let hint = "rename one rule set with `title = \"...\"` in its scenario";
+            return Err(refusal(
+                "the page".as_ref(),
+                format!("`{name}` twice"),
+                "distinct names",
+                hint,
+            ));
+        }
+    }
+    Ok(())
+}

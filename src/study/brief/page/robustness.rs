@@ -1,0 +1,107 @@
+//! Words the verdicts of a brief: which leads do not hold, how sure the choice is, and what to find
+//! out first.
+
+use super::context::Context;
+use crate::quantity::Role;
+use folkmoot_base::sort::StableSort;
+use std::cmp::Reverse;
+
+use super::verdict::Verdict;
+use crate::brief::analysis::Trials;
+use crate::comparison::robustness::FirstQuestion;
+use folkmoot_model::story::words::list;
+
+/// Returns the verdict as small print if rule set `set` leads in metric `id` but none of its leads
+/// holds; otherwise an empty string. `is_worse` compares the first of a pair with the second.
+pub(crate) fn describe_lead(
+    trials: &Trials,
+    id: &str,
+    set: usize,
+    is_worse: impl Fn([usize; 2]) -> bool,
+) -> String {
+    let mut beaten = (0..trials.sets()).map(|other| [other, set]).filter(|pair| is_worse(*pair));
+    let Some(pair) = beaten.next() else { return String::new() };
+    if trials.may_claim(id, pair) || beaten.any(|pair| trials.may_claim(id, pair)) {
+        return String::new();
+    }
+    match trials.robustness_of(id, pair).map(|found| found.verdict) {
+        Some(verdict) if verdict.is_unsettled() => verdict.words(),
+        _ => "not checked".to_owned(),
+    }
+}
+
+/// Returns each rule set with the number of sets of assumptions that choose it, the largest first.
+fn choices(context: &Context) -> Vec<(usize, usize)> {
+    let n_choosing = |set| context.trials.n_sets_choosing(set, context.trials.priorities());
+    let mut all: Vec<_> = context.sets().map(|set| (set, n_choosing(set))).collect();
+    all.stable_sort_by_key(|(_, n)| Reverse(*n));
+    all
+}
+
+/// Says how the findings were checked.
+pub(crate) fn describe_check(context: &Context) -> String {
+    let Some(coverage) = context.trials.coverage() else {
+        return "We did not test other assumptions.".to_owned();
+    };
+    let warning = coverage.warning.as_ref().map_or_else(String::new, |it| format!(" {it}."));
+    let agreement = coverage.describe_agreement().map_or_else(String::new, |it| format!(" {it}"));
+
+    format!(
+        "The results were tried under {} plausible sets of assumptions.{agreement}{warning}",
+        coverage.n_sets
+    )
+}
+
+/// Says how far the recommendation depends on simulation noise and on assumptions.
+pub(crate) fn describe_certainty(context: &Context) -> String {
+    let Context { brief, trials, verdict, .. } = *context;
+    let view = context.main_view();
+    let findings = view.blocks.iter().flat_map(|block| block.findings.iter());
+    let mut headlines = findings.filter(|it| it.quantity.role == Role::Headline);
+    let is_unsettled = headlines.any(|it| it.verdict().is_some_and(|it| it.is_unsettled()));
+
+    let noise = match verdict {
+        Verdict::Equivalent | Verdict::NoQuorum => "More runs would hardly change the answer.",
+        Verdict::Inconclusive if !is_unsettled => "More runs might show a winner.",
+        Verdict::Inconclusive => "It takes better knowledge, not more runs.",
+
+        Verdict::Better(_) if brief.choice.is_sure => "More runs would not change the answer.",
+        Verdict::Better(_) => "More runs might change the answer.",
+    };
+    let Some(coverage) = trials.coverage() else {
+        return format!("{noise} We did not test other assumptions.");
+    };
+    let n = coverage.n_sets;
+    let counts =
+        choices(context).into_iter().map(|(set, n)| format!("{} in {n}", context.name(set)));
+    let choices = format!(
+        "Of {n} plausible sets of assumptions, the choice is {}.",
+        list(&counts.collect::<Vec<_>>())
+    );
+    let tipping = trials.deciding_rows().filter(|_| !is_settled(context)).find_map(|row| {
+        let (label, text) =
+            trials.describe_tipping_point(row, context.pair(), &context.scenarios[0])?;
+        Some(format!("On \u{201c}{label}\u{201d}: {text}"))
+    });
+    let warning = coverage.warning.as_ref().map(|warning| format!("{warning}."));
+    [noise.to_owned(), choices]
+        .into_iter()
+        .chain(coverage.describe_agreement())
+        .chain(tipping)
+        .chain(warning)
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// Returns whether nine sets of assumptions in ten agree on the recommendation.
+fn is_settled(context: &Context) -> bool {
+    let (favourite, n) = choices(context)[0];
+    context.recommended() == Some(favourite)
+        && context.trials.coverage().is_some_and(|it| 10 * n >= 9 * it.n_sets)
+}
+
+/// Returns the assumption that would settle most of what the page leaves open; `None` if the choice
+/// is settled anyway.
+pub(crate) fn first_question(context: &Context) -> Option<FirstQuestion> {
+    context.main_view().first_question().filter(|_| !is_settled(context))
+}

@@ -1,0 +1,51 @@
+//! Classifies how clearly the recommended rule set beats the runner-up.
+
+use crate::brief::analysis::{Brief, Criterion, Trials, bounds};
+
+/// How the recommended rule set compares with the runner-up.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Verdict {
+    /// No two rule sets differ by enough to count, and more runs would hardly change that.
+    Equivalent,
+    /// No difference between the best two counts in these runs.
+    Inconclusive,
+    /// One rule set is recommended, and this criterion decides.
+    Better(Criterion),
+    /// Under every rule set, meetings hardly ever reach their quorum.
+    NoQuorum,
+}
+
+impl Verdict {
+    /// Classifies a brief's recommendation as clear, a tie, inconclusive, or impossible for lack of
+    /// quorum.
+    pub(crate) fn new(Brief { trials, choice, .. }: &Brief) -> Verdict {
+        match choice.decided_by {
+            Some(row) => Verdict::Better(row),
+            None if (0..trials.sets()).all(|set| trials.lacks_quorum(set)) => Verdict::NoQuorum,
+            None if trials.n() >= Trials::FEWEST && are_equivalent(trials) => Verdict::Equivalent,
+            None => Verdict::Inconclusive,
+        }
+    }
+
+    /// Returns whether one rule set is recommended.
+    pub(crate) fn is_clear(self) -> bool {
+        matches!(self, Verdict::Better(_))
+    }
+}
+
+/// Returns whether the interval of every difference from the first rule set lies within the tie
+/// threshold.
+fn are_equivalent(trials: &Trials) -> bool {
+    let is_tie = |set: usize, row: Criterion| {
+        let interval = trials.apart(row, [0, set]).as_ref().map(bounds);
+        let never_counts =
+            || [[0, set], [set, 0]].into_iter().all(|pair| trials.no_credit(row, pair).is_some());
+        let depends = trials.robustness(row, [0, set]).is_some_and(|it| it.verdict.is_unsettled());
+        !depends
+            && interval.is_none_or(|(low, high)| {
+                low >= -trials.matters(row) && high <= trials.matters(row)
+            })
+            || never_counts()
+    };
+    (1..trials.sets()).all(|set| trials.deciding_rows().all(|row| is_tie(set, row)))
+}

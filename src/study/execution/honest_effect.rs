@@ -1,0 +1,146 @@
+//! Repeats a scenario that has an adversary with nobody dishonest. An attack can be most of what
+//! the figures show, and readers first want to know what the rules do on an ordinary day.
+
+use super::counterfactual::wait_metrics_of_rule;
+use super::run_loop::{RunContext, RunRequest};
+use crate::command_line::without_attack;
+use crate::comparison::compare::{
+    Comparison, compare_columns, differences_table, read_differences,
+};
+use crate::error::Error;
+use crate::folder::{Folder, Rows, WITHOUT_ATTACK, WITHOUT_HONEST};
+use crate::plots::Plots;
+use crate::power_balance::authority::honest_runs::HonestRuns;
+use crate::quantity::headline_metrics;
+use crate::runs::variants::Halt;
+
+use folkmoot_base::stats::Paired;
+use folkmoot_model::metrics::{
+    BEGAN_DAY_OF, Column, Columns, DECIDED_PER_YEAR, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH,
+    NO_MONEY_SHARE, PowerBalance, WAIT_OF_KIND, control_metrics, id,
+};
+use folkmoot_model::scenario::Scenario;
+
+/// What is measured, besides the headline metrics and the costs of controls. Fewer metrics make the
+/// runs cheaper.
+const FURTHER_METRICS: [&str; 8] = [
+    DECIDED_PER_YEAR,
+    NO_MONEY_SHARE,
+    id::DELAY_MEDIAN_DAYS,
+    id::GOOD_BLOCKED_SHARE,
+    id::DECISIONS_PER_MONTH,
+    id::ENDED_LOCKED,
+    MONEY_RUNS_OUT_MONTH,
+    MONEY_GAP_SHARE,
+];
+
+/// Simulates the scenario without its adversary, and writes how the runs in `rows` differ. If
+/// `other` lacks a rule, also writes what that rule does with nobody dishonest. Returns the honest
+/// runs.
+pub(super) fn measure(
+    request: &RunRequest,
+    other: Option<&Scenario>,
+    folder: &Folder,
+    rows: &Rows,
+    columns: &[Column],
+    context: &mut RunContext,
+) -> Result<Option<HonestRuns>, Halt> {
+    if request.scenario.organisation.adversary.is_none() {
+        return Ok(None);
+    }
+    let Some(with) = without_attack(request.scenario) else { return Ok(None) };
+
+    let mut ids = headline_metrics(&[&with]);
+    let controls = control_metrics([&with]);
+    ids.extend(FURTHER_METRICS.map(str::to_owned).into_iter().chain(PowerBalance::ids(&with)));
+    // The table also keeps the metrics on honest members, which summaries replace by the metrics on
+    // the innocent.
+    let is_control = |id: &str| controls.contains(&id.replace("_honest", "_innocent").as_str());
+    let known = Columns::of(&with);
+    let measured: Vec<_> =
+        known.all().filter(|it| ids.contains(&it.id) || is_control(&it.id)).collect();
+    let [plotted, dated] =
+        if request.how.plots == Plots::None { Default::default() } else { plotted(&with) };
+    let further = known
+        .all()
+        .filter(|it| plotted.contains(&it.id) && measured.iter().all(|own| own.id != it.id));
+    let metrics = measured.iter().copied().chain(further).cloned().collect();
+    let runs = HonestRuns::simulate(request, with, metrics, dated, context)?;
+
+    let mut scored = Vec::new();
+    for (metric, honest) in measured.iter().zip(&runs.values) {
+        let Some(place) = columns.iter().position(|column| column.id == metric.id) else {
+            continue;
+        };
+        rows.each_column(place..place + 1, |attacked| {
+            scored.push(compare_columns(metric, [honest, &attacked[0][..honest.len()]]))
+        })?;
+    }
+    folder.write(
+        WITHOUT_ATTACK,
+        &differences_table(&Comparison::of_one_pair(scored), &["without", "with"]),
+    )?;
+
+    let other = other.filter(|_| request.scenario.studies_rule_under_attack());
+    let Some(without) = other.and_then(without_attack) else { return Ok(Some(runs)) };
+    let waits = wait_metrics_of_rule(&runs.scenario, &without);
+    let is_compared = |it: &Column| {
+        if it.id.starts_with(WAIT_OF_KIND) { waits.contains(&it.id) } else { it.is_plain() }
+    };
+    let (compared, values): (Vec<_>, Vec<_>) =
+        measured.into_iter().zip(&runs.values).filter(|(it, _)| is_compared(it)).unzip();
+    let metrics = compared.iter().copied().cloned().collect();
+    let without = Scenario { scope: None, ..without };
+    let others = HonestRuns::simulate(request, without, metrics, Vec::new(), context)?.values;
+    let scored =
+        (0..compared.len()).map(|at| compare_columns(compared[at], [&others[at], values[at]]));
+    folder.write(
+        WITHOUT_HONEST,
+        &differences_table(&Comparison::of_one_pair(scored.collect()), &["without", "with"]),
+    )?;
+    Ok(Some(runs))
+}
+
+/// Returns the ids of the metrics that the plots need: first as final values, then as time series.
+fn plotted(scenario: &Scenario) -> [Vec<String>; 2] {
+    let starts_with = |id: &str, starts: &[&str]| starts.iter().any(|start| id.starts_with(start));
+    let columns = Columns::of(scenario);
+    let ids = |is_wanted: &dyn Fn(&Column) -> bool| {
+        columns.all().filter(|it| is_wanted(it)).map(|it| it.id.clone()).collect()
+    };
+
+    [
+        ids(&|it| {
+            starts_with(&it.id, &[id::EXITS, "members_", id::JOINED, BEGAN_DAY_OF, WAIT_OF_KIND])
+        }),
+        ids(&|it| {
+            it.has_series()
+                && starts_with(
+                    &it.id,
+                    &[
+                        "money_",
+                        id::COSTS_PAID,
+                        "formal_power_",
+                        id::BACKLOG,
+                        id::CONTROL_COST,
+                        id::DECISIONS_PER_MONTH,
+                    ],
+                )
+        }),
+    ]
+}
+
+/// Reads the differences in `table` (`WITHOUT_ATTACK` or `WITHOUT_HONEST`) from a finished folder.
+/// The list is empty if the file is missing or the scenario has no adversary.
+pub(super) fn read(
+    folder: &Folder,
+    table: &str,
+    scenario: &Scenario,
+) -> Result<Vec<(String, Paired)>, Error> {
+    let path = folder.path().join(table);
+    if scenario.organisation.adversary.is_some() && path.is_file() {
+        read_differences(&path)
+    } else {
+        Ok(Vec::new())
+    }
+}

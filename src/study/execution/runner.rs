@@ -1,0 +1,230 @@
+//! Runs a scenario into a result folder: claims it, simulates missing runs, writes in plan order,
+//! finishes.
+
+use super::counterfactual::{counterfactual, run_counterfactual};
+use super::recovery::{self, Recovery};
+use super::run_loop::{
+    Completion, Progress, RunContext, RunOptions, RunRequest, conclude, run_all,
+};
+use super::{honest_effect, stored};
+use crate::comparison::compare::differences;
+use crate::error::Error;
+use crate::facts::WatchedRuns;
+use crate::final_tables::{finish_with, sweep};
+use crate::folder::columns::run_columns_csv;
+use crate::folder::{
+    Axes, Claim, Counts, ExistingRows, Finding, Folder, Manifest, Rows, WITHOUT_ATTACK,
+    WITHOUT_HONEST, add_parquet, forms, read_back, refuse_format, refuse_missing_raw, refuse_more,
+    stages, write_parquet,
+};
+use crate::plan::{Plan, SCENARIO, Schedule};
+use crate::power_balance::authority_text::Authority;
+use crate::power_balance::{DisputeRunner, Rights};
+use crate::runs::variants::Halt;
+use crate::runs::{Identity, Pool, Run, Stopwatch};
+use folkmoot_base::stats::Paired;
+use folkmoot_model::metrics::StageTotals;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::AuthorityTable;
+use std::sync::atomic::AtomicBool;
+
+/// The result of [`run_scenario`]: a summary of each metric over the replicates.
+pub struct RunResults {
+    /// Runs by status.
+    pub runs: Counts,
+    /// The summary of each metric, in the order of the columns.
+    pub findings: Vec<Finding>,
+    /// What each stage of each kind did.
+    pub stages: Vec<StageTotals>,
+    /// What differs without the rule that the question is about, by metric; empty where it is about
+    /// none.
+    pub differences: Vec<(String, Paired)>,
+    /// The error that kept a plot from being drawn, if any.
+    pub undrawn: Option<Error>,
+    /// How the organisation recovers from the changes that the question is about; empty where it is
+    /// about anything else.
+    pub recovery: Vec<Recovery>,
+    /// The main differences with nobody dishonest; empty where there is no adversary, or no such
+    /// rule.
+    pub honest_differences: Vec<(String, Paired)>,
+    /// The main differences that the adversary makes; empty where there is none.
+    pub attack_differences: Vec<(String, Paired)>,
+    /// Who decides what, with nobody dishonest.
+    #[doc(hidden)]
+    pub authority: Authority,
+    /// The habits that were counted during the runs.
+    #[doc(hidden)]
+    pub watched: WatchedRuns,
+    /// What each side can do.
+    #[doc(hidden)]
+    pub rights: Rights,
+}
+
+/// Runs the replicates of one scenario and writes a result folder, as `folkmoot run` does.
+///
+/// Reports progress to `watch`. Setting `stop` ends it after the last complete row, and the folder
+/// can be resumed.
+///
+/// # Errors
+/// When the folder holds other results, is in use or cannot be written.
+pub fn run_scenario(
+    request: &RunRequest,
+    stop: &AtomicBool,
+    watch: &mut dyn FnMut(Progress),
+) -> Result<Completion<RunResults>, Error> {
+    let mut scenario = request.scenario.clone();
+    AuthorityTable::set_scope(vec![&mut scenario]);
+    let other = counterfactual(request.scenario)?;
+    let request = &RunRequest { scenario: &scenario, ..*request };
+
+    let how = request.how;
+    refuse_format(how.format)?;
+    let clock = Stopwatch::start();
+    let bytes = request.scenario.demand.bytes();
+    let pool = Pool::start(how.threads, request.replicates, bytes, stop)?.ordered(how.order);
+    let mut plan = Plan::of(request.scenario, request.replicates);
+    let identity = Identity { scenario: plan.hash.clone(), point: plan.points[0].id.clone() };
+    let mut manifest = Manifest::new(request.scenario, &identity, how.command, request.replicates);
+    manifest.record_inputs(&input_copies(request));
+    let mut asked = (how.format, how.raw);
+
+    let results = |folder: &Folder, runs, (findings, undrawn), watched| -> Result<_, Error> {
+        let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
+        let recovery = recovery::read(folder, request.scenario)?;
+        let honest_differences = honest_effect::read(folder, WITHOUT_HONEST, request.scenario)?;
+        let authority = Authority::read(folder, request.scenario)?;
+        Ok(RunResults {
+            runs,
+            findings,
+            stages: stages::read(folder)?,
+            differences,
+            undrawn,
+            recovery,
+            honest_differences,
+            watched,
+            rights: Rights::read(folder, request.scenario, &authority)?,
+            authority,
+            attack_differences: honest_effect::read(folder, WITHOUT_ATTACK, request.scenario)?,
+        })
+    };
+
+    let folder = match Folder::claim(how.out, how.mode, &identity, request.replicates)? {
+        Claim::Start(folder) => {
+            // First of all, so that whatever a crash leaves is known as ours.
+            let aside = folder.begin(&manifest, &input_copies(request))?;
+            watch(Progress::Aside(&aside));
+            folder
+        }
+        Claim::Continue(folder, before) => {
+            asked = forms(&folder, &before, asked)?;
+            plan = stored::for_writing(&plan, folder.path(), &before)?.into_owned();
+            manifest.parts = before.parts;
+            folder
+        }
+        Claim::Done(folder, manifest) => {
+            folder.remove_sidecar()?;
+            if how.raw {
+                refuse_missing_raw(folder.path())?;
+            }
+            let runs = manifest.runs;
+            let findings = read_back(&folder, request.scenario)?;
+            add_parquet(&folder, manifest, how.format, &Axes::new())?;
+            return results(&folder, runs, (findings, None), WatchedRuns::default())
+                .map(Completion::Already);
+        }
+    };
+
+    let how = RunOptions { format: asked.0, raw: asked.1, ..how };
+    let request = &RunRequest { how, ..*request };
+    let mut schedule = Schedule::new(&plan, None);
+    // More than are asked for are refused, not cut off.
+    let mut is_due = |run: &Run| schedule.accept(run) || schedule.done() == request.replicates;
+    let mut rows = Rows::open(folder.path(), sweep::layout(&plan), &mut is_due)?;
+    refuse_more(folder.path(), rows.counts().total(), request.replicates)?;
+    manifest.begin_part(pool.size(), rows.counts());
+
+    let watched = WatchedRuns::new(request.scenario);
+    let mut watch = RunContext { pool: &pool, stop, report: watch, watched };
+    let done = write_results(
+        request,
+        other.as_ref(),
+        &folder,
+        &manifest,
+        &mut rows,
+        &mut schedule,
+        &mut watch,
+    );
+    manifest.undrawn = matches!(done, Ok((_, Some(_))));
+    let runs = rows.counts();
+    let Some(findings) = conclude(&folder, manifest, &clock, runs, done)? else {
+        return Ok(Completion::Stopped(runs));
+    };
+    results(&folder, runs, findings, watch.watched).map(Completion::Finished)
+}
+
+/// Returns the file name and content of the folder's copy of the scenario.
+fn input_copies<'r>(request: &'r RunRequest) -> [(&'static str, &'r [u8]); 1] {
+    [(SCENARIO, request.scenario.resolved.as_bytes())]
+}
+
+/// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot
+/// that failed.
+fn write_results(
+    request: &RunRequest,
+    other: Option<&Scenario>,
+    folder: &Folder,
+    manifest: &Manifest,
+    rows: &mut Rows,
+    schedule: &mut Schedule,
+    watch: &mut RunContext,
+) -> Result<(Vec<Finding>, Option<Error>), Halt> {
+    let how = request.how;
+    let aside = folder.write_manifest_and_inputs(manifest, &input_copies(request))?;
+    (watch.report)(Progress::Aside(&aside));
+
+    folder.write(
+        "columns.csv",
+        &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw),
+    )?;
+
+    (watch.report)(Progress::There(rows.counts()));
+    run_all(how.limit, &ExistingRows::none(), rows, schedule, watch)?;
+    if let Some(other) = other {
+        run_counterfactual(request, other, folder, rows, &schedule.plan().columns, watch)?;
+        recovery::measure(request, other, folder, watch)?;
+    }
+    let honest =
+        honest_effect::measure(request, other, folder, rows, &schedule.plan().columns, watch)?;
+
+    // Staged runs have no time limit, so there are no more of them than ordinary runs finished.
+    let runner = DisputeRunner {
+        max_replicates: rows.counts().ok,
+        threads: watch.pool.size(),
+        stop: watch.stop,
+    };
+    Rights::measure(&[request.scenario], &runner)?.write(folder)?;
+
+    let plan = schedule.plan();
+    let threads = watch.pool.threads();
+    let ending = sweep::FinishedSweep {
+        folder,
+        plan,
+        command: how.command,
+        threads,
+        raw: how.raw,
+        plots: how.plots,
+    };
+    let findings = finish_with(&ending, rows, schedule.order(), honest.as_ref())?;
+    write_parquet(folder, how.format, &Axes::new())?;
+    Ok(findings)
+}
+
+#[deprecated(note = "renamed to `run_scenario`")]
+#[doc(hidden)]
+pub fn conduct(
+    request: &RunRequest,
+    stop: &AtomicBool,
+    watch: &mut dyn FnMut(Progress),
+) -> Result<Completion<RunResults>, Error> {
+    run_scenario(request, stop, watch)
+}

@@ -1,0 +1,75 @@
+//! `sides.csv`: what each side can do under the rule set of a result folder.
+
+use super::authority::Authority;
+use super::{Rights, Side, SideFigures, SidePower};
+use crate::error::Error;
+use crate::folder::columns::OF_SIDES;
+use crate::folder::{Folder, SIDES, cell, column_names, csv_table, table};
+use folkmoot_model::scenario::Scenario;
+
+impl Rights {
+    pub(crate) fn write(&self, folder: &Folder) -> Result<(), Error> {
+        let mut rows: Vec<Vec<String>> = vec![column_names(OF_SIDES).collect()];
+        for SidePower { side, by_rule_set } in &self.sides {
+            let own = &by_rule_set[0];
+            let figures = [
+                own.stop_share,
+                own.stop_share_full_turnout,
+                own.leave_share,
+                own.leave_money,
+                own.withdraw_share,
+                own.withdraw_money,
+            ];
+
+            let mut row = vec![side.role.key().to_owned(), side.name.clone()];
+            row.extend(figures.map(cell));
+            row.push(own.n_runs.to_string());
+            row.extend([own.stop_share_margin, own.withdraw_share_margin].map(cell));
+            row.push(side.id.clone());
+            rows.push(row);
+        }
+        folder.write(SIDES, &csv_table(rows))
+    }
+
+    /// Reads the power balance of one scenario from a result folder. An older folder without
+    /// `sides.csv` gives no sides.
+    pub(crate) fn read(
+        folder: &Folder,
+        scenario: &Scenario,
+        authority: &Authority,
+    ) -> Result<Rights, Error> {
+        let mut rights = Rights::of_rules(&[scenario]);
+        rights.voting_power = rights.voting_power.or_by_seat(authority);
+
+        let path = folder.path().join(SIDES);
+        if !path.is_file() {
+            return Ok(rights);
+        }
+
+        let sides = Side::all_of(&[scenario]);
+        table::each_row(&path, |row| {
+            let number = |at: usize| row.get(at)?.parse().ok();
+            let figures = SideFigures {
+                stop_share: number(2),
+                stop_share_full_turnout: number(3),
+                leave_share: number(4),
+                leave_money: number(5),
+                withdraw_share: number(6),
+                withdraw_money: number(7),
+                n_runs: row.get(8).and_then(|it| it.parse().ok()).unwrap_or(0),
+                stop_share_margin: number(9),
+                withdraw_share_margin: number(10),
+                ..SideFigures::default()
+            };
+            // An older file has no ids.
+            let is_own = |side: &&Side| match row.get(11) {
+                Some(id) => id == side.id && row.get(0) == Some(side.role.key()),
+                None => row.get(0) == Some(side.role.key()),
+            };
+            if let Some(side) = sides.iter().find(is_own) {
+                rights.sides.push(SidePower { side: side.clone(), by_rule_set: vec![figures] });
+            }
+        })?;
+        Ok(rights)
+    }
+}

@@ -1,0 +1,233 @@
+//! The power balance: what each side can do under the rules, whether or not it ever does.
+//!
+//! A veto, a quorum or a right to leave shows only in a dispute, and ordinary runs hold none.
+//!
+//! ```text
+//!   sides --> staged disputes --> what each can stop or withdraw --+--> Rights
+//!   seats of day 0 --> voting power, coalitions, quorums ----------+
+//! ```
+//!
+//! Screens, pages and plots only lay out a [`Rights`]. Start with `Rights::measure` in this file.
+//!
+//! A *side* is a set of groups that act as one, and `sides` forms them. `staging` edits the
+//! scenario into a *calm* version, in which nobody is dishonest or leaves out of discontent, and
+//! into *staged* versions, in which one side refuses or leaves. `dispute` runs them, and `accounts`
+//! compares the money of each staged run with the calm run of the same replicate. `metrics`,
+//! `sweep_sides` and `point_runs` do this for sweeps. A *row* is one kind of decision in one band
+//! of cost.
+//!
+//! The counts need no runs: `voting_power` and `holders` say who pays and who decides,
+//! `step_counts` how few members can approve or block a stage, `absence` how few can stop it by
+//! staying away, and `route_game` who can block a whole route. `side_lines` and `working` put
+//! results into words, `released` fills the JSON key `lines`, and `file` stores `sides.csv`.
+//!
+//! `authority` adds the figures of the runs to the table of who decides what, and `authority_text`
+//! lays that table out.
+//!
+#![doc = include_str!("disputes.md")]
+
+pub(crate) mod absence;
+mod accounts;
+pub mod authority;
+pub mod authority_text;
+pub(crate) mod blocking;
+
+mod dispute;
+mod file;
+mod holders;
+mod largest_funder;
+
+mod metrics;
+mod offices;
+mod point_runs;
+
+mod released;
+pub(crate) mod route_game;
+pub(crate) mod row_way;
+mod side_lines;
+mod sides;
+mod staging;
+pub(crate) mod step_counts;
+pub(crate) mod step_pairs;
+pub(crate) mod step_seats;
+mod sweep_sides;
+mod voting_power;
+pub(crate) mod watched_rows;
+mod working;
+
+pub use dispute::DisputeRunner;
+pub use holders::{Holder, N_COLOURS};
+pub use largest_funder::explain_missing_lead;
+pub use metrics::DisputeMetrics;
+#[doc(hidden)]
+pub use point_runs::{DisputeMeans, absentees_who_stop};
+pub use released::{Measure, PowerLine};
+pub use side_lines::{describe_time_to_decide, leaving_verb};
+pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
+pub use sweep_sides::describe_full_turnout;
+pub(crate) use sweep_sides::{SideMeasure, describe_sides, side_measures, sweep_metrics};
+
+pub use sides::{Side, SideRole};
+pub use staging::leaving_edit;
+pub(crate) use staging::longest_notice_in_run;
+pub use step_counts::counts_of_step;
+pub use voting_power::VotingPower;
+pub use working::{StoppedRow, describe_blocked_budgets};
+pub(crate) use working::{TakingPart, describe_taking_part_in};
+
+use crate::runs::variants::Halt;
+use folkmoot_model::scenario::Scenario;
+use serde::Serialize;
+
+/// A smaller share of the voting power, or a smaller shift of one, is not reported.
+const MIN_SHIFT: f64 = 0.05;
+
+/// The power balance under one rule set or several. Lists by rule set have the order of the
+/// scenarios.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Rights {
+    /// What each side can do, whether or not a report shows it.
+    pub sides: Vec<SidePower>,
+    pub voting_power: VotingPower,
+    /// What an amendment may change; empty for a single rule set.
+    pub lines: Vec<PowerLine>,
+    /// By rule set, what further runs showed of the changed rows; empty unless a form needs it.
+    #[serde(skip)]
+    pub(crate) watched: Vec<watched_rows::WatchedRows>,
+}
+
+/// A side of a dispute, with what it can stop or withdraw under each rule set.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct SidePower {
+    #[serde(flatten)]
+    pub side: Side,
+    pub by_rule_set: Vec<SideFigures>,
+}
+
+/// What a side can do under one rule set, as means over the staged disputes. A figure that was not
+/// measured is `None`.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct SideFigures {
+    /// The share of the money requested that the side can stop.
+    pub stop_share: Option<f64>,
+    /// The share that the side can stop if its members always take part; `None` unless that adds
+    /// five points to `stop_share`.
+    pub stop_share_full_turnout: Option<f64>,
+    /// The share of the money paid in that the side takes along or withholds by giving notice on
+    /// day 1. `leave_money` is the amount. Both appear only in machine-readable output.
+    pub leave_share: Option<f64>,
+    pub leave_money: Option<f64>,
+    /// The share of the money paid in that the side takes along or withholds if it decides to leave
+    /// on an ordinary day of the first year. `withdraw_money` is the amount.
+    pub withdraw_share: Option<f64>,
+    pub withdraw_money: Option<f64>,
+    /// The number of replicates in which the disputes were staged; 0 if that is not known.
+    pub n_runs: u64,
+    /// Half the width of the 95 % interval of `stop_share`, and of `withdraw_share`.
+    pub stop_share_margin: Option<f64>,
+    pub withdraw_share_margin: Option<f64>,
+    /// The part of `withdraw_money` that is refunded. The rest is never paid in.
+    #[serde(skip)]
+    pub(crate) refund_money: Option<f64>,
+    /// The share that the side can stop if its members always take part, however little that adds.
+    #[serde(skip)]
+    pub(crate) stop_share_if_present: Option<f64>,
+    /// The breakdown of `stop_share` by row. A result folder does not keep it.
+    #[serde(skip)]
+    pub rows: Vec<StoppedRow>,
+}
+
+impl SideFigures {
+    /// Returns the figures on what the side can stop.
+    fn without_leaving(&self) -> SideFigures {
+        SideFigures {
+            stop_share: self.stop_share,
+            stop_share_full_turnout: self.stop_share_full_turnout,
+            stop_share_if_present: self.stop_share_if_present,
+            rows: self.rows.clone(),
+            ..SideFigures::default()
+        }
+    }
+}
+
+impl Rights {
+    /// Computes the part of the power balance that needs no runs: the voting power and the lines.
+    pub fn of_rules(scenarios: &[&Scenario]) -> Rights {
+        let voting_power = VotingPower::of(scenarios);
+
+        let lines = released::of_rules(scenarios, &voting_power);
+        Rights { sides: Vec::new(), voting_power, lines, watched: Vec::new() }
+    }
+
+    /// Computes only the voting power. Unlike [`Rights::of_rules`], it omits the lines, which no
+    /// form needs.
+    pub fn without_lines(scenarios: &[&Scenario]) -> Rights {
+        Rights { voting_power: VotingPower::of(scenarios), ..Rights::default() }
+    }
+
+    /// Adds what the sides can do to the result of [`Rights::of_rules`] for the same scenarios.
+    ///
+    /// # Errors
+    /// If the runs are stopped, or the machine has no room for them.
+    pub fn with_disputes(
+        mut self,
+        scenarios: &[&Scenario],
+        runner: &DisputeRunner,
+    ) -> Result<Rights, Halt> {
+        let sides = Side::all_of(scenarios);
+
+        let mut by_set = Vec::new();
+        for scenario in scenarios {
+            by_set.push(runner.measure(scenario, &sides)?);
+        }
+        for (at, side) in sides.into_iter().enumerate() {
+            let by_rule_set = by_set.iter().map(|figures| figures[at].clone()).collect();
+            self.sides.push(SidePower { side, by_rule_set });
+        }
+
+        if scenarios.len() > 1 {
+            self.lines.splice(..0, released::of_sides(scenarios, &self.sides));
+            let funders = self.side(SideRole::Funders);
+            let withdrawal = funders.and_then(|it| it.withdraw_line(scenarios));
+            self.lines.extend(withdrawal);
+        }
+        Ok(self)
+    }
+
+    /// Returns the whole power balance.
+    ///
+    /// # Errors
+    /// As [`Rights::with_disputes`].
+    pub fn measure(scenarios: &[&Scenario], runner: &DisputeRunner) -> Result<Rights, Halt> {
+        Rights::of_rules(scenarios).with_disputes(scenarios, runner)
+    }
+
+    /// Makes further runs to record missed quorums and attacks on the rows in each scenario's
+    /// scope.
+    ///
+    /// # Errors
+    /// As [`Rights::with_disputes`].
+    pub fn with_watched_rows(
+        mut self,
+        scenarios: &[&Scenario],
+        runner: &DisputeRunner,
+    ) -> Result<Rights, Halt> {
+        let watch = |it: &&Scenario| watched_rows::WatchedRows::of(it, runner);
+        self.watched = scenarios.iter().map(watch).collect::<Result<_, _>>()?;
+        Ok(self)
+    }
+
+    /// Returns the sides of which a report shows what they can stop.
+    pub fn disputing(&self) -> impl DoubleEndedIterator<Item = &SidePower> + Clone {
+        self.sides.iter().filter(|power| power.side.shows_stopping)
+    }
+
+    /// Returns whether a report has a share to show that some side can stop.
+    pub fn has_dispute(&self) -> bool {
+        self.disputing().flat_map(|it| &it.by_rule_set).any(|it| it.stop_share.is_some())
+    }
+
+    pub fn side(&self, role: SideRole) -> Option<&SidePower> {
+        self.sides.iter().find(|it| it.side.role == role)
+    }
+}

@@ -1,0 +1,28 @@
+//! Sweeps: run a scenario over many lever settings and worlds.
+//!
+//! ```text
+//!   plan -> jobs (replicate by replicate, each at every point) -> pool -> rows -> tables and plots
+//! ```
+//!
+//! Start with `runner`. `vary` drafts the experiment of `--vary`, and `pilot_runs` estimates the
+//! time. `extend` adds runs to a finished sweep, and `shards` and `merge` divide one among
+//! machines. `idle_axes` and `notices` warn of results that could mislead. `origin` rebuilds the
+//! plan of an existing folder, and `verify` checks its rows by running them again.
+
+mod extend;
+#[doc(hidden)]
+pub mod idle_axes;
+mod line_reader;
+mod merge;
+#[doc(hidden)]
+pub mod notices;
+pub mod origin;
+mod pilot_runs;
+mod runner;
+mod shards;
+pub(crate) mod vary;
+pub mod verify;
+
+pub use pilot_runs::{ENOUGH, Probe, probe};
+pub use runner::{SweepRequest, SweepResults, sweep};
+pub use shards::{Parts, ensure_shards_of_current_model, refuse_other_numbers};

@@ -1,0 +1,130 @@
+//! `--vary capture`: the number of thieves, with and without a veto.
+
+use super::draft::{Draft, toml_string};
+use super::rules::amount;
+use super::veto::Veto;
+use crate::amendments::steps::{MoneyStep, money_kinds, money_steps, paying_streams};
+use crate::amendments::values::{Unit, surrounding};
+use crate::power_balance::counts_of_step;
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::{Adversary, Body, Kind, NONE, Problems, Scenario, UNCHANGED};
+use toml::Value;
+
+/// The attack on a scenario that states none: every month, work that costs twice what it should.
+const OVERCHARGING: &str =
+    r#"[{ self_deal = { share_of_pool = "5%", diverted = "50%", every = "30 days" } }]"#;
+
+/// Adds an attack in which a member of the first deciding body overcharges. If its members may not
+/// ask for money, a later stage's body takes its place, or else the usual applicants.
+pub(super) fn add_attack(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
+    let steps = money_steps(scenario);
+
+    for kind in money_kinds(scenario).into_iter().filter(|kind| kind.pays_out) {
+        let deciders = steps.iter().filter(|it| it.kind.name == kind.name).map(|it| it.body);
+        let applicants = &scenario.bodies[paying_streams(scenario, kind)[0].body.idx()];
+
+        for body in deciders.chain([applicants]) {
+            let mut edits = vec![("adversary".to_owned(), overcharging(scenario, kind, body))];
+            if draft.present_value("captured.drained_above").is_none() {
+                edits.push(("captured.drained_above".to_owned(), toml_string("10%")));
+            }
+
+            if draft.load_with(&edits).is_ok_and(|attacked| may_insiders_ask(&attacked)) {
+                return draft.set(&edits);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Writes an attack by one member of a cell, or of another body, whichever groups sit there.
+fn overcharging(scenario: &Scenario, kind: &Kind, body: &Body) -> String {
+    let is_cell = scenario.cells.iter().any(|cell| cell.name == body.name);
+    let key = if is_cell { "group" } else { "office" };
+
+    let [kind, body] = [&kind.name, &body.name].map(|name| toml_string(name));
+    format!(
+        "{{ kind = {kind}, insiders = {{ {key} = {body}, seats = 1 }}, plan = {OVERCHARGING} }}"
+    )
+}
+
+fn may_insiders_ask(scenario: &Scenario) -> bool {
+    let mut attacks = scenario.sources.iter().filter(|source| source.is_attack());
+    attacks.any(|source| scenario.kinds[source.kind.idx()].admission.is_open_to(source.body))
+}
+
+pub(super) fn vary(draft: &mut Draft) -> Result<(), Problems> {
+    let scenario = &draft.scenario.clone();
+    let attack = scenario.organisation.adversary.as_ref().zip(scenario.insider_pool());
+    let Some((adversary, (who, n_members))) = attack else {
+        return Err(draft.refusal(
+            "expected an attack for `--vary capture`, or members who could overcharge, found neither",
+            "state one under `[adversary]`; `folkmoot rules adversary` lists its keys",
+        ));
+    };
+
+    // Only the steps of the attacked kind can stop the attack.
+    let kind = &scenario.kinds[scenario.sources[adversary.source.idx()].kind.idx()];
+    let mut steps = money_steps(scenario);
+    steps.retain(|step| step.kind.name == kind.name);
+
+    let counts = counts_of_thieves(scenario, adversary, &steps, n_members);
+    draft.try_lever(&["adversary.insiders.seats".to_owned()], &counts);
+    draft.question = if n_members == 1 {
+        format!("How much does a dishonest {who} take")
+    } else {
+        format!("How much do thieves among the {who} take")
+    };
+
+    if let Some(veto) =
+        Veto::among(scenario, steps).or_else(|| Veto::add(draft, scenario, &[kind]).ok())
+        && veto.try_switch(draft, [UNCHANGED, NONE])
+    {
+        draft.question += if veto.is_added {
+            ", with and without a veto for the funders"
+        } else {
+            ", with and without the veto"
+        };
+        if let Some(threshold) = veto.threshold {
+            try_requests_up_to(draft, threshold);
+        }
+    }
+
+    draft.question.push('?');
+    Ok(())
+}
+
+/// Returns the numbers of thieves to try: none, a few, most and all, and as many as can approve a
+/// step of their own body, at the lowest turnout and against all others.
+fn counts_of_thieves(
+    scenario: &Scenario,
+    adversary: &Adversary,
+    steps: &[MoneyStep],
+    n_members: u32,
+) -> Vec<Value> {
+    let (group, n_stated) = adversary.insiders;
+    let start = Simulation::new(scenario, 0);
+
+    let mut counts = vec![0, 1, 2, n_members / 2 + 1, n_members];
+    for step in steps.iter().filter(|step| step.body.groups.contains(&group)) {
+        let [to_approve, at_lowest_turnout, ..] =
+            counts_of_step(start.world(), step.source, step.id);
+        counts.extend(to_approve.into_iter().chain(at_lowest_turnout));
+    }
+
+    let usual = counts.into_iter().map(f64::from).collect::<Vec<_>>();
+    surrounding(&usual, n_stated.into(), Unit::Whole, n_members.into())
+        .into_iter()
+        .map(amount)
+        .collect()
+}
+
+/// Lets the thieves also keep their requests within a veto's threshold, so that the sweep has
+/// thefts on either side of it.
+fn try_requests_up_to(draft: &mut Draft, threshold: f64) {
+    let Some(Value::Array(plan)) = draft.present_value("adversary.plan") else { return };
+    if let Some(at) = plan.iter().position(|tactic| tactic.get("self_deal").is_some()) {
+        let sum = Value::from(threshold.floor() as i64);
+        draft.try_lever(&[format!("adversary.plan.{at}.self_deal.sum")], &[sum]);
+    }
+}

@@ -1,0 +1,343 @@
+//! An experiment while it is drafted. The scenario's own reader says which values are valid, and
+//! which mean the same, so `72 hours` and `3 days` make one point.
+
+use crate::command_line::{Edit, file_name, honest_edits};
+use crate::plan::{path_of, removed_part};
+use crate::power_balance::sweep_metrics;
+use crate::runs::Identity;
+use folkmoot_base::format::joined;
+use folkmoot_model::metrics::{REQUEST_WAIT, id};
+use folkmoot_model::scenario::{NONE, Problem, Problems, Scenario, UNCHANGED, number, split_path};
+use std::path::{Path, PathBuf};
+use toml::{Table, Value};
+
+/// The replicates of a drafted sweep. They measure what a side can stop to within about two
+/// percentage points.
+const N_REPLICATES: u32 = 40;
+
+/// The longest present value that is written out. A longer value, such as a whole stage, is listed
+/// as `unchanged`.
+const MAX_VALUE_LENGTH: usize = 40;
+
+/// The most values of a user's list that all count in choosing the sides. Of more, the two ends
+/// count.
+const MAX_COMPARED_VALUES: usize = 5;
+
+const MAX_SUGGESTED_PATHS: usize = 3;
+
+pub(super) struct Draft {
+    file: PathBuf,
+    /// The scenario after `fixed`.
+    pub scenario: Scenario,
+    pub question: String,
+    metrics: Vec<String>,
+    /// The experiment's `set`.
+    fixed: Vec<Edit>,
+    levers: Vec<Lever>,
+    /// The experiment's `names`: a lever's path, and what to call it.
+    pub names: Vec<(String, &'static str)>,
+    /// Whether the scenario has an attack that the draft takes out.
+    pub omits_attack: bool,
+}
+
+/// An axis of the draft. Its first path names it, and the others take the same values.
+struct Lever {
+    paths: Vec<String>,
+    axis: Value,
+    /// The values that count in choosing the sides.
+    compared: Vec<Value>,
+}
+
+impl Draft {
+    /// Starts an experiment without levers on the scenario in `file`, with the user's edits. Unless
+    /// `has_attack`, it removes any adversary.
+    pub(super) fn new(file: &Path, edits: &[Edit], has_attack: bool) -> Result<Draft, Problems> {
+        let (scenario, _) = Scenario::load_of_any_size_with_warnings(file, &[])?;
+        let mut draft = Draft {
+            file: file.to_owned(),
+            scenario,
+            question: String::new(),
+            metrics: Vec::new(),
+            fixed: Vec::new(),
+            levers: Vec::new(),
+            names: Vec::new(),
+            omits_attack: false,
+        };
+        if !edits.is_empty() {
+            draft.set(&edits.iter().map(as_toml).collect::<Vec<_>>())?;
+        }
+
+        if !has_attack && draft.scenario.organisation.adversary.is_some() {
+            draft.set(&honest_edits().map(|(part, _)| (part, toml_string(NONE))))?;
+            draft.omits_attack = true;
+        }
+        Ok(draft)
+    }
+
+    /// Makes some edits at every point. If they are invalid, the draft stays as it was.
+    pub(super) fn set(&mut self, edits: &[Edit]) -> Result<(), Problems> {
+        self.scenario = self.load_with(edits)?;
+        // A TOML table has each key once, and the later edit wins.
+        self.fixed.retain(|(path, _)| edits.iter().all(|(later, _)| later != path));
+        self.fixed.extend_from_slice(edits);
+        Ok(())
+    }
+
+    /// Loads the scenario with some further edits.
+    pub(super) fn load_with(&self, edits: &[Edit]) -> Result<Scenario, Problems> {
+        let edits = [&self.fixed, edits].concat();
+        Ok(Scenario::load_of_any_size_with_warnings(&self.file, &edits)?.0)
+    }
+
+    /// Loads the scenario with `value` at all of some paths; `None` if that value is invalid.
+    fn load_at(&self, paths: &[String], value: &Value) -> Option<Scenario> {
+        let edit = |path: &String| match removed_part(path, &shown(value)) {
+            Some(part) => (part.to_owned(), NONE.to_owned()),
+            None => (path.clone(), value.to_string()),
+        };
+        self.load_with(&paths.iter().map(edit).collect::<Vec<_>>()).ok()
+    }
+
+    /// Returns the id of the design point that has `value` at some paths; `None` if that value is
+    /// invalid.
+    fn point_with(&self, paths: &[String], value: &Value) -> Option<String> {
+        Some(Identity::of(&self.load_at(paths, value)?.resolved).point)
+    }
+
+    /// Returns the scenario's value at a key path, defaults included.
+    pub(super) fn present_value(&self, path: &str) -> Option<Value> {
+        let root = Value::Table(self.scenario.resolved.parse::<Table>().ok()?);
+
+        let mut node = &root;
+        for (_, key) in split_path(path) {
+            let has_name = |it: &&Value| it.get("name").and_then(Value::as_str) == Some(key);
+            node = match node {
+                Value::Array(all) => {
+                    all.iter().find(has_name).or_else(|| all.get(key.parse::<usize>().ok()?))?
+                }
+                _ => node.get(key)?,
+            };
+        }
+        Some(node.clone())
+    }
+
+    /// Adds a lever with the candidates that the scenario allows, and its present value. Returns
+    /// false, and adds none, if that leaves nothing to compare.
+    pub(super) fn try_lever(&mut self, paths: &[String], candidates: &[Value]) -> bool {
+        let mut points = Vec::new();
+        let mut values = Vec::new();
+        for value in candidates {
+            if let Some(point) = self.point_with(paths, value)
+                && !points.contains(&point)
+            {
+                points.push(point);
+                values.push(value.clone());
+            }
+        }
+
+        self.insert_present_value(paths, &mut values);
+        if values.len() < 2 {
+            return false;
+        }
+        let axis = Value::Array(values.clone());
+        self.levers.push(Lever { paths: paths.to_vec(), axis, compared: values });
+        true
+    }
+
+    /// Adds an axis of the user's. It replaces the values of a rule's lever that has its path.
+    pub(super) fn add_axis(&mut self, path: &str, mut axis: Value) {
+        let drafted = self.levers.iter().position(|lever| lever.paths.iter().any(|it| it == path));
+        let mut paths = vec![path.to_owned()];
+        if let Some(at) = drafted {
+            paths.extend(self.levers[at].paths.iter().filter(|it| *it != path).cloned());
+        }
+
+        // An empty list stays the error that it is in a file.
+        if let Value::Array(values) = &mut axis
+            && !values.is_empty()
+        {
+            self.insert_present_value(&paths, values);
+        }
+
+        let lever = Lever { paths, compared: compared_values(&axis), axis };
+        match drafted {
+            Some(at) => self.levers[at] = lever,
+            None => self.levers.push(lever),
+        }
+    }
+
+    /// Chooses what the finished draft measures: theft if it `has_attack`, and otherwise the power
+    /// of the sides that a comparison of its values would show. Both add useful work and the wait,
+    /// unless only the terms of exit vary, which move no request.
+    pub(super) fn choose_metrics(&mut self, has_attack: bool) {
+        self.metrics =
+            if has_attack { vec![id::DRAINED_SHARE.to_owned()] } else { self.measures_of_power() };
+        if has_attack || !self.varies_only_exit() {
+            self.metrics.extend([id::FOLLOWED_VALUE_PER_MONTH, REQUEST_WAIT].map(str::to_owned));
+        }
+        // Only the tables have the work after an exit.
+        self.metrics.sort_by_key(|metric| metric == id::WORK_AFTER_EXIT_SHARE);
+    }
+
+    /// Returns the metrics of the sides, or voting power where no dispute can be staged.
+    fn measures_of_power(&self) -> Vec<String> {
+        let mut others = Vec::new();
+        for Lever { paths, compared, .. } in &self.levers {
+            others.extend(compared.iter().filter_map(|value| self.load_at(paths, value)));
+        }
+        let sets: Vec<&Scenario> = [&self.scenario].into_iter().chain(&others).collect();
+
+        let mut ids = sweep_metrics(&sets, self.varies_only_exit());
+        if ids.is_empty() {
+            ids.push(id::FORMAL_POWER_TOP.to_owned());
+        }
+        ids
+    }
+
+    fn varies_only_exit(&self) -> bool {
+        let is_exit_term = |lever: &Lever| {
+            split_path(&lever.paths[0]).next().is_some_and(|(_, key)| key == "exit")
+        };
+        self.levers.iter().all(is_exit_term)
+    }
+
+    /// Puts the present value before the first larger one, unless the list has it in some form.
+    fn insert_present_value(&self, paths: &[String], values: &mut Vec<Value>) {
+        let present_point = Some(Identity::of(&self.scenario.resolved).point);
+        let is_present = |value: &Value| self.point_with(paths, value) == present_point;
+        if values.iter().any(is_present) {
+            return;
+        }
+
+        let forms =
+            self.present_value(&paths[0]).into_iter().chain([NONE.into(), UNCHANGED.into()]);
+        let mut short_forms = forms.filter(|form| shown(form).len() <= MAX_VALUE_LENGTH);
+        let Some(present) = short_forms.find(is_present) else { return };
+
+        let size = |value: &Value| number(&shown(value));
+        let larger = values.iter().position(|value| size(value) > size(&present));
+        values.insert(larger.unwrap_or(values.len()), present);
+    }
+
+    /// Refuses a bare key that stands deeper in the scenario, and gives its paths in this file.
+    pub(super) fn check_path(&self, path: &str) -> Result<(), Problems> {
+        let Ok(root) = self.scenario.resolved.parse::<Table>() else { return Ok(()) };
+        if path.contains('.') || root.contains_key(path) {
+            return Ok(());
+        }
+
+        let mut found = Vec::new();
+        find_key(&Value::Table(root), path, &mut Vec::new(), &mut found);
+        found.truncate(MAX_SUGGESTED_PATHS);
+        if found.is_empty() {
+            return Ok(());
+        }
+        let message = format!("expected a whole path for `--vary`, found `{path}`");
+        Err(self.refusal(&message, &format!("write {}", joined(&found, "or"))))
+    }
+
+    /// Returns the problem of a rule that this scenario cannot vary.
+    pub(super) fn refusal(&self, message: &str, hint: &str) -> Problems {
+        Problem::of_file(&self.file.display().to_string(), message).hint(hint).into()
+    }
+
+    /// Returns the text of an experiment file that lies beside the scenario.
+    pub(super) fn text(&self) -> String {
+        let mut lines = vec![
+            "schema     = 1".to_owned(),
+            format!("question   = {}", toml_string(&self.question)),
+            format!("scenario   = {}", toml_string(&file_name(&self.file))),
+            format!("replicates = {N_REPLICATES}"),
+            format!("metrics    = {}", Value::from(self.metrics.clone())),
+        ];
+
+        if !self.fixed.is_empty() {
+            lines.push("\n[set]".to_owned());
+        }
+        for (path, value) in &self.fixed {
+            lines.push(format!("{} = {value}", toml_edit::Key::new(path)));
+        }
+
+        lines.push("\n[levers]".to_owned());
+        for Lever { paths, axis, .. } in &self.levers {
+            lines.push(format!("{} = {axis}", toml_edit::Key::new(&paths[0])));
+        }
+
+        if !self.names.is_empty() {
+            lines.push("\n[names]".to_owned());
+        }
+        for (path, name) in &self.names {
+            lines.push(format!("{} = {}", toml_edit::Key::new(path), toml_string(name)));
+        }
+
+        let linked: Vec<&Lever> = self.levers.iter().filter(|it| it.paths.len() > 1).collect();
+        if !linked.is_empty() {
+            lines.push("\n[linked]".to_owned());
+        }
+        for Lever { paths, .. } in linked {
+            lines.push(format!(
+                "{} = {}",
+                toml_edit::Key::new(&paths[0]),
+                Value::from(paths[1..].to_vec())
+            ));
+        }
+        lines.join("\n") + "\n"
+    }
+}
+
+/// Returns the values of a user's axis that count in choosing the sides: those of a short list,
+/// or else its two ends.
+fn compared_values(axis: &Value) -> Vec<Value> {
+    match axis {
+        Value::Array(values) if values.len() <= MAX_COMPARED_VALUES => values.clone(),
+        Value::Array(values) => values.first().into_iter().chain(values.last()).cloned().collect(),
+        range => {
+            let with_unit = |end: &Value| match range.get("unit").and_then(Value::as_str) {
+                Some("%") => format!("{}%", shown(end)).into(),
+                Some(unit) => format!("{} {unit}", shown(end)).into(),
+                None => end.clone(),
+            };
+            ["from", "to"].iter().filter_map(|key| range.get(key)).map(with_unit).collect()
+        }
+    }
+}
+
+/// Writes a value as tables show it: a text has no quotes.
+pub(super) fn shown(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+pub(super) fn toml_string(text: &str) -> String {
+    Value::from(text).to_string()
+}
+
+/// Appends the path of every entry below `node` that has this key, in backticks. `above` holds the
+/// keys that lead to the node. A step goes by its name.
+fn find_key(node: &Value, key: &str, above: &mut Vec<String>, found: &mut Vec<String>) {
+    let children: Vec<(String, &Value)> = match node {
+        Value::Table(table) => table.iter().map(|(key, child)| (key.clone(), child)).collect(),
+        Value::Array(all) => {
+            let name = |(at, it): (usize, &Value)| it.get("name").map_or(at.to_string(), shown);
+            all.iter().enumerate().map(name).zip(all).collect()
+        }
+        _ => return,
+    };
+
+    for (name, child) in children {
+        above.push(name);
+        if above.last().is_some_and(|name| name == key) {
+            found.push(format!(
+                "`{}`",
+                path_of(&above.iter().map(String::as_str).collect::<Vec<_>>())
+            ));
+        }
+        find_key(child, key, above, found);
+        above.pop();
+    }
+}
+
+/// Returns an edit of the command line as an experiment's `set` needs it: a bare text has quotes.
+fn as_toml((path, value): &Edit) -> Edit {
+    let is_toml = value.parse::<Value>().is_ok();
+    (path.clone(), if is_toml { value.clone() } else { toml_string(value) })
+}

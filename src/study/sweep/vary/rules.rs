@@ -1,0 +1,80 @@
+//! The four named rules of `--vary`, and what their drafts share.
+
+use super::draft::Draft;
+use super::{capture, exit, quorum, veto};
+use crate::amendments::steps::{MoneyStep, money_kinds};
+use crate::power_balance::{Side, SideRole};
+use folkmoot_base::format::{distinct, with_noun};
+use folkmoot_model::control::by_body::funding_groups;
+use folkmoot_model::scenario::{Problems, Scenario};
+use toml::Value;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum NamedRule {
+    Veto,
+    Quorum,
+    Exit,
+    Capture,
+}
+
+impl NamedRule {
+    pub(super) const ALL: [NamedRule; 4] =
+        [NamedRule::Veto, NamedRule::Quorum, NamedRule::Exit, NamedRule::Capture];
+
+    pub(super) fn word(self) -> &'static str {
+        match self {
+            NamedRule::Veto => "veto",
+            NamedRule::Quorum => "quorum",
+            NamedRule::Exit => "exit",
+            NamedRule::Capture => "capture",
+        }
+    }
+
+    /// Gives a draft the question and the levers of this rule.
+    ///
+    /// # Errors
+    /// When the scenario has nothing that the rule could apply to.
+    pub(super) fn add_to(self, draft: &mut Draft) -> Result<(), Problems> {
+        let scenario = &draft.scenario.clone();
+        match self {
+            NamedRule::Exit => exit::vary(draft, scenario),
+            NamedRule::Capture if scenario.organisation.adversary.is_some() => capture::vary(draft),
+            _ if money_kinds(scenario).is_empty() => Err(draft.refusal(
+                &format!("expected requests for money for `--vary {}`, found none", self.word()),
+                "give a stream under `[proposals]` `pays = \"at_once\"`, or use `--vary PATH=AXIS`",
+            )),
+            NamedRule::Veto => veto::vary(draft, scenario),
+            NamedRule::Quorum => quorum::vary(draft, scenario),
+            NamedRule::Capture => {
+                capture::add_attack(draft, scenario)?;
+                capture::vary(draft)
+            }
+        }
+    }
+}
+
+/// Names those who decide in some steps: `the board`, or `the funders` if just they sit there.
+pub(super) fn describe_deciders(scenario: &Scenario, steps: &[MoneyStep]) -> String {
+    let funders = funding_groups(scenario);
+    match distinct(steps.iter().map(|step| &step.body.name))[..] {
+        [_] if steps[0].body.groups == funders && funders.len() > 1 => {
+            let sides = Side::all_of(&[scenario]);
+            sides.iter().find(|it| it.role == SideRole::Funders).map_or_else(String::new, Side::who)
+        }
+        [only] => format!("the {}", scenario.called(only)),
+        _ => "the teams".to_owned(),
+    }
+}
+
+pub(super) fn days(n_days: f64) -> Value {
+    with_noun(n_days as u64, "day").into()
+}
+
+pub(super) fn percentage(percent: f64) -> Value {
+    format!("{}%", folkmoot_base::format::plain(percent, 6)).into()
+}
+
+/// Writes a number without a fraction as a whole number.
+pub(super) fn amount(number: f64) -> Value {
+    if number.fract() > 0.0 { number.into() } else { (number as i64).into() }
+}
