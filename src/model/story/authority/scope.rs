@@ -16,12 +16,6 @@ impl AuthorityTable {
         scenarios.iter_mut().for_each(|scenario| scenario.scope = Some(scope.clone()));
     }
 
-    /// Returns the scope of one rule set by itself, which has all its rows.
-    #[doc(hidden)]
-    pub fn whole_scope(scenario: &Scenario) -> ReportScope {
-        AuthorityTable::of(&[scenario]).scope(&[scenario])
-    }
-
     /// Returns the changed rows as a scope, or all rows if none with requests is changed.
     fn scope(&self, sets: &[&Scenario]) -> ReportScope {
         let rows = || self.rows.iter().filter(|row| !row.is_motion);

@@ -1,13 +1,14 @@
 //! Generates the brief's sentences from the results, qualified by their uncertainty.
 
-use super::appendix::comparison_table::comparison_rows;
 use super::appendix::sensitivity::{self, nearest_reversing_condition};
 use super::context::Context;
 use super::numbers::{duration_words, format_wait};
+use super::released::comparison_table::comparison_rows;
 use super::released::overview;
 use crate::form::ComparisonForm;
 
-use super::appendix::{power, tables};
+use super::appendix::tables;
+use super::released::power;
 use super::{Episode, Handout, finding, robustness, rule_sets, timeline};
 use crate::brief::analysis::{Attempt, End, Remedy};
 use folkmoot_base::format;

@@ -21,12 +21,11 @@ mod picture;
 mod rates;
 mod released;
 pub(crate) mod slides;
-mod year;
 
 pub(crate) use comparison::Comparison;
 pub use picture::RequestPicture;
 pub(crate) use rates::Rates;
-pub(crate) use year::years;
+pub(crate) use released::year::years;
 
 use super::forms::title_of;
 use super::frame::assumption;

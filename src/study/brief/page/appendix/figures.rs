@@ -1,11 +1,12 @@
 //! The brief's conclusions and numbers as `folkmoot brief --json` prints them. Rule sets are named
 //! by their titles.
 
-use super::{comparison_table, criteria, sensitivity};
+use super::{criteria, sensitivity};
 use crate::brief::analysis::{
     AssumptionResult, Criterion, DecisiveAssumption, LEVEL, Priorities, Priority, Shortlist, Trials,
 };
 use crate::brief::page::context::Context;
+use crate::brief::page::released::comparison_table;
 use crate::brief::page::verdict::Verdict;
 use crate::brief::page::{Cell, Tick, finding, robustness};
 use crate::comparison::robustness::{Coverage, FirstQuestion, Robustness};

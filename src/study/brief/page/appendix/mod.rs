@@ -2,10 +2,8 @@
 //! `Handout`, `brief --for researchers`, and `compare --assumptions`. It gains no features; the
 //! findings of the page are those of `compare`.
 
-pub(super) mod comparison_table;
-mod control_costs;
-mod criteria;
+pub(super) mod criteria;
 pub(super) mod figures;
-pub(super) mod power;
+
 pub(super) mod sensitivity;
 pub(super) mod tables;

@@ -3,6 +3,7 @@
 
 pub(super) mod figures;
 pub(super) mod voting_power;
+pub(super) mod year;
 
 use super::Look;
 use super::picture::{PROPOSAL_SIDES, describe_lapses};

@@ -1,6 +1,6 @@
 //! The released topic `year` of the event stream: one typical run, with a lane for each team.
 
-use super::picture::{describe_request, rank_runs};
+use crate::results::meeting::picture::{describe_request, rank_runs};
 use folkmoot_base::format::distinct;
 use folkmoot_base::math;
 use folkmoot_base::text::capital;

@@ -1,7 +1,8 @@
 //! The brief's table comparing the rule sets. Its rows are in the order in which they decide.
 
-use super::{control_costs, criteria, power};
+use super::{control_costs, power};
 use crate::brief::analysis::{Criterion, Priority};
+use crate::brief::page::appendix::criteria;
 use crate::brief::page::context::Context;
 use crate::brief::page::{Aspect, Cell, finding, robustness};
 use crate::quantity::Scale;

@@ -1,6 +1,6 @@
 //! What decisions, sanctions, audits and instalments cost, as rows of the table of criteria.
 
-use super::criteria::ticks;
+use crate::brief::page::appendix::criteria::ticks;
 use crate::brief::page::context::Context;
 use crate::brief::page::{Aspect, Cell, robustness};
 use crate::comparison::COSTS;
