@@ -8,25 +8,50 @@
 use crate::cli::shipped::subcommands;
 use crate::support::{printed, shell};
 
-/// Pages whose examples take too long for the ordinary suite. The empty name is the top-level page.
-const SLOW: [&str; 16] = [
-    "",
-    "backtest",
-    "brief",
-    "compare",
-    "discover",
-    "fit",
-    "merge",
-    "plot",
-    "power",
-    "run",
-    "sensitivity",
-    "stress",
-    "summarize",
-    "sweep",
-    "validate",
-    "verify",
-];
+/// Makes a test for each page whose examples take too long for the ordinary suite.
+macro_rules! slow_pages {
+    ($($test:ident: $page:literal),* $(,)?) => {
+        const SLOW: &[&str] = &[$($page),*];
+        $(
+            #[test]
+            #[ignore = "slow"]
+            fn $test() {
+                run_examples(|page, _| page == $page);
+            }
+        )*
+    };
+}
+
+slow_pages! {
+    the_examples_of_the_first_page_work: "",
+    the_examples_of_backtest_work: "backtest",
+    the_examples_of_brief_work: "brief",
+    the_examples_of_check_work: "check",
+    the_examples_of_compare_work: "compare",
+    the_examples_of_discover_work: "discover",
+    the_examples_of_fit_work: "fit",
+    the_examples_of_merge_work: "merge",
+    the_examples_of_plot_work: "plot",
+    the_examples_of_power_work: "power",
+    the_examples_of_run_work: "run",
+    the_examples_of_sensitivity_work: "sensitivity",
+    the_examples_of_stress_work: "stress",
+    the_examples_of_summarize_work: "summarize",
+    the_examples_of_sweep_work: "sweep",
+    the_examples_of_validate_work: "validate",
+    the_examples_of_verify_work: "verify",
+}
+
+/// Gives a slow report few runs, unless its example states their number or checks a result.
+fn with_few_runs(command: &str) -> String {
+    let is_stated = ["--replicates", "--gate", "--resume"].iter().any(|it| command.contains(it));
+    for start in ["folkmoot brief ", "folkmoot compare ", "folkmoot stress "] {
+        if let Some(rest) = command.strip_prefix(start).filter(|_| !is_stated) {
+            return format!("{start}--replicates 10 {rest}");
+        }
+    }
+    command.to_owned()
+}
 
 /// Extracts the commands of a page with their expected exit codes.
 fn examples(page: &str) -> Vec<(String, i32)> {
@@ -70,7 +95,7 @@ fn run_examples(is_chosen: fn(&str, &str) -> bool) {
         for (command, expected) in
             examples(&page).into_iter().filter(|(command, _)| is_chosen(&page, command))
         {
-            let output = shell(&command, folder.path());
+            let output = shell(&with_few_runs(&command), folder.path());
             if output.status.code() != Some(expected) {
                 failures.push(format!(
                     "`{page} --help`: {command}\n{}\n{}",
@@ -86,11 +111,7 @@ fn run_examples(is_chosen: fn(&str, &str) -> bool) {
 #[test]
 #[cfg_attr(not(feature = "plots"), ignore = "some examples draw plots")]
 fn the_quick_help_examples_work_in_an_empty_folder() {
-    run_examples(|page, command| !SLOW.contains(&page) && !command.contains("--unused"));
-}
-
-#[test]
-#[ignore = "slow"]
-fn all_help_examples_work_in_an_empty_folder() {
-    run_examples(|_, _| true);
+    run_examples(|page, command| {
+        !SLOW.contains(&page) || page == "check" && !command.contains("--unused")
+    });
 }

@@ -844,3 +844,34 @@ fn a_sampled_value_is_never_called_ambiguous() {
     let said = place.exits("sweep what.toml --dry-run", 0);
     assert!(!said.contains("decimal point"), "{said}");
 }
+
+#[test]
+fn sixteen_threads_give_the_bytes_of_one() {
+    use folkmoot::experiment::RunOptions;
+    use folkmoot::experiment::sweep::{SweepRequest, sweep};
+    use folkmoot::plan::{Overrides, Plan};
+
+    let place = Place::new();
+    let experiment = r#"
+        schema = 1
+        question = "?"
+        scenario = "small.toml"
+        replicates = 8
+        metrics = ["stop_share_lead"]
+        set.horizon = "30 days"
+        levers."people.core.context" = [0.5, 0.9]
+    "#;
+    place.write("e.toml", experiment);
+    let plan = Plan::load(&place.path("e.toml"), Overrides::default()).unwrap();
+
+    let [one, sixteen] = [1, 16].map(|threads| {
+        let out = place.path(&format!("out{threads}"));
+        let plots = folkmoot::export::Plots::None;
+        let how = RunOptions { threads, plots, ..RunOptions::new("", &out) };
+        let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
+        sweep(&request, &std::sync::atomic::AtomicBool::new(false), &mut |_| {}).unwrap();
+        place.read(&format!("out{threads}/runs.csv"))
+    });
+    assert_eq!(one.lines().count(), 17);
+    assert_eq!(one, sixteen);
+}

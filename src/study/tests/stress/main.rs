@@ -8,10 +8,10 @@
 //! are slow and need `--ignored`; see `.ci/soak`.
 
 mod blind;
-mod by_hand;
 mod families;
 mod planted;
 mod remedies;
+mod written;
 
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::stats::Kind;

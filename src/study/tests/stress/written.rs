@@ -1,4 +1,4 @@
-//! On the shipped scenarios the search comes within a fifth of the plans in `by_hand.toml`.
+//! On the shipped scenarios the search comes within a fifth of the plans in `written.toml`.
 
 use crate::{Duel, duel, lab};
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 #[test]
 #[ignore = "soak"]
-fn plans_by_hand_do_little_better() {
-    let mut plans: BTreeMap<String, Plan> = toml::from_str(include_str!("by_hand.toml")).unwrap();
+fn written_plans_do_little_better() {
+    let mut plans: BTreeMap<String, Plan> = toml::from_str(include_str!("written.toml")).unwrap();
     plans.retain(|name, Plan { insiders, kind, plan, .. }| {
         let scenario = &Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
         let rival = Plan {
@@ -22,12 +22,12 @@ fn plans_by_hand_do_little_better() {
 
         let duel @ Duel { own, rival, lead, .. } = duel(scenario, &answer, &rival, 400);
         println!(
-            "{name}: search {:.3}, by hand {:.3}\n    {}",
+            "{name}: search {:.3}, written {:.3}\n    {}",
             own.mean,
             rival.mean,
             duel.found_in_brief()
         );
         lead.high < -crate::SLACK && own.mean < 0.8 * rival.mean
     });
-    assert!(plans.is_empty(), "plans by hand do better on {:?}", plans.keys());
+    assert!(plans.is_empty(), "written plans do better on {:?}", plans.keys());
 }
