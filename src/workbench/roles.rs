@@ -230,7 +230,24 @@ fn describe_changed_steps(row: &authority::Row) -> String {
         (true, true) => way_aloud(row, 1),
         (true, false) => format!("also {new}"),
         (false, true) => format!("skips {old}"),
-        (false, false) => format!("{old} \u{2192} {new}"),
+        (false, false) => {
+            let [old, new] = shorten([&old, &new]);
+            format!("{old} \u{2192} {new}")
+        }
+    }
+}
+
+/// Leaves out of two steps the sentences on their details, unless only those differ, and a sequel
+/// in brackets that both have.
+fn shorten(steps: [&str; 2]) -> [&str; 2] {
+    let heads = steps.map(|step| step.split_once(". ").map_or(step, |(head, _)| head));
+    if heads[0] == heads[1] || steps.iter().any(|step| step.contains("; then ")) {
+        return steps;
+    }
+
+    match heads.map(|head| head.split_once(" (")) {
+        [Some((old, sequel)), Some((new, same))] if sequel == same => [old, new],
+        _ => heads,
     }
 }
 

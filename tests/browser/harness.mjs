@@ -202,6 +202,15 @@ export async function assertFitsTheScreen(page) {
   assert.deepEqual(faults, [], await page.evaluate(() => document.querySelector('h1').innerText))
 }
 
+/** Returns the text of the slide on screen, without its keys and the choices of its menus. */
+function wordsOnSlide(page) {
+  return page.$eval('.slide', (slide) => {
+    let text = [...slide.querySelectorAll(':scope > :not(.keys)')].map((it) => it.innerText).join(' ')
+    for (const menu of slide.querySelectorAll('select')) text = text.replace(menu.innerText, '')
+    return text.replace(/\s+/g, ' ')
+  })
+}
+
 /** Steps through a presentation with the arrow key, and returns the title, the question, the sentence and the screens of each slide. */
 export async function walkThroughDeck(report, page, view) {
   const words = async (selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
@@ -227,7 +236,7 @@ export async function walkThroughDeck(report, page, view) {
     await inspect(report, page, `${view}-${at}`, [[1280, 720], [400, 844]])
     for (let continues = true; continues;) {
       await assertFitsTheScreen(page)
-      screens.push((await page.locator('.slide > :not(.keys)').allInnerTexts()).join(' ').replace(/\s+/g, ' '))
+      screens.push(await wordsOnSlide(page))
       continues = await page.getByText('→ more').isVisible()
       await page.keyboard.press('ArrowRight')
     }

@@ -2,7 +2,7 @@
 
 use super::{Opinion, ballots_and_objections, bloc_members};
 use crate::event::Ballot;
-use crate::world::{Intent, OpenStage, Seen, Slot, View};
+use crate::world::{Intent, Occasion, Seen, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{GroupId, PartyId, ProposalId, Tick};
 
@@ -83,7 +83,7 @@ pub(crate) struct Consultation {
 struct Turn {
     member: PartyId,
     slot: Slot,
-    stage: OpenStage,
+    occasion: Occasion,
 }
 
 impl Turn {
@@ -105,7 +105,7 @@ impl Consultation {
     /// Begins a tick, and returns the members who have put off an answer and may still give it.
     pub(crate) fn resume(&mut self, view: View) -> impl Iterator<Item = (PartyId, Slot)> + use<'_> {
         let is_open = |turn: &Turn| {
-            view.open_stage(turn.slot) == turn.stage && view.may_act(turn.member, turn.slot)
+            view.occasion(turn.slot) == turn.occasion && view.may_act(turn.member, turn.slot)
         };
         self.resumed.clear();
         self.resumed.extend(self.put_off.drain(..).filter(is_open));
@@ -158,7 +158,7 @@ impl Consultation {
         for (reading @ Reading { member, slot, .. }, &response) in readings.iter().zip(&*responses)
         {
             if response == Response::Later && !view.is_at_meeting(*slot) {
-                put_off.push(Turn { member: *member, slot: *slot, stage: view.open_stage(*slot) });
+                put_off.push(Turn { member: *member, slot: *slot, occasion: view.occasion(*slot) });
             } else if is_new(reading, response) {
                 intents.extend(intent(view, reading, response));
             }

@@ -80,7 +80,7 @@ pub use members::member_table::MemberTable;
 #[doc(hidden)]
 pub use observer_view::{ObserverView, StageWeights};
 pub use view::{GroupView, Perception, ProposalView, View};
-pub(crate) use voter_view::OpenStage;
+pub(crate) use voter_view::Occasion;
 pub use voter_view::Seen;
 pub use work::cells::CellState;
 

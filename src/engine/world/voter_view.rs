@@ -48,7 +48,7 @@ pub struct Seen {
 
 /// Tells the stage that is open in a slot from any other that has been or will be.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct OpenStage(ProposalId, StageId, Tick);
+pub(crate) struct Occasion(ProposalId, StageId, Tick);
 
 impl World<'_> {
     /// Lets a member who has read a proposal earlier respond to it in this tick.
@@ -63,9 +63,9 @@ impl World<'_> {
 }
 
 impl View<'_> {
-    pub(crate) fn open_stage(&self, slot: Slot) -> OpenStage {
+    pub(crate) fn occasion(&self, slot: Slot) -> Occasion {
         let state = self.world.decisions.stage_state(slot);
-        OpenStage(self.proposal(slot), state.stage, state.opened)
+        Occasion(self.proposal(slot), state.stage, state.opened)
     }
 
     pub(crate) fn is_at_meeting(&self, slot: Slot) -> bool {

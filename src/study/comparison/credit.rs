@@ -136,7 +136,7 @@ impl Evidence<'_> {
 
         let lags = |row: Criterion| (self.is_behind)(row, [leader, rival]);
         let leads = |row: Criterion| (self.is_behind)(row, [rival, leader]);
-        let is_starved = || lags(RunsOut) && lags(Value);
+        let is_starved = || lags(RunsOut) && lags(Work);
         let is_helped_by_lack_of_money = match row {
             Some(Harmful | Paid | Open | Wait | WaitByMoney | Long | Dependence | Shortfall) => {
                 lags(RunsOut)
@@ -178,7 +178,7 @@ impl Evidence<'_> {
                 if own == other
                     && mostly_runs_out(leader)
                     && mostly_runs_out(rival)
-                    && !leads(Value) =>
+                    && !leads(Work) =>
             {
                 return Some(NoCredit::SpendsLess);
             }
@@ -190,7 +190,7 @@ impl Evidence<'_> {
             Failed => own == other && leads(RunsOut),
             _ => false,
         };
-        (is_helped_by_doing_less && lags(Value)).then_some(NoCredit::DeliversLess)
+        (is_helped_by_doing_less && lags(Work)).then_some(NoCredit::DeliversLess)
     }
 }
 
@@ -207,7 +207,7 @@ mod tests {
     #[test]
     fn a_lead_earns_no_credit_where_doing_less_or_lack_of_money_explains_it() {
         use Criterion::{
-            Failed, Harmful, Open, Power, RunsOut, Shortfall, StoppedByMoney, Taken, Value, Wait,
+            Failed, Harmful, Open, Power, RunsOut, Shortfall, StoppedByMoney, Taken, Wait, Work,
         };
         use NoCredit::{DeliversLess, LeavesUndecided, RunsOutOfMoney, SpendsLess};
         let funding = |notice: u32| Funding {
@@ -220,24 +220,24 @@ mod tests {
         // the same.
         for (row, lags, rival_lags, is_same, expected) in [
             (Shortfall, &[][..], &[][..], true, Some(SpendsLess)),
-            (Shortfall, &[Value], &[], false, None),
+            (Shortfall, &[Work], &[], false, None),
             (Shortfall, &[RunsOut], &[], false, Some(RunsOutOfMoney)),
             (Harmful, &[RunsOut], &[], true, Some(RunsOutOfMoney)),
-            (Harmful, &[Value, StoppedByMoney], &[], true, Some(DeliversLess)),
-            (Harmful, &[Value], &[], true, None),
+            (Harmful, &[Work, StoppedByMoney], &[], true, Some(DeliversLess)),
+            (Harmful, &[Work], &[], true, None),
             (Harmful, &[StoppedByMoney], &[], true, None),
             (Wait, &[RunsOut], &[], true, Some(RunsOutOfMoney)),
             (Wait, &[Open], &[], true, Some(LeavesUndecided)),
-            (Wait, &[Value], &[], true, None),
+            (Wait, &[Work], &[], true, None),
             (Taken, &[RunsOut], &[], true, None),
-            (Taken, &[RunsOut, Value], &[], true, Some(RunsOutOfMoney)),
-            (RunsOut, &[Value], &[], true, Some(DeliversLess)),
-            (RunsOut, &[Value], &[], false, None),
+            (Taken, &[RunsOut, Work], &[], true, Some(RunsOutOfMoney)),
+            (RunsOut, &[Work], &[], true, Some(DeliversLess)),
+            (RunsOut, &[Work], &[], false, None),
             (RunsOut, &[], &[], true, None),
-            (Failed, &[Value], &[RunsOut], true, Some(DeliversLess)),
-            (Failed, &[Value], &[], true, None),
-            (Power, &[Value, RunsOut, Open], &[Power], true, None),
-            (Power, &[Value, RunsOut], &[], true, Some(RunsOutOfMoney)),
+            (Failed, &[Work], &[RunsOut], true, Some(DeliversLess)),
+            (Failed, &[Work], &[], true, None),
+            (Power, &[Work, RunsOut, Open], &[Power], true, None),
+            (Power, &[Work, RunsOut], &[], true, Some(RunsOutOfMoney)),
         ] {
             let evidence = Evidence {
                 is_behind: &|row, [of, _]| [lags, rival_lags][of].contains(&row),

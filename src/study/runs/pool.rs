@@ -353,7 +353,8 @@ mod tests {
     #[test]
     fn two_callers_share_a_pool_while_a_job_waits_for_another_pool() {
         let answers = unless_it_hangs(|| {
-            let (shared, other) = (pool(2), pool(1));
+            let shared = pool(2);
+            let other = pool(1);
             let (has_begun, begun) = mpsc::channel();
             let run = |job| {
                 if job == 0 {

@@ -109,9 +109,9 @@ fn no_public_item_is_added_by_accident() {
     expect![[r#"
         base 1780
         parser 1330
-        engine 1367
+        engine 1370
         model 206
-        study 2033
+        study 2052
         records 209
         validate 59
         folkmoot 432

@@ -229,7 +229,7 @@ fn a_comparison_reads_in_plain_words() {
          Fewest who can pay themselves   Operational, above €10 000  Operational, above €10 000
          – against all others            7 people                    same
          – if others are silent or away  4 or fewer                  same
-         Most they can take in a year    no limit                    same
+         Their limit in an average year  no limit                    same
         ! Now and proposed: all four of the core team could split a larger sum into requests of €10 000
           (operational; no limit).
 
@@ -243,10 +243,10 @@ fn a_comparison_reads_in_plain_words() {
          Absences that block it          4           –                                     4        same
 
         Power balance
-         Unchanged (Operational, above €10 000). Lead funder (pays 70 %): cannot block. Institutional funder
-         (pays 12 %): cannot block. Strategic partners (pays 12 %): cannot block. Domain expert (pays 3 %):
-         cannot block. Community (pays 3 %): cannot block. Core team: can block. All who pay, together: can
-         block.
+         What each whole group can decide or block is unchanged (Operational, above €10 000). Lead funder
+         (pays 70 %): cannot block. Institutional funder (pays 12 %): cannot block. Strategic partners (pays
+         12 %): cannot block. Domain expert (pays 3 %): cannot block. Community (pays 3 %): cannot block.
+         Core team: can block. All who pay, together: can block.
          An outvoted funder can leave with a refund before the request is paid: no (unchanged).
 
         The chosen metrics (simulated)         Now ───  Proposed ───────────────────────

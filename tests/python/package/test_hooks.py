@@ -163,7 +163,13 @@ horizon = "2 years"
 people.staff = { archetype = "core_team_member", count = 2, seats = ["staff"] }
 bodies.funders = { kind = "stakeholder_group" }
 bodies.staff = { kind = "council" }
-proposals.purchases = { kind = "spending", from = "staff", arrivals = "10 per month", size = 1_000 }
+
+[proposals.purchases]
+body = "staff"
+kind = "spending"
+pays = "at_once"
+arrivals = "10 per month"
+size = 1_000
 
 [people.funders]
 archetype = "hands_off_funder"

@@ -46,7 +46,8 @@ impl Finance {
     /// Counts the claim of a party who has just given notice.
     pub(crate) fn join_queue(&mut self, run: &Run, members: &Members, party: PartyId) {
         if run.can_exit_order_matter() {
-            let (queue, claim) = (self.queue_of(party), self.claim_of(run, members, party));
+            let queue = self.queue_of(party);
+            let claim = self.claim_of(run, members, party);
             self.claim_queue.totals[queue] += claim;
         }
     }
@@ -54,7 +55,8 @@ impl Finance {
     /// Takes out the claim of a party who is about to take its notice back.
     pub(crate) fn leave_queue(&mut self, run: &Run, members: &Members, party: PartyId) {
         if run.can_exit_order_matter() && members.exits.place_of(party).is_some() {
-            let (queue, claim) = (self.queue_of(party), self.claim_of(run, members, party));
+            let queue = self.queue_of(party);
+            let claim = self.claim_of(run, members, party);
             self.claim_queue.totals[queue] -= claim;
         }
     }

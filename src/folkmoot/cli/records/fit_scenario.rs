@@ -24,7 +24,7 @@ use std::process::ExitCode;
 const N_COMPARED_RUNS: u64 = 50;
 
 const CAVEAT: &str =
-    "Matched figures confirm nothing, and do not predict others. State each one that you know.";
+    "A fitted figure is no test of the model, and predicts no other. State each one that you know.";
 
 /// The arguments of `folkmoot fit` when it is given a scenario.
 pub(super) struct Request<'a> {
@@ -129,7 +129,7 @@ fn describe_side_effects(
     };
     let moved = findings.iter().filter(|it| it.counts() && it.quantity.role == Role::Headline);
     let clauses: Vec<String> = moved.map(clause).collect();
-    Ok((!clauses.is_empty()).then(|| format!("This also moved: {}. Is that so?", list(&clauses))))
+    Ok((!clauses.is_empty()).then(|| format!("This also moved: {}.", list(&clauses))))
 }
 
 /// Returns the text with the matched values, each marked, and their record under `[facts]`.

@@ -22,11 +22,9 @@ pub(crate) fn name(remedy: &Remedy) -> String {
 }
 
 impl Renderer<'_> {
-    pub(super) fn render_rule_changes(
-        &self,
-        found: &Vulnerabilities,
-        remedies: &Remedies,
-    ) -> String {
+    /// Tabulates what each number of attackers achieves under each remedy. A report with lines has
+    /// the grid of the sums instead.
+    fn table_of_rows(&self, remedies: &Remedies) -> String {
         let rows = [Row::One, Row::Two, Row::More, Row::Stranger];
         let line = |(letter, remedy): (String, &Remedy)| {
             let own = |row| remedy.rows.iter().find(|it| it.row == row);
@@ -36,11 +34,21 @@ impl Renderer<'_> {
         };
         let head = [""].into_iter().chain(rows.map(row_label)).map(str::to_owned).collect();
 
-        let mut text = format!(
-            "\nWhat each row {}, where that is more than fewer people do:\n",
-            verb(self.terms.goal)
-        );
-        text += &aligned_table([head].into_iter().chain(lettered(remedies).map(line)));
+        format!(
+            "\nWhat each row {}, where that is more than fewer people do:\n{}",
+            verb(self.terms.goal),
+            aligned_table([head].into_iter().chain(lettered(remedies).map(line)))
+        )
+    }
+    pub(super) fn render_rule_changes(
+        &self,
+        found: &Vulnerabilities,
+        remedies: &Remedies,
+    ) -> String {
+        let mut text = String::new();
+        if found.lines.is_empty() {
+            text += &self.table_of_rows(remedies);
+        }
         text += "\n";
         for (letter, remedy) in lettered(remedies).skip(1) {
             let words =

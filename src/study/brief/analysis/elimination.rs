@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn a_rule_set_that_does_not_work_is_out_although_it_shares_power_best() {
-        use Criterion::{Failed, Power, Quorum, RunsOut, Value};
+        use Criterion::{Failed, Power, Quorum, RunsOut, Work};
         // The second rule set has the better balance of power.
         let shortlist = |rows: &[(Criterion, [f64; 2])]| {
             let mut sets = [[None; Criterion::EVERY.len()]; 2];
@@ -153,11 +153,11 @@ mod tests {
         };
 
         assert_eq!(shortlist(&[(Failed, [0.0, 0.2])]), (vec![0], vec![(1, Failed)]));
-        assert_eq!(shortlist(&[(Value, [10.0, 4.9])]), (vec![0], vec![(1, Value)]));
-        assert_eq!(shortlist(&[(Value, [10.0, 5.0])]), (vec![1], vec![]), "half is enough");
-        assert_eq!(shortlist(&[(Value, [-1.0, -9.0])]), (vec![1], vec![]), "no value is positive");
+        assert_eq!(shortlist(&[(Work, [10.0, 4.9])]), (vec![0], vec![(1, Work)]));
+        assert_eq!(shortlist(&[(Work, [10.0, 5.0])]), (vec![1], vec![]), "half is enough");
+        assert_eq!(shortlist(&[(Work, [-1.0, -9.0])]), (vec![1], vec![]), "no value is positive");
         assert_eq!(
-            shortlist(&[(Failed, [0.5, 0.0]), (Value, [10.0, 1.0])]),
+            shortlist(&[(Failed, [0.5, 0.0]), (Work, [10.0, 1.0])]),
             (vec![1], vec![(0, Failed)]),
             "one is always left"
         );
@@ -168,7 +168,7 @@ mod tests {
             "neither is called better"
         );
         let lasts_by_doing_less =
-            [(Failed, [0.0, 0.5]), (RunsOut, [0.0, 0.5]), (Value, [8.0, 10.0])];
+            [(Failed, [0.0, 0.5]), (RunsOut, [0.0, 0.5]), (Work, [8.0, 10.0])];
         assert_eq!(shortlist(&lasts_by_doing_less), (vec![1], vec![]));
     }
 }

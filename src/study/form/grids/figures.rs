@@ -25,7 +25,7 @@ pub(super) fn grid(form: &ComparisonForm, section: &FormSection, shows_all: bool
         grid.blocks = blocks.collect();
         grid.lines = lines.iter().map(|line| grid_line(line)).collect();
 
-        if section.id != "overall" {
+        if section.id != "overall" && section.basis != grid.basis {
             grid.notes.push(format!("{}.", capital(&section.basis)));
         }
         let marked = lines.iter().find(|line| !line.heading.is_empty());

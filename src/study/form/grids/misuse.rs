@@ -14,7 +14,7 @@ use folkmoot_model::story::authority::Row;
 const LINES: [(&str, &str); 3] = [
     ("smallest_ring", "\u{2013} against all others"),
     ("unopposed_ring", "\u{2013} if others are silent or away"),
-    ("limits_allow", "Most they can take in a year"),
+    ("limits_allow", "Their limit in an average year"),
 ];
 
 /// A ring from several bodies is named if it has at most so many members.

@@ -42,7 +42,10 @@ pub(in crate::form) fn grid(
     let is_unchanged = by_set.len() > 1 && by_set.iter().all(|columns| *columns == by_set[0]);
     let standings: Vec<&Column> = by_set[0].iter().filter(|it| !it.rows.is_empty()).collect();
     if let ([only], true) = (&standings[..], is_unchanged) {
-        let mut sentence = format!("Unchanged ({}).", name_rows(scenario, &only.rows));
+        let mut sentence = format!(
+            "What each whole group can decide or block is unchanged ({}).",
+            name_rows(scenario, &only.rows)
+        );
         for (holder, cell) in holders.iter().zip(&only.cells) {
             let pays = holder.pays.as_ref().map(|share| format!(" (pays {share})"));
             sentence +=

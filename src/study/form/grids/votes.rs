@@ -31,6 +31,8 @@ struct Counted<'r> {
     column: Column<'r>,
     /// Whether members sign at any time, so that nothing depends on who attends.
     is_signed: bool,
+    /// Whether a member of the body loses its vote on its own request.
+    may_lose_asker: bool,
     /// Who the fewest to pass are, if not just any members will do.
     heaviest: Option<String>,
 }
@@ -55,6 +57,10 @@ pub(in crate::form) fn grid(scenario: &Scenario, rows: &[RowWays]) -> Option<Gri
 
     let mut grid = Grid::new("votes", "Votes needed", "");
     grid.notes = name_heaviest(&steps);
+    let recusing = steps.iter().flatten().filter(|step| step.may_lose_asker);
+    for body in distinct(recusing.map(|step| &step.column.subject)) {
+        grid.notes.push(format!("{body}: where a proposer has no vote, fewer may block."));
+    }
     for (at, label) in &lines {
         grid.lines.push(GridLine::new(LINES[*at].0, *label, Vec::new()));
     }
@@ -108,6 +114,7 @@ fn count_steps<'r>(row: &'r Row, way: &RowWay) -> Vec<Counted<'r>> {
         steps.push(Counted {
             column: column(subject, cells),
             is_signed: matches!(stage.mechanism, Mechanism::Council(_)) && !stage.at_meeting,
+            may_lose_asker: step.seats.may_lose_asker,
             heaviest: step.name_heaviest(counts.to_approve),
         });
     }
@@ -116,7 +123,12 @@ fn count_steps<'r>(row: &'r Row, way: &RowWay) -> Vec<Counted<'r>> {
         let counts = StepCounts::of_review(members(way.world, body).len() as u32);
         let subject = format!("{}: later instalments", body_name(scenario, body));
         let cells = only_blocking(of_all(counts.to_block, counts.n_seats));
-        steps.push(Counted { column: column(subject, cells), is_signed: true, heaviest: None });
+        steps.push(Counted {
+            column: column(subject, cells),
+            is_signed: true,
+            may_lose_asker: false,
+            heaviest: None,
+        });
     }
     steps
 }

@@ -1,8 +1,8 @@
 //! Chooses the rows of the table that fit a screen or a page, and words their figures.
 
 use super::{Authority, RowFigures, side_name};
-use crate::comparison::Criterion;
 use crate::power_balance::authority::MIN_NOTABLE_FAILURES;
+use crate::quantity::criterion::Criterion;
 use crate::quantity::rounded;
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{count, counted};

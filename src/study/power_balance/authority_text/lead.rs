@@ -3,7 +3,7 @@
 
 use super::layout::MIN_REQUESTS;
 use super::{Authority, side_name};
-use crate::comparison::Criterion;
+use crate::quantity::criterion::Criterion;
 use crate::quantity::rounded;
 use folkmoot_base::format::with_noun;
 use folkmoot_model::scenario::Scenario;

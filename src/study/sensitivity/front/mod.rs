@@ -16,11 +16,11 @@ mod screening;
 pub mod words;
 
 use crate::amendments::Amendment;
-use crate::brief::analysis::{Criterion, LEVEL};
 use crate::comparison::robustness::{
     Batch, Checker, Coverage, Ranges, Robustness, SampleSize, StatedDifference, Threshold, Verdict,
     is_below,
 };
+use crate::comparison::{Criterion, LEVEL};
 use crate::error::{Error, refusal};
 use crate::runs::variants::{Evaluator, Halt, Sample, Variant, unless_interrupted};
 use attacks::{Attack, attacks};

@@ -2,7 +2,7 @@
 //! that each number of members takes in the runs, and what a remedy costs honest work.
 
 use super::lines::describe_takers;
-use super::remedy::{NO_DRAWBACK, describe_halt, describe_other_changes, stopped_requests};
+use super::remedy::{NO_DRAWBACK, UNPAID, describe_halt, describe_other_changes, stopped_requests};
 use super::ring_sizes::{label, shown_rows};
 use super::summary::Section;
 use super::{Wording, largest_drawbacks};
@@ -12,6 +12,7 @@ use crate::stress::lines::ring_sizes::SizeRow;
 use crate::stress::{Remedies, Remedy, TheftLine, Vulnerabilities};
 use folkmoot_base::format::{distinct, list, whole_percent};
 use folkmoot_base::text::capital;
+use folkmoot_model::metrics::id;
 
 /// The most lines of rings of three or more.
 const MAX_LARGER_RINGS: usize = 3;
@@ -29,7 +30,8 @@ impl Wording<'_> {
     /// Returns a line for each member who can pay alone, and one for each larger number of members.
     fn grid_of_rings(&self, found: &Vulnerabilities) -> Grid {
         let mut grid = Grid::new("rings", "Who can pay themselves", FROM_THE_RULES);
-        grid.blocks.push(GridBlock::shared("", &["requests", "can take, given time"]));
+        grid.blocks =
+            ["Requests", "Can take, given time"].map(|it| GridBlock::shared(it, &[""])).into();
 
         let rings: Vec<&TheftLine> = found.lines.iter().filter(|it| !it.rings.is_empty()).collect();
         let mut n_larger = 0;
@@ -55,13 +57,12 @@ impl Wording<'_> {
         if !uncounted.is_empty() {
             grid.notes.push(format!("Seats do not tell who can pay ({}).", list(&uncounted)));
         } else if !found.lines.iter().any(TheftLine::is_alone) {
-            grid.notes.push("No member can pay against all others.".to_owned());
+            grid.notes.push("No single member can pay against all others.".to_owned());
         }
         grid
     }
 
-    /// Returns the line of the same people on all their rows. If some need the silence of the
-    /// others, each row has a text of its own.
+    /// Returns the line of the same people, with what they can take on all their rows together.
     fn line_of_ring(&self, lines: &[&TheftLine], at_stake: f64) -> GridLine {
         let rings = || lines.iter().flat_map(|line| &line.rings);
         let requests =
@@ -78,7 +79,7 @@ impl Wording<'_> {
         let bound = if rings().all(|ring| ring.payers.is_proven) { "" } else { "at most " };
         let alone = if lines.iter().any(|line| line.is_alone()) { ", alone" } else { "" };
         let label = capital(&format!("{bound}{}{alone}", lines[0].people));
-        let requests = GridCell { texts: distinct(requests), ..GridCell::default() };
+        let requests = GridCell::shared(distinct(requests).join("; "));
         GridLine::new("ring", label, vec![requests, GridCell::shared(can_take)])
     }
 
@@ -87,13 +88,19 @@ impl Wording<'_> {
         let rows = remedy.map_or_else(|| SizeRow::all(&found.lines, &[]), Remedy::by_ring_size);
         let n_sets = 1 + usize::from(remedy.is_some());
         let mut grid = Grid::new("taken", "Most that they take", "simulated");
-        grid.blocks = vec![GridBlock::shared("Who, now", &[""])];
+        grid.blocks = vec![GridBlock::shared("Who", &[""])];
         grid.blocks
             .extend(["Now", "Remedy"][..n_sets].iter().map(|it| GridBlock::shared(it, &[""])));
 
         for row in shown_rows(rows) {
             let lines = &[row.today, row.with_remedy][..n_sets];
-            let who = row.today.map(describe_takers).unwrap_or_default();
+            let mut who = row.today.map(describe_takers).unwrap_or_default();
+            if let Some(then) = row.with_remedy.filter(|then| then.taken() > 0.0)
+                && row.today.is_none_or(|today| today.people != then.people)
+            {
+                let separator = if who.is_empty() { "" } else { "; " };
+                who += &format!("{separator}with the remedy, {}", then.people);
+            }
             let sums = lines.iter().map(|line| self.sum_or_nothing(*line));
             let cells = [who].into_iter().chain(sums).map(GridCell::shared).collect();
             grid.lines.push(GridLine::new("taken", capital(&label(row.thieves)), cells));
@@ -121,8 +128,14 @@ fn grid_of_costs(remedies: &Remedies, remedy: &Remedy) -> Grid {
         let cells = stopped.shares.map(|share| GridCell::shared(whole_percent(share)));
         grid.lines.push(GridLine::new("stopped", label, cells.into()));
     }
+    let has_unpaid_rows = grid.lines.iter().any(|line| line.label.ends_with(UNPAID));
     for finding in largest_drawbacks(&remedy.findings) {
-        let base = if finding.base.is_some() { " (now = 100)" } else { "" };
+        if has_unpaid_rows && finding.quantity.id == id::UNFUNDED_SHARE {
+            continue;
+        }
+
+        let is_index = finding.base.is_some() && finding.levels()[0] == "100";
+        let base = if is_index { " (now = 100)" } else { "" };
         let label = capital(&finding.quantity.label) + base;
         grid.lines.push(GridLine::new(
             "drawback",

@@ -156,6 +156,8 @@ pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
     format!("If everybody is honest, {}.", drawbacks.join("; "))
 }
 
+pub(super) const UNPAID: &str = "go unpaid";
+
 /// The honest requests of one row that fail in one way.
 pub(super) struct StoppedRequests {
     pub row: String,
@@ -174,7 +176,7 @@ pub(super) fn stopped_requests(authority: &Authority) -> Vec<StoppedRequests> {
         let refused =
             [now, then].map(|it| it.rejected_share.unwrap_or(0.0) + it.lapsed_share.unwrap_or(0.0));
 
-        for ([before, after], fate) in [(unpaid, "go unpaid"), (refused, "are not approved")] {
+        for ([before, after], fate) in [(unpaid, UNPAID), (refused, "are not approved")] {
             let error = sqrt((before + after) / then.n_requests.max(1) as f64);
             if after - before >= MIN_RISE_IN_FAILURES.max(2.0 * error) {
                 stopped.push(StoppedRequests { row: row.label(), fate, shares: [before, after] });

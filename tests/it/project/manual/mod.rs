@@ -46,65 +46,17 @@ fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     }
 }
 
-/// A line of the block "Overall", without its small print.
-#[derive(Debug, Default, PartialEq)]
-struct OverallLine<'a> {
-    label: &'a str,
-    figures: Vec<&'a str>,
-    verdicts: Vec<&'a str>,
-}
-
-impl<'a> OverallLine<'a> {
-    /// Adds figures and verdicts in any mixture, since a terminal can put verdicts on the next line.
-    fn add(&mut self, texts: impl Iterator<Item = &'a str>) {
-        for text in texts.map(str::trim).filter(|text| !text.is_empty()) {
-            if text.contains(|letter: char| letter.is_ascii_digit()) {
-                self.figures.push(text);
-            } else {
-                self.verdicts.push(text);
-            }
-        }
-    }
-}
-
-/// Reads the first block "Overall" of a transcript.
-fn overall_lines(transcript: &str) -> Vec<OverallLine<'_>> {
-    const LABEL_INDENT: usize = 2;
-    const NOTE_INDENT: usize = 6;
-
-    let (_, block) = transcript.split_once("\nOverall").expect("the excerpt has the block");
-    let mut lines = Vec::new();
-    for line in block.lines().skip(1).take_while(|line| line.starts_with(' ')) {
-        let indent = line.len() - line.trim_start().len();
-        let mut texts = line.trim_start().split("  ");
-        if indent == LABEL_INDENT {
-            let label = texts.next().expect("a line has a first cell");
-            lines.push(OverallLine { label, ..OverallLine::default() });
-        }
-        if indent != NOTE_INDENT {
-            lines.last_mut().expect("a label comes first").add(texts);
-        }
-    }
-    lines
-}
-
 /// The transcript of the worked comparison is itself compared with the program's output.
 #[test]
-fn the_table_of_the_readme_is_the_overall_block_that_its_command_prints() {
+fn the_grids_of_the_readme_are_those_that_its_command_prints() {
     let readme = read("README.md");
-    let mut table = Vec::new();
-    for row in readme.lines().filter_map(|line| line.strip_prefix("| **")) {
-        let (label, rest) = row.split_once("**").unwrap();
-        let mut line = OverallLine { label, ..OverallLine::default() };
-        line.add(rest.split('|').skip(1).flat_map(|cell| cell.split("<br>")));
-        table.push(line);
-    }
-    assert_eq!(table.len(), 6);
+    let (_, rest) = readme.split_once("```text\n").expect("it quotes the grids");
+    let (grids, _) = rest.split_once("```").expect("the block ends");
+    assert!(grids.starts_with("In a dispute") && grids.contains("\nThroughput"), "{grids}");
 
     let command = readme.lines().find(|line| line.starts_with("folkmoot compare ")).unwrap();
     let page = read("docs/partnership-or-funder-control.md");
-    let (_, transcript) = page.split_once(&format!("$ {command}\n")).expect("the page runs it");
-    assert_eq!(table, overall_lines(transcript));
+    assert!(page.contains(&format!("$ {command}\n…\n{grids}")), "{grids}");
 }
 
 #[cfg(feature = "plots")]

@@ -3,6 +3,9 @@
 /** @import { Bars } from './types' */
 import { h } from './dom.js'
 
+/** A heading of more letters gets a wider column. */
+const LONG_HEADING = 28
+
 /**
  * @param {Bars} bars
  * @param {string} [title] The heading, outside a slide.
@@ -13,7 +16,8 @@ export function barsView({ columns, rows, note }, title) {
   return h('section.lever.bars.outcome', { class: title && 'first' },
     title && h('h2', {}, title),
     h('table', {},
-      h('thead', {}, h('tr', {}, h('td'), columns.map((heading) => h('th', { scope: 'col' }, heading)))),
+      h('thead', {}, h('tr', {}, h('td'),
+        columns.map((heading) => h('th', { scope: 'col', class: heading.length > LONG_HEADING && 'long' }, heading)))),
       h('tbody', {}, rows.map(rowView))),
     note && h('p.small', {}, note))
 }

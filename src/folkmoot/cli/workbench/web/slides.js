@@ -142,7 +142,8 @@ export function presentationView(meeting) {
   return h('main.meeting.present', { class: state.showsWhatIfs && 'with-choices' },
     state.showsWhatIfs && h('div.choices', {}, whatIfsView(meeting, null, undefined)),
     h('div.slide', { tabindex: -1, 'data-slide': title, 'aria-busy': !slide },
-      h('p.topic', {}, h('b', { class: isTitleShown && 'for-readers' }, title), page, h('span.spacer'), h('span', {}, state.topics.editor?.title), `${state.slide + 1} of ${deck.outline.length}`),
+      h('p.topic', {}, h('b', { class: isTitleShown && 'for-readers' }, title), page, h('span.spacer'),
+        h('span', {}, state.topics.editor?.title), `${state.slide + 1} of ${deck.outline.length}`),
       lever ? leverView(lever) : slide ? slideView(slide) : h('h1', {}, deck.hasFailed ? 'This slide could not be made.' : 'Preparing this slide\u2026'),
       keysView()))
 }

@@ -128,7 +128,6 @@ function simulate(task) {
   const { revision, stem, text, setup } = (latestTask = task)
   presenter.end()
   if (nLongRequests > 0) results.end()
-  resume()
   if (!setup) return
   saved = { stem, setup }
 

@@ -5,7 +5,7 @@ use folkmoot_base::format::{distinct, fixed, list, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
-use folkmoot_study::power_balance::{Rights, leaving_verb};
+use folkmoot_study::power_balance::{Rights, SideRole, leaving_verb};
 use serde::Serialize;
 
 /// The most columns that a room can read. Beyond that, sides whose figures do not differ go.
@@ -281,7 +281,9 @@ fn describe_taking_part(rights: &Rights, scenario: &Scenario) -> String {
     let changed = sides.clone().filter(|side| side.has_changed_right);
     let mut sentences = distinct(changed.filter_map(|side| side.describe_taking_part(scenario)));
     if sentences.is_empty() {
-        let paying = sides.filter(|side| side.money_share(scenario) > 0.0);
+        // The lead funder is one of the funders, whose sentence covers it.
+        let paying =
+            sides.filter(|side| side.money_share(scenario) > 0.0 && side.role != SideRole::Lead);
         sentences = distinct(paying.filter_map(|side| side.describe_taking_part(scenario)));
     }
     sentences.join(" ")
