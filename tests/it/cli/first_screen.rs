@@ -103,8 +103,9 @@ fn many_groups_and_a_long_question_still_fit() {
             "people.partner_{n}={{ archetype = 'domain_expert', count = 1, seats = ['stakeholders'] }}"
         )
     };
-    let edits: Vec<_> =
-        (0..20).map(group).chain([format!("question='{}'", "Why? ".repeat(200))]).collect();
+    let others =
+        [format!("question='{}'", "Why? ".repeat(200)), "names.stakeholders='partners'".into()];
+    let edits: Vec<_> = (0..20).map(group).chain(others).collect();
     let args: Vec<_> = edits
         .iter()
         .flat_map(|edit| ["--set", edit])

@@ -151,7 +151,7 @@ fn an_absent_member_reads_the_minutes_only_of_what_has_passed_its_last_step() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn more_meetings_do_not_raise_the_chance_of_a_standstill() {
     let standstill = |months: &str, attendance: &str| {
         let meets =

@@ -236,7 +236,7 @@ fn a_broken_limit_has_an_exit_code_of_its_own_and_a_wrong_one_leaves_nothing() {
 /// Whoever asks for everything and keeps 76 % gets it in one run of 22; bolder plans hardly ever
 /// do, and tamer ones stay below the bar.
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_limit_that_is_broken_seldom_is_not_said_to_hold() {
     let place = Place::new();
     let edits = [

@@ -34,7 +34,7 @@ fn sweep(place: &Place, options: &[&str]) -> Value {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_size_of_the_tables_is_predicted_within_a_quarter() {
     for (top, n_axes) in [("", 1), ("", 20), ("summary = \"reported\"", 20)] {
         let place = place_with(top, n_axes);

@@ -22,7 +22,7 @@ fn assert_nothing_pays(found: &Tactics) {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_boycott_of_a_participation_quorum_is_found_and_remedied() {
     let found = search(&two_camps("{ participation = '50%' }"), "20 days", true);
     let best = &found.tactics[0];
@@ -51,7 +51,7 @@ fn three_of_five_teams_are_found_to_trade_votes() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_standing_majority_is_found_only_where_money_is_scarce() {
     let found = search(&five_poor_teams(A_QUARTER), "120 days", false);
     let best = &found.tactics[0];

@@ -119,7 +119,7 @@ fn pasted_bylaws_are_read_back_as_they_were_meant() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn check_is_silent_on_pasted_bylaws_and_they_agree_with_their_counts() {
     let place = Place::new();
     for tables in ["", WORKSHOP, RESIDENTS, MAKERSPACE] {

@@ -231,7 +231,8 @@ fn describe_attack(plan: &Plan) -> String {
     if n_paying_kinds > 1 && !kinds.is_empty() {
         sentences.push(format!("They use only requests of the kind {}.", list(&kinds)));
     }
-    if !kinds.is_empty() {
+    // A sweep of the attack could be taken for a search.
+    if !is_same && !kinds.is_empty() {
         sentences.push("It is one fixed plan; others may take far more.".to_owned());
     }
     sentences.join(" ")

@@ -29,6 +29,8 @@ pub(crate) struct Curves<'s> {
     /// The settings that have no place on the axis, each alone.
     pub levels: Vec<Curve>,
     pub panels: Vec<Panel<'s>>,
+    /// The ids of the metrics of the author's own choice that have no panel.
+    pub left_out: Vec<&'s str>,
 }
 
 /// Some settings that differ only in the lever that runs across, from left to right.
@@ -113,7 +115,7 @@ impl<'s> Curves<'s> {
             _ => "",
         };
         let lever = &survey.levers[axis].name;
-        let panels = survey.panels();
+        let (panels, left_out) = survey.panels();
         (!panels.is_empty()).then_some(Curves {
             lever,
             across,
@@ -121,6 +123,7 @@ impl<'s> Curves<'s> {
             lines,
             levels,
             panels,
+            left_out,
         })
     }
 }
@@ -151,8 +154,9 @@ impl Survey {
     }
 
     /// Chooses the outcomes: power balance or theft, and then what that costs. Metrics of another
-    /// kind are the author's own choice, and keep their order.
-    fn panels(&self) -> Vec<Panel<'_>> {
+    /// kind are the author's own choice, and keep their order. Also returns the ids of those for
+    /// which there is no room.
+    fn panels(&self) -> (Vec<Panel<'_>>, Vec<&str>) {
         let mut asked = Vec::new();
         for seen in self.metrics[..self.drawn].iter().filter(|seen| seen.range().is_some()) {
             asked.push(Panel { seen, subject: Subject::of(&seen.measure.id) });
@@ -166,7 +170,12 @@ impl Survey {
         let has_dispute = self.metrics.iter().any(|seen| is_dispute_metric(&seen.measure.id));
         if has(Subject::Other) || !has_theft && !has_dispute {
             asked.truncate(MAX_CHOSEN_PANELS);
-            return asked;
+            let ids = self.metrics.iter().map(|seen| seen.measure.id.as_str());
+            let lacks_room = |id: &&str| {
+                asked.len() == MAX_CHOSEN_PANELS && asked.iter().all(|it| it.seen.measure.id != *id)
+            };
+            let left_out = ids.filter(lacks_room).collect();
+            return (asked, left_out);
         }
 
         let mut panels = self.panels_of_stopping();
@@ -186,7 +195,7 @@ impl Survey {
             own.stable_sort_by(|one, other| top(other).total_cmp(&top(one)));
             panels.extend(own.into_iter().map(|seen| Panel { seen, subject }));
         }
-        panels
+        (panels, Vec::new())
     }
 
     /// Returns how far a metric moves, in its own unit.

@@ -43,7 +43,7 @@ fn stress_finds_nothing_where_a_recused_signer_has_no_accomplice() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn stress_steals_through_an_admission_only_if_that_moves_money() {
     let admissions = "[proposals.applications]\nbody = 'staff'\nkind = 'admission'\nadmits = 'staff'\narrivals = 0.01\nsize = 0\n\
                       [decisions.admission]\nroute = [{ executive = { body = 'staff' } }]\n";

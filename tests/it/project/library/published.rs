@@ -141,7 +141,7 @@ fn percent(share: f64) -> String {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn every_published_figure_has_a_source_and_a_simulated_counterpart() {
     let mut n_figures = 0;
     for entry in all() {

@@ -242,7 +242,7 @@ fn published_figures_legend() -> String {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_gallery_describes_every_scenario_of_the_library() {
     let section = |entry: &Entry| {
         let Scenario { title, question, .. } = entry.scenario();

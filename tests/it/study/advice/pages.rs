@@ -109,7 +109,7 @@ fn the_shortfall_is_over_the_rest_of_the_run_with_its_period() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_page_says_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain() {
     let found = brief(&["leaves.toml"]);
     let compared: Value =

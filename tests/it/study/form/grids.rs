@@ -80,7 +80,7 @@ fn changes(now: &Scenario, rules: &Table) -> Option<Vec<(String, Vec<String>)>> 
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn neither_of_two_edits_hides_the_other() {
     let edits: Vec<_> = ALL.iter().chain(&OF_RIGHTS).collect();
     let mut n_checked = 0;

@@ -74,10 +74,10 @@ fn another_seed_adds_drops_and_moves_no_line_or_column_of_a_page() {
     let place = partnership(&[]);
     let [first, other] = [1, 2].map(|seed| {
         place.exits(
-            &format!("brief now.toml new.toml --replicates 2 --quick --force --seed {seed}"),
+            &format!("brief now.toml new.toml --replicates 2 --quick --seed {seed} --out {seed}"),
             0,
         );
-        let page = place.read("output/brief/brief.html");
+        let page = place.read(&format!("{seed}/brief.html"));
         let headings = page.split("<th ").skip(1).filter_map(|it| it.split_once("</th>"));
         headings.map(|(heading, _)| heading.to_owned()).collect::<Vec<_>>()
     });

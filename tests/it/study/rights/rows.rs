@@ -36,7 +36,7 @@ fn a_veto_player_stops_its_whole_row_under_any_majority_or_quorum() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn no_edit_that_strengthens_a_right_lowers_the_figure() {
     let quorums = ["25%", "50%", "60%", "80%", "100%"];
     let windows = ["1 day", "2 days", "3 days", "7 days", "14 days"];

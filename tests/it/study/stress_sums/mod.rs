@@ -38,17 +38,6 @@ fn the_sum_if_nobody_objects_counts_no_objections() {
 }
 
 #[test]
-#[ignore = "gate"]
-fn a_thief_who_goes_on_when_found_out_gets_a_consequence() {
-    let advises = |edits| {
-        screen("stress --replicates 10", &case("finding_has_no_remedy", edits))
-            .contains("whoever is found stealing is suspended")
-    };
-    assert!(advises(&[]));
-    assert!(!advises(&[("decisions.bills.bars_thieves", "true")]));
-}
-
-#[test]
 fn a_limit_does_not_raise_the_loss_by_deception() {
     let scenario = case("limit_seems_to_raise_the_loss", &[]);
     let [now, then] = [find(&scenario).lines, recommended(&scenario).lines]

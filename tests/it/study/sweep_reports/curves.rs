@@ -94,7 +94,7 @@ fn each_point_equals_its_row_of_the_summary() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_lever_with_41_values_is_one_readable_line() {
     let place = partnership();
     let shares: Vec<String> = (0..=40).map(|at| format!("'{}%'", 2.5 * f64::from(at))).collect();

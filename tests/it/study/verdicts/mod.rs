@@ -69,7 +69,7 @@ fn a_lead_that_a_sweep_reverses_depends_and_tips_where_the_sweep_says() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_file_compared_with_its_copy_has_no_finding() {
     let place = board_with("");
     fs::copy(place.path("board.toml"), place.path("copy.toml")).unwrap();

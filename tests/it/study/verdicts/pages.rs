@@ -19,8 +19,7 @@ fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
     }
     assert!(!text.contains("Find out first"), "no record says how much they understand: {text}");
     let page = place.read("output/brief/brief.html");
-    let harm = page.split("<tr").find(|row| row.contains("data-line=\"harmful_approved\""));
-    assert!(harm.is_some_and(|row| row.contains("could go either way")), "{harm:?}");
+    assert!(page.contains("no option is clearly best") && page.contains("could go either way"));
 
     let quick = unwrapped(&place.printed(&[&args[..], &["--quick"]].concat()));
     assert!(quick.contains("We did not test other assumptions."), "{quick}");

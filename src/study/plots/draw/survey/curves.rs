@@ -27,6 +27,9 @@ const SWATCH_WIDTH: f64 = 28.0;
 const LABEL_GAP: f64 = 6.0;
 const ENTRY_GAP: f64 = 16.0;
 
+/// The most metrics without a panel that the foot names.
+const MAX_NAMED_METRICS: usize = 3;
+
 /// Draws the curves as SVG; `None` if they do not suit the design.
 pub(super) fn draw(survey: &Survey) -> Option<Result<String, Error>> {
     let curves = &Curves::of(survey)?;
@@ -99,6 +102,14 @@ fn foot(survey: &Survey, curves: &Curves) -> String {
     let mut sights = curves.panels.iter().flat_map(|panel| &panel.seen.sights);
     if sights.any(|sight| sight.summary.is_some_and(|it| it.interval.is_some())) {
         runs.push("Bands: 95\u{a0}% intervals.".to_owned());
+    }
+    match curves.left_out.len() {
+        0 => {}
+        1..=MAX_NAMED_METRICS => runs.push(format!(
+            "No room for {}: see folkmoot plot --metrics.",
+            curves.left_out.join(", ")
+        )),
+        n => runs.push(format!("No room for {n} more metrics: see folkmoot plot --metrics.")),
     }
     let ending = format!("{} {} {}", context.attack, runs.join(" "), survey.head.basis);
 

@@ -240,7 +240,7 @@ fn continuing_and_escalating_to_the_next_stage_read_alike() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_laws_of_routes_hold_for_three_stages() {
     // A prime stride, so that every key of both stages takes all its values.
     let routes = routes(3, 401);

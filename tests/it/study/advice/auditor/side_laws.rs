@@ -131,7 +131,7 @@ fn a_twin_has_the_same_rules_and_a_trifle_changes_no_side() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn twins_and_trifles_change_nothing_in_any_shipped_or_random_scenario() {
     assert_twins(&many_scenarios(), 30);
 }
