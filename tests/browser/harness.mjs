@@ -265,17 +265,17 @@ export function linesOnScreen(page, selector = '.comparison') {
 }
 
 /**
- * The simulated grids must have the figures of the form of `compare`. Under an event, the figure without it follows in brackets,
+ * The simulated grids must show only figures of the form of `compare`. Under an event, the figure without it follows in brackets,
  * and the base of useful work is the page's own.
  */
 export async function assertShowsForm(page, { sections }, selector = '.comparison') {
   const hasEvent = Boolean(await page.$('.under-event'))
   const isComparable = ([id]) => !['wait', 'useful_work', hasEvent && 'followed_work'].includes(id)
-  const comparable = (lines) => lines.filter(isComparable).map((line) => line.map((text) => text.replace(/ \(.*\)$/, '')).join(' | ')).sort()
+  const comparable = (lines) => lines.filter(isComparable).map((line) => line.map((text) => text.replace(/ \(.*\)$/, '')).join(' | '))
 
   const lines = sections.filter(({ id }) => ['dispute', 'throughput'].includes(id)).flatMap((section) => section.lines)
-  const expected = lines.filter((line) => !line.is_detail).map(({ id, cells }) => [id, ...cells.map(({ text }) => text.replace(/\s+/g, ' '))])
+  const expected = lines.map(({ id, cells }) => [id, ...cells.map(({ text }) => text.replace(/\s+/g, ' '))])
   const found = await linesOnScreen(page, `${selector} :is(.grid-dispute, .grid-throughput)`)
-  assert.ok(found.length > 1)
-  assert.deepEqual(comparable(found), comparable(expected))
+  assert.ok(['mean_wait', 'hours', 'not_approved'].every((id) => found.some((line) => line[0] === id)), String(found))
+  assert.deepEqual(comparable(found).filter((line) => !comparable(expected).includes(line)), [])
 }

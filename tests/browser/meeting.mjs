@@ -456,6 +456,7 @@ task('autosave: the page warns of a meeting that cannot be written, and asks bef
 task('autosave: a kept amendment is still there after the server was stopped and started again', PARTNERSHIP, async (bench, page) => {
   await bench.call('edit', { op: 'what_if', id: 'time_to_object', values: ['7 days'] })
   await bench.call('edit', { op: 'keep_proposal', name: 'A week to object' })
+  await bench.press('Take all back')
   await page.locator('header').getByText('meeting autosaved').waitFor()
 
   await bench.restart()

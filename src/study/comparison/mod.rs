@@ -17,7 +17,8 @@
 //! A *finding*, in `finding`, is one difference with these judgements, its rank and its wording. It
 //! *counts* if it is significant, exceeds the metric's threshold, and is more than an effect of the
 //! end of the run. `rule_sets` joins the findings with and without the attack into the `View` of
-//! `view`. `alerts` words the warnings that open a report. `priced_change` is the shortest way to get the findings on one amendment.
+//! `view`. `alerts` words the warnings that open a report. `priced_change` is the shortest way to
+//! get the findings on one amendment.
 //!
 //! A difference is always the second rule set less the first. Findings are tested within their own
 //! pair of rule sets, so measuring more metrics changes none of them.

@@ -26,6 +26,12 @@ use folkmoot_model::scenario::{Problem, Problems, edited};
 use folkmoot_study::command_line::Edit;
 pub(crate) use restructure::move_above;
 
+/// The months, as a scenario names them.
+#[rustfmt::skip]
+pub(crate) const MONTHS: [&str; 12] = [
+    "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December",
+];
+
 /// The most steps in a rewrite of a scenario text. Each step removes a difference, so this limit
 /// only ends a rewrite that does not converge.
 const MAX_STEPS: usize = 10_000;

@@ -37,7 +37,7 @@ mod parts;
 mod problems;
 mod values;
 
-pub(crate) use authority::{MONTHS, describe_left_out, scenario_text as text_of_tables};
+pub(crate) use authority::{describe_left_out, scenario_text as text_of_tables};
 pub use changes::changes;
 pub use choices::{Choice, choose_all};
 pub(crate) use facts::state_fact;

@@ -2,8 +2,9 @@
 
 use super::Side;
 use super::what_ifs::Field;
-use crate::edit::{Tree, adjoining_limit, amount_as_toml, join, quoted, read_amount, stage_path};
-use crate::editor::MONTHS;
+use crate::edit::{
+    MONTHS, Tree, adjoining_limit, amount_as_toml, join, quoted, read_amount, stage_path,
+};
 use crate::roles::{
     MANY_MEMBERS, Step, committee, funders_step, groups_of, main_kind, only_advises, paid_by,
     pledged, usual_steps,

@@ -220,8 +220,12 @@ mod tests {
         for arg in sweep.get_arguments() {
             let Some(long) = arg.get_long().filter(|long| *long != "slurm") else { continue };
             let choice = arg.get_possible_values().pop().map(|value| value.get_name().to_owned());
-            let value =
-                choice.unwrap_or_else(|| if long == "shard" { "0/7" } else { "7" }.to_owned());
+            let usual = match long {
+                "shard" => "0/7",
+                "set" => "seed=7",
+                _ => "7",
+            };
+            let value = choice.unwrap_or_else(|| usual.to_owned());
             let option: Vec<String> = [format!("--{long}")]
                 .into_iter()
                 .chain(arg.get_action().takes_values().then_some(value))

@@ -334,10 +334,10 @@ mod tests {
 
     #[test]
     fn useful_work_is_an_index_unless_none_is_done() {
-        let index = describe("delivered_value_per_month", &[LOW, HIGH]);
+        let index = describe("followed_value_per_month", &[LOW, HIGH]);
         assert!(index.starts_with("Useful work (100 at most): 22 to 100."), "{index}");
 
-        let none = describe("delivered_value_per_month", &[&[-1.0, -1.1], &[0.0, 0.0]]);
+        let none = describe("followed_value_per_month", &[&[-1.0, -1.1], &[0.0, 0.0]]);
         assert!(none.starts_with("Useful work: "), "{none}");
     }
 }

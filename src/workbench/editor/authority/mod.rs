@@ -40,8 +40,6 @@ mod view;
 mod word;
 mod write;
 
-pub(crate) use values::MONTHS;
-
 pub(super) use edits::TableEdit;
 pub(super) use read::requests_a_year;
 pub(crate) use text::describe_left_out;

@@ -5,7 +5,7 @@ use super::exit::{Notice, Refund};
 use super::payments::Payments;
 use super::shares::{read_share, share_in_words};
 use super::tables::Field;
-use crate::edit::read_amount;
+use crate::edit::{MONTHS, read_amount};
 use folkmoot_base::format::{self, list};
 use folkmoot_base::text::count;
 use folkmoot_base::units::Money;
@@ -23,11 +23,6 @@ const SIGNS: [(&str, &str); 3] = [("USD CAD AUD NZD", "$"), ("EUR", "\u{20ac}"),
 
 const MAX_AMOUNT: f64 = 1e13;
 const MAX_COUNT: u32 = 1_000_000;
-
-#[rustfmt::skip]
-pub(crate) const MONTHS: [&str; 12] = [
-    "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December",
-];
 
 /// The common periods: each has its length, its noun and adverb, and its key as a calendar period,
 /// if any.

@@ -79,7 +79,8 @@ fn another_seed_adds_drops_and_moves_no_line_or_column_of_a_page() {
         );
         let page = place.read(&format!("{seed}/brief.html"));
         let headings = page.split("<th ").skip(1).filter_map(|it| it.split_once("</th>"));
-        headings.map(|(heading, _)| heading.to_owned()).collect::<Vec<_>>()
+        // Useful work is an index only if it is clearly positive, which two runs may not show.
+        headings.map(|(heading, _)| heading.replace(" (now = 100)", "")).collect::<Vec<_>>()
     });
 
     assert!(first.len() > 30, "{first:?}");

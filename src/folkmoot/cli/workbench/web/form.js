@@ -24,16 +24,20 @@ function colour(set) {
 
 /** @param {Grid} grid */
 function tableView({ title, basis, corner, blocks, lines }) {
-  const titles = blocks.map((block) =>
-    h(`th.${colour(block.set)}`, { scope: 'colgroup', colspan: block.columns.length, class: block.name && 'named' }, h('b', {}, block.title), ' ', block.name))
   const headings = blocks.flatMap(({ columns }) => columns)
   const hasHeadings = Boolean(corner) || headings.some(Boolean)
 
   return h('table', {},
     h('thead', {},
-      h('tr', {}, h('td', {}, h('h2', {}, title), ' ', h('small', {}, basis)), titles),
-      hasHeadings && h('tr.headings', {}, h('td', {}, corner), headings.map((heading) => h('th', { scope: 'col' }, heading)))),
+      h('tr', {}, h('td', {}, h('h2', {}, title), ' ', h('small', {}, basis)), blocks.map(titleView)),
+      hasHeadings && h('tr.headings', {}, h('td', {}, corner), headings.map((heading) => (heading ? h('th', { scope: 'col' }, heading) : h('td'))))),
     h('tbody', {}, lines.map(({ id, label, cells }) => h('tr', { 'data-line': id }, h('th', { scope: 'row' }, label), cells.map(cellView)))))
+}
+
+/** @param {Grid['blocks'][0]} block */
+function titleView({ set, title, name, columns }) {
+  if (!title) return h(`td.${colour(set)}`, { colspan: columns.length })
+  return h(`th.${colour(set)}`, { scope: 'colgroup', colspan: columns.length, class: name && 'named' }, h('b', {}, title), ' ', name)
 }
 
 /** @param {GridCell} cell */
