@@ -9,7 +9,7 @@
 //! `folkmoot brief` prints or writes.
 //!
 //! - `context` gathers the results that all sections read.
-//! - `page` builds the `Handout`, which `handout` defines: finished sentences and numbers.
+//! - `assembly` builds the `Handout`, which `handout` defines: finished sentences and numbers.
 //! - `finding` words the title and the choice, `verdict` classifies how clear the choice is, and
 //!   `robustness` says how it was checked. `rule_sets` describes the rule sets, `timeline` lists
 //!   their changes, and `numbers` rounds figures to what the runs support.
@@ -23,11 +23,11 @@
 //! Rule sets are identified by their index, and readers take the first for the present rules.
 
 mod appendix;
+mod assembly;
 mod context;
 mod finding;
 mod handout;
 mod html;
-mod page;
 mod released;
 mod robustness;
 mod rule_sets;

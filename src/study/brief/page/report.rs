@@ -5,12 +5,12 @@ pub use super::appendix::figures::{
     Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, RobustnessFindings,
     SensitivityFindings,
 };
-pub use super::page::PageOptions;
+pub use super::assembly::PageOptions;
 
 use super::appendix::{figures, sensitivity, tables};
 use super::context::Context;
 use super::released::thefts::Thefts;
-use super::{Handout, MOST_SETS, page};
+use super::{Handout, MOST_SETS, assembly};
 use crate::brief::analysis::{
     self as experiment, AnalysisOptions, Brief, BriefRequest, Priorities,
 };
@@ -154,7 +154,7 @@ impl BriefReport {
             other_orders: figures::other_orders(&context),
             rows: figures::criterion_reports(&context),
             sensitivity: figures::sensitivity_findings(&context),
-            page: page::build_page(&context, options, &form),
+            page: assembly::build_page(&context, options, &form),
             robustness: figures::robustness_findings(&context),
             power_balance: context.balances,
             authority: context.authority,
