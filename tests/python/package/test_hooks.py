@@ -206,5 +206,5 @@ def test_each_staged_run_has_a_state_of_its_own():
 
     short = fm.load("partnership").set({"horizon": "180 days"})
     plain = short.run(2, ["stop_share_funders"])
-    own = short.run(2, ["stop_share_funders"], voters={"funders": vote})
+    own = short.run(2, ["stop_share_funders"], voters={"lead_funder": vote})
     assert own["stop_share_funders"].tolist() == plain["stop_share_funders"].tolist()
