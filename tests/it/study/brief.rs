@@ -124,7 +124,7 @@ fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove
         "{winners:?}"
     );
     assert_eq!(json["sensitivity"]["reversals"], json!([]));
-    let value = items(&json["rows"]).iter().find(|row| row["id"] == "followed_value_per_month");
+    let value = items(&json["rows"]).iter().find(|row| row["id"] == "delivered_value_per_month");
     let value = &value.expect("a row")["values"][1];
     assert_eq!(
         (&value["robustness"]["verdict"], &value["tick"]),

@@ -226,15 +226,19 @@ mod tests {
                 _ => "7",
             };
             let value = choice.unwrap_or_else(|| usual.to_owned());
-            let option: Vec<String> = [format!("--{long}")]
+            let mut option: Vec<String> = [format!("--{long}")]
                 .into_iter()
                 .chain(arg.get_action().takes_values().then_some(value))
                 .collect();
             let expected = match long {
                 "threads" => "--cpus-per-task=7".to_owned(),
                 "slurm-time" => "--time=7".to_owned(),
+                "set" => format!("--set {}", crate::text::quoted("seed=7")),
                 _ => option.join(" "),
             };
+            if long == "set" {
+                option.push("--vary=veto".to_owned());
+            }
 
             match scripts(&option) {
                 Err(error) if error.kind() == ErrorKind::ArgumentConflict => rejected.push(long),
