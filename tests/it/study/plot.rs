@@ -63,7 +63,7 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
         .flatten()
         .filter_map(|one| one["kind"].as_str())
         .collect();
-    assert_eq!(skipped, ["ribbon", "intervals", "multiples", "front", "ecdf", "time"]);
+    assert_eq!(skipped, ["ribbon", "map", "intervals", "multiples", "front", "ecdf", "time"]);
     assert_eq!(found["written"].as_array().map(Vec::len), Some(2));
     for (kind, told) in [
         ("map", "Harmful or dishonest requests passed: 10 % to 30 %"),

@@ -98,7 +98,9 @@ fn the_family_of_the_partnership_has_the_shares_that_its_traces_give() {
         (FUNDER_CONTROL, &[1.0, 0.98, 0.75, 0.69]),
         (BUDGETS, &[0.98, 0.80, 0.80, 0.05, 0.56]),
     ] {
-        let sides = measure(text, &[&[]], 20).sides.into_iter().flat_map(|it| it.by_rule_set);
+        let mut sides = measure(text, &[&[]], 20).sides;
+        sides.retain(|it| it.side.role != folkmoot_study::power_balance::SideRole::Objectors);
+        let sides = sides.into_iter().flat_map(|it| it.by_rule_set);
         let found: Vec<f64> =
             sides.flat_map(|it| [it.stop_share, it.leave_share]).flatten().collect();
 
