@@ -30,6 +30,14 @@ impl Side {
     /// any rule set, and the order of the rule sets does not matter.
     pub fn all_of(sets: &[&Scenario]) -> Vec<Side> {
         let mut sides = roles::released_sides(sets);
+
+        // Earlier releases had no entry for objectors who are listed already, so the roles that
+        // they had keep their places.
+        if let Some(at) = sides.iter().position(|side| side.role == SideRole::Objectors)
+            && sides[..at].iter().any(|known| known.has_same_people(&sides[at]))
+        {
+            sides[at..].rotate_left(1);
+        }
         for bloc in roles::blocs(sets) {
             add(&mut sides, bloc);
         }
