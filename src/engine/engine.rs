@@ -390,12 +390,15 @@ impl<'s> Simulation<'s> {
     fn settle_protests_and_exits(&mut self) {
         self.world.decay_exit_contagion();
         if self.world.should_consider_protest() {
+            self.world.queue_claims();
             self.collect_and_apply(agents::decide_to_protest);
+            self.world.close_claim_queue();
         }
         self.world.give_planned_notices();
         if self.world.should_consider_exits() {
             self.world.queue_claims();
             self.collect_and_apply(agents::decide_to_leave);
+            self.world.close_claim_queue();
             self.world.open_fork();
         }
         self.world.process_due_exits();

@@ -27,10 +27,10 @@ impl<'w> View<'w> {
 
     /// Calls `met` like [`View::for_each_exit_margin`], but only for members who may change their
     /// mind: those below their exit threshold without notice, and those on notice who have
-    /// recovered. The claims of those on notice must have been queued.
+    /// recovered.
     pub(crate) fn each_restless(&self, mut met: impl FnMut(PartyId, f64)) {
         let world = self.world;
-        let ahead = |party| world.finance.queued_ahead_of(&world.members, party);
+        let ahead = |party| world.finance.claims_ahead_of(&world.run, &world.members, party);
         let mut patience = [0.0; MAX_FLAGS];
         for rows in world.members.rows_in_use(&world.run) {
             for first in rows.clone().step_by(MAX_FLAGS) {

@@ -163,18 +163,6 @@ impl Finance {
         claims[0]
     }
 
-    /// Returns the total refunds claimed from a party's account by the funders who gave notice of
-    /// leaving before it, or by all on notice if it gave none.
-    pub(crate) fn claims_ahead_of(&self, run: &Run, members: &Members, party: PartyId) -> Money {
-        let account = self.account_of(party);
-        let before = members.exits.notices().iter().take_while(|notice| notice.party != party);
-        before
-            .filter_map(|notice| self.funder_index(notice.party))
-            .filter(|f| self.treasury.funders()[*f].account == account)
-            .map(|f| self.exit_claim(run, members, f))
-            .sum()
-    }
-
     /// Returns the share of its refund that a funder loses because the claims `ahead` are paid
     /// first, 0 to 1. A funder on notice keeps its place, and loses nothing to later claims.
     pub(crate) fn loss_from_waiting(

@@ -15,7 +15,7 @@ impl World<'_> {
             members.take_notice_back(events, party);
         } else {
             let ahead = if members.does_exit_order_matter(run) {
-                finance.queued_ahead_of(members, party)
+                finance.claims_ahead_of(run, members, party)
             } else {
                 Money(0)
             };
@@ -26,9 +26,14 @@ impl World<'_> {
         attitudes.sentiment.stir();
     }
 
-    /// Adds up the claims of those on notice, before members decide whether to leave.
+    /// Adds up the claims of those on notice, before members decide whether to protest or leave.
     pub(crate) fn queue_claims(&mut self) {
         self.finance.queue_claims(&self.run, &self.members);
+    }
+
+    /// Drops those sums once the members have decided.
+    pub(crate) fn close_claim_queue(&mut self) {
+        self.finance.close_queue();
     }
 
     /// Gives notice for the members whom a declared change requires to leave, if the terms allow it
