@@ -171,6 +171,35 @@ fn those_who_ask_need_no_vote_and_get_no_column() {
     assert_no_warning(&page);
 }
 
+/// The residents elect delegates, who sit on the board beside the foundation.
+fn fund_with_delegates() -> String {
+    let delegates = "Delegates\t2\t\tResidents\tno vote\nApplicants\t20";
+    FUND.replace(
+        "6\t\tFoundation, Residents\tevery month\t4",
+        "3\t\tFoundation, Delegates\tevery month\t2",
+    )
+    .replace("Applicants\t20", delegates)
+}
+
+#[test]
+fn those_who_only_fill_seats_need_no_vote_and_get_no_column() {
+    let mut page = Page::pasted(&fund_with_delegates());
+    for path in ["bodies.foundation", "bodies.residents", "bodies.delegates"] {
+        assert_eq!(shown(&mut page, path, "decides"), "no vote", "{path}");
+    }
+    assert_eq!(page.tables()["columns"], json!(["Board"]));
+}
+
+#[test]
+fn those_who_only_fill_seats_get_a_column_with_their_first_cell() {
+    let mut page = Page::pasted(&fund_with_delegates()).proposing();
+    let row = json!({ "path": "decisions.grant" });
+    page.set_cell(&row, &json!("Residents"), "two can object").unwrap();
+
+    assert!(page.at(1, "decisions.grant.route.residents.optimistic").is_some());
+    assert_eq!(page.tables()["columns"], json!(["Board", "Residents"]));
+}
+
 #[test]
 fn those_who_only_ask_can_be_given_a_vote() {
     let mut page = Page::pasted(FUND).proposing();

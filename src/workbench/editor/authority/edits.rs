@@ -265,7 +265,12 @@ impl Tables {
         typed: &str,
     ) -> Result<(), Rejection> {
         if !self.columns.iter().any(|own| own == column) {
-            return Err(Rejection::invalid("There is no such column."));
+            // Those who only fill seats have no column, and get one with their first cell.
+            let is_it = |row: &&mut Row| row.name() == column && row.path.starts_with("bodies.");
+            let Some(body) = self.people.iter_mut().find(is_it) else {
+                return Err(Rejection::invalid("There is no such column."));
+            };
+            body.set(Field::Decides, Manner::AnyDay.to_string());
         }
 
         let Kind { row, bands, .. } = self.kind_mut(path)?;

@@ -281,7 +281,7 @@ fn written(
 fn shown(side: &Side, mut tables: Tables, unwritten: &Unwritten, revision: u64) -> Tables {
     for row in &mut tables.people {
         let Some(entered) = unwritten.tables.person(row.name()) else { continue };
-        // Those who only ask keep the column that they were given, until a cell of it is filled.
+        // Those who only ask or elect keep the column that they were given, until a cell is filled.
         if row.path.starts_with("bodies.") && !columns::is_body(row) && columns::is_body(entered) {
             row.set(Field::Decides, Manner::AnyDay.to_string());
         }

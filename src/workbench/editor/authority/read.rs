@@ -195,6 +195,9 @@ impl Reader<'_> {
                 self.read_seats(&mut row, body);
                 self.read_manner(&mut row);
                 row.set(Field::MayApprove, self.limit(&listed.path));
+                if self.only_fills_seats(body) {
+                    row.set(Field::Decides, Manner::NoVote.to_string());
+                }
             }
             _ => row.set(Field::Decides, self.describe_seats_of(key)),
         }
@@ -214,6 +217,26 @@ impl Reader<'_> {
             && body.groups.len() == 1
             && scenario.sources.iter().any(|it| scenario.bodies[it.body.idx()].name == body.name)
             && !["decisions", "bodies", "cells", "changes"].into_iter().any(is_named_in)
+    }
+
+    /// Returns whether a body exists only to elect others, or to supply their members: it neither
+    /// meets nor has money, and no decision, team or change names it.
+    fn only_fills_seats(&self, body: &Body) -> bool {
+        let Side { scenario, authored, .. } = self.side;
+        let Some(table) = authored.at(&join("bodies", &body.name)) else { return false };
+        let has_only_seats =
+            table.entries().iter().all(|(key, _)| ["kind", "among", "elected"].contains(&&**key));
+        let is_named_in =
+            |section: &str| authored.child(section).is_some_and(|it| mentions(it, &body.name));
+        let is_filled_by_it = |other: &Body| {
+            let electorate = other.elected.iter().map(|election| &election.by);
+            let mut sources = other.eligibility.among.iter().chain(electorate);
+            sources.any(|id| scenario.bodies[id.idx()].name == body.name)
+        };
+
+        has_only_seats
+            && scenario.bodies.iter().any(is_filled_by_it)
+            && !["decisions", "cells", "changes"].into_iter().any(is_named_in)
     }
 
     fn describe_seats_of(&self, group: &str) -> String {

@@ -1,7 +1,7 @@
 //! Handles bodies whose members come from other rows. Either all people of those rows have a seat,
 //! or some are elected.
 
-use super::columns::{SITS_AS, is_body};
+use super::columns::SITS_AS;
 use super::tables::{Field, Row, Tables};
 use super::values::{Manner, read_count};
 use folkmoot_base::format;
@@ -73,10 +73,10 @@ impl Tables {
         }
     }
 
-    /// Turns a group into a body if it elects, or shares a body with members who themselves come
-    /// from other rows. A scenario can express neither for a mere group. The new body's column
-    /// stays empty, so it still decides nothing.
-    pub(super) fn add_needed_bodies(&mut self) {
+    /// Returns the names of the rows that elect, or that share a body with members who themselves
+    /// come from other rows. A scenario can express neither for a mere group, so these rows need a
+    /// body even if they have no vote.
+    pub(super) fn rows_that_fill_seats(&self) -> Vec<String> {
         let mut needed = Vec::new();
         for row in &self.people {
             let sources = self.sources_of(row);
@@ -89,11 +89,6 @@ impl Tables {
             }
             needed.push(row.get(Field::By).to_owned());
         }
-
-        for row in &mut self.people {
-            if !is_body(row) && needed.iter().any(|name| name == row.name()) {
-                row.set(Field::Decides, Manner::AnyDay.to_string());
-            }
-        }
+        needed
     }
 }

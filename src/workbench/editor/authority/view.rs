@@ -7,7 +7,7 @@ use super::stages::{Costs, columns_of, route_of};
 use super::tables::{Field, Kind, Row, Tables};
 use super::values::{MANNERS, PROXIES, allowed, read_count, without_guess};
 use super::word::{RECUSAL, Rule};
-use super::{Unwritten, columns, common_table, shown, text};
+use super::{Unwritten, common_table, shown, text};
 use crate::edit::{key_of, stage_path};
 use crate::session::{Pair, Session, Side};
 use folkmoot_base::format::{distinct, exact_money};
@@ -156,7 +156,7 @@ impl Viewer<'_> {
     fn value(&self, row: &Row, now: Option<&Row>, field: Field) -> Value {
         let text = row.get(field).trim();
         let others = self.tables.people.iter().filter(|other| other.path != row.path);
-        let names = others.filter(|other| field != Field::By || columns::is_body(other));
+        let names = others.filter(|other| field != Field::By || !other.path.starts_with("people."));
 
         let may_be_empty = matches!(field, Field::By | Field::AskedBy | Field::Proxies);
         let is_closed = may_be_empty || matches!(field, Field::Aims | Field::Refund);

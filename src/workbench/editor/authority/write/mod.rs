@@ -48,7 +48,8 @@ seed     = 7
 /// scenario.
 pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Rejection> {
     let before = Tree::parse("", text)?;
-    let mut writer = Writer { tree: before.clone(), old, new: new.clone() };
+    let seat_fillers = new.rows_that_fill_seats();
+    let mut writer = Writer { tree: before.clone(), old, new: new.clone(), seat_fillers };
     writer.assign_keys();
     writer.write_general();
     let written = writer.write_people();
@@ -104,7 +105,6 @@ pub(super) fn complete(tables: &mut Tables) -> Result<(), Rejection> {
         return Err(refusal("", "decision", "at least one", ""));
     }
     tables.forget_stale_seats();
-    tables.add_needed_bodies();
     tables.columns = columns::listed(tables, &tables.columns);
     Ok(())
 }
@@ -148,6 +148,8 @@ struct Writer<'t> {
     tree: Tree,
     old: &'t Tables,
     new: Tables,
+    /// The names of the rows that need a body to fill the seats of others.
+    seat_fillers: Vec<String>,
 }
 
 /// A row before and after an edit. For an added row, `old` is empty.

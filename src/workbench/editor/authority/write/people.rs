@@ -83,14 +83,16 @@ impl Writer<'_> {
         Ok(order)
     }
 
-    /// Adds a body to the scenario if the row now decides or brings requests, or removes the body
-    /// if the row no longer does either, and updates the row's path. Fails if the new body's key is
-    /// taken, or the body to remove is a team or has no members of its own.
+    /// Adds a body to the scenario if the row now decides, brings requests or fills seats, or
+    /// removes the body if the row no longer does any of that, and updates the row's path. Fails if
+    /// the new body's key is taken, or the body to remove is a team or has no members of its own.
     fn write_body(&mut self, change: &mut Change) -> Result<(), Rejection> {
         let key = key_of(&change.new.path).to_owned();
         let body = join("bodies", &key);
         let had_body = !change.is_new() && !change.old.path.starts_with("people.");
-        let needs_body = is_body(&change.new) || self.new.is_applicant(&change.new);
+        let needs_body = is_body(&change.new)
+            || self.new.is_applicant(&change.new)
+            || self.seat_fillers.iter().any(|name| name == change.new.name());
 
         if needs_body && !had_body {
             if self.tree.at(&body).is_some() {
