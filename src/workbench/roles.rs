@@ -7,6 +7,7 @@ use folkmoot_base::units::{Money, StageId};
 use folkmoot_base::{format, text};
 use folkmoot_model::scenario::{Body, Change, Effect, Group, Kind, Scenario};
 use folkmoot_model::story::authority::{self, AuthorityTable};
+use folkmoot_model::story::words::has_proper_name;
 use folkmoot_study::export::brief::numbers::duration_words;
 
 /// A stage, and the body that decides it.
@@ -157,10 +158,8 @@ pub fn in_sentence(scenario: &Scenario, key: &str) -> String {
     let Some(at) = scenario.groups.iter().position(|group| group.name == key) else {
         return with_article(&scenario.called(key));
     };
-    let group = &scenario.groups[at];
     let name = scenario.people(at);
-    let is_proper = group.count == 1 && gives_money(group) && !name.starts_with(char::is_lowercase);
-    if is_proper { name } else { with_article(&name) }
+    if has_proper_name(scenario, key) { name } else { with_article(&name) }
 }
 
 pub fn with_article(name: &str) -> String {

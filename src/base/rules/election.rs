@@ -251,7 +251,7 @@ impl Election {
         };
 
         Prose::of(format!(
-            "they are the candidates for {seats}, filled every {} by a vote of {electors}",
+            "they are the candidates for {seats}, filled for {} by a vote of {electors}",
             time(self.term)
         ))
         .and_any(

@@ -186,6 +186,7 @@ impl Exit {
     /// Describes in full sentences when members may leave; `time` formats a length.
     pub fn notice_provisions(&self, time: &dyn Fn(Ticks) -> String) -> Prose {
         let not = if self.notice.retractable { "" } else { " not" };
+        let default = if self.notice.retractable { " (the default)" } else { "" };
         let notice = match (self.fork, self.notice.length) {
             (Some(ForkRight { above, window }), _) => Prose::of(
                 "members leave only by a joint departure",
@@ -200,7 +201,7 @@ impl Exit {
             (None, Ticks(0)) => Prose::of("a member may leave on the day of giving notice"),
             (None, length) => {
                 Prose::of(format!("a member may leave {} after giving notice", time(length)))
-                    .and(format!("a notice may{not} be taken back"))
+                    .and(format!("a notice may{not} be taken back{default}"))
             }
         };
 

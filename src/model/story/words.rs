@@ -1,7 +1,8 @@
 //! Formats numbers, names and enums for use in sentences.
 
-use crate::event::Outcome;
-use crate::event::{Means, Reason};
+use crate::control::by_body::payment_per_member;
+use crate::event::{Means, Outcome, Reason};
+use crate::scenario::Scenario;
 use folkmoot_base::format;
 pub use folkmoot_base::format::{joined, list};
 use folkmoot_base::rules::choice::Mark;
@@ -73,6 +74,16 @@ pub fn times(n: u32) -> String {
 /// Formats a duration in days: `3 days`.
 pub fn length(clock: Clock, length: Ticks) -> String {
     format::with_noun(format::trimmed(clock.days(length), 2), "day")
+}
+
+/// Returns whether a group's name takes no article: it is capitalised, and belongs to a single
+/// funder, such as `Northtown`.
+#[doc(hidden)]
+pub fn has_proper_name(scenario: &Scenario, key: &str) -> bool {
+    let Some(at) = scenario.groups.iter().position(|group| group.name == key) else { return false };
+    scenario.groups[at].count == 1
+        && payment_per_member(scenario)[at] > 0.0
+        && !scenario.people(at).starts_with(char::is_lowercase)
 }
 
 /// Words a delay: `the same day` or `after 3 days`.

@@ -53,6 +53,7 @@ use folkmoot_base::format;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
+use folkmoot_base::written::{Interval, IntervalUnit};
 use serde::Serialize;
 
 /// One numbered part of the text.
@@ -169,7 +170,10 @@ impl TextRenderer<'_> {
         ));
         chapters.push(Chapter::from_clauses(
             "Leaving",
-            [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())],
+            [
+                ("notice", exit.notice_provisions(&|length| self.fmt_term(length))),
+                ("payment", exit.payment_provisions()),
+            ],
         ));
 
         chapters.retain(|chapter| chapter.kind.is_some() || !chapter.clauses.is_empty());
@@ -206,6 +210,23 @@ impl TextRenderer<'_> {
 
     fn fmt_time(&self, length: Ticks) -> String {
         Length(u64::from(length.0).saturating_mul(self.scenario.clock.tick_ms)).to_string()
+    }
+
+    /// Formats a term of office or a notice as bylaws state it: in whole years, or in whole months
+    /// from half a year up.
+    fn fmt_term(&self, length: Ticks) -> String {
+        let length = Length(u64::from(length.0).saturating_mul(self.scenario.clock.tick_ms));
+        let is_multiple_of = |days: u64| length.0.is_multiple_of(Length::days(days).0);
+        let unit = if length.0 < Length::days(180).0 {
+            IntervalUnit::Days
+        } else if is_multiple_of(365) {
+            IntervalUnit::Years
+        } else if is_multiple_of(30) {
+            IntervalUnit::Months
+        } else {
+            IntervalUnit::Days
+        };
+        Interval { length, unit }.to_string()
     }
 
     fn fmt_money(&self, amount: Money) -> String {

@@ -185,7 +185,7 @@ impl TextRenderer<'_> {
         Prose::of(seats)
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
             .then(body.elected.as_ref().map(|election| {
-                election.provisions(&self.the_body(election.by), &|length| self.fmt_time(length))
+                election.provisions(&self.the_body(election.by), &|length| self.fmt_term(length))
             }))
             .and_if(
                 !ex_officio.is_empty(),

@@ -31,7 +31,7 @@ pub(super) fn title(rights: &Rights) -> Option<String> {
     let mut sides = funders.chain(rights.disputing().rev());
     sides.find_map(|power| {
         let share = whole_percent(power.by_rule_set[0].stop_share?);
-        Some(format!("The {} can stop {share} of the spending", power.side.name))
+        Some(capital(&format!("{} can stop {share} of the spending", power.side.who())))
     })
 }
 

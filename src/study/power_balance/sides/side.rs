@@ -4,6 +4,7 @@ use folkmoot_base::format::list;
 use folkmoot_base::units::{GroupId, PartyId};
 use folkmoot_model::control::by_body::{funding_groups, money_by_group, payment_per_member};
 use folkmoot_model::scenario::{Group, Scenario};
+use folkmoot_model::story::words::has_proper_name;
 use serde::Serialize;
 
 /// The most groups that the name of a side lists.
@@ -41,6 +42,9 @@ pub struct Side {
     /// Whether the side is one member of a larger group.
     #[serde(skip)]
     pub(crate) is_part_of_group: bool,
+    /// Whether the side's name takes no article.
+    #[serde(skip)]
+    pub(crate) has_proper_name: bool,
     /// Whether the side is staged as leaving.
     #[serde(skip)]
     pub(crate) leaves: bool,
@@ -88,6 +92,7 @@ impl Side {
                 .filter_map(|name| versions(sets, name).next())
                 .map(|it| it.count)
                 .sum(),
+            has_proper_name: matches!(&groups[..], [only] if sets.iter().any(|set| has_proper_name(set, only))),
             groups,
             id,
             is_part_of_group: false,
@@ -108,7 +113,11 @@ impl Side {
 
     /// Returns the side's name as the subject of a sentence: `the funders`, `one of the partners`.
     pub fn who(&self) -> String {
-        if self.is_part_of_group { self.name.clone() } else { format!("the {}", self.name) }
+        if self.is_part_of_group || self.has_proper_name {
+            self.name.clone()
+        } else {
+            format!("the {}", self.name)
+        }
     }
 
     /// Returns the id that names the side by its people, even if it has a released role.

@@ -169,7 +169,7 @@ impl TextRenderer<'_> {
 
         // The first provision gives the same facts, but cannot stand without the candidates before
         // it.
-        let provisions = election.provisions(&electors, &|length| self.fmt_time(length));
+        let provisions = election.provisions(&electors, &|length| self.fmt_term(length));
         let rest = Prose(provisions.0.into_iter().skip(1).collect());
         Prose::of(format!("{electors} elect{s} {seats} for {term}")).then(rest)
     }

@@ -103,7 +103,7 @@ impl TextRenderer<'_> {
     pub(super) fn exit_topic(&self, is_stated: bool) -> Topic {
         let exit = &self.scenario.organisation.exit;
         let prose = if is_stated || exit.takes != Takes::Nothing {
-            exit.payment_provisions().then(exit.notice_provisions(&|time| self.fmt_time(time)))
+            exit.payment_provisions().then(exit.notice_provisions(&|time| self.fmt_term(time)))
         } else {
             let notice = self.fmt_time(exit.notice.length);
             Prose::of("members who leave get no refund (assumed)")
