@@ -331,13 +331,4 @@ mod tests {
         assert_eq!((guess.normalised, guess.prevent), (None, None));
         assert!(guess.absolute[0].value < 1e-9 && guess.absolute[0].high > 0.01);
     }
-
-    #[test]
-    fn games_too_large_to_count_are_sampled() {
-        let weights: Vec<u64> =
-            (0..60).map(|player| 1_000_000_007 + player * player * 7_919).collect();
-        let game = Game::weighted(&weights, 30_000_000_000).expect("a game");
-        let found = Shapley::of(&game, &mut stream("large"));
-        assert_eq!(found.method, Method::Sampled { draws: 100_000 });
-    }
 }

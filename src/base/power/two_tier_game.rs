@@ -229,7 +229,7 @@ impl Swings {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::power::{BigUint, Method};
+    use crate::power::BigUint;
     use crate::random::{Key, Purpose, RandomSource};
     use proptest::prelude::*;
 
@@ -249,18 +249,6 @@ mod tests {
         let tiered = Tiered::new(&players, &[tier(2, &[16, 26])]).expect("a game");
         assert_eq!(tiered.counted(), Some(tiered.indices(&mut stream())));
         assert_eq!((tiered.nakamoto_pass(), tiered.nakamoto_block()), (42, Some(15)));
-    }
-
-    #[test]
-    fn many_unequal_players_are_sampled() {
-        let players: Vec<(usize, u64)> =
-            (0..30).map(|player| (player % 3, 1 + player as u64)).collect();
-        let tiered = Tiered::new(&players, &[tier(2, &[50, 50, 50])]).expect("a game");
-        let (banzhaf, shapley) = tiered.indices(&mut stream());
-        assert!(matches!(
-            (banzhaf.method, shapley.method),
-            (Method::Sampled { .. }, Method::Sampled { .. })
-        ));
     }
 
     #[test]

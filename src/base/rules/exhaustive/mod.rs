@@ -6,7 +6,7 @@
 //! |---|---|
 //! | dual governance, its signalling and its way back | [`protest`] |
 //! | votes with what ends them early or late, councils, consent, one member's word, optimistic review, conviction | [`single_stage`] |
-//! | verdicts before the deadline, under every way in which the other members could still act | [`early_verdicts`] |
+//! | verdicts before the deadline, under every way in which the other members could still act | `tests/it/base/early_verdicts.rs` |
 //! | timelocks and retention, continuous approval | [`timelocks`] |
 //! | routes: stages strung together | [`routes`] |
 //! | bonds that double, what jurors share | [`disputes`] |
@@ -18,7 +18,6 @@
 mod choices;
 mod committees;
 mod disputes;
-mod early_verdicts;
 mod elections;
 mod exits;
 mod protest;

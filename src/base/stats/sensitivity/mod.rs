@@ -181,6 +181,3 @@ const ALPHA_LEVEL: f64 = 0.05;
 fn replicate_mean(cell: &Cell) -> Option<f64> {
     mean(&cell.iter().flatten().copied().collect::<Vec<f64>>())
 }
-
-#[cfg(test)]
-mod reference_tests;

@@ -3,9 +3,10 @@
 //! The numbers are those of additive recurrences, which any program makes alike: place `i` of
 //! sequence `j` is the fraction of `(i + 1) sqrt(prime j)`.
 
-use super::*;
-use crate::math;
-use crate::stats::Crossing;
+use folkmoot_base::math;
+use folkmoot_base::random::{Key, RandomSource};
+use folkmoot_base::stats::Crossing;
+use folkmoot_base::stats::sensitivity::*;
 use std::f64::consts::PI;
 
 const PRIMES: [f64; 12] = [2.0, 3.0, 5.0, 7.0, 11.0, 13.0, 17.0, 19.0, 23.0, 29.0, 31.0, 37.0];
@@ -376,7 +377,7 @@ fn few_walks_with_values_have_no_interval() {
 fn lived(rows: &[Vec<f64>], replicates: usize, [row, dice, rest]: [f64; 3]) -> Vec<Cell> {
     let normal = |what: &str, n: usize, r: usize| {
         RandomSource::new(11, 0).normal(
-            crate::random::Purpose::Judgement,
+            folkmoot_base::random::Purpose::Judgement,
             Key::of(what).nth(n as u64),
             Key::NONE,
             r as u64,

@@ -4,17 +4,18 @@
 //! Three members of unequal weight, every state of their ballots, and every combination of the
 //! options of each rule that has a deadline to wait for.
 
-use crate::rules::deadline::Early;
-use crate::rules::delegation::liquid::{Passing, follow};
-use crate::rules::fixture::{quiet, ratio};
-use crate::rules::majority::Majority;
-use crate::rules::optimistic::{Bites, GroupTier, Objections};
-use crate::rules::quorum::{Quorum, Rounding};
-use crate::rules::veto::Veto;
-use crate::rules::vote::Ballots;
-use crate::rules::{Council, Count, Facts, GroupFacts, Optimistic, Rule, Side, Verdict, Vote};
-use crate::units::{Ratio, Ticks, Weight};
-use crate::written::Factor;
+use folkmoot_base::rules::deadline::Early;
+use folkmoot_base::rules::delegation::liquid::{Passing, follow};
+use folkmoot_base::rules::majority::Majority;
+use folkmoot_base::rules::optimistic::{Bites, GroupTier, Objections};
+use folkmoot_base::rules::quorum::{Quorum, Rounding};
+use folkmoot_base::rules::veto::Veto;
+use folkmoot_base::rules::vote::Ballots;
+use folkmoot_base::rules::{
+    Council, Count, Facts, GroupFacts, Optimistic, Rule, Side, Verdict, Vote,
+};
+use folkmoot_base::units::{Ratio, Ticks, Weight};
+use folkmoot_base::written::Factor;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
@@ -35,6 +36,10 @@ const DELEGATES: [Option<usize>; 3] = [None, Some(0), Some(1)];
 
 fn states() -> Vec<[Act; 3]> {
     ACTS.iter().flat_map(|a| ACTS.iter().flat_map(move |b| ACTS.map(|c| [*a, *b, c]))).collect()
+}
+
+fn ratio(num: u64, den: u64) -> Ratio {
+    Ratio::new(num, den).expect("the denominator is above 0")
 }
 
 fn seat(member: usize) -> Side {
@@ -80,7 +85,8 @@ fn verdict(rule: &dyn Rule, acts: [Act; 3], elapsed: Ticks) -> Verdict {
     let own_ballots = rule.delegation().map(|_| tally(acts, None));
     let groups = [0, 1, 2].map(group);
     let all = seat(0) + seat(1) + seat(2);
-    rule.verdict(&Facts { elapsed, count, own_ballots, objections, groups: &groups, ..quiet(all) })
+    let quiet = Facts { tabled: false, ..Facts::all_spoken(all) };
+    rule.verdict(&Facts { elapsed, count, own_ballots, objections, groups: &groups, ..quiet })
 }
 
 /// Checks the property, and returns the number of states in which the rule has an early verdict.
@@ -174,7 +180,7 @@ fn a_super_quorum_above_one_half_cannot_be_turned_either() {
     let rules =
         with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
     assert_eq!(rules.iter().map(check).collect::<Vec<_>>(), [13, 0, 13, 0]);
-    let veto = Some(crate::rules::veto::Veto::AboveOfCast(ratio(1, 3)));
+    let veto = Some(Veto::AboveOfCast(ratio(1, 3)));
     assert!(check(&Vote { veto, ..rules[0].clone() }) > 0);
     assert!(check(&Vote { majority: Majority::AtLeast(ratio(3, 4)), ..rules[0].clone() }) > 0);
 }
