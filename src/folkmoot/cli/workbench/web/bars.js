@@ -7,6 +7,22 @@ import { h } from './dom.js'
 const LONG_HEADING = 28
 
 /**
+ * Returns the bars with their waits on the scale of the longest wait among all bars.
+ * @param {Bars} bars
+ * @param {(Bars | null | undefined)[]} all
+ * @returns {Bars}
+ */
+export function onCommonScale(bars, all) {
+  const { wait } = bars
+  if (!wait) return bars
+
+  const factor = wait.days / Math.max(wait.days, ...all.map((other) => other?.wait?.days ?? 0))
+  const scaled = (/** @type {Bars['rows'][0]['cells'][0]} */ cell, /** @type {number} */ at) =>
+    (at === wait.column && cell.bar !== null ? { ...cell, bar: cell.bar * factor } : cell)
+  return { ...bars, rows: bars.rows.map((row) => ({ ...row, cells: row.cells.map(scaled) })) }
+}
+
+/**
  * @param {Bars} bars
  * @param {string} [title] The heading, outside a slide.
  */

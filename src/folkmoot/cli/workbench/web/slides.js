@@ -2,7 +2,7 @@
 
 /** @import { Meeting, Slide } from './types' */
 import { HOST, call } from './api.js'
-import { barsView } from './bars.js'
+import { barsView, onCommonScale } from './bars.js'
 import { canPlay, clockView, describeDay, isPlaying, playOrPause, stopAt } from './clock.js'
 import { h, link } from './dom.js'
 import { moneyView } from './figures.js'
@@ -181,9 +181,10 @@ function slideView(slide) {
 /** @param {Slide} slide */
 function resultView({ sentence, summary, bars, chart: { table, money }, footnote }) {
   const lines = [summary, ...bars?.lines ?? []].filter(Boolean).map((line) => h('p', {}, line))
+  const figures = bars ? barsView(onCommonScale(bars, deck.slides.map((slide) => slide?.bars))) : table && tableView(table)
   return [
     h('h1', { 'aria-live': 'polite' }, sentence),
-    h('div.picture.lines', { class: bars && 'with-bars' }, lines, money && moneyView(money), bars ? barsView(bars) : table && tableView(table)),
+    h('div.picture.lines', { class: bars && 'with-bars' }, lines, money && moneyView(money), figures),
     footnote && h('p.footnote', {}, footnote),
   ]
 }

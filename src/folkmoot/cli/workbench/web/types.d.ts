@@ -73,7 +73,7 @@ export interface Grid {
 }
 export interface Sheet { revision: number, title: string, form: { columns: { summary: string }[] }, grids: Grid[] }
 export interface Bars {
-  lines: string[], columns: string[], note: string,
+  lines: string[], columns: string[], note: string, wait: { column: number, days: number } | null,
   rows: { label: string, colour: number | null, cells: { text: string, bar: number | null, verdict: string }[] }[],
 }
 export interface Label { at: number, text: string }

@@ -28,6 +28,15 @@ pub struct Bars {
     pub rows: Vec<BarRow>,
     /// The sentences below the table; may be empty.
     pub note: String,
+    /// The column of the wait, with the days at which its bar is full on this slide. A page
+    /// shortens those bars to the scale of the deck's longest wait.
+    pub wait: Option<WaitScale>,
+}
+
+#[derive(Clone, Copy, Serialize)]
+pub struct WaitScale {
+    pub column: usize,
+    pub days: f64,
 }
 
 #[derive(Clone, Serialize)]
@@ -185,9 +194,11 @@ impl Bars {
             colour,
             cells: lines.iter().map(|line| cell_of(line, at)).collect(),
         };
+        let column = lines.iter().position(|line| line.id == "mean_wait");
         Bars {
             columns: lines.iter().map(heading).collect(),
             rows: rows.into_iter().enumerate().map(row).collect(),
+            wait: column.map(|column| WaitScale { column, days: longest_wait(&lines[column]) }),
             ..Bars::default()
         }
     }
@@ -216,13 +227,14 @@ fn labels(form: &ComparisonForm) -> Vec<(String, Option<usize>)> {
     names.collect()
 }
 
+fn longest_wait(line: &FormLine) -> f64 {
+    line.cells.iter().filter_map(|cell| cell.value).fold(1.0, f64::max)
+}
+
 fn cell_of(line: &FormLine, at: usize) -> BarCell {
     let cell = &line.cells[at];
     let bar = match line.id.as_str() {
-        "mean_wait" => {
-            let longest = line.cells.iter().filter_map(|it| it.value).fold(1.0, f64::max);
-            cell.value.map(|days| days / longest)
-        }
+        "mean_wait" => cell.value.map(|days| days / longest_wait(line)),
         WORK => {
             let base = line.cells[0].value.filter(|base| *base > 0.0);
             cell.value.zip(base).map(|(work, base)| 100.0 * work / base / FULL_WORK)
