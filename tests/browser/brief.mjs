@@ -10,7 +10,8 @@ import { pathToFileURL } from 'node:url'
 const [page, folder, executablePath = '/usr/bin/chromium', sides = '2'] = process.argv.slice(2)
 const address = pathToFileURL(resolve(page)).href
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
-const A4_HEIGHT = 1123
+/** A side of A4 without the margins of `@page`. */
+const A4_HEIGHT = 1123 - 2 * 28
 const faults = []
 const looks = [
   { name: 'light', colorScheme: 'light', viewport: { width: 1000, height: 1200 } },

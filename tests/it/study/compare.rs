@@ -233,7 +233,11 @@ fn a_comparison_reads_in_plain_words() {
         ! Now and proposed: all four of the core team could split a larger sum into requests of €10 000
           (operational; no limit).
 
-        Votes needed (rules)             Now ─────────────────────────────────────────────────────  Proposed
+        Votes needed
+         How many must take part, can pass or can block is unchanged at every step (Operational, above
+         €10 000).
+
+        Votes at each step (rules)       Now ─────────────────────────────────────────────────────  Proposed
          Operational, above €10 000      Core team   Funders: objection                    Funders
          Must take part (quorum)         no minimum  –                                     3        same
          Yes votes to pass, if all vote  4 of 4      –                                     4 of 6   same

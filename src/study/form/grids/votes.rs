@@ -2,7 +2,7 @@
 
 use super::columns::{self, Column, DASH, name_rows_among};
 use crate::form::rules::steps::StepOnWay;
-use crate::form::rules::{RowWays, gather};
+use crate::form::rules::{RowWays, gather, name_rows};
 use crate::form::{Grid, GridLine};
 use crate::power_balance::authority::side_name;
 use crate::power_balance::row_way::RowWay;
@@ -37,7 +37,29 @@ struct Counted<'r> {
     heaviest: Option<String>,
 }
 
-pub(in crate::form) fn grid(scenario: &Scenario, rows: &[RowWays]) -> Option<Grid> {
+/// Returns the grid of the counts, if any step has them. The counts of several steps that no rule
+/// set changes fold into a sentence, and only `--all` shows them.
+pub(in crate::form) fn grids(scenario: &Scenario, rows: &[RowWays]) -> Vec<Grid> {
+    let Some((grid, by_set)) = grid_with_columns(scenario, rows) else { return Vec::new() };
+    let is_unchanged = by_set.len() > 1 && by_set.iter().all(|columns| *columns == by_set[0]);
+    if !is_unchanged || by_set[0].len() == 1 {
+        return vec![grid];
+    }
+
+    let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
+    let mut folded = Grid::new(grid.id, &grid.title, "");
+    folded.notes.push(format!(
+        "How many must take part, can pass or can block is unchanged at every step ({}).",
+        name_rows(scenario, &all)
+    ));
+    vec![folded, Grid { is_detail: true, title: "Votes at each step".to_owned(), ..grid }]
+}
+
+/// Returns the grid, and its columns under each rule set.
+fn grid_with_columns<'r>(
+    scenario: &Scenario,
+    rows: &'r [RowWays],
+) -> Option<(Grid, Vec<Vec<Column<'r>>>)> {
     let n_sets = rows.first()?.by_set.len();
     let mut steps: Vec<Vec<Counted>> = Vec::new();
     for set in 0..n_sets {
@@ -84,7 +106,7 @@ pub(in crate::form) fn grid(scenario: &Scenario, rows: &[RowWays]) -> Option<Gri
         1 => column.subject.clone(),
         _ => format!("{} ({})", column.subject, name_rows_among(scenario, &column.rows, &all)),
     });
-    Some(grid)
+    Some((grid, by_set))
 }
 
 /// Counts the steps of a row, except those in which one person decides or all must sign.

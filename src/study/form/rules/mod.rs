@@ -65,7 +65,7 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         lines.extend(released::steps::lines(sets[0], &rows));
         lines.extend(released::misuse::lines(sets[0], &paying));
         grids.extend(grids::misuse::grid(sets[0], &paying));
-        grids.extend(grids::votes::grid(sets[0], &rows));
+        grids.extend(grids::votes::grids(sets[0], &rows));
     }
     grids.extend(grids::power::grid(&groups, &rows, leaving.as_ref()));
     lines.extend(leaving);
