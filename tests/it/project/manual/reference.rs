@@ -10,7 +10,7 @@ use expect_test::expect_file;
 use folkmoot::plan::{Overrides, Plan};
 use folkmoot::scenario::{CATALOGUE, PLACEHOLDERS, Scenario, Term};
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, btree_map};
 use std::path::Path;
 
 pub fn page(name: &str, title: &str, introduction: &str, body: &str) {
@@ -44,21 +44,62 @@ pub fn table<const N: usize>(
     format!("\n| {} |\n|{}\n{}", header.join(" | "), "---|".repeat(N), rows.collect::<String>())
 }
 
-/// Returns a section for a term and for each table below it. `seen` has the path at which each
-/// table was first listed.
-fn sections(term: &Term, seen: &mut BTreeMap<String, String>) -> String {
-    if term.parts().next().is_none() || term.is_random() {
-        return String::new();
+/// The path at which a page first lists a table of keys, by the text of those keys.
+type FirstPaths = BTreeMap<String, String>;
+
+/// A cell's members have the traits of any group, so only `people` lists those.
+const TRAITS_OF_A_CELL: &str = "cells.*.people";
+
+fn has_table(term: &Term) -> bool {
+    term.parts().next().is_some() && !term.is_random()
+}
+
+fn text_of_keys(term: &Term) -> String {
+    let text = |part: &Term| format!("{} {} {}\n", part.name, part.meaning, part.default);
+    term.parts().map(text).collect()
+}
+
+fn note_first_paths(term: &Term, first_paths: &mut FirstPaths) {
+    if !has_table(term) || term.path == TRAITS_OF_A_CELL {
+        return;
     }
-    let heading = format!("\n## `{}`\n\n{}\n", term.path, term.meaning);
-    let keys = keys(term);
-    match seen.entry(keys.clone()).or_insert_with(|| term.path.clone()).clone() {
-        first if first != term.path => format!("{heading}\nIt has the keys of `{first}`.\n"),
-        _ => heading + &keys + &term.parts().map(|part| sections(part, seen)).collect::<String>(),
+    if let btree_map::Entry::Vacant(entry) = first_paths.entry(text_of_keys(term)) {
+        entry.insert(term.path.clone());
+        term.parts().for_each(|part| note_first_paths(part, first_paths));
     }
 }
 
-fn keys(term: &Term) -> String {
+/// Returns a section for a term and for each table below it, but none for a repeated table.
+fn sections(term: &Term, first_paths: &FirstPaths) -> String {
+    let heading = format!("\n## `{}`\n\n{}\n", term.path, term.meaning);
+    if term.path == TRAITS_OF_A_CELL {
+        let names: Vec<String> = term.parts().map(|part| format!("`{}`", part.name)).collect();
+        return format!(
+            "{heading}\nIt has these keys of [`people`](#people): {}.\n",
+            names.join(", ")
+        );
+    }
+    if first_paths.get(&text_of_keys(term)) != Some(&term.path) {
+        return String::new();
+    }
+
+    let below: String = term.parts().map(|part| sections(part, first_paths)).collect();
+    heading + &keys(term, first_paths) + &below
+}
+
+/// Returns the meaning of a key for its row. A key with a section has the details there.
+fn meaning_in_row(term: &Term, first_paths: &FirstPaths) -> String {
+    match first_paths.get(&text_of_keys(term)).filter(|_| has_table(term)) {
+        Some(first) if *first == term.path => match term.meaning.split_once(". ") {
+            Some((sentence, _)) => format!("{sentence}."),
+            None => term.meaning.clone(),
+        },
+        Some(first) => format!("{} See `{first}`.", term.meaning),
+        None => term.meaning.clone(),
+    }
+}
+
+fn keys(term: &Term, first_paths: &FirstPaths) -> String {
     let row = |part: &Term| {
         let forms: Vec<String> = part
             .forms
@@ -70,7 +111,7 @@ fn keys(term: &Term) -> String {
         [
             format!("`{}`{required}", part.name),
             forms.join(", "),
-            format!("{} {}", part.meaning, part.default),
+            format!("{} {}", meaning_in_row(part, first_paths), part.default),
         ]
     };
     table(
@@ -86,13 +127,15 @@ fn the_reference_lists_every_key_rule_and_attack() {
         "adversary" | "prices" | "captured" => "attacks",
         _ => "scenario-keys",
     };
-    let body = |name: &str| {
-        let mut seen = BTreeMap::new();
-        CATALOGUE
-            .parts()
-            .filter(|term| page_of(term) == name)
-            .map(|term| sections(term, &mut seen))
-            .collect::<String>()
+    let terms_of = |name: &'static str| CATALOGUE.parts().filter(move |term| page_of(term) == name);
+    let first_paths_of = |name: &'static str| {
+        let mut first_paths = FirstPaths::new();
+        terms_of(name).for_each(|term| note_first_paths(term, &mut first_paths));
+        first_paths
+    };
+    let body = |name: &'static str| {
+        let first_paths = first_paths_of(name);
+        terms_of(name).map(|term| sections(term, &first_paths)).collect::<String>()
     };
     let notation = "A `*` in a path stands for a name that you choose, or for a position in a list. `folkmoot rules KEY` prints the same \
                     with examples.";
@@ -102,7 +145,7 @@ fn the_reference_lists_every_key_rule_and_attack() {
     let top = format!(
         "\n## Values\n{}\n## Top level\n{}",
         table(["Placeholder", "Example", "Note"], values),
-        keys(&CATALOGUE)
+        keys(&CATALOGUE, &first_paths_of("scenario-keys"))
     );
     let introduction = format!(
         "Every key of a scenario file, except those of [rules](rules.md) and [attacks](attacks.md). {notation}"
@@ -246,7 +289,6 @@ fn published_figures_legend() -> String {
 fn the_gallery_describes_every_scenario_of_the_library() {
     let section = |entry: &Entry| {
         let Scenario { title, question, .. } = entry.scenario();
-        let name = &entry.name;
         let path = entry.path.to_string_lossy().replace('\\', "/");
         let counts = [
             (Basis::Sourced, "from a source"),
@@ -265,7 +307,7 @@ fn the_gallery_describes_every_scenario_of_the_library() {
             .iter()
             .filter_map(|start| Some(format!("- {start}{}\n", entry.paragraph(start)?)));
         format!(
-            "\n### {title}\n\n*{question}*\n\n{}\n\n- File: `{path}`, or `folkmoot new {name}`\n{}- Lines with numbers: {}.\n{}",
+            "\n### {title}\n\n*{question}*\n\n{}\n\n- File: `{path}`\n{}- Lines with numbers: {}.\n{}",
             entry.paragraph("").unwrap_or_default(),
             notes.collect::<String>(),
             counts.join(", "),
@@ -280,7 +322,7 @@ fn the_gallery_describes_every_scenario_of_the_library() {
             library::entries(folder).iter().map(section).collect::<String>()
         )
     };
-    let introduction = "The rule sets that come with Folkmoot. `folkmoot new NAME` writes one, with its comments, to run or \
+    let introduction = "The rule sets that come with Folkmoot. `folkmoot new NAME` writes the file `NAME.toml`, with its comments, to run or \
                         to edit.\n\nThe general models have the people, work, money and adversary of `partnership`, so that \
                         [one experiment](../guides/sweeps.md#compare-scenario-files) compares them. The others have members of their own.\n\n\
                         Each line of a file that has a number cites a source or is marked as assumed; the entries below count these \
