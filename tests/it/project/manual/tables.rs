@@ -150,6 +150,25 @@ fn place_with_inputs() -> Place {
     place
 }
 
+/// A definition of at most this many words is repeated, because a reference is hardly shorter.
+const MAX_REPEATED_WORDS: usize = 10;
+
+/// Replaces each long definition that an earlier table has by a reference to that table. `defined`
+/// holds the first table of each row.
+fn without_repeats(
+    mut rows: Vec<Row>,
+    table: &str,
+    defined: &mut BTreeMap<Row, String>,
+) -> Vec<Row> {
+    for row in &mut rows {
+        let first = defined.entry(row.clone()).or_insert_with(|| table.to_owned());
+        if first != table && row[2].split(' ').count() > MAX_REPEATED_WORDS {
+            row[2] = format!("As in {first}.");
+        }
+    }
+    rows
+}
+
 #[test]
 #[ignore = "gate"]
 fn the_reference_lists_every_table_with_every_column() {
@@ -158,6 +177,7 @@ fn the_reference_lists_every_table_with_every_column() {
         read("tests/it/project/manual/tables.toml").parse().expect("the file is TOML");
     let mut written = BTreeSet::new();
     let mut first_with = BTreeMap::new();
+    let mut defined = BTreeMap::new();
     let mut body = String::new();
     for runs in WRITERS.chunk_by(|one, next| one.0 == next.0) {
         let command = runs[0].0;
@@ -191,7 +211,10 @@ fn the_reference_lists_every_table_with_every_column() {
                 let own = format!("`{file}` of `{command}`");
                 let first = first_with.entry(rows.clone()).or_insert(own.clone());
                 let columns = if *first == own {
-                    table(["Column", "Unit", "Definition"], rows)
+                    table(
+                        ["Column", "Unit", "Definition"],
+                        without_repeats(rows, &own, &mut defined),
+                    )
                 } else {
                     format!("\nIt has the columns of {first}.\n")
                 };
