@@ -82,12 +82,8 @@ impl TextRenderer<'_> {
         let electors = &self.scenario.bodies[elected.by.idx()];
         let name = self.the_body(elected.by);
         let Some(meets) = electors.meets.as_ref().filter(|_| elected.at.is_some()) else {
-            let has_turnout = electors
-                .groups
-                .iter()
-                .any(|group| self.scenario.groups[group.idx()].turnout.is_some());
             return Prose::default().and_if(
-                has_turnout && electors.elected.is_none(),
+                electors.elected.is_none(),
                 "an election needs no quorum: those who turn out decide",
             );
         };

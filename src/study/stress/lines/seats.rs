@@ -6,7 +6,9 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::count;
 use folkmoot_base::units::{BodyId, PartyId};
 use folkmoot_model::control::{Payers, Payment};
+use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::members_in_words;
+use folkmoot_model::story::words::has_proper_name;
 use folkmoot_model::world::World;
 use std::collections::BTreeSet;
 
@@ -141,11 +143,7 @@ impl SeatHolders {
         let mut names = Vec::new();
         for &group in distinct(&groups) {
             let n_members = groups.iter().filter(|it| **it == group).count() as u32;
-            names.push(members_in_words(
-                &scenario.people(group),
-                n_members,
-                scenario.groups[group].count,
-            ));
+            names.push(members_of_group(scenario, group, n_members));
         }
         list(&names)
     }
@@ -175,11 +173,18 @@ impl SeatHolders {
             (false, _) if has_earlier => format!("{} more of the {name}", count(n_held)),
             (false, _) => members_in_words(&name, n_held, n_members(world, body)),
             (true, _) if self.stand_for_groups => self.describe_by_group(world),
-            (true, 1) if scenario.groups[group].count == 1 => {
-                format!("the {}", scenario.people(group))
-            }
+            (true, 1) if scenario.groups[group].count == 1 => members_of_group(scenario, group, 1),
             (true, 1) => format!("the top member of the {name}"),
             (true, _) => format!("the top {} of the {name}", count(n_held)),
         }
     }
+}
+
+/// Names some members of a group: `two of the trustees`, `the treasurer`, `Northtown`.
+fn members_of_group(scenario: &Scenario, group: usize, n_members: u32) -> String {
+    let name = scenario.people(group);
+    if has_proper_name(scenario, &scenario.groups[group].name) {
+        return name;
+    }
+    members_in_words(&name, n_members, scenario.groups[group].count)
 }

@@ -164,7 +164,7 @@ impl TextRenderer<'_> {
     fn plain_election(&self, election: &Election) -> Prose {
         let electors = self.the_body(election.by);
         let seats = counted(election.seats, "member");
-        let term = self.fmt_time(election.term);
+        let term = self.fmt_term(election.term);
         let s = verb_ending_after(&electors);
 
         // The first provision gives the same facts, but cannot stand without the candidates before

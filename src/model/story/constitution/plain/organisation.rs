@@ -105,7 +105,7 @@ impl TextRenderer<'_> {
         let prose = if is_stated || exit.takes != Takes::Nothing {
             exit.payment_provisions().then(exit.notice_provisions(&|time| self.fmt_term(time)))
         } else {
-            let notice = self.fmt_time(exit.notice.length);
+            let notice = self.fmt_term(exit.notice.length);
             Prose::of("members who leave get no refund (assumed)")
                 .and(format!("a member may leave {notice} after giving notice (assumed)"))
         };
