@@ -71,7 +71,7 @@ async function saveAs({ page, click }, name, button = 'Download with slides') {
   return join(bench.folder, name)
 }
 
-/** What Chromium has shown, and where. */
+/** What Chromium has shown, by address. */
 let shown
 
 task('a meeting is the same under serve, on a host, by link, after a reload and in files', async (open, report) => {
@@ -98,12 +98,16 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   assert.deepEqual(await screen(linked), expected)
   await linked.close()
   const second = await open(saved)
-  assert.deepEqual(await screen(second), expected)
+
+  // With its slides, a meeting opens on the amendments side by side, and keeps its events for later.
+  const opening = await screen(second)
+  assert.equal(opening[0], 'Often')
+  assert.match(opening.at(-1), /^Side by side.*By money.*Often/)
   const twice = await saveAs(tools(second), 'twice.html', 'Download')
   await second.close()
   assert.deepEqual(await screen(await open(twice)), expected)
   assert.ok([file, saved].every((it) => statSync(it).size < 6_000_000), `${statSync(saved).size} bytes`)
-  shown = { expected, link, saved }
+  shown = new Map([[link, expected], [pathToFileURL(saved).href, opening]])
   await bench.click('Folkmoot')
   await bench.page.locator('.entry', { hasText: 'twice.html' }).getByRole('button').click()
   assert.deepEqual(await screen(bench.page), expected)
@@ -114,9 +118,9 @@ test('Firefox shows the same for the link and the file, and after an edit and a 
   context.after(() => firefox.close())
   const page = await firefox.newPage()
   page.setDefaultTimeout(WAIT_MS)
-  for (const address of [shown.link, pathToFileURL(shown.saved).href]) {
+  for (const [address, expected] of shown) {
     await page.goto(address)
-    assert.deepEqual(await screen(page), shown.expected)
+    assert.deepEqual(await screen(page), expected)
   }
   await page.locator('::-p-text(Twice the requests)').click()
   await page.waitForSelector('h1::-p-text(twice the requests)')

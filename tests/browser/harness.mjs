@@ -162,7 +162,7 @@ export async function describeValley({ page, click }) {
 
 /** Chooses a lever from the menu, and then the row whose label matches. */
 export async function chooseRow(page, id, label) {
-  if (await page.locator('.findings .lever').getAttribute('data-lever') !== id) await page.getByLabel('Rule to vary').selectOption(id)
+  if (await page.locator('.findings .lever:not(.bars)').getAttribute('data-lever') !== id) await page.getByLabel('Rule to vary').selectOption(id)
   await page.locator(`.lever.fresh[data-lever=${id}]`).getByRole('radio', { name: label }).click()
 }
 

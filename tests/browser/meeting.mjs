@@ -371,7 +371,7 @@ task('jobs: suggestions become amendments, and the present rules get a brief', r
   await bench.click('Details')
   await bench.click('Make the brief')
   await finishJob(page)
-  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /Who decides what[^]*Spending the funders can stop/)
+  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /Who decides what[^]*Spending the lead funder can stop/)
   await bench.click('Meeting view')
   await bench.click('Suggest better rules')
   await page.locator('dialog h2', { hasText: 'Better rules' }).waitFor()

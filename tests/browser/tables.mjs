@@ -44,6 +44,8 @@ function task(name, steps) {
         await page.waitForSelector('.sides [aria-pressed=true] .s1')
       },
       async save() {
+        // The tables have such a button too, which goes when they close.
+        await page.locator('main.tables').waitFor({ state: 'detached' })
         await click('Save the rules')
         await click('Save the file')
         await page.getByText('Saved.').waitFor()

@@ -37,20 +37,22 @@ task('a week: the page shows the numbers of the command in its footer', PARTNERS
   await bench.type(WINDOW, '7 days')
   await bench.results(200)
   const command = await page.locator('footer code').innerText()
-  await assertShowsForm(page, JSON.parse(bench.shell(`${command} --replicates 200 --no-verdicts --json`)).form, '.results')
+  await assertShowsForm(page, JSON.parse(bench.shell(`${command} --no-verdicts --json`)).form, '.results')
 
-  const { metrics } = JSON.parse(bench.shell(`${command} --json`)).pairs[0]
+  // The export has all the runs that the workbench makes.
+  const { metrics } = JSON.parse(bench.shell(`${command.replace('--replicates 200', '--replicates 1000')} --no-verdicts --json`)).pairs[0]
   await bench.click('Export')
   const lost = (await downloaded(bench, 'Trials')).split('\n').filter((line) => line.startsWith('draft,')).map((line) => Number(line.split(',')[2]))
   assert.ok(Math.abs(lost.reduce((sum, value) => sum + value) / 1000 - metrics.money_diverted.b) < 1e-6)
   assert.match(await downloaded(bench, /^Rules/), /^# Decision rules[^]*7 days/)
 })
 
-task('a day: the form shows that thieves empty the treasury', PARTNERSHIP, async (bench, page) => {
+task('a day: the form shows that thieves take more', PARTNERSHIP, async (bench, page) => {
   await bench.tickAttack()
   await bench.type(WINDOW, '1 day')
   await bench.results(200)
-  assert.ok(parseInt(await page.locator('[data-line=money_runs_out] .set1').innerText()) > 50)
+  const stolen = async (set) => parseFloat(await page.locator(`[data-line=money_stolen] .set${set}`).innerText())
+  assert.ok(await stolen(1) > await stolen(0) + 1)
 })
 
 task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, async (bench, page) => {

@@ -153,7 +153,7 @@ fn slides_show_the_seats_of_those_who_pay_nothing_and_dues_that_savings_replace(
     choose(&mut page, "funder_leaves", Some(&["foundation", "547"]));
 
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
-    let [power, event] = [4, 6].map(|at| slide(&mut presenter, at));
+    let [power, event] = [3, 4].map(|at| slide(&mut presenter, at));
 
     expect_test::expect![[r#"
         "Staff": ["can block","can block"]

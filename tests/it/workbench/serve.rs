@@ -166,7 +166,7 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
     let [title, lead] = [0, 1].map(|line| frame["headline"][line].as_str().unwrap());
     assert!(title.starts_with("Under the draft the money runs out in month "), "{title}");
     assert!(lead.contains("Chance of a standstill: "), "{lead}");
-    assert_eq!(frame["presented"][1], "followed_value_per_month");
+    assert_eq!(frame["presented"][0], "followed_value_per_month");
     let bad_ideas = frame["rows"]
         .as_array()
         .unwrap()

@@ -261,8 +261,12 @@ fn brief_writes_the_meeting_view_of_one_rule_set_and_refuses_five() {
     let summary: Value = serde_json::from_str(&stdout(&brief(&[]))).unwrap();
     let sections = summary["form"]["sections"].as_array().unwrap();
     assert_eq!(sections[0]["title"], "Who decides what");
-    for line in sections.iter().flat_map(|section| section["lines"].as_array().unwrap()) {
+    let simulated = sections.iter().find(|section| section["id"] == "dispute").unwrap();
+    for line in simulated["lines"].as_array().unwrap() {
         assert!(page().contains(&format!("data-line={}", line["id"])), "{line}");
+    }
+    for grid in ["steps", "misuse", "votes", "power", "throughput"] {
+        assert!(page().contains(&format!("class=\"grid grid-{grid}\"")), "{grid}");
     }
     assert!(!page().contains("<script"));
 
