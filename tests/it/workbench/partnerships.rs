@@ -159,7 +159,7 @@ fn slides_show_the_seats_of_those_who_pay_nothing_and_dues_that_savings_replace(
         "Staff": ["can block","can block"]
         "Advisers": ["advises","advises"]
         "Foundation (86 % of contributions)": ["votes, cannot block","can block"]
-        "Trade and industry (14 % of contributions)": ["can block","votes, cannot block"]
+        "Trade and industry (14 % of contributions)": ["can block","can block"]
         "Residents": ["votes, cannot block","votes, cannot block"]
         "All who pay, together": ["can block","can block"]
     "#]]
