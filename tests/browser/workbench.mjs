@@ -33,11 +33,15 @@ async function downloaded({ page }, button) {
 }
 
 task('a week: the page shows the numbers of the command in its footer', PARTNERSHIP, async (bench, page) => {
-  await bench.tickAttack()
   await bench.type(WINDOW, '7 days')
   await bench.results(200)
+  const honest = await page.locator('footer code').innerText()
+  await assertShowsForm(page, JSON.parse(bench.shell(`${honest} --no-verdicts --json`)).form, '.results')
+
+  await bench.tickAttack()
+  await page.locator('[data-line=money_stolen]').waitFor()
+  await bench.results(200)
   const command = await page.locator('footer code').innerText()
-  await assertShowsForm(page, JSON.parse(bench.shell(`${command} --no-verdicts --json`)).form, '.results')
 
   // The export has all the runs that the workbench makes.
   const { metrics } = JSON.parse(bench.shell(`${command.replace('--replicates 200', '--replicates 1000')} --no-verdicts --json`)).pairs[0]

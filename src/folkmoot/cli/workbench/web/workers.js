@@ -171,9 +171,10 @@ async function openFirst() {
 async function openOwn() {
   if (!data.setup) return receive('editor', null)
   const stem = decodeURIComponent(location.pathname).replace(/^.*\/|\.html?$/gi, '') || 'meeting'
-  const answer = await call('open', { meeting: { stem, setup: data.setup } })
-  if (!data.states) return answer
+  if (!data.states) return call('open', { meeting: { stem, setup: data.setup } })
 
+  // The stored results are without the events, which only the stored slides show.
+  const answer = await call('open', { meeting: { stem, setup: { ...data.setup, events: {} } } })
   storedRevision = answer.revision
   receive('meeting', { revision: storedRevision, ...data.states[0].summary })
   receive('requests', { revision: storedRevision, ...data.states[0].requests })
