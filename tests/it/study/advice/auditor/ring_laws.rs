@@ -2,12 +2,13 @@
 
 use super::side_laws::assert_law;
 use super::twins::{
-    Twin, cut_row, idle_parts, many_scenarios, rewritten, shapes, token_gifts, twin_of,
+    Twin, cut_row, idle_limit, idle_parts, many_scenarios, rewritten, shapes, token_gifts, twin_of,
 };
 use crate::support::{edited, load, parse};
 use folkmoot::scenario::Scenario;
 use folkmoot_study::form::{FormLine, sections_from_rules};
 use folkmoot_study::stress::allowances;
+use std::cmp::Ordering;
 use toml::{Table, Value};
 
 /// The trustees have a small account of their own, and the team's requests have no limit.
@@ -58,14 +59,15 @@ fn one_more_signature(scenario: &Scenario, rules: &mut Table) -> Option<()> {
     Some(())
 }
 
-/// Lists the numbers of people whose allowance under a twin is at fault.
-fn faults(scenario: &Scenario, twin: Twin, may_fall: bool) -> Option<Vec<String>> {
+/// Lists the numbers of people whose allowance changes under a twin, except in the direction
+/// `allowed`.
+fn faults(scenario: &Scenario, twin: Twin, allowed: Ordering) -> Option<Vec<String>> {
     let after = allowances(&twin_of(scenario, twin)?);
     let before = allowances(&rewritten(scenario));
 
     let mut faults = Vec::new();
     for ((before, after), n_members) in before.iter().zip(&after).zip(1..) {
-        if after > before || after < before && !may_fall {
+        if after != before && after.cmp(before) != allowed {
             faults.push(format!("{n_members} are allowed {after:?}, not {before:?}"));
         }
     }
@@ -73,11 +75,13 @@ fn faults(scenario: &Scenario, twin: Twin, may_fall: bool) -> Option<Vec<String>
 }
 
 fn assert_laws(scenarios: &[(String, Scenario)]) {
-    for twin in [cut_row, idle_parts, token_gifts] {
-        assert_law(scenarios, 3, &|it| faults(it, twin, false));
+    for twin in [cut_row, idle_limit, token_gifts] {
+        assert_law(scenarios, 3, &|it| faults(it, twin, Ordering::Equal));
     }
+    // A body that decides nothing may still ask, and no wallet of the other askers bounds it.
+    assert_law(scenarios, 3, &|it| faults(it, idle_parts, Ordering::Greater));
     for stricter in [recusal, total, cap, one_more_signature] {
-        assert_law(scenarios, 1, &|it| faults(it, stricter, true));
+        assert_law(scenarios, 1, &|it| faults(it, stricter, Ordering::Less));
     }
 }
 
@@ -91,6 +95,7 @@ fn a_twin_allows_the_same_and_a_stricter_rule_never_more() {
     let mut scenarios = shapes();
     scenarios.push(("trust".to_owned(), parse(TRUST)));
     assert_laws(&scenarios);
+    assert_law(&scenarios, 3, &|it| faults(it, idle_parts, Ordering::Equal));
 }
 
 #[test]

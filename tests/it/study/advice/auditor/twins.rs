@@ -118,9 +118,14 @@ pub fn idle_parts(scenario: &Scenario, rules: &mut Table) -> Option<()> {
     let patrons = "archetype = 'domain_expert'\ncount = 3\nseats = ['senate']";
     rules.get_mut("people")?.as_table_mut()?.insert("patrons".into(), table(patrons));
     rules.get_mut("bodies")?.as_table_mut()?.insert("senate".into(), table("kind = 'council'"));
+    idle_limit(scenario, rules)
+}
 
+/// Adds a limit that no request reaches.
+pub fn idle_limit(scenario: &Scenario, rules: &mut Table) -> Option<()> {
+    let limit = Value::Table("request = 900_000_000_000".parse().expect("it is TOML"));
     let kind = &scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()];
     let own = rules["decisions"][&kind.name].as_table_mut()?;
-    own.entry("limit").or_insert(table("request = 900_000_000_000"));
+    own.entry("limit").or_insert(limit);
     Some(())
 }
