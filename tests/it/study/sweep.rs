@@ -549,7 +549,8 @@ fn an_experiment_to_start_from_can_be_swept() {
 fn comments_of_the_experiment_to_start_from_can_be_taken_over() {
     let place = Place::new();
     place.folkmoot(&["new", "--experiment"]);
-    let text = place.read("experiment.toml");
+    let with_series = r#""request_wait_days", "delivered_value_per_month"]"#;
+    let text = place.read("experiment.toml").replace(r#""request_wait_days"]"#, with_series);
     let taken_over = |line: &str| match line.strip_prefix("# ") {
         Some(rest)
             if ["\"", "[", "design = ", "constraints", "report_every"]
