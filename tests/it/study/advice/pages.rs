@@ -138,10 +138,17 @@ fn a_page_says_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain() {
 #[test]
 #[ignore = "slow"]
 fn money_that_lasts_earns_credit_unless_the_rules_hold_work_back() {
-    let tight =
-        brief(&[&["--set", "people.foundation.pledge=80000"], &FUNDERS_APPROVE[..]].concat());
-    assert!(value(&tight, "standstill_share", 0) > value(&tight, "standstill_share", 1) + 0.1);
-    assert_eq!(tight["recommendation"]["rule_set"], "Present rules");
+    let capped = ["--with", "Capped:decisions.operational.limit={ request = 8000 }"];
+    for (amendment, holds_work_back, chosen) in
+        [(FUNDERS_APPROVE, false, "Strict"), (capped, true, "Present rules")]
+    {
+        let tight = brief(&[["--set", "people.foundation.pledge=80000"], amendment].concat());
+        let work = |set: usize| value(&tight, "followed_value_per_month", set);
+        assert!(value(&tight, "standstill_share", 0) > value(&tight, "standstill_share", 1) + 0.1);
+        assert_eq!(work(1) < 0.95 * work(0), holds_work_back);
+        assert_eq!(tight["recommendation"]["rule_set"], chosen);
+    }
+
     let busy = brief(&["--with", "Busy:cells.projects.work.arrivals=\"4 per month\""]);
     assert_eq!(busy["recommendation"]["unworkable"], json!(["Busy"]));
 }
