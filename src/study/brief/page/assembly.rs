@@ -8,8 +8,8 @@ use super::released::overview;
 use crate::form::ComparisonForm;
 
 use super::appendix::tables;
-use super::released::power;
-use super::{Episode, Handout, finding, robustness, rule_sets, timeline};
+use super::released::{power, rule_sets};
+use super::{Episode, Handout, finding, robustness, timeline};
 use crate::brief::analysis::{Attempt, End, Remedy};
 use folkmoot_base::format;
 

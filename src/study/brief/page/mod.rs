@@ -11,8 +11,8 @@
 //! - `context` gathers the results that all sections read.
 //! - `assembly` builds the `Handout`, which `handout` defines: finished sentences and numbers.
 //! - `finding` words the title and the choice, `verdict` classifies how clear the choice is, and
-//!   `robustness` says how it was checked. `rule_sets` describes the rule sets, `timeline` lists
-//!   their changes, and `numbers` rounds figures to what the runs support.
+//!   `robustness` says how it was checked. `timeline` lists the changes of the rule sets, and
+//!   `numbers` rounds figures to what the runs support.
 //! - `html` fills the templates. All text is escaped, and the page has no scripts or network
 //!   requests.
 //!
@@ -30,7 +30,6 @@ mod handout;
 mod html;
 mod released;
 mod robustness;
-mod rule_sets;
 mod timeline;
 mod verdict;
 

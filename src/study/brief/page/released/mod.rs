@@ -6,4 +6,5 @@ mod control_costs;
 mod finding_tables;
 pub(super) mod overview;
 pub(super) mod power;
+pub(super) mod rule_sets;
 pub(super) mod thefts;

@@ -1,8 +1,8 @@
 //! Describes the brief's rule sets and what they share.
 
-use super::RuleSet;
-use super::context::Context;
-use super::numbers::{duration_words, money};
+use crate::brief::page::RuleSet;
+use crate::brief::page::context::Context;
+use crate::brief::page::numbers::{duration_words, money};
 
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{BodyId, Money};
