@@ -1,8 +1,8 @@
 //! Follows the requests of a run beyond its horizon, so that a delay does not count as a loss.
 //!
 //! A clinical trial stops enrolling, and then follows its patients. Likewise the run goes on
-//! unchanged, with new requests, so that rounds keep their competition. Only the value of the
-//! earlier requests is recorded; every other metric stays as it was at the horizon.
+//! unchanged, with new requests, so that rounds keep their competition. Only the value and the
+//! money of the earlier requests are recorded; every other metric stays as it was at the horizon.
 //!
 #![doc = include_str!("../description/observation.md")]
 
@@ -34,6 +34,15 @@ impl FollowUp {
     }
 }
 
+/// What has come of the requests between the warm-up and the horizon, once they have been followed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Returns {
+    /// The value that they have delivered.
+    pub(super) value: f64,
+    /// The money that they have used up, in major units.
+    pub(super) money: f64,
+}
+
 impl Recorder<'_> {
     /// Returns the requests to follow in a world that has reached its horizon.
     #[doc(hidden)]
@@ -44,12 +53,21 @@ impl Recorder<'_> {
         FollowUp { limit: self.longest_follow_up(&requests), requests }
     }
 
-    /// Records what the followed requests have delivered by now. Until then,
-    /// `followed_value_per_month` has no value.
+    /// Records what the requests have delivered and used up by now. Until then,
+    /// `followed_value_per_month` and `value_for_money` have no value.
     #[doc(hidden)]
     pub fn end_follow_up(&mut self, follow_up: &FollowUp, world: &World) {
-        let values = follow_up.requests.iter().map(|at| self.value_by_now(world, *at));
-        self.value_after_horizon = Some(values.sum());
+        let finished = self.after_warm_up().filter(|it| it.completed.is_some());
+        let by_horizon: f64 = finished.map(History::delivered).sum();
+        let later: f64 = follow_up.requests.iter().map(|at| self.value_by_now(world, *at)).sum();
+
+        let mut money = 0.0;
+        for (at, history) in self.histories.iter().enumerate() {
+            if history.submitted >= self.warm_up {
+                money += world.proposals().used_up(at).major();
+            }
+        }
+        self.returns = Some(Returns { value: by_horizon + later, money });
     }
 
     /// Returns the time that the requests at these places get after the horizon.

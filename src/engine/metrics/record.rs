@@ -85,9 +85,8 @@ pub struct Recorder<'s> {
     /// Person-days after the warm-up that cells left unused while a proposal of theirs waited for
     /// approval.
     pub idle: f64,
-    /// The value of the requests that were finished after the horizon; `None` until the run has
-    /// been followed up.
-    pub(super) value_after_horizon: Option<f64>,
+    /// What has come of the requests; `None` until the run has been followed up.
+    pub(super) returns: Option<super::follow_up::Returns>,
 }
 
 /// The optional parts of a record.
@@ -209,7 +208,7 @@ impl<'s> Recorder<'s> {
             governing_hours: 0.0,
             capacity: 0.0,
             idle: 0.0,
-            value_after_horizon: None,
+            returns: None,
         }
     }
 

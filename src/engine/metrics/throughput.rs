@@ -1,7 +1,7 @@
 //! Throughput and bottlenecks: how fast things are decided and done, and what that takes.
 
 use super::quality::share_that;
-use super::treasury::{flow, treasury_amount};
+use super::treasury::treasury_amount;
 use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use crate::event::Outcome;
 use crate::scenario::Pays;
@@ -176,22 +176,19 @@ pub(crate) const RETURNS: &[Metric] = &[
                      horizon, per 30 days; a theft counts 0. The run goes on until those requests are refused or finished, for \
                      at most the longest route plus 90 days, and at most a year.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
-        value: Value::OfRun(|r| {
-            let finished = r.after_warm_up().filter(|it| it.completed.is_some());
-            let value = finished.map(History::delivered).sum::<f64>() + r.value_after_horizon?;
-            per_month(r, value, r.now.since(r.warm_up))
-        }),
+        value: Value::OfRun(|r| per_month(r, r.returns?.value, r.now.since(r.warm_up))),
         ..METRIC_DEFAULTS
     },
     Metric {
         id: id::VALUE_FOR_MONEY,
         name: "value for money",
         better: Better::Up,
-        definition: "The value that `delivered_value_per_month` counts, over `money_spent + money_diverted`; empty if that is 0.",
+        definition: "The value that `followed_value_per_month` counts, over the money that the same requests have spent or \
+                     diverted; empty if that is 0, or money is not limited.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
-            let money = flow(r, Treasury::spent)? + flow(r, Treasury::diverted)?;
-            share_of(delivered_value(r), money).filter(|_| pays_work(r))
+            let returns = r.returns.filter(|_| r.society.pool.is_limited() && pays_work(r))?;
+            share_of(returns.value, returns.money)
         }),
         ..METRIC_DEFAULTS
     },

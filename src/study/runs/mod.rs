@@ -35,7 +35,7 @@ pub use replicate::{Dates, Run, Status, Worker, panic_message};
 /// Version of the model, independent of the crate's version. The same scenario, seed and model
 /// version give the same results; any change to the results of an unchanged scenario takes a new
 /// model version.
-pub const MODEL_VERSION: &str = "0.12.0";
+pub const MODEL_VERSION: &str = "0.12.1";
 
 #[allow(deprecated, reason = "the old name stays available")]
 #[doc(hidden)]

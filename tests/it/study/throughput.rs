@@ -102,26 +102,56 @@ fn following_the_requests_changes_no_other_metric() {
     let mut ids: Vec<String> = columns.all().map(|column| column.id.clone()).collect();
     let mut all = Worker::new(&scenario, &never).run(0).unwrap().metrics;
 
-    let work = ids.iter().position(|id| id == WORK).unwrap();
-    ids.remove(work);
-    assert!(all.remove(work).is_some());
+    for followed in [WORK, "value_for_money"] {
+        let at = ids.iter().position(|id| id == followed).unwrap();
+        ids.remove(at);
+        assert!(all.remove(at).is_some());
+    }
     assert_eq!(Worker::new(&scenario, &never).with_metrics(&ids).run(0).unwrap().metrics, all);
 }
 
 #[test]
-fn value_for_money_and_the_money_left_follow_from_other_columns() {
+fn the_money_left_follows_from_other_columns() {
     let place = Place::new().with_plots("none");
     place.exits("run small.toml --replicates 3 --out out", 0);
     for row in place.rows("out/runs.csv") {
         let of = |id: &str| row[id].parse::<f64>().unwrap();
         let left = of("money_uncommitted") / of("money_paid_in");
         assert!((of("unspent_share") - left).abs() < 1e-12);
-
-        // The ratio is the number of months in a run.
-        let value = of("value_for_money") * (of("money_spent") + of("money_diverted"));
-        let days = 30.0 * value / of("delivered_value_per_month");
-        assert!(days > 1.0 && (days - days.round()).abs() < 1e-6, "{days}");
     }
+}
+
+#[test]
+fn value_for_money_counts_the_money_of_the_requests_that_useful_work_counts() {
+    // All cost the same, and are bought long after the horizon or in parts across it.
+    let same_cost = [("proposals.grants.size", "10_000"), ("horizon", "300 days")];
+    let timelock = ("decisions.grant.route.+", "{ timelock = { delay = '200 days' } }");
+    let in_parts = ("decisions.grant.instalments", "{ count = 3, every = '30 days' }");
+    let unopposed = ("decisions.grant.route", "[{ timelock = { delay = '1 day' } }]");
+
+    let n_bought = |edits: &[(&str, &str)]| {
+        let scenario = edited(FUND, &[&same_cost[..], &[unopposed], edits].concat());
+        10.0 * mean(&scenario, WORK, 1) / mean(&scenario, "value_for_money", 1) / 10_000.0
+    };
+    let at_once = n_bought(&[]);
+    assert!(at_once > 20.0 && (at_once - at_once.round()).abs() < 1e-6, "{at_once}");
+    for delay in [timelock, in_parts] {
+        assert!((n_bought(&[delay]) - at_once).abs() < 1e-6, "{delay:?}");
+    }
+}
+
+#[test]
+fn money_spent_on_work_that_is_broken_off_lowers_value_for_money() {
+    let team = "cells.lab = { members = 2, work = { arrivals = '1 per month', size = 40_000 } }\n\
+        decisions.operational.route = [{ timelock = { delay = '1 day' } }]\n\
+        changes.end = { at = '200 days', does = [{ leaves = { group = 'lab' } }] }";
+    let scenario = edited(&format!("{FUND}{team}"), &[("proposals", "{}")]);
+
+    // Nothing is under way at the horizon, so the requests have used up all that was spent.
+    let of = |metric: &str| mean(&scenario, metric, 1);
+    let value = of(WORK) * scenario.clock.days(scenario.horizon) / 30.0;
+    assert!((value / of("value_for_money") - of("money_spent")).abs() < 0.01);
+    assert_ne!(of("money_spent").round() as u64 % 40_000, 0);
 }
 
 #[test]

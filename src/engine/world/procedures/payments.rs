@@ -151,6 +151,7 @@ impl World<'_> {
         {
             let proposal = self.finance.instalments.schedules()[at].proposal;
             let (honest, _) = self.finance.free_unpaid(&self.decisions, &mut self.events, at);
+            self.decisions.proposals.set_sunk(proposal, honest);
             self.attitudes.sentiment.forget_objections(proposal);
             if let Some(cell) = self.decisions.source_of(&self.run, proposal).cell() {
                 self.work.cells[cell.idx()].drop_work(proposal);

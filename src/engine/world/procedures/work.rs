@@ -36,6 +36,7 @@ impl World<'_> {
             let unspent =
                 Money((remaining_work * cell.day_rate * Money::MAJOR as f64) as u64).min(honest);
             self.finance.treasury.spend(honest - unspent);
+            self.decisions.proposals.set_sunk(proposal, honest - unspent);
             self.finance
                 .treasury
                 .release_commitment(unspent, self.decisions.proposals.account()[proposal.idx()]);
