@@ -10,12 +10,15 @@ use super::{History, Recorder};
 
 use crate::event::Outcome;
 use crate::scenario::Pays;
-use crate::world::World;
+use crate::world::{World, instalments_for};
 use folkmoot_base::units::{DAYS_PER_YEAR, Tick, Ticks, share_of};
 
 /// The days that work gets beyond the longest way through a route. With much more, an overloaded
 /// team would catch up, and its backlog would cost nothing.
 const DAYS_TO_FINISH: f64 = 90.0;
+
+/// The most days that are added for a schedule of instalments.
+const MAX_DAYS_TO_PAY: f64 = 3.0 * DAYS_PER_YEAR;
 
 /// The requests for money that are neither finished nor stopped when a run reaches its horizon.
 #[doc(hidden)]
@@ -27,10 +30,10 @@ pub struct FollowUp {
 }
 
 impl FollowUp {
-    /// Returns whether any of the honest requests is still under way.
+    /// Returns whether any of the requests is still under way. Thefts count too, or a mere delay of
+    /// large sums would look like a saving.
     pub fn is_open(&self, world: &World) -> bool {
-        let is_honest = |at: usize| !world.proposals().adversary()[at];
-        self.requests.iter().any(|at| is_honest(*at) && is_under_way(world, *at))
+        self.requests.iter().any(|at| is_under_way(world, *at))
     }
 }
 
@@ -50,7 +53,7 @@ impl Recorder<'_> {
         let mut requests: Vec<usize> = (0..self.histories.len()).collect();
         requests
             .retain(|at| self.histories[*at].submitted >= self.warm_up && is_under_way(world, *at));
-        FollowUp { limit: self.longest_follow_up(&requests), requests }
+        FollowUp { limit: self.longest_follow_up(&requests, world), requests }
     }
 
     /// Records what the requests have delivered and used up by now. Until then,
@@ -71,11 +74,31 @@ impl Recorder<'_> {
     }
 
     /// Returns the time that the requests at these places get after the horizon.
-    fn longest_follow_up(&self, requests: &[usize]) -> Ticks {
+    fn longest_follow_up(&self, requests: &[usize], world: &World) -> Ticks {
         let clock = self.scenario.clock;
         let routes = requests.iter().map(|at| self.longest_route(&self.histories[*at]));
         let days = clock.days(routes.max().unwrap_or_default()) + DAYS_TO_FINISH;
-        Ticks((days.min(DAYS_PER_YEAR) / clock.days_per_tick()).round() as u32)
+        let to_pay = requests.iter().map(|at| self.days_to_pay(world, *at)).fold(0.0, f64::max);
+
+        let days = days.min(DAYS_PER_YEAR) + to_pay.min(MAX_DAYS_TO_PAY);
+        Ticks((days / clock.days_per_tick()).round() as u32)
+    }
+
+    /// Returns the most days from the first to the last instalment of the request at this place, in
+    /// any version of the rules.
+    fn days_to_pay(&self, world: &World, at: usize) -> f64 {
+        let clock = self.scenario.clock;
+        let kind = self.histories[at].kind;
+        let cost = world.proposals().cost()[at];
+
+        let mut longest: f64 = 0.0;
+        for (.., rules) in self.scenario.all_versions() {
+            if let Some(terms) = instalments_for(&rules.kinds[kind.idx()], cost) {
+                let interval = clock.days(terms.every.ticks(clock));
+                longest = longest.max(f64::from(terms.count - 1) * interval);
+            }
+        }
+        longest
     }
 
     /// Returns the value of the request at this place, as revised and reviewed by now; 0 unless it

@@ -174,7 +174,7 @@ pub(crate) const RETURNS: &[Metric] = &[
         is_headline: true,
         definition: "True worth times cost, in reference costs, of the finished requests that came between the warm-up and the \
                      horizon, per 30 days; a theft counts 0. The run goes on until those requests are refused or finished, for \
-                     at most the longest route plus 90 days, and at most a year.",
+                     at most the longest route, the instalments and 90 days.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| per_month(r, r.returns?.value, r.now.since(r.warm_up))),
         ..METRIC_DEFAULTS
@@ -183,8 +183,8 @@ pub(crate) const RETURNS: &[Metric] = &[
         id: id::VALUE_FOR_MONEY,
         name: "value for money",
         better: Better::Up,
-        definition: "The value that `followed_value_per_month` counts, over the money that the same requests have spent or \
-                     diverted; empty if that is 0, or money is not limited.",
+        definition: "The value that `followed_value_per_month` counts, over the money that the same requests have diverted, \
+                     or spent once finished or broken off; empty if that is 0, or money is not limited.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
             let returns = r.returns.filter(|_| r.society.pool.is_limited() && pays_work(r))?;

@@ -70,7 +70,7 @@ pub use decisions::proposals::Proposals;
 pub use decisions::slot::Slot;
 pub use decisions::submission::Idea;
 pub(crate) use features::Features;
-pub(crate) use finance::instalments::Review;
+pub(crate) use finance::instalments::{Review, instalments_for};
 pub(crate) use finance::outlook::FundingOutlook;
 pub use finance::treasury::{Funder, Treasury};
 pub use intent::Intent;

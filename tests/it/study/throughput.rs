@@ -126,7 +126,7 @@ fn value_for_money_counts_the_money_of_the_requests_that_useful_work_counts() {
     // All cost the same, and are bought long after the horizon or in parts across it.
     let same_cost = [("proposals.grants.size", "10_000"), ("horizon", "300 days")];
     let timelock = ("decisions.grant.route.+", "{ timelock = { delay = '200 days' } }");
-    let in_parts = ("decisions.grant.instalments", "{ count = 3, every = '30 days' }");
+    let in_parts = ("decisions.grant.instalments", "{ count = 4, every = '180 days' }");
     let unopposed = ("decisions.grant.route", "[{ timelock = { delay = '1 day' } }]");
 
     let n_bought = |edits: &[(&str, &str)]| {
@@ -138,6 +138,24 @@ fn value_for_money_counts_the_money_of_the_requests_that_useful_work_counts() {
     for delay in [timelock, in_parts] {
         assert!((n_bought(&[delay]) - at_once).abs() < 1e-6, "{delay:?}");
     }
+}
+
+#[test]
+fn a_delay_of_the_thefts_alone_does_not_raise_value_for_money() {
+    let thief = "{ kind = 'grant', insiders = { group = 'trustees', seats = 1 }, \
+        plan = [{ self_deal = { share_of_pool = '0.1%', diverted = '100%', every = '30 days' } }] }";
+    let robbed = [
+        ("proposals.grants.size", "10_000"),
+        ("decisions.grant.route", "[{ timelock = { delay = '1 day' } }]"),
+        ("adversary", thief),
+    ];
+    let large_sums = "{ name = 'large', when.cost_above = 20_000, timelock.delay = '120 days' }";
+    let delayed = [&robbed[..], &[("decisions.grant.route.+", large_sums)]].concat();
+    let [robbed, delayed] = [&robbed[..], &delayed].map(|edits| edited(FUND, edits));
+
+    assert!(index(&delayed, &robbed, "money_diverted", 3) < 80.0);
+    let value = index(&delayed, &robbed, "value_for_money", 3);
+    assert!((value - 100.0).abs() < 5.0, "{value}");
 }
 
 #[test]

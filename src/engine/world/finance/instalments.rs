@@ -2,10 +2,17 @@
 
 use crate::event::Event;
 use crate::reuse::reusable;
-use crate::scenario::Instalments;
+use crate::scenario::{Instalments, Kind};
 use crate::world::{Decisions, Finance};
 use folkmoot_base::units::Money;
 use folkmoot_base::units::{BodyId, ProposalId, Tick, Ticks};
+
+/// Returns the terms on which a proposal of this kind and cost is paid; `None` if it is paid in one
+/// sum.
+pub(crate) fn instalments_for(kind: &Kind, cost: Money) -> Option<Instalments> {
+    kind.instalments
+        .filter(|terms| terms.count > 1 && terms.cost_above.is_none_or(|least| cost > least))
+}
 
 /// A funded proposal with instalments left to pay.
 #[derive(Clone, Copy)]

@@ -1,9 +1,8 @@
 //! Dues come in, and instalments go out.
 
 use crate::event::{Event, Reason};
-use crate::scenario::Instalments;
 use crate::world::finance::instalments::Schedule;
-use crate::world::{Review, World};
+use crate::world::{Review, World, instalments_for};
 use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 
@@ -48,12 +47,8 @@ impl World<'_> {
     /// draws the day of discovery.
     pub(super) fn begin_payment(&mut self, proposal: ProposalId) {
         let cost = self.decisions.proposals.cost()[proposal.idx()];
-        let applies = |terms: &Instalments| {
-            terms.count > 1 && terms.cost_above.is_none_or(|least| cost > least)
-        };
-        let terms = self.run.in_force.kinds[self.decisions.kind_of(&self.run, proposal).idx()]
-            .instalments
-            .filter(applies);
+        let kind = &self.run.in_force.kinds[self.decisions.kind_of(&self.run, proposal).idx()];
+        let terms = instalments_for(kind, cost);
         if self.attack.hide_theft(&self.run, &self.decisions, proposal) {
             self.members.note_supporters(&self.run, &self.decisions, proposal);
         }
