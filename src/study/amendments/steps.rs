@@ -101,7 +101,7 @@ pub(crate) fn money_kinds(scenario: &Scenario) -> Vec<&Kind> {
     kinds
 }
 
-/// Returns the steps of [`money_kinds`] that some request can enter, and that do more than advise.
+/// Returns the steps of `money_kinds` that some request can enter, and that do more than advise.
 /// In an organisation without such kinds, all requests stand in for those for money.
 pub fn money_steps(scenario: &Scenario) -> Vec<MoneyStep<'_>> {
     let mut steps = Vec::new();

@@ -66,8 +66,8 @@ impl<'a> RunOptions<'a> {
     }
 }
 
-/// The input of [`run_scenario`](super::run_scenario): a scenario, the number of replicates, and
-/// where to write the results.
+/// The input of [`run_scenario`](super::runner::run_scenario): a scenario, the number of
+/// replicates, and where to write the results.
 pub struct RunRequest<'a> {
     /// Scenario, seed included.
     pub scenario: &'a Scenario,
