@@ -94,8 +94,9 @@ task('slide: one choice shows what funders stop if they read daily', PARTNERSHIP
   assert.equal(await stoppedIf(page, AS_IN_FILE), assumed)
 
   await page.getByRole('radio', { name: '7 days' }).click()
-  await page.getByText('Y where requests go').waitFor()
+  // Until the amendment arrives, the key belongs to the slide of the present rules.
   await page.getByRole('radio', { name: '7 days proposed' }).waitFor()
+  await page.getByText('Y where requests go').waitFor()
   await inspect(bench, page, 'one-rule', [[1280, 720], [390, 844]])
   await assertFitsTheScreen(page)
 

@@ -43,9 +43,12 @@ function task(name, steps) {
         await click('Proposed')
         await page.waitForSelector('.sides [aria-pressed=true] .s1')
       },
-      async save() {
-        // The tables have such a button too, which goes when they close.
+      async leave() {
+        await click('Show what happens')
+        // Until they have closed, the tables have a button for saving too.
         await page.locator('main.tables').waitFor({ state: 'detached' })
+      },
+      async save() {
         await click('Save the rules')
         await click('Save the file')
         await page.getByText('Saved.').waitFor()
@@ -63,12 +66,12 @@ function task(name, steps) {
 
 /** Saves the present rules, amends them, and checks the figures on screen against `compare` on the two saved files. */
 async function assertAmendmentAsCompare(bench, page, amend) {
-  await bench.click('Show what happens')
+  await bench.leave()
   bench.write('now.toml', await bench.save())
   await bench.click('As a table')
   await bench.propose()
   await amend()
-  await bench.click('Show what happens')
+  await bench.leave()
   await page.locator('.comparison th.set1').first().waitFor()
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await bench.save()
@@ -107,13 +110,13 @@ task('a workshop is entered by mouse, with the same text as by one paste', async
     await bench.add('Add a decision', name)
     await bench.set(Object.fromEntries(Object.entries(values).map(([column, value]) => [`${name}: ${column}`, value])))
   }
-  await bench.click('Show what happens')
+  await bench.leave()
   const byMouse = await bench.save()
 
   await bench.click('Folkmoot')
   await bench.click('From your bylaws')
   await bench.paste(bylaws('workshop'))
-  await bench.click('Show what happens')
+  await bench.leave()
   await bench.click('Details')
   await page.getByRole('tab', { name: 'File' }).or(page.getByRole('button', { name: 'File', exact: true })).click()
   assert.equal(await page.locator('textarea').inputValue(), byMouse)
@@ -128,7 +131,7 @@ task('an amendment is marked in its cell, moves voting power, and is presented',
   assert.match(await text(page, '.reading'), /^Contract, above \$3 000\. Board: two sign → Full members: majority within 7 days, quorum 10 %/)
   await inspect(bench, page, 'tables')
 
-  await bench.click('Show what happens')
+  await bench.leave()
   await page.locator('.comparison th.set1').first().waitFor()
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await inspect(bench, page, 'workshop')
@@ -173,7 +176,7 @@ task('an association fits the screen without a warning, and takes aims and terms
   assert.deepEqual(await page.$$eval('.tables .scroll', (all) => all.map((it) => it.scrollWidth - it.clientWidth)), [0, 0])
   await inspect(bench, page, 'association')
 
-  await bench.click('Show what happens')
+  await bench.leave()
   const saved = await bench.save()
   for (const line of ['ideal = [1]', 'takes = "own_uncommitted"', 'tranches_stay_due = true']) assert.ok(saved.includes(line), saved)
 })
