@@ -72,7 +72,7 @@ def test_text_stays_text(base, text):
 def test_none_removes_a_key(base):
     honest = base.set({"adversary": None, "captured": None})
     assert honest == base.set({"adversary": "none", "captured": "none"})
-    assert honest.run(3)["drained_share"].max() == 0 < base.run(3)["drained_share"].max()
+    assert honest.run(20)["drained_share"].max() == 0 < base.run(20)["drained_share"].max()
 
 
 def test_every_form_of_points_gives_the_same_rows(base):
