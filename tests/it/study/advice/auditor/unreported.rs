@@ -64,8 +64,8 @@ fn page_faults(page: &str, brief: &Value) -> Vec<String> {
     let unwanted = DENIALS.iter().chain(&NOTES_TO_THE_AUTHOR).filter(|it| body.contains(*it));
     let mut faults: Vec<String> = unwanted.map(|it| format!("the page says `{it}`")).collect();
 
-    let changes = body.split("form-section ").find(|it| it.starts_with("form-changes"));
-    if !changes.is_some_and(|it| it.contains("<b>")) {
+    let mut changes = body.split("class=\"grid ").filter(|it| it.contains("<h2>What changes</h2>"));
+    if !changes.any(|grid| grid.contains(" differing\"")) {
         faults.push("the change is not stated".to_owned());
     }
 
@@ -130,8 +130,9 @@ fn the_auditor_speaks_of_a_denial_a_missing_mark_and_an_ignored_veto() {
         json!({ "measure": "fewest_to_stop", "by_rule_set": [{ "value": 1 }, { "value": 7 }] });
     let brief = json!({ "rights": { "lines": [line] } });
 
-    let page = "form-section form-changes <b>17 sign</b> Power balance";
+    let page = r#"<h2>What changes</h2> <td class="set1 differing">17 sign</td> Power balance"#;
     assert_eq!(page_faults(page, &brief), [""; 0]);
+    assert_eq!(page_faults(&page.replace(" differing", ""), &brief).len(), 1);
     assert_eq!(page_faults("It makes hardly any difference.", &brief).len(), 3);
     assert_eq!(explain_faults(&brief, &json!({ "shifts": [] })).len(), 1);
 }
