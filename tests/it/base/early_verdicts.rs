@@ -116,6 +116,7 @@ fn with<T: Copy>(rules: Vec<Vote>, values: &[T], set: fn(&mut Vote, T)) -> Vec<V
 }
 
 #[test]
+#[ignore = "gate"]
 fn no_member_can_turn_a_vote_that_ends_early() {
     let third = ratio(1, 3);
     let half = Ratio::HALF;

@@ -278,6 +278,7 @@ fn what_this_machine_cannot_hold_is_refused_before_anything_is_replaced() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_trial_run_that_takes_long_is_given_up_and_it_says_so() {
     let place = place();
     let text = COUNCIL

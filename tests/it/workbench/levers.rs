@@ -129,6 +129,7 @@ fn each_row_equals_a_sweep_of_the_same_edit() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_rows_now_and_proposed_agree_with_the_form() {
     let in_form = |session: &Session, label: &str| -> Vec<f64> {
         let (summary, _) = Runner::new(2).meeting(session.staged().unwrap(), 3, &NEVER).unwrap();

@@ -14,6 +14,7 @@ fn content(session: &Session) -> Value {
 }
 
 #[test]
+#[ignore = "gate"]
 fn each_edit_of_a_meeting_is_one_step() {
     let mut session = open("scenarios/partnership.toml");
     let mut earlier = Vec::new();

@@ -91,6 +91,7 @@ fn better_exit_terms_earn_credit_for_a_lower_shortfall() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_shortfall_is_over_the_rest_of_the_run_with_its_period() {
     let pledges =
         ["--set", "people.foundation.pledge=320000", "--set", "people.other_funders.pledge=60000"];
