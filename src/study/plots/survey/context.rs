@@ -101,6 +101,7 @@ impl SweepContext {
     }
 
     /// Says what the money that a side can withdraw is a share of, and when the side leaves.
+    #[cfg(feature = "plots")]
     pub(crate) fn describe_withdrawing(&self) -> &'static str {
         if self.days.is_some_and(|days| days < 730.0) {
             "Withdraw: a share of the money paid in, by deciding to leave in the first half of the run."

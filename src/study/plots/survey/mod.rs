@@ -18,6 +18,7 @@
 //! threshold, which is the threshold that comparisons use.
 
 mod context;
+#[cfg(feature = "plots")]
 mod curves;
 mod effect;
 mod for_readers;
@@ -27,6 +28,7 @@ mod power;
 
 #[doc(hidden)]
 pub use context::SweepContext;
+#[cfg(feature = "plots")]
 pub(crate) use curves::{Curve, Curves, Panel, Subject};
 #[doc(hidden)]
 pub use for_readers::THEFTS;

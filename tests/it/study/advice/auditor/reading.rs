@@ -86,6 +86,7 @@ pub fn plot_faults(svg: &str) -> Vec<String> {
 }
 
 /// Returns the texts of a plot that one of its thick lines crosses.
+#[cfg(feature = "plots")]
 pub fn crossed_labels(svg: &str) -> Vec<String> {
     let mut points = Vec::new();
     for tag in svg.split("<polyline").skip(1) {
