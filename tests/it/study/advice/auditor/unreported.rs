@@ -35,13 +35,14 @@ fn explain_faults(brief: &Value, explained: &Value) -> Vec<String> {
     lines.map(|line| format!("`explain` shows no change of {}", line["label"])).collect()
 }
 
-/// Checks that the same groups can stop and withdraw as much in the brief as in a run of the amended rules.
+/// Checks that the same people can stop and withdraw as much in the brief as in a run of the
+/// amended rules.
 fn run_faults(brief: &Value, run: &Value) -> Vec<String> {
     let mut faults = Vec::new();
     for side in items(&run["rights"]["sides"]) {
-        for other in
-            items(&brief["rights"]["sides"]).iter().filter(|it| it["groups"] == side["groups"])
-        {
+        // One member of a group can be a side too.
+        let is_same = |it: &&Value| ["groups", "members"].iter().all(|key| it[key] == side[key]);
+        for other in items(&brief["rights"]["sides"]).iter().filter(is_same) {
             for key in ["stop_share", "leave_share"] {
                 let shares =
                     side["by_rule_set"][0][key].as_f64().zip(other["by_rule_set"][1][key].as_f64());
