@@ -24,6 +24,32 @@ struct RealRate {
     of: f64,
 }
 
+/// The rates of failure of a body that counts in the mean gap, in percent.
+struct ScoredBody {
+    /// The lower end and the middle of the real range.
+    least: f64,
+    middle: f64,
+    /// The simulated rate, and its distance from the real range.
+    found: f64,
+    gap: f64,
+}
+
+fn mean_of(bodies: &[ScoredBody], figure: impl Fn(&ScoredBody) -> f64) -> f64 {
+    bodies.iter().map(figure).sum::<f64>() / bodies.len() as f64
+}
+
+/// Returns Pearson's correlation of the simulated rates with the real ones.
+fn correlation(bodies: &[ScoredBody]) -> f64 {
+    let mean_real = mean_of(bodies, |it| it.middle);
+    let mean_found = mean_of(bodies, |it| it.found);
+    let real = |it: &ScoredBody| it.middle - mean_real;
+    let found = |it: &ScoredBody| it.found - mean_found;
+
+    let variances =
+        mean_of(bodies, |it| real(it) * real(it)) * mean_of(bodies, |it| found(it) * found(it));
+    mean_of(bodies, |it| real(it) * found(it)) / variances.sqrt()
+}
+
 /// The tables of some runs.
 struct Tables {
     runs: Vec<Row>,
@@ -76,7 +102,7 @@ impl Tables {
 #[ignore = "slow"]
 fn default_members_refuse_about_as_often_as_real_ones_and_the_manual_has_the_table() {
     let mut table = String::new();
-    let mut gaps = Vec::new();
+    let mut scored = Vec::new();
 
     for real in csv::Reader::from_path("tests/rates/rates.csv").unwrap().deserialize() {
         let RealRate { scenario, procedure, measure, least, most, of } = real.unwrap();
@@ -89,7 +115,7 @@ fn default_members_refuse_about_as_often_as_real_ones_and_the_manual_has_the_tab
             ("round", _) => Some(MAX_ROUND_GAP),
             (_, "turnout") => Some(MAX_TURNOUT_GAP),
             _ => {
-                gaps.push(gap);
+                scored.push(ScoredBody { least, middle: f64::midpoint(least, most), found, gap });
                 Some(MAX_GAP)
             }
         };
@@ -103,11 +129,26 @@ fn default_members_refuse_about_as_often_as_real_ones_and_the_manual_has_the_tab
         );
     }
 
-    let mean_gap = gaps.iter().sum::<f64>() / gaps.len() as f64;
+    let mean_gap = mean_of(&scored, |it| it.gap);
     assert!(mean_gap <= MAX_MEAN_GAP, "{mean_gap}");
 
-    table += &format!("\nThe mean gap of the {} scored bodies is {mean_gap:.1} points", gaps.len());
+    table += &format!(
+        "\nThe mean gap of the {} scored bodies is {mean_gap:.1} points, and {:.1} for members who \
+         never refuse.\nThe correlation of the simulated rates with the real ones is {:.2}.",
+        scored.len(),
+        mean_of(&scored, |it| it.least),
+        correlation(&scored)
+    );
     assert!(fs::read_to_string("docs/validation.md").unwrap().contains(&table), "\n{table}");
+
+    let range = |rate: fn(&ScoredBody) -> f64| {
+        let lowest = scored.iter().map(rate).fold(f64::INFINITY, f64::min);
+        format!("refuse {lowest:.0} to {:.0} %", scored.iter().map(rate).fold(0.0, f64::max))
+    };
+    let readme = fs::read_to_string("README.md").unwrap();
+    for claim in [format!("members {}", range(|it| it.found)), range(|it| it.middle)] {
+        assert!(readme.contains(&claim), "{claim}");
+    }
 }
 
 const VETO: &str = "guards/veto";
