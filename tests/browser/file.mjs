@@ -209,6 +209,12 @@ task('a link of 0.6.0 opens with its amendment', async (open) => {
   await page.locator('.named').getByText('Higher limit').first().waitFor()
 })
 
+task('a link of 0.7.0 opens with its amendment', async (open) => {
+  const page = await open(site + sample('0347f706', 'link.txt'))
+
+  await page.locator('.named').getByText('Three days').first().waitFor()
+})
+
 task('a tab does not overwrite what another has made of the same meeting', async (open) => {
   const first = await open(site)
   await tools(first).click('Show what happens')

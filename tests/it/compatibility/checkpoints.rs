@@ -1,7 +1,7 @@
 //! A checkpoint of `compare` or `stress` is resumed by the model that wrote it, and by no other.
 
 use super::json_keys::words;
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, is_current, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, is_current, release};
 use crate::support::{Place, assert_same, code, stderr};
 use std::fs::{self, File};
 
@@ -185,6 +185,25 @@ fn the_checkpoints_since_0_5_are_resumed_only_by_their_own_model() {
             (V0_5, "stress fund.toml --replicates 20"),
             (V0_6, "stress fund.toml --replicates 20"),
         ],
+        ..STRESS
+    };
+
+    for study in [compare, stress] {
+        study.assert_resumes_only_its_own_model();
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_checkpoints_of_0_7_are_resumed_only_by_their_own_model() {
+    let compare = Study {
+        short: "compare fund.toml stricter.toml --replicates 10 --no-verdicts",
+        stored: &[(V0_7, "compare fund.toml stricter.toml --replicates 60")],
+        ..COMPARE
+    };
+    let stress = Study {
+        short: "stress fund.toml --replicates 10 --no-mitigations",
+        stored: &[(V0_7, "stress fund.toml --replicates 20")],
         ..STRESS
     };
 

@@ -1,7 +1,7 @@
 //! The commands that wrote the samples of earlier releases still write every table, with
 //! every column.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
 use super::stored_formats::EARLIER;
 use crate::support::{Place, copy};
 use std::fs;
@@ -126,6 +126,20 @@ fn the_measures_of_exit_and_the_bounds_of_rings_keep_the_columns_of_0_6() {
             ("run", "run fund.toml --plots none"),
             ("sweep", "sweep sweep/experiment.toml --plots none"),
             ("compare", "compare fund.toml weaker.toml --replicates 10 --plots none"),
+            ("stress", "stress fund.toml --replicates 10 --plots none"),
+        ],
+    );
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_sides_and_the_followed_requests_keep_the_columns_of_0_7() {
+    assert_columns_are_kept(
+        V0_7,
+        &[
+            ("run", "run fund.toml --plots none"),
+            ("sweep", "sweep linked.toml --plots none"),
+            ("compare", "compare fund.toml stricter.toml --replicates 10 --plots none"),
             ("stress", "stress fund.toml --replicates 10 --plots none"),
         ],
     );

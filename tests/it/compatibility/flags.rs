@@ -1,4 +1,4 @@
-//! Every argument and flag of commit 53f60fa2 is still accepted, with its short form and listed
+//! Every argument and flag of commit 0347f706 is still accepted, with its short form and listed
 //! values. The list includes those of earlier releases.
 
 use crate::support::{Place, code, stderr, stdout};
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// One line per argument: `SUBCOMMAND SYNTAX`, then `(-s)` for a short form and `= a|b` for listed
 /// values.
-const RELEASED: &str = include_str!("flags-53f60fa2.txt");
+const RELEASED: &str = include_str!("flags-0347f706.txt");
 
 /// A valid value for each name of a value for which `100` is not one.
 const VALUES: [(&str, &str); 9] = [

@@ -1,7 +1,7 @@
-//! Commands still print every key that they printed with `--json` in versions 0.2.0 to 0.6.0.
+//! Commands still print every key that they printed with `--json` in versions 0.2.0 to 0.7.0.
 
 use super::keys::Keys;
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
 use std::collections::BTreeMap;
 
 /// The commands that make many runs. Each has a test of its own, so that they run side by side.
@@ -86,4 +86,10 @@ fn commands_keep_the_keys_of_0_5() {
 #[ignore = "gate"]
 fn commands_keep_the_keys_of_0_6_with_their_types() {
     assert_keys_are_kept(V0_6, &|_| true, 8);
+}
+
+#[test]
+#[ignore = "gate"]
+fn commands_keep_the_keys_of_0_7_with_their_types() {
+    assert_keys_are_kept(V0_7, &|_| true, 4);
 }

@@ -2,14 +2,20 @@
 //! From 0.6.0 on a path ends in its type, as in `.rows[].id:text`, so a key that has become `null`
 //! everywhere is lost too.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7};
 use folkmoot::runs::MODEL_VERSION;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// Each release that has lists of keys, and the model with which they were made.
-const MODELS: [(&str, &str); 5] =
-    [(V0_2, "0.6.2"), (V0_3, "0.7.0"), (V0_4, "0.8.0"), (V0_5, "0.9.0"), (V0_6, "0.10.1")];
+const MODELS: [(&str, &str); 6] = [
+    (V0_2, "0.6.2"),
+    (V0_3, "0.7.0"),
+    (V0_4, "0.8.0"),
+    (V0_5, "0.9.0"),
+    (V0_6, "0.10.1"),
+    (V0_7, "0.12.1"),
+];
 
 /// The path of each part of some values, and whether that part was always `null` or an empty list.
 /// `[]` stands for the entries of a list, and `*` for the ids under `metrics`.

@@ -1,6 +1,8 @@
 //! Programs, command lines and vectors written for earlier releases keep working. Fix a failure
 //! here in the library, not in the test.
 
+#[cfg(all(unix, feature = "serve"))]
+mod autosaves;
 mod checkpoints;
 mod columns;
 mod flags;
@@ -16,6 +18,7 @@ mod released_api;
 mod route_client;
 #[cfg(all(unix, feature = "serve"))]
 mod routes;
+mod sides;
 pub mod stored;
 mod stored_formats;
 #[cfg(all(unix, feature = "serve"))]

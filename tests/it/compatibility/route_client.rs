@@ -1,8 +1,9 @@
 //! A client of the workbench's server that compares its requests and the replies with the lists of
-//! versions 0.2.0 to 0.6.0.
+//! versions 0.2.0 to 0.7.0.
 
+use super::autosaves::serve_autosaves;
 use super::keys::Keys;
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
 use crate::support::server::Server;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,9 +46,15 @@ fn keys_of_0_6() -> BTreeMap<String, String> {
         .expect("the list is valid")
 }
 
+/// Returns the paths and types of the keys of the slides and topics that are new in 0.7.0.
+fn keys_of_0_7() -> BTreeMap<String, String> {
+    serde_json::from_str(include_str!("../../releases/0347f706/route_keys.json"))
+        .expect("the list is valid")
+}
+
 /// Returns each released route, with the keys and the listed values of its requests.
 fn released_routes() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
-    let lines = include_str!("routes-53f60fa2.txt").lines().filter(|line| !line.starts_with('#'));
+    let lines = include_str!("routes-0347f706.txt").lines().filter(|line| !line.starts_with('#'));
     let routes = lines.map(|line| {
         let (route, body) = line.split_once("  ").unwrap_or((line, ""));
         let words = body.split(|letter: char| letter != '_' && !letter.is_ascii_lowercase());
@@ -148,7 +155,7 @@ impl Client {
 #[test]
 fn every_released_route_and_topic_has_a_test() {
     let mut routes = released_routes();
-    assert_eq!(routes.len(), 22);
+    assert_eq!(routes.len(), 23);
     let mut topics = routes.remove("GET /api/events").expect("it is listed");
     // Only a machine that is short of memory publishes a failure.
     topics.retain(|word| !["topic", "failure"].contains(word));
@@ -158,6 +165,9 @@ fn every_released_route_and_topic_has_a_test() {
     tested.extend(exchanges_of_0_4().iter().map(|it| format!("POST /api/{}", it.action)));
     tested.extend(keys_of_0_5().into_keys());
     tested.extend(keys_of_0_6().into_keys());
+    tested.extend(keys_of_0_7().into_keys());
+    // The tests of stored autosaves send this request.
+    tested.insert("POST /api/autosave/forget".to_owned());
     // The test of the topic `saving` ends with this request.
     tested.insert("POST /api/export/cancel".to_owned());
     for subject in routes.chain(topics.iter().map(|topic| format!("topic {topic}"))) {
@@ -233,5 +243,33 @@ fn the_topics_and_slides_of_0_6_keep_their_keys_with_their_types() {
     let rows = replies["topic lever"]["table"]["rows"].as_array().expect("it is a list");
     for (role, value) in [("now", "14 days"), ("proposed", "3 days")] {
         assert!(rows.iter().any(|row| row["role"] == role && row["value"] == value), "{role}");
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_topics_and_slides_of_0_7_keep_their_keys_with_their_types() {
+    let server = serve_autosaves();
+    assert_eq!(server.post("open", &json!({ "autosave": "fund.meeting.json" })).0, 200);
+    let revision = server.edit(&json!({ "op": "keep_proposal", "name": "One week" }));
+
+    let mut replies = BTreeMap::new();
+    let autosave = server.message("autosave", |data| data["path"].is_string());
+    replies.insert("topic autosave", autosave);
+    replies.insert("topic meeting", server.message("meeting", |data| data["revision"] == revision));
+    let slide = |at| server.post("slide", &json!({ "at": at, "is_quick": true })).1;
+    let n_slides = slide(0)["outline"].as_array().expect("it is a list").len();
+    replies.insert("slides", (0..n_slides).map(slide).collect());
+
+    for (subject, paths) in keys_of_0_7() {
+        Keys::of(&replies[subject.as_str()]).assert_keeps(V0_7, &paths, &subject);
+    }
+
+    let length = |list: &Value| list.as_array().expect("it is a list").len();
+    for slide in replies["slides"].as_array().expect("it is a list") {
+        let bars = &slide["bars"];
+        for row in bars["rows"].as_array().into_iter().flatten() {
+            assert_eq!(length(&row["cells"]), length(&bars["columns"]), "{row}");
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! The server of the workbench still carries out every request of commit 53f60fa2, and replies with
+//! The server of the workbench still carries out every request of commit 0347f706, and replies with
 //! the same keys. It ignores a key that it does not know, so the tests check what each key does.
 
 use super::route_client::Client;
@@ -76,6 +76,12 @@ fn the_start_page_lists_and_opens_scenarios() {
     let tables = include_str!("../../releases/1a26fae0/workbench/tables.tsv");
     let pasted = (json!({ "tables": tables }), json!({ "/draft/names/organisation": "A club" }));
     assert_effects(&mut client, "open", &[pasted]);
+
+    let autosave =
+        include_str!("../../releases/0347f706/workbench/autosaves/our-rules.meeting.json");
+    client.server.place.write("workbench/output/workbench/stored.meeting.json", autosave);
+    let continued = json!({ "autosave": "stored.meeting.json" });
+    assert_effects(&mut client, "open", &[(continued, json!({ "/answers/core": "4" }))]);
 
     client.server.place.write("workbench/named.html", MEETING_WITH_NAMES);
     client.post("open", &json!({ "file": "named.html" }));
@@ -379,7 +385,7 @@ fn every_job_answers_and_every_format_is_exported() {
 
 #[test]
 fn every_released_what_if_keeps_its_id() {
-    let lines = include_str!("routes-53f60fa2.txt").lines();
+    let lines = include_str!("routes-0347f706.txt").lines();
     let lines = lines.take_while(|line| !line.starts_with("# The ids of levers"));
     let lists = lines.filter_map(|line| line.strip_prefix("#   ")?.split_once(": "));
     let ids: Vec<&str> = lists.flat_map(|(_, ids)| ids.split(' ')).collect();

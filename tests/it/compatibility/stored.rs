@@ -36,6 +36,9 @@ pub const V0_5: &str = "26078bfb";
 /// Version 0.6.0. It has samples only of what was new or changed in it.
 pub const V0_6: &str = "53f60fa2";
 
+/// Version 0.7.0. It has samples only of what was new or changed in it.
+pub const V0_7: &str = "0347f706";
+
 pub fn release(commit: &str) -> Place {
     let place = Place::new();
     copy(&Path::new("tests/releases").join(commit), &place.path(""));
@@ -94,10 +97,12 @@ fn the_folders_since_0_3_are_read_and_repeated_by_their_own_model() {
         (V0_5, "sweep", "sweep sweep/experiment.toml"),
         (V0_6, "run", "run run/scenario.toml"),
         (V0_6, "sweep", "sweep sweep/experiment.toml"),
+        (V0_7, "run", "run run/scenario.toml"),
+        (V0_7, "sweep", "sweep sweep/experiment.toml"),
     ] {
         let place = release(commit);
-        // One run of 0.6.0 has no harmful request, and the summary of that metric rightly warns.
-        let metrics = if commit == V0_6 { " --metrics money_spent" } else { "" };
+        // Some of these runs have no harmful request, and the summary of that metric rightly warns.
+        let metrics = if [V0_6, V0_7].contains(&commit) { " --metrics money_spent" } else { "" };
         assert!(!place.exits(&format!("summarize {folder}{metrics}"), 0).contains("warning"));
 
         place.exits(&format!("{command} --plots none --out fresh"), 0);
@@ -118,6 +123,7 @@ fn the_interrupted_sweeps_since_0_4_are_resumed_only_by_their_own_model() {
         (V0_5, "w.toml --replicates 100"),
         // A sweep of `--vary` goes on from a copy of its own draft, whatever is drafted today.
         (V0_6, "copy/experiment.toml"),
+        (V0_7, "copy/experiment.toml"),
     ] {
         let place = release(commit);
         copy(&place.path("sweep_interrupted"), &place.path("copy"));
@@ -145,6 +151,16 @@ fn the_draft_of_an_interrupted_sweep_starts_it_afresh_under_any_model() {
     );
 
     assert_eq!(place.rows("sweep_interrupted/runs.csv").len(), stored.len());
+}
+
+#[test]
+fn an_edited_draft_of_an_interrupted_sweep_survives_another_sweep() {
+    let place = release(V0_7);
+    let edited = place.read("sweep_interrupted/experiment.toml") + "# An edit\n";
+    place.write("sweep_interrupted/experiment.toml", &edited);
+    place.exits("sweep linked.toml --replicates 1 --plots none --force --out sweep_interrupted", 0);
+
+    assert!(place.results("sweep_interrupted").values().any(|file| file == edited.as_bytes()));
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! Every format that earlier releases store still opens. Result folders, checkpoints and pages
 //! have modules of their own.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
+use super::json_keys::words;
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
 use crate::support::Place;
 use folkmoot::engine::Simulation;
 use folkmoot::plan::{Overrides, Plan};
@@ -13,8 +14,9 @@ use std::path::Path;
 pub const EARLIER: &str = "4d92d106";
 
 /// The samples that are TOML but no scenario, by their file names.
-const OTHER_TOML: [&str; 15] = [
+const OTHER_TOML: [&str; 16] = [
     "axes.toml",
+    "linked.toml",
     "w.toml",
     "sampled.toml",
     "rule_sets.toml",
@@ -23,7 +25,7 @@ const OTHER_TOML: [&str; 15] = [
     "manifest.toml",
     "minutes.toml",
     "rule.toml",
-    "stricter.toml",
+    "records/stricter.toml",
     "ranks.toml",
     "scores.toml",
     "ticks.toml",
@@ -59,6 +61,7 @@ fn every_stored_scenario_and_attack_plan_runs() {
     assert_scenarios_run(V0_4, 18);
     assert_scenarios_run(V0_5, 27);
     assert_scenarios_run(V0_6, 30);
+    assert_scenarios_run(V0_7, 36);
 }
 
 fn plan(place: &Place, file: &str) -> Plan {
@@ -93,6 +96,7 @@ fn stored_inputs_keep_their_ids() {
     assert_keep_their_ids(&release(V0_4), &["run"], &[sweeps[0], ("w.toml", "sweep_interrupted")]);
     assert_keep_their_ids(&release(V0_5), &["run"], &[]);
     assert_keep_their_ids(&release(V0_6), &["run"], &[("sweep/experiment.toml", "sweep")]);
+    assert_keep_their_ids(&release(V0_7), &["run"], &[("linked.toml", "sweep")]);
     let place = release(EARLIER);
     assert_keep_their_ids(&place, &["run", "shock"], &sweeps);
     let rule_sets = plan(&place, "rule_sets.toml");
@@ -292,6 +296,15 @@ fn the_keys_and_tables_that_are_new_in_0_6_are_read_as_they_were() {
     assert_eq!(adversary["plan"][0]["self_deal"]["kind"], "purchase");
 }
 
+#[test]
+fn two_anonymous_rows_of_a_stored_table_stay_two_members() {
+    let scenario = Scenario::load(release(V0_7).path("fund.toml")).expect("it is valid");
+    let donors = scenario.groups.iter().find(|it| it.name == "donors").expect("they exist");
+
+    let pledges: Vec<_> = donors.members.iter().map(|member| member.pledge).collect();
+    assert_eq!(pledges, [22_000.0, 9_000.0, 7_000.0].map(Some));
+}
+
 /// Checks that an experiment has the points of a stored table.
 #[track_caller]
 fn assert_keeps_points(place: &Place, experiment: &str, stored: &str) {
@@ -322,6 +335,49 @@ fn a_stored_draft_keeps_its_points_and_its_rule_is_still_drafted_into_the_same_f
         place.exits(&format!("sweep fund.toml --vary {rule} --replicates 1 --plots none"), 0);
         assert!(place.path(&format!("output/fund-{rule}/experiment.toml")).exists(), "{rule}");
     }
+}
+
+#[test]
+#[ignore = "gate"]
+fn a_stored_draft_with_a_linked_lever_keeps_its_points() {
+    let place = release(V0_7);
+    for rule in ["veto", "quorum", "exit", "capture"] {
+        let [experiment, points] =
+            ["experiment.toml", "points.csv"].map(|file| format!("drafts/{rule}/{file}"));
+        assert_keeps_points(&place, &experiment, &points);
+    }
+}
+
+/// Returns the id that a sweep gives to the fund with some edits.
+fn point_of_fund(place: &Place, edits: &[(&str, &str)]) -> String {
+    Identity::of(&crate::support::load(place.path("fund.toml"), edits).resolved).point
+}
+
+fn point_ids(place: &Place, folder: &str) -> Vec<String> {
+    place.rows(&format!("{folder}/points.csv")).iter().map(|row| row["point"].clone()).collect()
+}
+
+#[test]
+fn a_linked_lever_moves_all_its_paths() {
+    let place = release(V0_7);
+    place.exits("sweep linked.toml --replicates 1 --plots none --out new", 0);
+
+    let both = [
+        ("decisions.purchase.route.small.optimistic.window", "3 days"),
+        ("decisions.purchase.route.large.optimistic.window", "3 days"),
+    ];
+    assert_eq!(point_ids(&place, "new"), [&both[..], &[]].map(|it| point_of_fund(&place, it)));
+}
+
+#[test]
+fn a_sweep_edits_its_scenario_before_it_varies_a_rule() {
+    let place = release(V0_7);
+    let line = "sweep fund.toml --vary 'exit.notice.length=[\"30 days\"]' \
+        --set people.foundation.pledge=70_000 --replicates 1 --plots none --out new";
+    place.printed(&words(line));
+
+    let edited = point_of_fund(&place, &[("people.foundation.pledge", "70_000")]);
+    assert!(point_ids(&place, "new").contains(&edited));
 }
 
 #[test]
@@ -373,4 +429,31 @@ fn stored_measures_of_a_dispute_are_merged_and_summarised_by_any_model() {
 fn stored_measures_of_exit_are_merged_and_summarised_by_any_model() {
     let metrics = ["withdraw_share_funders", "withdraw_share_lead", "work_after_exit_share"];
     assert_merged_and_summarised(V0_6, &metrics);
+}
+
+/// The metrics of the experiment `linked.toml` of 0.7.0.
+const METRICS_OF_0_7: [&str; 7] = [
+    "stop_share_of_chair+treasurer",
+    "stop_share_one_of_donors",
+    "withdraw_share_of_donors",
+    "withdraw_share_one_of_donors",
+    "followed_value_per_month",
+    "value_for_money",
+    "unspent_share",
+];
+
+#[test]
+fn stored_measures_of_named_sides_are_merged_and_summarised_by_any_model() {
+    assert_merged_and_summarised(V0_7, &METRICS_OF_0_7);
+}
+
+#[test]
+fn an_experiment_can_still_name_a_side_by_its_groups() {
+    let place = release(V0_7);
+    place.exits("sweep linked.toml --replicates 1 --plots none --out new", 0);
+
+    let rows = place.rows("new/runs.csv");
+    for metric in METRICS_OF_0_7 {
+        assert!(rows.len() == 2 && rows.iter().all(|row| !row[metric].is_empty()), "{metric}");
+    }
 }

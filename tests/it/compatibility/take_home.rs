@@ -1,6 +1,6 @@
 //! The pages to take home of 0.2.0 and the saved meetings of later releases open in the workbench.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -64,7 +64,7 @@ fn parse_rules(text: &Value, setup: &Value) -> Value {
 }
 
 /// Returns what users have put into a setup. Its rules are parsed, because their layout may change.
-fn content_of(setup: &Value) -> Value {
+pub(super) fn content_of(setup: &Value) -> Value {
     let parse = |text: &Value| parse_rules(text, setup);
 
     let mut proposals = Vec::new();
@@ -72,7 +72,6 @@ fn content_of(setup: &Value) -> Value {
         let text = proposal.get("text").unwrap_or(&proposal["texts"][1]);
         proposals.push(json!([proposal["name"], proposal["summary"], parse(text)]));
     }
-    assert!(!proposals.is_empty());
 
     json!({
         "rules": [parse(&setup["texts"][0]), parse(&setup["texts"][1])],
@@ -91,12 +90,13 @@ fn assert_opens_whole(commit: &str, request: &Value, stored: &Value) {
     assert_eq!(status, 200, "{reply}");
 
     let (_, saved) = server.post("meeting", &json!({}));
+    assert!(stored["named"][0].is_object(), "the sample has no amendment");
     assert_eq!(content_of(&saved), content_of(stored));
 }
 
 #[test]
 fn a_saved_meeting_opens_whole() {
-    for commit in [V0_3, V0_4, V0_5, V0_6] {
+    for commit in [V0_3, V0_4, V0_5, V0_6, V0_7] {
         let data = data_of(&release(commit), "workbench/meeting.html");
         assert_opens_whole(commit, &json!({ "file": "meeting.html" }), &data["setup"]);
     }
@@ -105,7 +105,7 @@ fn a_saved_meeting_opens_whole() {
 #[test]
 #[ignore = "gate"]
 fn a_meeting_from_the_storage_of_a_browser_opens_whole() {
-    for commit in [V0_3, V0_4, V0_5, V0_6] {
+    for commit in [V0_3, V0_4, V0_5, V0_6, V0_7] {
         let text = release(commit).read("workbench/local_storage.json");
         let storage: Value = serde_json::from_str(&text).expect("it is JSON");
         let entry = storage.as_object().and_then(|entries| entries.values().next()?.as_str());
@@ -126,6 +126,21 @@ fn copied_tables_give_the_same_money_bodies_and_decisions() {
 #[test]
 fn copied_tables_give_the_same_tranches_aims_applicants_and_terms_of_exit() {
     assert_tables_are_read_as_they_were(V0_6, &["people", "proposals", "exit"]);
+}
+
+#[test]
+fn a_copied_row_without_a_vote_still_elects() {
+    let server = Server::open(release(V0_7), "workbench --threads 1");
+    let tables = server.place.read("workbench/tables.tsv");
+    assert_eq!(server.post("open", &json!({ "tables": tables })).0, 200);
+
+    let (_, setup) = server.post("meeting", &json!({}));
+    let rules = parse_rules(&setup["texts"][0], &setup);
+    let election = &rules["bodies"]["board"]["elected"];
+    assert_eq!([&election["by"], &election["seats"]], [&json!("residents"), &json!(3)]);
+
+    let route = rules["decisions"]["grant"]["route"].as_array().expect("it is a list");
+    assert_eq!(Vec::from_iter(route.iter().map(|step| &step["vote"]["body"])), ["board"]);
 }
 
 #[track_caller]

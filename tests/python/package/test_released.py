@@ -1,4 +1,4 @@
-"""The package keeps the interface of 0.6.0, and may only add to it. It needs NumPy only.
+"""The package keeps the interface of 0.7.0, and may only add to it. It needs NumPy only.
 
 Fix a failure here in the package, not in the list.
 """
@@ -7,6 +7,7 @@ import ast
 import builtins
 import csv
 import inspect
+import math
 import re
 from inspect import Parameter
 from pathlib import Path
@@ -15,7 +16,7 @@ import pytest
 
 import folkmoot as fm
 
-TEXT = Path(__file__).with_name("python-53f60fa2.txt").read_text(encoding="utf-8")
+TEXT = Path(__file__).with_name("python-0347f706.txt").read_text(encoding="utf-8")
 INTERFACE, WORDS = (
     [line for line in part.splitlines() if line and not line.startswith("#")]
     for part in TEXT.split("# Columns and words")
@@ -189,11 +190,20 @@ def test_runs_and_series_keep_the_columns_of_the_stored_tables(root):
         with_new_keys = fm.load(root / "tests/releases" / commit / "new_keys.toml").run(1)
         assert header(f"{commit}/run/runs.csv") <= set(with_new_keys.columns)
 
+    fund = fm.load(root / "tests/releases/0347f706/fund.toml").run(1)
+    assert header("0347f706/run/runs.csv") <= set(fund.columns)
 
-def test_the_measures_of_a_dispute_can_be_named():
-    metrics = re.findall(r"\w+_share_\w+", LISTS["`metrics` of run, sweep and model"])
-    assert len(metrics) == 5
-    assert set(metrics) <= set(fm.load("partnership").run(1, metrics=metrics).columns)
+
+@pytest.mark.parametrize("voters", [None, {"core": lambda it: it["response"]}])
+def test_the_measures_of_a_dispute_can_be_named(voters):
+    released, by_groups, _ = LISTS["`metrics` of run, sweep and model"].split("; ")
+    metrics = released.removeprefix("also ").split(", ")
+    for prefix in re.findall(r"\w+_share_", by_groups):
+        metrics += [f"{prefix}of_core+strategic_partners", f"{prefix}one_of_strategic_partners"]
+    assert len(metrics) == 12
+
+    runs = fm.load("partnership").run(1, metrics=metrics, voters=voters)
+    assert [metric for metric in metrics if math.isnan(runs[metric][0])] == []
 
 
 def test_readings_keep_their_columns(objects):
