@@ -75,10 +75,14 @@ pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(B
             continue;
         }
 
-        let absent = view
-            .members(body)
-            .filter(boycotts)
-            .filter(|party| dislikes_business(view, *party, body));
+        // The side in a staged dispute opposes every request, whatever it thinks of it. Its boycott
+        // lets business pile up, so forming those opinions would take most of the run's time.
+        let has_motion = view.business_of(body).any(|(slot, _)| view.matter(slot).is_motion());
+        let stays_away = |party: &PartyId| {
+            !has_motion && view.is_in_dispute(*party) || dislikes_business(view, *party, body)
+        };
+
+        let absent = view.members(body).filter(boycotts).filter(stays_away);
         absentees.extend(absent.map(|party| (body, party)));
     }
     absentees.sort_unstable();
@@ -89,20 +93,11 @@ pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(B
 /// adversary's pay.
 fn dislikes_business(view: View, party: PartyId, body: BodyId) -> bool {
     let group = view.group(party);
-    // The side in a staged dispute opposes every request, whatever it thinks of it. Its boycott
-    // lets business pile up, so forming those opinions would take most of the run's time.
-    let opposes_all = view.is_in_dispute(party)
-        && view.business_of(body).all(|(slot, _)| !view.matter(slot).is_motion());
-
     let mut total = 0.0;
     for (slot, size) in view.business_of(body) {
         let proposal = view.matter(slot);
         if view.is_behind(party, &proposal) || view.is_against(party, &proposal) {
             return false;
-        }
-        if opposes_all {
-            total -= size;
-            continue;
         }
 
         let crowd = view.crowd(group, proposal.source);
