@@ -21,7 +21,8 @@ done
 # measure TREE PROGRAM ARGUMENT...: prints processor seconds, elapsed seconds and peak megabytes.
 measure() {
   local command=("$1/target/release/$2" "${@:3}")
-  [ "$2" = workload ] || command+=(--out "$out/results")
+  # With a folder, `compare` would also search for tipping points.
+  [ "$2" = workload ] || [ "$3" = compare ] || command+=(--out "$out/results")
   rm -rf "$out/results"
   /usr/bin/time -o "$out/time" -f '%U %S %e %M' "${command[@]}" >"$out/log" 2>&1 || { cat "$out/log" >&2; return 1; }
   awk '{ print $1 + $2, $3, $4 / 1000 }' "$out/time"
@@ -96,6 +97,10 @@ for mode in engine metrics; do
 done
 ratio 'reference model' 9 workload engine $shape 10 people.members.count=3000
 ratio 'fixed cost of run' 15 folkmoot run $partnership --replicates 1
+for rule in veto quorum exit; do
+  ratio "sweep, $rule" 5 folkmoot sweep $partnership --vary $rule
+done
+ratio 'compare, three rule sets' 3 folkmoot compare scenarios/{funder_control,partnership,partnership_budgets}.toml
 ratio 'brief, funders' 1 folkmoot brief scenarios/funder_control.toml $partnership
 ratio 'brief, board' 1 folkmoot brief $partnership scenarios/board_approval.toml
 ratio 'stress, default' 1 folkmoot stress $partnership

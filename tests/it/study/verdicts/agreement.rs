@@ -1,5 +1,6 @@
 //! Compares the verdicts with those of a sample eight times as large.
 
+use crate::support::Place;
 use folkmoot::experiment::compare::{CompareRequest, RangeCheck, compare};
 use folkmoot::experiment::robustness::{Robustness, SampleSize, Verdict};
 use folkmoot::scenario::Scenario;
@@ -92,4 +93,34 @@ fn no_verdict_misleads_beside_a_sample_eight_times_as_large() {
     assert_eq!(names(Judged::falsely_holds), [""; 0]);
     let misjudged = names(Judged::misjudges_reversals);
     assert!(misjudged.len() <= 4, "{misjudged:?}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_first_screen_has_the_same_verdicts_with_and_without_a_result_folder() {
+    let place = Place::new().with_plots("none");
+    place.write("rules.toml", include_str!("../../../../scenarios/partnership.toml"));
+    let line = [
+        "compare",
+        "rules.toml",
+        "--with",
+        "open:decisions.operational.route.review.optimistic.objections.seats=1",
+        "--with",
+        "slow:decisions.operational.route.review.optimistic.window=30days",
+        "--replicates",
+        "100",
+    ];
+
+    let alone = place.printed(&line);
+    let with_folder = place.printed(&[&line[..], &["--out", "out"]].concat());
+
+    let judged = |screen: &str| -> Vec<String> {
+        screen
+            .lines()
+            .filter(|it| it.contains(['\u{25cf}', '\u{2248}']))
+            .map(str::to_owned)
+            .collect()
+    };
+    assert!(judged(&alone).iter().any(|it| it.contains("Money stolen")), "{alone}");
+    assert_eq!(judged(&alone), judged(&with_folder));
 }
