@@ -55,6 +55,8 @@ pub(crate) struct Rows {
     statuses: Vec<&'static str>,
     /// Why the first failed run failed.
     failure: Option<String>,
+    /// A warning for each dispute that could not be staged.
+    gaps: Vec<String>,
     values: Py<PyByteArray>,
     /// The reporting dates of each scenario, in days.
     days: Vec<Vec<f64>>,
@@ -101,12 +103,16 @@ pub(crate) fn simulate(
     let mut run_ids = Vec::new();
     let mut statuses = Vec::new();
     let mut failure = None;
+    let mut gaps = Vec::new();
     let mut values = Vec::new();
     let mut series = Vec::new();
     let mut take = |run: Run| {
         let bytes = |value: Option<f64>| value.unwrap_or(f64::NAN).to_ne_bytes();
         run_ids.push(run_id(points[run.point], run.replicate));
         statuses.push(run.status.word());
+        if run.replicate == ensemble.replicates.start {
+            gaps.extend(invalid_disputes(&ensemble, &run));
+        }
         values.extend(run.metrics.into_iter().flat_map(bytes));
         series.extend(run.series.into_iter().flat_map(bytes));
         if failure.is_none() && !run.note.is_empty() {
@@ -129,10 +135,19 @@ pub(crate) fn simulate(
         run_ids,
         statuses,
         failure,
+        gaps,
         values: PyByteArray::new(py, &values).unbind(),
         days: ensemble.scenarios.iter().map(|it| Dates::of(it).days().collect()).collect(),
         series: PyByteArray::new(py, &series).unbind(),
     })
+}
+
+/// Returns a warning for each dispute that has no value in a run because it could not be staged.
+fn invalid_disputes(ensemble: &Ensemble, run: &Run) -> Vec<String> {
+    let empty = ensemble.metrics.iter().zip(&run.metrics).filter(|(_, value)| value.is_none());
+    let scenario = ensemble.scenarios[run.point];
+    DisputeMetrics::new(scenario, empty.map(|(id, _)| id), &AtomicBool::new(false))
+        .describe_invalid()
 }
 
 /// Runs the ensemble until `poll` fails. No thread is kept for later, so that forking is safe.

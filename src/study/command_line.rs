@@ -1,8 +1,8 @@
 //! Builds a command line that reproduces a result.
 
+use crate::error::{Error, refusal};
 use folkmoot_base::text::quoted;
-use folkmoot_model::scenario::NONE;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{NONE, Problems, Scenario, Severity};
 use std::fmt::Display;
 use std::path::Path;
 
@@ -68,12 +68,36 @@ pub fn honest_edits() -> [Edit; 2] {
     ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()))
 }
 
-/// Returns the scenario with nobody dishonest; `None` if that scenario is invalid.
+/// Returns the scenario with nobody dishonest.
+///
+/// # Errors
+/// If that scenario is invalid.
 #[doc(hidden)]
-pub fn without_attack(scenario: &Scenario) -> Option<Scenario> {
-    let (honest, _) =
-        Scenario::parse_with(&scenario.name, &scenario.resolved, &honest_edits()).ok()?;
-    Some(Scenario { scope: scenario.scope.clone(), ..honest })
+pub fn without_attack(scenario: &Scenario) -> Result<Scenario, Error> {
+    Ok(Scenario { scope: scenario.scope.clone(), ..edited_without_attack(scenario, &[])? })
+}
+
+/// Returns the scenario with some edits, and then with nobody dishonest.
+pub(crate) fn edited_without_attack(
+    scenario: &Scenario,
+    edits: &[Edit],
+) -> Result<Scenario, Error> {
+    let edits = [edits, &honest_edits()].concat();
+    match Scenario::parse_with(&scenario.name, &scenario.resolved, &edits) {
+        Ok((honest, _)) => Ok(honest),
+        Err(problems) => Err(refusal(
+            Path::new(&scenario.name),
+            format!("an error without it: {}", first_error(&problems)),
+            "a scenario that is also valid without its adversary",
+            "`folkmoot check --honest` shows the place",
+        )),
+    }
+}
+
+/// Returns the message of the first error among some problems.
+pub(crate) fn first_error(problems: &Problems) -> String {
+    let first = problems.0.iter().find(|problem| problem.severity == Severity::Error);
+    first.map(|problem| problem.message.clone()).unwrap_or_default()
 }
 
 /// Appends the seed to the edits, as a string if it exceeds TOML's integers.

@@ -207,6 +207,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             "hint: give the amendment a `summary = \"...\"` that says why it is proposed; it follows the title",
         );
     }
+    messages::warn_of_gaps(&report.gaps());
     Ok(run_options::exit_code_after(report.n_failed()))
 }
 

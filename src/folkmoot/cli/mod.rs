@@ -163,7 +163,8 @@ pub fn main() -> ExitCode {
     embedding::record_commit(env!("FOLKMOOT_PACKAGED_COMMIT"));
     match parse_command_line() {
         Ok((verb, json)) => {
-            report_panic(|| verb.run().unwrap_or_else(|failure| failure.report(json)))
+            let run = || folkmoot_study::runs::with_shared_threads(|| verb.run());
+            report_panic(|| run().unwrap_or_else(|failure| failure.report(json)))
         }
         Err(error) => report_parse_error(&error),
     }

@@ -4,7 +4,7 @@ use super::command_line::{Line, file_name};
 use super::progress::Bar;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, EditOptions};
-use super::{EXIT_CODES, Failure, Output, habits_text, run_summary, run_text};
+use super::{EXIT_CODES, Failure, Output, habits_text, messages, run_summary, run_text};
 use crate::experiment::{BESIDE, Completion, RunRequest, run_scenario};
 use crate::report::RunReport;
 use crate::report::json::merge;
@@ -139,7 +139,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         }
     };
     Output::new(args.json, text, || merge(json!(report), json!({ "habits": habits }))).print()?;
-    run_options::report_completion(&out, already, &finished.runs, finished.undrawn)
+
+    messages::warn_of_gaps(&finished.rights.gaps());
+    let code = run_options::report_completion(&out, already, &finished.runs, finished.undrawn)?;
+    Ok(if finished.rights.n_failed() > 0 { ExitCode::from(3) } else { code })
 }
 
 /// Returns the command that reproduces the results, without the options for threads, folder or

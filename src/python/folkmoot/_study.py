@@ -170,6 +170,8 @@ def simulate(
         raise
     for group in whole.voters.keys() - set().union(*(part.asked_groups for part in parts)):
         warn(f"the voter of `{group}` was never called: the group had nothing to respond to")
+    for gap in dict.fromkeys(gap for part in parts for gap in part.gaps):
+        warn(gap)
     runs = _runs(parts, points, whole, scenario)
     for failure in [part.failure for part in parts if part.failure][:1]:
         n_failed = (runs["status"] != "ok").sum()

@@ -31,6 +31,8 @@ class Part:
     runs: dict[str, Column]
     series: dict[str, Column]
     failure: str | None
+    gaps: list[str]
+    """A warning for each dispute that could not be staged."""
     asked_groups: set[str]
     interruption: BaseException | None
     """Ctrl-C, if that has left rows out."""
@@ -96,7 +98,7 @@ class Task:
             series = {name: column.repeat(n_dates) for name, column in keys.items()}
             series |= {"day": np.concatenate([[], *days])}
             series |= _columns(self.series, np.frombuffer(rows["series"]))
-        return Part(runs, series, rows["failure"], panel.asked, rows["interruption"])
+        return Part(runs, series, rows["failure"], rows["gaps"], panel.asked, rows["interruption"])
 
     def tables(self, replicate: int, has_series: bool) -> Mapping[str, Any]:
         """Runs one replicate of the first point, and returns all its tables."""

@@ -4,7 +4,7 @@ use super::compare::{CompareRequest, compare};
 use super::finding::Findings;
 use super::metrics::families;
 use super::significance::SignificanceTest;
-use crate::command_line::{Edit, honest_edits};
+use crate::command_line::{Edit, edited_without_attack};
 use crate::error::Error;
 use crate::power_balance::authority::Authority;
 use folkmoot_model::scenario::Scenario;
@@ -20,12 +20,11 @@ pub struct Pricing<'a> {
 }
 
 impl Pricing<'_> {
-    /// Compares the scenario with a version that has these edits, with nobody dishonest. The
-    /// findings are empty if either version is invalid without its adversary. Returns `None` if
-    /// `stop` was set.
+    /// Compares the scenario with a version that has these edits, with nobody dishonest. Returns
+    /// `None` if `stop` was set.
     ///
     /// # Errors
-    /// When the machine has no room for the runs.
+    /// When either version is invalid without its adversary, or the machine has no room for the runs.
     pub fn findings(&self, edits: &[Edit]) -> Result<Option<Findings>, Error> {
         Ok(self.findings_with_rows(edits)?.map(|(findings, _)| findings))
     }
@@ -36,9 +35,8 @@ impl Pricing<'_> {
         &self,
         edits: &[Edit],
     ) -> Result<Option<(Findings, Option<Authority>)>, Error> {
-        let Some(mut scenarios) = self.honest_pair(edits) else {
-            return Ok(Some((Findings::default(), None)));
-        };
+        let honest = |edits| edited_without_attack(self.scenario, edits);
+        let mut scenarios = [honest(&[])?, honest(edits)?];
         AuthorityTable::set_scope(scenarios.iter_mut().collect());
 
         let pair = scenarios.each_ref();
@@ -51,13 +49,5 @@ impl Pricing<'_> {
             let findings = found.findings([0, 1], pair, None, SignificanceTest::USUAL);
             (findings, Some(found.authority(&pair, replicates)))
         }))
-    }
-
-    fn honest_pair(&self, edits: &[Edit]) -> Option<[Scenario; 2]> {
-        let Scenario { name, resolved, .. } = self.scenario;
-        let load = |edits: &[Edit]| {
-            Some(Scenario::parse_with(name, resolved, &[edits, &honest_edits()].concat()).ok()?.0)
-        };
-        Some([load(&[])?, load(edits)?])
     }
 }

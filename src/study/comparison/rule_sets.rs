@@ -6,18 +6,22 @@ use super::finding::{Finding, Role, Theme, attack_clause};
 use super::significance::SignificanceTest;
 use super::view::{Block, USEFUL_WORK, View};
 use crate::command_line::without_attack;
+use crate::error::Error;
 use crate::power_balance::authority_text::Authority;
 use folkmoot_model::scenario::Scenario;
 
-/// Returns the rule sets with nobody dishonest. `None` if there is no attack, or if without it they
-/// are invalid or all the same.
-pub fn honest_rule_sets(scenarios: &[Scenario]) -> Option<Vec<Scenario>> {
+/// Returns the rule sets with nobody dishonest; `None` if there is no attack, or if without it they
+/// are all the same.
+///
+/// # Errors
+/// If a rule set is invalid without its adversary.
+pub fn honest_rule_sets(scenarios: &[Scenario]) -> Result<Option<Vec<Scenario>>, Error> {
     if scenarios.iter().all(|it| it.organisation.adversary.is_none()) {
-        return None;
+        return Ok(None);
     }
 
-    let honest: Vec<Scenario> = scenarios.iter().map(without_attack).collect::<Option<_>>()?;
-    honest.iter().any(|it| it.resolved != honest[0].resolved).then_some(honest)
+    let honest: Vec<Scenario> = scenarios.iter().map(without_attack).collect::<Result<_, _>>()?;
+    Ok(honest.iter().any(|it| it.resolved != honest[0].resolved).then_some(honest))
 }
 
 /// Rule sets, and all that a report may say of their differences.

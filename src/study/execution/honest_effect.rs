@@ -48,7 +48,7 @@ pub(super) fn measure(
     if request.scenario.organisation.adversary.is_none() {
         return Ok(None);
     }
-    let Some(with) = without_attack(request.scenario) else { return Ok(None) };
+    let with = without_attack(request.scenario)?;
 
     let mut ids = headline_metrics(&[&with]);
     let controls = control_metrics([&with]);
@@ -82,7 +82,7 @@ pub(super) fn measure(
     )?;
 
     let other = other.filter(|_| request.scenario.studies_rule_under_attack());
-    let Some(without) = other.and_then(without_attack) else { return Ok(Some(runs)) };
+    let Some(without) = other.map(without_attack).transpose()? else { return Ok(Some(runs)) };
     let waits = wait_metrics_of_rule(&runs.scenario, &without);
     let is_compared = |it: &Column| {
         if it.id.starts_with(WAIT_OF_KIND) { waits.contains(&it.id) } else { it.is_plain() }

@@ -7,6 +7,7 @@ use super::run_loop::{
     Completion, Progress, RunContext, RunOptions, RunRequest, conclude, run_all,
 };
 use super::{honest_effect, stored};
+use crate::command_line::without_attack;
 use crate::comparison::compare::differences;
 use crate::error::Error;
 use crate::facts::WatchedRuns;
@@ -21,7 +22,7 @@ use crate::plan::{Plan, SCENARIO, Schedule};
 use crate::power_balance::authority_text::Authority;
 use crate::power_balance::{DisputeRunner, Rights};
 use crate::runs::variants::Halt;
-use crate::runs::{Identity, Pool, Run, Stopwatch};
+use crate::runs::{Identity, Pool, Run, Stopwatch, with_shared_threads};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::metrics::StageTotals;
 use folkmoot_model::scenario::Scenario;
@@ -72,9 +73,21 @@ pub fn run_scenario(
     stop: &AtomicBool,
     watch: &mut dyn FnMut(Progress),
 ) -> Result<Completion<RunResults>, Error> {
+    with_shared_threads(|| fill_folder(request, stop, watch))
+}
+
+fn fill_folder(
+    request: &RunRequest,
+    stop: &AtomicBool,
+    watch: &mut dyn FnMut(Progress),
+) -> Result<Completion<RunResults>, Error> {
     let mut scenario = request.scenario.clone();
     AuthorityTable::set_scope(vec![&mut scenario]);
     let other = counterfactual(request.scenario)?;
+    if scenario.organisation.adversary.is_some() {
+        // A refusal must come before anything is written.
+        without_attack(&scenario)?;
+    }
     let request = &RunRequest { scenario: &scenario, ..*request };
 
     let how = request.how;
@@ -87,6 +100,9 @@ pub fn run_scenario(
     let mut manifest = Manifest::new(request.scenario, &identity, how.command, request.replicates);
     manifest.record_inputs(&input_copies(request));
     let mut asked = (how.format, how.raw);
+
+    // This takes as much memory as a run, so it is done where the runs can reuse that.
+    let rules = pool.install(|| Rights::of_rules(&[request.scenario]));
 
     let results = |folder: &Folder, runs, (findings, undrawn), watched| -> Result<_, Error> {
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
@@ -102,7 +118,7 @@ pub fn run_scenario(
             recovery,
             honest_differences,
             watched,
-            rights: Rights::read(folder, request.scenario, &authority)?,
+            rights: rules.with_stored_sides(folder, request.scenario, &authority)?,
             authority,
             attack_differences: honest_effect::read(folder, WITHOUT_ATTACK, request.scenario)?,
         })
@@ -147,7 +163,7 @@ pub fn run_scenario(
     let mut watch = RunContext { pool: &pool, stop, report: watch, watched };
     let done = write_results(
         request,
-        other.as_ref(),
+        Derived { other: other.as_ref(), rules: &rules },
         &folder,
         &manifest,
         &mut rows,
@@ -162,6 +178,14 @@ pub fn run_scenario(
     results(&folder, runs, findings, watch.watched).map(Completion::Finished)
 }
 
+/// What follows from the scenario before any run.
+struct Derived<'d> {
+    /// The scenario without the rule that its question is about.
+    other: Option<&'d Scenario>,
+    /// The power balance without its sides.
+    rules: &'d Rights,
+}
+
 /// Returns the file name and content of the folder's copy of the scenario.
 fn input_copies<'r>(request: &'r RunRequest) -> [(&'static str, &'r [u8]); 1] {
     [(SCENARIO, request.scenario.resolved.as_bytes())]
@@ -171,7 +195,7 @@ fn input_copies<'r>(request: &'r RunRequest) -> [(&'static str, &'r [u8]); 1] {
 /// that failed.
 fn write_results(
     request: &RunRequest,
-    other: Option<&Scenario>,
+    Derived { other, rules }: Derived,
     folder: &Folder,
     manifest: &Manifest,
     rows: &mut Rows,
@@ -202,7 +226,7 @@ fn write_results(
         threads: watch.pool.size(),
         stop: watch.stop,
     };
-    Rights::measure(&[request.scenario], &runner)?.write(folder)?;
+    rules.clone().with_disputes(&[request.scenario], &runner)?.write(folder)?;
 
     let plan = schedule.plan();
     let threads = watch.pool.threads();
@@ -214,7 +238,7 @@ fn write_results(
         raw: how.raw,
         plots: how.plots,
     };
-    let findings = finish_with(&ending, rows, schedule.order(), honest.as_ref())?;
+    let findings = finish_with(&ending, rows, schedule.order(), honest.as_ref(), rules)?;
     write_parquet(folder, how.format, &Axes::new())?;
     Ok(findings)
 }

@@ -130,7 +130,7 @@ fn attempt(
     counter: Counter,
 ) -> Result<Fitted, Halt> {
     let replicates = counted_replicates(scenario);
-    let stated = honest(scenario);
+    let stated = honest(scenario)?;
     let before = counter.tally(&stated, replicates.clone())?;
     let (mut first_edits, mut notes) = first_changes(&before, values, parameters);
     if asking == Asking::Never {

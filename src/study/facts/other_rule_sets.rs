@@ -85,7 +85,7 @@ pub fn match_special_meetings(
             replicates,
             aim: Aim::Close,
         };
-        let setting = search.run(&honest(scenario), counter)?;
+        let setting = search.run(&*honest(scenario)?, counter)?;
 
         // A rule set that states another rate than the first has that as its amendment.
         let stated = Values::of(first);

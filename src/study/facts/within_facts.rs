@@ -26,7 +26,7 @@ impl KnownFacts {
             return Ok(None);
         }
 
-        let honest = honest(scenario);
+        let honest = honest(scenario)?;
         let tally = counter.tally(&honest, counted_replicates(scenario))?;
         let has_differing_fact = facts.iter().any(|fact| fact.check(&tally).agrees == Some(false));
         facts.retain(|fact| fact.check(&tally).agrees == Some(true));
@@ -54,7 +54,7 @@ impl KnownFacts {
             replicates,
             aim: Aim::Agreement,
         };
-        let setting = search.run(&honest(first), counter)?;
+        let setting = search.run(&*honest(first)?, counter)?;
         if !setting.agrees || setting.offsets.iter().all(|offset| offset.abs() <= 0.0) {
             return Ok(setting.agrees);
         }

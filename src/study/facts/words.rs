@@ -5,6 +5,7 @@ use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
 use super::tally::{Counter, DAYS_PER_YEAR, Tally, WatchedRuns, counted_replicates};
 use super::workload::Workload;
 use crate::command_line::without_attack;
+use crate::error::Error;
 use crate::power_balance::authority::Authority;
 use crate::power_balance::authority::honest_runs::authority_of;
 use crate::quantity::duration_words;
@@ -66,12 +67,12 @@ pub struct Rate {
     pub is_stated: bool,
 }
 
-/// Returns a scenario with nobody dishonest, or as it is if its rules mean nothing then.
-pub(super) fn honest(scenario: &Scenario) -> Cow<'_, Scenario> {
+/// Returns a scenario with nobody dishonest.
+pub(super) fn honest(scenario: &Scenario) -> Result<Cow<'_, Scenario>, Error> {
     if scenario.organisation.adversary.is_none() {
-        return Cow::Borrowed(scenario);
+        return Ok(Cow::Borrowed(scenario));
     }
-    without_attack(scenario).map_or(Cow::Borrowed(scenario), Cow::Owned)
+    without_attack(scenario).map(Cow::Owned)
 }
 
 impl Habits {
@@ -96,7 +97,7 @@ impl Habits {
         counter: Counter,
     ) -> Result<Habits, Halt> {
         check_against_rules(scenarios[0])?;
-        let first = honest(scenarios[0]);
+        let first = honest(scenarios[0])?;
         let mut replicates = counted_replicates(&first);
         if first.facts.is_empty() {
             replicates.end = replicates.end.min(max_runs);
@@ -109,7 +110,8 @@ impl Habits {
         let assumed =
             Assumed { tally: &tally, facts: &facts, kinds: kinds_at_issue(scenarios, &tally) };
         let mut special = assumed.describe_special_meetings();
-        for other in scenarios[1..].iter().map(|it| honest(it)) {
+        for other in &scenarios[1..] {
+            let other = honest(other)?;
             if let Some(body) = assumed.newly_busy_body(&other)
                 && special.is_none()
             {
@@ -152,7 +154,7 @@ impl Habits {
         n_runs: u64,
         counter: Counter,
     ) -> Result<(), Halt> {
-        let mut rules = honest(scenario).into_owned();
+        let mut rules = honest(scenario)?.into_owned();
         AuthorityTable::set_scope(vec![&mut rules]);
 
         let metrics = &Authority::metric_ids(&rules);

@@ -3,6 +3,7 @@
 use super::sweep::{FinishedSweep, finish_raw, summarise_points};
 use crate::error::Error;
 use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
+use crate::power_balance::Rights;
 use crate::power_balance::authority::Authority;
 use crate::power_balance::authority::honest_runs::{HonestRuns, authority_of, mean_of_known};
 use folkmoot_model::metrics::StageLedger;
@@ -21,16 +22,17 @@ pub fn finish(
     rows: &Rows,
     order: &[u32],
 ) -> Result<(Vec<Finding>, Option<Error>), Error> {
-    finish_with(ending, rows, order, None)
+    finish_with(ending, rows, order, None, &Rights::of_rules(&[&ending.plan.base]))
 }
 
 /// Writes the final tables and the plots. The table of who decides what and the plots show the
-/// `honest` runs, if there are any.
+/// `honest` runs, if there are any. `rules` is the power balance without its sides.
 pub(crate) fn finish_with(
     ending: &FinishedSweep,
     rows: &Rows,
     order: &[u32],
     honest: Option<&HonestRuns>,
+    rules: &Rights,
 ) -> Result<(Vec<Finding>, Option<Error>), Error> {
     let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
     let sweep_summary = summarise_points(plan, rows, order, threads)?;
@@ -74,9 +76,10 @@ pub(crate) fn finish_with(
             None => story,
         };
         if plots != crate::plots::Plots::None {
-            story.waits = waits_of(&story);
+            // The threads still have the memory of the runs.
+            story.waits = threads.install(|| waits_of(&story));
         }
-        let rights = crate::power_balance::Rights::read(folder, &plan.base, &authority)?;
+        let rights = rules.with_stored_sides(folder, &plan.base, &authority)?;
         crate::plots::draw::write_all(
             folder,
             &story.with_rules(&authority, &rights),
@@ -87,7 +90,7 @@ pub(crate) fn finish_with(
     };
     #[cfg(not(feature = "plots"))]
     let undrawn = {
-        let _ = (command, plots);
+        let _ = (command, plots, rules);
         None
     };
     finish_raw(ending, rows, order)?;

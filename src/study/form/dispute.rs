@@ -51,6 +51,7 @@ pub(super) fn section(results: &Results) -> Option<FormSection> {
         title,
         basis,
         lines,
+        notes: results.rights.gaps().iter().map(|gap| format!("Warning: {gap}.")).collect(),
         ..FormSection::default()
     })
 }

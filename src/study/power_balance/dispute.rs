@@ -1,250 +1,331 @@
-//! Stages a dispute: a side refuses every request, or leaves, and each run is compared with the
+//! Stages a dispute: a side refuses every request, or leaves, and that run is compared with the
 //! calm run of the same replicate.
+//!
+//! [`Stager::stage`] is the only place where that happens. `runner` takes means of its outcomes for
+//! reports, and `metrics` makes columns of them for sweeps.
 
+use super::Side;
 use super::accounts::{Accounts, RowShare, total_stopped};
 use super::blocking::BlockingGames;
-use super::staging::{group_edit, stage, way_to_leave, ways_to_refuse, ways_to_withdraw};
-use super::working::mean_rows;
-use super::{Side, SideFigures};
-use crate::command_line::Edit;
-use crate::folder::summary::LEVEL;
-use crate::runs::variants::Halt;
-use crate::runs::{Pool, Worker};
-use folkmoot_base::stats::{mean, sd, student_quantile};
+use super::sides::must_approve_everything;
+use super::staging::{
+    Ways, full_turnout_edits, stage, way_to_leave, ways_to_refuse, ways_to_withdraw,
+};
+use crate::command_line::{Edit, first_error};
+use crate::runs::{Run, Worker};
 use folkmoot_base::units::PartyId;
+use folkmoot_model::agents::Voter;
+use folkmoot_model::metrics::{Columns, id};
 use folkmoot_model::scenario::Scenario;
+use std::cell::OnceCell;
+use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
+use std::time::Duration;
 
-/// The usual number of replicates of a dispute, which gives a share to within a few points. Large
-/// organisations and long runs get fewer, because they are slow and vary less.
-const N_REPLICATES: u64 = 20;
-const N_REPLICATES_IF_LARGE: u64 = 5;
-const MAX_MEMBERS_IF_SMALL: u32 = 1_000;
-const N_REPLICATES_IF_LONG: u64 = 3;
-const MAX_DAYS_IF_SHORT: f64 = 3_660.0;
-
-/// Full turnout is reported if it adds this share of the spending.
-const MIN_GAIN_OF_TURNOUT: f64 = 0.05;
-
-/// Runs staged disputes.
-pub struct DisputeRunner<'a> {
-    /// The number of replicates that the user asked for; no more are run.
-    pub max_replicates: u64,
-    pub threads: usize,
-    pub stop: &'a AtomicBool,
+/// What a side does in a dispute.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Action {
+    Refuse,
+    /// The side gives notice on day 1.
+    Leave,
+    /// The side decides to leave on an ordinary day.
+    Withdraw,
 }
 
-/// A rule set with its calm runs; `None` stands for a run that failed.
-struct Dispute<'a> {
-    scenario: &'a Scenario,
-    games: BlockingGames<'a>,
-    calm_runs: Vec<Option<Accounts>>,
-    n_replicates: u64,
-    pool: Pool<'a>,
-    stop: &'a AtomicBool,
+/// One side and its action, with the edited scenarios in which it acts.
+pub(super) struct Dispute {
+    pub side: Side,
+    pub action: Action,
+    /// Whether the rules alone say that the side stops everything, so that it is not staged.
+    pub is_settled: bool,
+    /// Whether the staged runs also measure the useful work.
+    pub measures_work: bool,
+    /// A scenario for each way in which the side can act. A replicate tries every way to refuse,
+    /// but only one of the days to leave.
+    ways: Vec<StagedScenario>,
+    /// The scenario in which the side refuses and always takes part, if that is wanted.
+    at_full_turnout: Option<StagedScenario>,
+    /// The calm scenario to compare with, if this dispute cannot use the shared one.
+    own_calm: Option<StagedScenario>,
 }
 
-impl DisputeRunner<'_> {
-    /// Returns the number of replicates in which the disputes of a rule set are staged.
-    pub(super) fn n_replicates(&self, scenario: &Scenario) -> u64 {
-        let n_members: u32 = scenario.groups.iter().map(|group| group.count).sum();
-        let enough = if scenario.clock.days(scenario.horizon) > MAX_DAYS_IF_SHORT {
-            N_REPLICATES_IF_LONG
-        } else if n_members > MAX_MEMBERS_IF_SMALL {
-            N_REPLICATES_IF_LARGE
-        } else {
-            N_REPLICATES
+/// An edited scenario that is parsed when it is first run, so that counting the runs costs little.
+struct StagedScenario {
+    edits: Vec<Edit>,
+    lone_member: Option<PartyId>,
+    /// The parsed scenario, or the parser's reason to refuse the edits.
+    scenario: OnceLock<Result<Scenario, String>>,
+}
+
+/// What a side achieves in one replicate.
+pub(super) enum Outcome {
+    Stopped(Stopped),
+    Withdrawn(Withdrawn),
+}
+
+/// What a side stops of each row, by its best way to refuse; no rows if nothing is requested.
+#[derive(Clone)]
+pub(super) struct Stopped {
+    pub rows: Vec<RowShare>,
+    /// The rows if the side may also always take part.
+    pub rows_if_present: Vec<RowShare>,
+}
+
+/// What a side takes along or withholds by leaving. Money is in major units.
+#[derive(Clone, Copy)]
+pub(super) struct Withdrawn {
+    pub money: f64,
+    /// The part of `money` that is refunded.
+    pub refund: f64,
+    /// The share of the money paid in; `None` if nothing is.
+    pub share: Option<f64>,
+    /// The share of the useful work that remains, if that is measured.
+    pub work_kept: Option<f64>,
+}
+
+/// Why a dispute has no outcome in a replicate.
+#[derive(Clone)]
+pub(super) enum Abort {
+    Interruption,
+    /// The edits make the scenario invalid, for this reason.
+    Invalid(String),
+    Failure(Box<Run>),
+}
+
+/// Makes the voter of one calm or staged run, given that run's scenario.
+pub(super) type NewVoter<'a> = dyn Fn(&'a Scenario) -> Box<dyn Voter + 'a> + 'a;
+
+/// A replicate whose disputes are staged, with the caller's own voters if it has any.
+pub(super) struct Replicate<'a> {
+    number: u64,
+    /// Which of the days to leave is taken; they repeat.
+    turn: u64,
+    new_voter: Option<&'a NewVoter<'a>>,
+    /// The shared calm run, once a dispute has needed it.
+    calm: OnceCell<Result<Accounts, Abort>>,
+}
+
+/// Stages the disputes of one rule set.
+pub(super) struct Stager<'s> {
+    scenario: &'s Scenario,
+    games: BlockingGames<'s>,
+    calm: StagedScenario,
+    /// The columns of the scenario, which all staged runs share.
+    columns: OnceLock<Columns>,
+    /// Whether the calm run measures the useful work, as it must if any dispute does.
+    pub measures_work: bool,
+    pub time_limit: Option<Duration>,
+    stop: &'s AtomicBool,
+}
+
+impl Dispute {
+    /// Prepares a dispute; `None` if the rules give the side a means that cannot be staged.
+    pub(super) fn new(scenario: &Scenario, side: Side, action: Action) -> Option<Dispute> {
+        let leaving = |staged| Ways { staged, ..Ways::default() };
+        let mut ways = match action {
+            Action::Refuse => ways_to_refuse(scenario, &side)?,
+            Action::Leave => leaving(vec![vec![way_to_leave(scenario, &side)]]),
+            Action::Withdraw => leaving(ways_to_withdraw(scenario, &side)),
         };
-        enough.min(self.max_replicates)
-    }
 
-    /// Returns the figures of each side under one rule set.
-    pub(super) fn measure(
-        &self,
-        scenario: &Scenario,
-        sides: &[Side],
-    ) -> Result<Vec<SideFigures>, Halt> {
-        let mut all = vec![SideFigures::default(); sides.len()];
-        if sides.is_empty() || self.max_replicates == 0 {
-            return Ok(all);
+        let is_settled = action == Action::Refuse
+            && !ways.staged.is_empty()
+            && must_approve_everything(&side, scenario);
+        if is_settled {
+            ways = Ways::default();
         }
 
-        let n_replicates = self.n_replicates(scenario);
-        let mut dispute = Dispute {
+        let Ways { calm, staged, lone_member } = ways;
+        Some(Dispute {
+            side,
+            action,
+            is_settled,
+            measures_work: false,
+            ways: staged.into_iter().map(|edits| StagedScenario::new(edits, lone_member)).collect(),
+            at_full_turnout: None,
+            own_calm: (!calm.is_empty()).then(|| StagedScenario::new(calm, None)),
+        })
+    }
+
+    /// Makes a refusal also try voting against with all members of the side taking part.
+    pub(super) fn with_full_turnout(mut self, scenario: &Scenario) -> Dispute {
+        // No key sets the turnout of one member alone.
+        if let Some(voting_against) = self.ways.first()
+            && voting_against.lone_member.is_none()
+        {
+            let edits = [voting_against.edits.clone(), full_turnout_edits(scenario, &self.side)];
+            self.at_full_turnout = Some(StagedScenario::new(edits.concat(), None));
+        }
+        self
+    }
+
+    /// Returns the most runs that a replicate takes, apart from the shared calm run.
+    pub(super) fn n_runs(&self) -> usize {
+        match self.action {
+            Action::Refuse => self.scenarios().count(),
+            Action::Leave | Action::Withdraw => 1,
+        }
+    }
+
+    /// Says what is not computed, and why, as a warning without its full stop.
+    pub(super) fn describe_gap(&self, reason: &str) -> String {
+        let verb = if self.action == Action::Refuse { "stop" } else { "withdraw" };
+        format!("what {} can {verb} is not computed{reason}", self.side.who())
+    }
+
+    fn scenarios(&self) -> impl Iterator<Item = &StagedScenario> {
+        self.own_calm.iter().chain(&self.ways).chain(&self.at_full_turnout)
+    }
+}
+
+impl StagedScenario {
+    fn new(edits: Vec<Edit>, lone_member: Option<PartyId>) -> StagedScenario {
+        StagedScenario { edits, lone_member, scenario: OnceLock::new() }
+    }
+
+    fn parsed(&self, original: &Scenario) -> Result<&Scenario, &String> {
+        let parse =
+            || stage(original, &self.edits, self.lone_member).map_err(|it| first_error(&it));
+        self.scenario.get_or_init(parse).as_ref()
+    }
+}
+
+impl<'a> Replicate<'a> {
+    pub(super) fn new(number: u64, new_voter: Option<&'a NewVoter<'a>>) -> Replicate<'a> {
+        Replicate { number, turn: number, new_voter, calm: OnceCell::new() }
+    }
+
+    /// Returns this replicate with the day to leave of another.
+    pub(super) fn in_turn(self, turn: u64) -> Replicate<'a> {
+        Replicate { turn, ..self }
+    }
+}
+
+impl<'s> Stager<'s> {
+    /// Prepares for a scenario, which must have its resolved text.
+    pub(super) fn new(scenario: &'s Scenario, stop: &'s AtomicBool) -> Stager<'s> {
+        Stager {
             scenario,
             games: BlockingGames::new(scenario),
-            calm_runs: Vec::new(),
-            n_replicates,
-            pool: Pool::start(self.threads, n_replicates, scenario.demand.bytes(), self.stop)?,
-            stop: self.stop,
-        };
-        dispute.calm_runs = dispute.run(&[])?;
-
-        for (at, side) in sides.iter().enumerate() {
-            match sides[..at].iter().position(|known| known.has_same_people(side)) {
-                Some(known) => all[at] = all[known].without_leaving(),
-                None => dispute.refuse(side, &mut all[at])?,
-            }
-            if side.leaves {
-                dispute.leave(side, &mut all[at])?;
-            }
-            all[at].n_runs = n_replicates;
+            calm: StagedScenario::new(Vec::new(), None),
+            columns: OnceLock::new(),
+            measures_work: false,
+            time_limit: None,
+            stop,
         }
-        Ok(all)
-    }
-}
-
-impl Dispute<'_> {
-    /// Runs the calm scenario with further edits; there are no runs if they make it invalid.
-    fn run(&self, edits: &[Edit]) -> Result<Vec<Option<Accounts>>, Halt> {
-        self.run_in_turn(&[edits.to_vec()], None, self.n_replicates)
     }
 
-    /// Makes `n_runs` runs of the calm scenario, cycling through the lists of edits and through the
-    /// replicates. Makes none if any list of edits is invalid.
-    fn run_in_turn(
+    /// Stages one dispute in one replicate.
+    pub(super) fn stage<'a>(
+        &'a self,
+        dispute: &'a Dispute,
+        replicate: &Replicate<'a>,
+    ) -> Result<Outcome, Abort> {
+        let own_calm;
+        let calm = match &dispute.own_calm {
+            Some(scenario) => {
+                own_calm = self.run(scenario, replicate, false)?;
+                &own_calm
+            }
+            None => self.calm_run(replicate)?,
+        };
+
+        match dispute.action {
+            Action::Refuse => self.refuse(dispute, calm, replicate).map(Outcome::Stopped),
+            Action::Leave | Action::Withdraw => {
+                self.leave(dispute, calm, replicate).map(Outcome::Withdrawn)
+            }
+        }
+    }
+
+    /// Returns the calm run that the disputes of a replicate share.
+    pub(super) fn calm_run<'a, 'r>(
+        &'a self,
+        replicate: &'r Replicate<'a>,
+    ) -> Result<&'r Accounts, Abort> {
+        let run = || self.run(&self.calm, replicate, self.measures_work);
+        replicate.calm.get_or_init(run).as_ref().map_err(Abort::clone)
+    }
+
+    /// Says why a dispute cannot be staged; `None` if it can. Makes no run.
+    pub(super) fn describe_invalid(&self, dispute: &Dispute) -> Option<String> {
+        let mut scenarios = [&self.calm].into_iter().chain(dispute.scenarios());
+        let reason = scenarios.find_map(|it| it.parsed(self.scenario).err())?;
+        Some(dispute.describe_gap(&because_invalid(reason)))
+    }
+
+    fn refuse<'a>(
         &self,
-        turns: &[Vec<Edit>],
-        lone_member: Option<PartyId>,
-        n_runs: u64,
-    ) -> Result<Vec<Option<Accounts>>, Halt> {
-        let staged: Option<Vec<Scenario>> =
-            turns.iter().map(|edits| stage(self.scenario, edits, lone_member)).collect();
-        let Some(staged) = staged else { return Ok(Vec::new()) };
-
-        let new_worker = || {
-            |run: u64| {
-                let scenario = &staged[run as usize % turns.len()];
-                let mut worker = Worker::unmeasured(scenario, self.stop);
-                Some(Accounts::of(&mut worker, run % self.n_replicates, None)?.ok())
+        dispute: &'a Dispute,
+        calm: &Accounts,
+        replicate: &Replicate<'a>,
+    ) -> Result<Stopped, Abort> {
+        let can_block = |row| self.games.can_block(&dispute.side, row);
+        let better_of = |known: Vec<RowShare>, way: &'a StagedScenario| {
+            if total_stopped(&known).is_none_or(|share| share >= 1.0) {
+                return Ok(known);
             }
+            let found = calm.stopped_in(&self.run(way, replicate, false)?, &can_block);
+            Ok(if total_stopped(&found) > total_stopped(&known) { found } else { known })
         };
-        self.pool.answers(n_runs, new_worker).ok_or(Halt::Interruption)
+
+        let mut rows = self.games.unopposed(calm);
+        if dispute.is_settled {
+            rows.iter_mut().for_each(|row| row.stopped = 1.0);
+        }
+
+        let rows = dispute.ways.iter().try_fold(rows, better_of)?;
+        let rows_if_present = dispute.at_full_turnout.iter().try_fold(rows.clone(), better_of)?;
+        Ok(Stopped { rows, rows_if_present })
     }
 
-    /// Tries the way to refuse that `edits` describes. Returns, for each replicate, the rows of
-    /// whichever stops more: this way or the `known` one. A replicate in which a run failed has no
-    /// rows.
-    fn stop_more(
+    fn leave<'a>(
         &self,
-        side: &Side,
-        calm: &[Option<Accounts>],
-        known: &[Vec<RowShare>],
-        edits: &[Edit],
-        lone_member: Option<PartyId>,
-    ) -> Result<Vec<Vec<RowShare>>, Halt> {
-        if totals(known).iter().flatten().all(|share| *share >= 1.0) {
-            return Ok(known.to_vec());
-        }
+        dispute: &'a Dispute,
+        calm: &Accounts,
+        replicate: &Replicate<'a>,
+    ) -> Result<Withdrawn, Abort> {
+        let day = &dispute.ways[replicate.turn as usize % dispute.ways.len()];
+        let staged = self.run(day, replicate, dispute.measures_work)?;
 
-        let runs = self.run_in_turn(&[edits.to_vec()], lone_member, self.n_replicates)?;
-        let mut better = Vec::new();
-        for ((calm, staged), known) in calm.iter().zip(runs).zip(known) {
-            better.push(match (calm, staged) {
-                (Some(calm), Some(staged)) if !known.is_empty() => {
-                    let found = calm.stopped_in(&staged, &|row| self.games.can_block(side, row));
-                    if total_stopped(&found) > total_stopped(known) { found } else { known.clone() }
-                }
-                _ => Vec::new(),
-            });
-        }
-        Ok(better)
+        let groups = &dispute.side.groups;
+        let money = calm.money_withdrawn_in(&staged, groups);
+        Ok(Withdrawn {
+            money,
+            refund: staged.refunds_of(groups).min(money),
+            share: calm.share_withdrawn_in(&staged, groups),
+            work_kept: calm.work_kept_in(&staged),
+        })
     }
 
-    fn refuse(&self, side: &Side, figures: &mut SideFigures) -> Result<(), Halt> {
-        let Some(ways) = ways_to_refuse(self.scenario, side) else { return Ok(()) };
-        let groups = side.groups_in(self.scenario);
+    fn run<'a>(
+        &self,
+        staged: &'a StagedScenario,
+        replicate: &Replicate<'a>,
+        measures_work: bool,
+    ) -> Result<Accounts, Abort> {
+        let scenario = staged.parsed(self.scenario).map_err(|it| Abort::Invalid(it.clone()))?;
 
-        let own_runs = if ways.calm.is_empty() { None } else { Some(self.run(&ways.calm)?) };
-        let calm = own_runs.as_ref().unwrap_or(&self.calm_runs);
-
-        let mut shares: Vec<Vec<RowShare>> = calm
-            .iter()
-            .map(|run| run.as_ref().map(|it| self.games.unopposed(it)).unwrap_or_default())
-            .collect();
-        for way in &ways.staged {
-            shares = self.stop_more(side, calm, &shares, way, ways.lone_member)?;
-        }
-        figures.stop_share = mean_of(&totals(&shares));
-        figures.stop_share_margin = margin(&totals(&shares), 1);
-        figures.rows = mean_rows(self.scenario, side, &shares);
-
-        let notable = figures.stop_share.unwrap_or(1.0) + MIN_GAIN_OF_TURNOUT;
-        figures.stop_share_if_present = figures.stop_share;
-        // No key sets the turnout of one member alone.
-        if let Some(voting_against) = ways.staged.first()
-            && ways.lone_member.is_none()
-        {
-            let mut edits = voting_against.clone();
-            edits.extend(
-                groups.iter().map(|group| group_edit(self.scenario, group, "turnout", "100%")),
-            );
-            let share = mean_of(&totals(&self.stop_more(side, calm, &shares, &edits, None)?));
-            figures.stop_share_if_present = share;
-            figures.stop_share_full_turnout = share.filter(|share| *share >= notable);
-        }
-        Ok(())
-    }
-
-    fn leave(&self, side: &Side, figures: &mut SideFigures) -> Result<(), Halt> {
-        let groups = side.groups_in(self.scenario);
-        let sum =
-            |calm: &Accounts, staged: &Accounts| Some(calm.money_withdrawn_in(staged, &groups));
-        let share = |calm: &Accounts, staged: &Accounts| calm.share_withdrawn_in(staged, &groups);
-
-        let on_day_1 = self.run(&[way_to_leave(self.scenario, side)])?;
-        figures.leave_money = mean_of(&compare(&self.calm_runs, &on_day_1, &sum));
-        figures.leave_share = mean_of(&compare(&self.calm_runs, &on_day_1, &share));
-
-        // Every day must count alike, so there are whole turns, if need be with repeated
-        // replicates.
-        let days = ways_to_withdraw(self.scenario, side);
-        let n_days = days.len() as u64;
-        let later = self.run_in_turn(&days, None, (self.n_replicates / n_days).max(1) * n_days)?;
-        figures.withdraw_money = mean_of(&compare(&self.calm_runs, &later, &sum));
-        let shares = compare(&self.calm_runs, &later, &share);
-        figures.withdraw_share = mean_of(&shares);
-        figures.withdraw_share_margin = margin(&shares, days.len());
-
-        let refund = |calm: &Accounts, staged: &Accounts| {
-            Some(staged.refunds_of(&groups).min(sum(calm, staged)?))
+        let columns = self.columns.get_or_init(|| Columns::of(self.scenario));
+        let worker = Worker::with_columns(scenario, columns.clone(), self.stop);
+        let worker = if measures_work {
+            worker.measuring_only(&[id::DELIVERED_VALUE_PER_MONTH.to_owned()])
+        } else {
+            worker.unmeasured()
         };
-        figures.refund_money = mean_of(&compare(&self.calm_runs, &later, &refund));
-        Ok(())
+        let mut worker = worker.with_limit(self.time_limit);
+
+        let ended = match replicate.new_voter {
+            Some(new_voter) => {
+                Accounts::of(&mut worker, replicate.number, Some(&mut *new_voter(scenario)))
+            }
+            None => Accounts::of(&mut worker, replicate.number, None),
+        };
+        ended.ok_or(Abort::Interruption)?.map_err(|run| Abort::Failure(Box::new(run)))
     }
 }
 
-/// Computes `figure(calm, staged)` for each staged run and the calm run of its replicate.
-fn compare(
-    calm: &[Option<Accounts>],
-    staged: &[Option<Accounts>],
-    figure: &dyn Fn(&Accounts, &Accounts) -> Option<f64>,
-) -> Vec<Option<f64>> {
-    let pairs = calm.iter().cycle().zip(staged);
-    pairs.map(|(calm, staged)| figure(calm.as_ref()?, staged.as_ref()?)).collect()
-}
-
-/// Returns the share that is stopped in each replicate.
-fn totals(replicates: &[Vec<RowShare>]) -> Vec<Option<f64>> {
-    replicates.iter().map(|rows| total_stopped(rows)).collect()
-}
-
-fn mean_of(values: &[Option<f64>]) -> Option<f64> {
-    mean(&values.iter().flatten().copied().collect::<Vec<f64>>())
-}
-
-/// Returns half the width of the 95 % interval of the mean of runs that cycle through `n_turns`
-/// fixed cases, such as the days to leave. Only the spread within a case is chance. Returns `None`
-/// unless every case has two values.
-fn margin(values: &[Option<f64>], n_turns: usize) -> Option<f64> {
-    let mut variance = 0.0;
-    let mut freedom = 0.0;
-    for turn in 0..n_turns {
-        let own: Vec<f64> = values.iter().skip(turn).step_by(n_turns).flatten().copied().collect();
-        let n = own.len() as f64;
-        let spread = sd(&own)?;
-        variance += spread * spread / n;
-        freedom += n - 1.0;
-    }
-    Some(student_quantile(LEVEL, freedom) * variance.sqrt() / n_turns as f64)
+/// Words the parser's reason to refuse a staged scenario, to follow "is not computed".
+pub(super) fn because_invalid(reason: &str) -> String {
+    format!(", because staging the dispute makes the scenario invalid: {reason}")
 }

@@ -7,6 +7,9 @@ use crate::folder::columns::OF_SIDES;
 use crate::folder::{Folder, SIDES, cell, column_names, csv_table, table};
 use folkmoot_model::scenario::Scenario;
 
+/// What stands between two warnings in one cell.
+const GAP_SEPARATOR: &str = " | ";
+
 impl Rights {
     pub(crate) fn write(&self, folder: &Folder) -> Result<(), Error> {
         let mut rows: Vec<Vec<String>> = vec![column_names(OF_SIDES).collect()];
@@ -26,19 +29,22 @@ impl Rights {
             row.push(own.n_runs.to_string());
             row.extend([own.stop_share_margin, own.withdraw_share_margin].map(cell));
             row.push(side.id.clone());
+            row.extend([own.n_withdraw_runs, own.n_failed].map(|n| n.to_string()));
+            row.push(own.gaps.join(GAP_SEPARATOR));
             rows.push(row);
         }
         folder.write(SIDES, &csv_table(rows))
     }
 
-    /// Reads the power balance of one scenario from a result folder. An older folder without
-    /// `sides.csv` gives no sides.
-    pub(crate) fn read(
+    /// Adds the sides of a result folder to the result of [`Rights::of_rules`] for its scenario. An
+    /// older folder without `sides.csv` gives no sides.
+    pub(crate) fn with_stored_sides(
+        &self,
         folder: &Folder,
         scenario: &Scenario,
         authority: &Authority,
     ) -> Result<Rights, Error> {
-        let mut rights = Rights::of_rules(&[scenario]);
+        let mut rights = self.clone();
         rights.voting_power = rights.voting_power.or_by_seat(authority);
 
         let path = folder.path().join(SIDES);
@@ -49,6 +55,8 @@ impl Rights {
         let sides = Side::all_of(&[scenario]);
         table::each_row(&path, |row| {
             let number = |at: usize| row.get(at)?.parse().ok();
+            let count = |at: usize| row.get(at).and_then(|it| it.parse().ok()).unwrap_or(0);
+            let gaps = row.get(14).unwrap_or_default().split(GAP_SEPARATOR);
             let figures = SideFigures {
                 stop_share: number(2),
                 stop_share_full_turnout: number(3),
@@ -56,9 +64,12 @@ impl Rights {
                 leave_money: number(5),
                 withdraw_share: number(6),
                 withdraw_money: number(7),
-                n_runs: row.get(8).and_then(|it| it.parse().ok()).unwrap_or(0),
+                n_runs: count(8),
                 stop_share_margin: number(9),
                 withdraw_share_margin: number(10),
+                n_withdraw_runs: count(12),
+                n_failed: count(13),
+                gaps: gaps.filter(|gap| !gap.is_empty()).map(str::to_owned).collect(),
                 ..SideFigures::default()
             };
             // An older file has no ids.

@@ -12,9 +12,9 @@
 //! A *side* is a set of groups that act as one, and `sides` forms them. `staging` edits the
 //! scenario into a *calm* version, in which nobody is dishonest or leaves out of discontent, and
 //! into *staged* versions, in which one side refuses or leaves. `dispute` runs them, and `accounts`
-//! compares the money of each staged run with the calm run of the same replicate. `metrics`,
-//! `sweep_sides` and `point_runs` do this for sweeps. A *row* is one kind of decision in one band
-//! of cost.
+//! compares the money of each staged run with the calm run of the same replicate. `runner` takes
+//! the means for a report; `metrics`, `sweep_sides` and `point_runs` serve sweeps. A *row* is one
+//! kind of decision in one band of cost.
 //!
 //! The counts need no runs: `voting_power` and `holders` say who pays and who decides,
 //! `step_counts` how few members can approve or block a stage, `absence` how few can stop it by
@@ -44,6 +44,7 @@ mod point_runs;
 mod released;
 pub(crate) mod route_game;
 pub(crate) mod row_way;
+mod runner;
 mod side_lines;
 mod sides;
 mod staging;
@@ -55,13 +56,13 @@ mod voting_power;
 pub(crate) mod watched_rows;
 mod working;
 
-pub use dispute::DisputeRunner;
 pub use holders::{Holder, N_COLOURS};
 pub use largest_funder::explain_missing_lead;
 pub use metrics::DisputeMetrics;
 #[doc(hidden)]
 pub use point_runs::{DisputeMeans, absentees_who_stop};
 pub use released::{Measure, PowerLine};
+pub use runner::DisputeRunner;
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
 pub use sweep_sides::describe_full_turnout;
@@ -76,6 +77,7 @@ pub use working::{StoppedRow, describe_blocked_budgets};
 pub(crate) use working::{TakingPart, describe_taking_part_in};
 
 use crate::runs::variants::Halt;
+use folkmoot_base::format::distinct;
 use folkmoot_model::scenario::Scenario;
 use serde::Serialize;
 
@@ -121,11 +123,17 @@ pub struct SideFigures {
     /// on an ordinary day of the first year. `withdraw_money` is the amount.
     pub withdraw_share: Option<f64>,
     pub withdraw_money: Option<f64>,
-    /// The number of replicates in which the disputes were staged; 0 if that is not known.
+    /// The number of replicates behind `stop_share` and `leave_share`; 0 if that is not known.
     pub n_runs: u64,
     /// Half the width of the 95 % interval of `stop_share`, and of `withdraw_share`.
     pub stop_share_margin: Option<f64>,
     pub withdraw_share_margin: Option<f64>,
+    /// The number of runs behind `withdraw_share`; 0 if there are none, or that is not known.
+    pub n_withdraw_runs: u64,
+    /// The number of staged disputes in which a run failed. No figure counts them.
+    pub n_failed: u64,
+    /// What is not computed and why, as warnings without their full stops.
+    pub gaps: Vec<String>,
     /// The part of `withdraw_money` that is refunded. The rest is never paid in.
     #[serde(skip)]
     pub(crate) refund_money: Option<f64>,
@@ -135,19 +143,6 @@ pub struct SideFigures {
     /// The breakdown of `stop_share` by row. A result folder does not keep it.
     #[serde(skip)]
     pub rows: Vec<StoppedRow>,
-}
-
-impl SideFigures {
-    /// Returns the figures on what the side can stop.
-    fn without_leaving(&self) -> SideFigures {
-        SideFigures {
-            stop_share: self.stop_share,
-            stop_share_full_turnout: self.stop_share_full_turnout,
-            stop_share_if_present: self.stop_share_if_present,
-            rows: self.rows.clone(),
-            ..SideFigures::default()
-        }
-    }
 }
 
 impl Rights {
@@ -177,8 +172,8 @@ impl Rights {
         let sides = Side::all_of(scenarios);
 
         let mut by_set = Vec::new();
-        for scenario in scenarios {
-            by_set.push(runner.measure(scenario, &sides)?);
+        for (set, scenario) in scenarios.iter().enumerate() {
+            by_set.push(runner.measure(scenario, &sides, self.voting_power.can_any_pass(set))?);
         }
         for (at, side) in sides.into_iter().enumerate() {
             let by_rule_set = by_set.iter().map(|figures| figures[at].clone()).collect();
@@ -225,6 +220,20 @@ impl Rights {
     /// Returns whether a report has a share to show that some side can stop.
     pub fn has_dispute(&self) -> bool {
         self.disputing().flat_map(|it| &it.by_rule_set).any(|it| it.stop_share.is_some())
+    }
+
+    /// Returns the number of staged disputes in which a run failed.
+    pub fn n_failed(&self) -> u64 {
+        self.all_figures().map(|it| it.n_failed).sum()
+    }
+
+    /// Returns what is not computed and why, as distinct warnings without their full stops.
+    pub fn gaps(&self) -> Vec<&str> {
+        distinct(self.all_figures().flat_map(|it| &it.gaps).map(String::as_str))
+    }
+
+    fn all_figures(&self) -> impl Iterator<Item = &SideFigures> {
+        self.sides.iter().flat_map(|it| &it.by_rule_set)
     }
 
     pub fn side(&self, role: SideRole) -> Option<&SidePower> {

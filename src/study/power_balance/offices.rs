@@ -53,8 +53,7 @@ impl ContestedOffices {
 
         // Another rule may need those who withdraw, such as that on a deputy.
         offices.withdrawals = contest.withdrawals(&offices);
-        if !offices.withdrawals.is_empty() && stage(scenario, &offices.withdrawals, None).is_none()
-        {
+        if !offices.withdrawals.is_empty() && stage(scenario, &offices.withdrawals, None).is_err() {
             return ContestedOffices { has_open: true, ..ContestedOffices::default() };
         }
         offices

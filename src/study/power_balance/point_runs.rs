@@ -2,11 +2,12 @@
 
 use super::absence::absentees_under_quorum;
 use super::accounts::{Accounts, RowId};
-use super::metrics::{Abort, Replicate};
+use super::dispute::{Abort, Replicate};
 use super::staging::N_DAYS_TO_LEAVE;
 use super::{DisputeMetrics, DisputeRunner};
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
+use folkmoot_base::format::count_of;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::metrics::SideAction;
 
@@ -24,12 +25,15 @@ pub struct DisputeMeans {
     pub metrics: BTreeMap<String, f64>,
     /// The share of the money requested on which each body decides, by the body's name.
     pub decided_shares: BTreeMap<String, f64>,
+    /// What is not computed, and why.
+    pub gaps: Vec<String>,
 }
 
 /// The staged disputes of one replicate.
 struct StagedReplicate {
     values: Vec<Option<f64>>,
-    calm: Accounts,
+    /// The share of the money requested on which each body decides.
+    decided_shares: Vec<Option<f64>>,
 }
 
 impl DisputeRunner<'_> {
@@ -70,13 +74,9 @@ impl DisputeRunner<'_> {
         }
 
         let disputes = DisputeMetrics::new(scenario, ids, self.stop);
-        let run = |replicate: u64| {
-            let mut values = vec![None; ids.len()];
-            match disputes.fill_in(Replicate::built_in(replicate), &mut values) {
-                Ok(calm) => Some(calm.map(|calm| StagedReplicate { values, calm })),
-                Err(Abort::Failure(_)) => Some(None),
-                Err(Abort::Interruption) => None,
-            }
+        let run = |number: u64| match stage_replicate(scenario, &disputes, ids.len(), number) {
+            Err(Abort::Interruption) => None,
+            staged => Some(staged),
         };
         let pool = Pool::start(self.threads, n_runs, scenario.demand.bytes(), self.stop)?;
         let runs = pool.answers(n_runs, || run).ok_or(Halt::Interruption)?;
@@ -84,16 +84,37 @@ impl DisputeRunner<'_> {
         let mean_of = |figure: &dyn Fn(&StagedReplicate) -> Option<f64>| {
             mean(&runs.iter().flatten().filter_map(figure).collect::<Vec<_>>())
         };
-        let mut means = DisputeMeans::default();
+        let mut means = DisputeMeans { gaps: disputes.describe_invalid(), ..Default::default() };
+        let n_failed = runs.iter().filter(|it| matches!(it, Err(Abort::Failure(_)))).count();
+        if n_failed > 0 {
+            let failed = count_of(n_failed as u64, "staged dispute");
+            means.gaps.push(format!("{failed} failed, and no figure counts a failed run"));
+        }
+
         for (at, id) in ids.iter().enumerate() {
             means.metrics.extend(mean_of(&|run| run.values[at]).map(|it| (id.clone(), it)));
         }
         for (at, body) in scenario.bodies.iter().enumerate() {
-            let share = mean_of(&|run| decided_share(scenario, &run.calm, at));
+            let share = mean_of(&|run| run.decided_shares[at]);
             means.decided_shares.extend(share.map(|it| (body.name.clone(), it)));
         }
         Ok(means)
     }
+}
+
+fn stage_replicate(
+    scenario: &Scenario,
+    disputes: &DisputeMetrics,
+    n_metrics: usize,
+    number: u64,
+) -> Result<StagedReplicate, Abort> {
+    let replicate = Replicate::new(number, None);
+    let mut values = vec![None; n_metrics];
+    disputes.fill_in(&replicate, &mut values)?;
+
+    let calm = disputes.stager.calm_run(&replicate)?;
+    let shares = (0..scenario.bodies.len()).map(|body| decided_share(scenario, calm, body));
+    Ok(StagedReplicate { values, decided_shares: shares.collect() })
 }
 
 /// Adds up the weights of the rows on which a body decides; `None` if no money is requested.

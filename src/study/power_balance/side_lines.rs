@@ -137,6 +137,11 @@ impl Rights {
             for figures in by_rule_set.iter().filter(|_| side.shows_stopping || side.shows_leaving)
             {
                 n_runs.push(figures.n_runs);
+                // The table of a single rule set shows the withdrawal of every side in it.
+                let shows_leaving = side.shows_leaving || by_rule_set.len() == 1;
+                if shows_leaving && figures.n_withdraw_runs > 0 {
+                    n_runs.push(figures.n_withdraw_runs);
+                }
                 margins.extend(figures.stop_share_margin.filter(|_| side.shows_stopping));
                 margins.extend(figures.withdraw_share_margin.filter(|_| side.shows_leaving));
             }

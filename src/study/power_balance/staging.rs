@@ -6,9 +6,9 @@ use crate::plan::group_path;
 
 use crate::command_line::{Edit, honest_edits};
 use folkmoot_base::rules::route::{self, Decider};
-use folkmoot_base::units::{PartyId, StageId, Ticks};
+use folkmoot_base::units::{DAY_MS, PartyId, StageId, Ticks};
 use folkmoot_base::written::Length;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Problems, Scenario};
 
 /// A level of satisfaction that no member falls to.
 const NEVER_REACHED: &str = "-99";
@@ -42,21 +42,21 @@ pub(super) struct Ways {
     pub lone_member: Option<PartyId>,
 }
 
-/// Returns the calm scenario with further edits; `None` if they make it invalid. A bloc that they
-/// add may be limited to a `lone_member`.
+/// Returns the calm scenario with further edits, or the problems if they make it invalid. A bloc
+/// that they add may be limited to a `lone_member`.
 pub(super) fn stage(
     scenario: &Scenario,
     edits: &[Edit],
     lone_member: Option<PartyId>,
-) -> Option<Scenario> {
+) -> Result<Scenario, Problems> {
     let edits = [&calm_edits(scenario), edits].concat();
-    let (mut staged, _) = Scenario::parse_with(&scenario.name, &scenario.resolved, &edits).ok()?;
+    let (mut staged, _) = Scenario::parse_with(&scenario.name, &scenario.resolved, &edits)?;
     for bloc in &mut staged.organisation.blocs {
         bloc.opposes_own = true;
         bloc.lone_member = lone_member;
     }
     end_boycotted_advice(&mut staged);
-    Some(staged)
+    Ok(staged)
 }
 
 /// Lets requests go on without advice that is boycotted. They would wait for ever, and count as
@@ -96,9 +96,16 @@ pub(super) fn ways_to_refuse(scenario: &Scenario, side: &Side) -> Option<Ways> {
     Some(Ways { staged: vec![way(false), way(true)], calm: withdrawals, lone_member })
 }
 
-/// Returns the edit by which a side gives notice at once.
+/// Returns the edits by which all members of a side always take part.
+pub(super) fn full_turnout_edits(scenario: &Scenario, side: &Side) -> Vec<Edit> {
+    let groups = side.groups_in(scenario);
+    groups.iter().map(|group| group_edit(scenario, group, "turnout", "100%")).collect()
+}
+
+/// Returns the edit by which a side gives notice at once: after a day, rounded up to whole ticks.
 pub(super) fn way_to_leave(scenario: &Scenario, side: &Side) -> Edit {
-    notice_edit(scenario, &side.groups_in(scenario), Leavers::of(side), "1 day")
+    let after = Length(DAY_MS.next_multiple_of(scenario.clock.tick_ms));
+    notice_edit(scenario, &side.groups_in(scenario), Leavers::of(side), &after.to_string())
 }
 
 /// Returns the days within which funders decide to leave: a year, or half the run if that is

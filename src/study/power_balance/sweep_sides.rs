@@ -1,6 +1,7 @@
 //! The sides in a sweep or a lever table, where each is known by the ids of its metrics.
 
-use super::metrics::{Action, parse};
+use super::dispute::Action;
+use super::metrics::{DisputeMetric, Figure};
 use super::sides::{group_name, is_stop_share_settled};
 use super::{DisputeMetrics, DisputeRunner, Side, SidePower, SideRole};
 use folkmoot_base::format::{count_of, distinct, list};
@@ -22,7 +23,8 @@ impl Side {
     pub fn metric_id(&self, action: SideAction, sets: &[&Scenario]) -> String {
         let released = action.metric_id(&self.id);
         let has_own_people = |set: &&Scenario| {
-            parse(&[set], &released).is_some_and(|(_, side)| side.groups == self.groups_in(set))
+            DisputeMetric::parse(&[set], &released)
+                .is_some_and(|it| it.side.groups == self.groups_in(set))
         };
         if sets.iter().all(has_own_people) {
             released
@@ -69,12 +71,14 @@ pub(crate) struct SideMeasure {
 
 /// Describes the measures of a dispute among some ids, in their order.
 pub(crate) fn side_measures(sets: &[&Scenario], ids: &[&String]) -> Vec<SideMeasure> {
-    let mut earlier: Vec<(Action, Side)> = Vec::new();
+    let mut earlier: Vec<DisputeMetric> = Vec::new();
     let mut measures = Vec::new();
     for id in ids {
-        let Some((action, side)) = parse(sets, id) else { continue };
+        let Some(metric) = DisputeMetric::parse(sets, id) else { continue };
+        let DisputeMetric { ref side, action, figure } = metric;
+
         // The released measure of the largest funder's exit has a name of its own.
-        let is_named_by_side = *id != id::WITHDRAW_SHARE_LEAD;
+        let is_named_by_side = *id != id::WITHDRAW_SHARE_LEAD && figure == Figure::Share;
         let label = match action {
             Action::Refuse => Some(SideAction::Stop.name(&side.who())),
             Action::Withdraw if is_named_by_side => Some(SideAction::Withdraw.name(&side.who())),
@@ -84,10 +88,12 @@ pub(crate) fn side_measures(sets: &[&Scenario], ids: &[&String]) -> Vec<SideMeas
         measures.push(SideMeasure {
             id: (*id).clone(),
             label,
-            is_repeated: earlier.iter().any(|it| it.0 == action && it.1.has_same_people(&side)),
-            is_settled: action == Action::Refuse && is_stop_share_settled(&side, sets),
+            is_repeated: earlier.iter().any(|it| {
+                (it.action, it.figure) == (action, figure) && it.side.has_same_people(side)
+            }),
+            is_settled: action == Action::Refuse && is_stop_share_settled(side, sets),
         });
-        earlier.push((action, side));
+        earlier.push(metric);
     }
     measures
 }
@@ -101,7 +107,9 @@ pub fn describe_full_turnout(
 ) -> Vec<String> {
     let mut sides = Vec::new();
     for id in ids {
-        if let Some((Action::Refuse, side)) = parse(&[scenario], id) {
+        if let Some(DisputeMetric { side, action: Action::Refuse, .. }) =
+            DisputeMetric::parse(&[scenario], id)
+        {
             sides.push(side);
         }
     }
@@ -109,7 +117,7 @@ pub fn describe_full_turnout(
     sides.iter_mut().for_each(|side| side.leaves = false);
 
     // The sweep is complete without these runs.
-    let figures = runner.measure(scenario, &sides).unwrap_or_default();
+    let figures = runner.measure(scenario, &sides, false).unwrap_or_default();
     let mut sentences = Vec::new();
     for (side, figures) in sides.into_iter().zip(figures) {
         let power = SidePower { side, by_rule_set: vec![figures] };
@@ -126,7 +134,9 @@ pub fn describe_full_turnout(
 /// large donors, even where every member pays.
 pub(crate) fn describe_sides(scenario: &Scenario, ids: &[&String]) -> Vec<String> {
     let mut sentences = Vec::new();
-    for (_, side) in ids.iter().filter_map(|id| parse(&[scenario], id)) {
+    for DisputeMetric { side, .. } in
+        ids.iter().filter_map(|id| DisputeMetric::parse(&[scenario], id))
+    {
         let names: Vec<String> =
             side.groups.iter().map(|key| format!("the {}", group_name(&[scenario], key))).collect();
         let who = if names.len() > MAX_NAMED_GROUPS {

@@ -105,6 +105,11 @@ impl VotingPower {
         Some(names.iter().filter_map(|name| shares.get(name)).fold(0.0, |sum, own| sum + own))
     }
 
+    /// Returns whether some request can pass on day 0 under a rule set.
+    pub(super) fn can_any_pass(&self, set: usize) -> bool {
+        self.of_groups(set, &[]).is_some()
+    }
+
     /// Returns who pays, unless nobody does, and who decides under each rule set that has a measure
     /// of power.
     pub fn bars(&self) -> Vec<Bar> {

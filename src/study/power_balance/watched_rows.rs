@@ -98,7 +98,7 @@ impl WatchedRows {
             .into_iter()
             .any(|(stage, body)| has_quorum(scenario, stage, body))
         {
-            let honest = if has_attack { without_attack(scenario) } else { None };
+            let honest = has_attack.then(|| without_attack(scenario)).transpose()?;
             for run in
                 watch(honest.as_ref().unwrap_or(scenario), scope, runner.max_replicates, runner)?
             {

@@ -11,7 +11,8 @@
 //! status and no values. Only the stop flag yields no run at all.
 //!
 //! - `pool` spreads numbered jobs over threads, and delivers the results in the order of the jobs.
-//!   `machine` limits the threads to what the system and its memory allow.
+//!   `machine` limits the threads to what the system and its memory allow, and `shared_threads`
+//!   keeps them from one phase of a command to the next.
 //! - `ensemble` runs several scenarios with common random numbers, in memory. `variants` builds on
 //!   it to edit a scenario and compare the results in pairs.
 //! - `identity` hashes scenarios and runs, and `MODEL_VERSION` is part of a run's id.
@@ -24,6 +25,7 @@ pub(crate) mod identity;
 mod machine;
 mod pool;
 mod replicate;
+mod shared_threads;
 pub(crate) mod variants;
 
 pub use clock::Stopwatch;
@@ -31,6 +33,8 @@ pub use ensemble::Ensemble;
 pub use identity::{Identity, run_id, seal, sha256};
 pub use pool::{Order, Pool, in_order, in_order_within};
 pub use replicate::{Dates, Run, Status, Worker, panic_message};
+#[doc(hidden)]
+pub use shared_threads::with_shared_threads;
 
 /// Version of the model, independent of the crate's version. The same scenario, seed and model
 /// version give the same results; any change to the results of an unchanged scenario takes a new

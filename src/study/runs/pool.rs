@@ -16,7 +16,7 @@
 //! - A task answers every job that it takes, also after a panic, and each answer has room.
 //! - A task ends when the queue is empty, however the caller leaves.
 
-use super::machine;
+use super::{machine, shared_threads};
 use crate::error::Error;
 use folkmoot_base::random::Key;
 use rayon::ThreadPool;
@@ -26,7 +26,7 @@ use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{SyncSender, sync_channel};
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The usual window has this many jobs for each thread, so that a slow job leaves no thread idle.
 const WINDOW_PER_THREAD: u64 = 16;
@@ -45,7 +45,9 @@ pub enum Order {
 /// A pool of worker threads, with the order in which they start jobs and a flag that stops them.
 #[derive(Debug)]
 pub struct Pool<'a> {
-    threads: ThreadPool,
+    threads: Arc<ThreadPool>,
+    /// The most threads that work on jobs at once. Shared threads can be more.
+    size: usize,
     job_order: Order,
     stop: &'a AtomicBool,
 }
@@ -65,11 +67,9 @@ impl<'a> Pool<'a> {
         stop: &'a AtomicBool,
     ) -> Result<Pool<'a>, Error> {
         let most = usize::try_from(jobs).unwrap_or(usize::MAX).clamp(1, threads.max(1));
-        Ok(Pool {
-            threads: machine::threads(machine::threads_fitting_memory(most, bytes)?)?,
-            job_order: Order::Plan,
-            stop,
-        })
+        let threads = shared_threads::reuse_or_start(most, bytes)?;
+        let size = threads.current_num_threads().min(most);
+        Ok(Pool { threads, size, job_order: Order::Plan, stop })
     }
 
     /// Sets the order in which the pool starts jobs.
@@ -80,7 +80,7 @@ impl<'a> Pool<'a> {
 
     /// Returns the number of threads in the pool.
     pub fn size(&self) -> usize {
-        self.threads.current_num_threads()
+        self.size
     }
 
     /// Runs the jobs `0..jobs` and returns their results in order; `None` if the pool was stopped,

@@ -1,6 +1,7 @@
 //! Finds the axes of a sweep that never reach the model, so that their null result is not taken
 //! for a finding about the organisation.
 
+use super::notices::invalid_disputes;
 use crate::execution::run_loop::RunOptions;
 use crate::final_tables::sweep::SweepSummary;
 use crate::plan::{AxisPairs, EXPERIMENT, Plan, Point};
@@ -22,6 +23,11 @@ pub fn describe_idle_axes(
     options: &RunOptions,
     stop: &AtomicBool,
 ) -> Option<String> {
+    // An axis may change what is not computed.
+    if !invalid_disputes(plan, summary).is_empty() {
+        return None;
+    }
+
     // A point whose runs all failed says nothing.
     let has_values = |at: &usize| summary.points[*at].iter().any(|it| it.summary.is_some());
     let points: Vec<usize> = (0..plan.points.len()).filter(has_values).collect();

@@ -2,10 +2,11 @@
 //! overloaded teams, and steps that are hardly ever reached.
 
 use crate::facts::carried_values;
+use crate::final_tables::sweep::SweepSummary;
 use crate::plan::{AxisHead, Caveat, Plan, path_of};
 use crate::power_balance::{DisputeMetrics, explain_missing_lead};
 use crate::runs::{Status, Worker};
-use folkmoot_base::format::{count_of, list, trimmed};
+use folkmoot_base::format::{count_of, distinct, list, trimmed};
 use folkmoot_model::metrics::{StageTotals, id};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
@@ -96,6 +97,20 @@ pub fn missing_sides(plan: &Plan) -> Vec<Caveat> {
         });
     }
     caveats
+}
+
+/// Returns a warning for each dispute of a finished sweep that could not be staged at some point.
+pub fn invalid_disputes(plan: &Plan, summary: &SweepSummary) -> Vec<String> {
+    let never = AtomicBool::new(false);
+
+    let mut warnings = Vec::new();
+    for (point, results) in plan.points.iter().zip(&summary.points) {
+        // Loading a dispute takes time, and one that has values is valid.
+        let empty = plan.ids().zip(results).filter(|(_, it)| it.summary.is_none());
+        let disputes = DisputeMetrics::new(&point.scenario, empty.map(|(id, _)| id), &never);
+        warnings.extend(disputes.describe_invalid());
+    }
+    distinct(warnings)
 }
 
 /// Warns of each team that cannot do most of its work under the present rules.

@@ -130,8 +130,10 @@ fn throughput_plot<'t>(report: &CompareReport, command: &'t str) -> Option<Pictu
         .collect();
 
     let stated: Vec<&Scenario> = report.variants.iter().map(|it| &it.scenario).collect();
-    let honest: Vec<Option<Scenario>> =
-        stated.iter().map(|it| report.honest.as_ref().and_then(|_| without_attack(it))).collect();
+    let honest: Vec<Option<Scenario>> = stated
+        .iter()
+        .map(|it| report.honest.as_ref().and_then(|_| without_attack(it).ok()))
+        .collect();
     let scenarios: Vec<&Scenario> = honest
         .iter()
         .zip(&stated)

@@ -256,11 +256,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         None => output.print()?,
     };
     kept.map_or(Ok(()), |kept| kept.remove())?;
-    Ok(ExitCode::from(if report.comparisons().flat_map(|it| &it.failed).any(|n| *n > 0) {
-        3
-    } else {
-        0
-    }))
+
+    // The screen has these warnings below its figures.
+    let rights = &report.comparison.rights;
+    if args.json {
+        messages::warn_of_gaps(&rights.gaps());
+    }
+    let n_failed: u64 = report.comparisons().flat_map(|it| &it.failed).sum();
+    Ok(ExitCode::from(if n_failed + rights.n_failed() > 0 { 3 } else { 0 }))
 }
 
 /// Returns the failure for a comparison that was interrupted after `n` replicates, which says

@@ -34,7 +34,7 @@ impl Passes<'_> {
         let replicates = request.replicates;
         let scenarios = Vec::from_iter(request.scenarios);
         let honest_sets =
-            if has_chosen_metrics { None } else { honest_rule_sets(request.scenarios) };
+            if has_chosen_metrics { None } else { honest_rule_sets(request.scenarios)? };
         let metrics = &finding_metrics(&scenarios);
         let honest_request = honest_sets.as_deref().map(|scenarios| CompareRequest {
             scenarios,

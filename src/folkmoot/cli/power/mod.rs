@@ -206,7 +206,9 @@ fn run_on_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Fail
     } else {
         output.print()?;
     }
-    Ok(run_options::exit_code_after(n_failed.unwrap_or(0)))
+
+    messages::warn_of_gaps(&report.rights.gaps());
+    Ok(run_options::exit_code_after(n_failed.unwrap_or(0) + report.rights.n_failed()))
 }
 
 /// Returns the scenario's number of runs, or as many as take some seconds.

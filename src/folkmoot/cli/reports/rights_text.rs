@@ -32,6 +32,11 @@ fn share(value: Option<f64>) -> String {
     value.map_or("-".to_owned(), whole_percent)
 }
 
+/// Words a share from staged disputes, which may be missing because a warning says so.
+fn simulated_share(value: Option<f64>, has_gap: bool) -> String {
+    if value.is_none() && has_gap { "not computed".to_owned() } else { share(value) }
+}
+
 /// Renders the power balance of one rule set: its sides or, without a dispute, up to `max_rows`
 /// groups and bodies.
 pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
@@ -114,6 +119,9 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: D
         let who = name(&funders.side.name);
         notes.extend(funders.describe_leaving(scenario).map(|it| format!("The {who} can {it}.")));
     }
+    if !rights.has_dispute() && !rights.gaps().is_empty() {
+        notes.push("What the sides can do in a dispute is not computed.".to_owned());
+    }
     notes.extend(rights.describe_sample().map(|sample| format!("From {sample}.")));
     notes.extend(describe_election(scenario));
     notes.extend(rights.voting_power.listed_lead.as_deref().map(message_line));
@@ -147,13 +155,15 @@ fn render_sides(rights: &Rights, scenario: &Scenario, detail: Detail) -> String 
 
     for power in rights.disputing() {
         let side = &power.side;
+        let figures = &power.by_rule_set[0];
+        let has_gap = !figures.gaps.is_empty();
         let who = label(&side.name, side.members, MAX_SIDE_WIDTH);
         rows.push(vec![
             if side.role == SideRole::Lead { format!("  {who} alone") } else { who },
             whole_percent(side.money_share(scenario)),
             share(rights.voting_power.of_groups(0, &side.groups)),
-            share(power.by_rule_set[0].stop_share),
-            share(power.by_rule_set[0].withdraw_share),
+            simulated_share(figures.stop_share, has_gap),
+            simulated_share(figures.withdraw_share, has_gap && side.leaves),
         ]);
     }
 

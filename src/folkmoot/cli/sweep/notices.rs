@@ -11,7 +11,7 @@ use crate::text::visible;
 use folkmoot_base::text::capital;
 use folkmoot_study::experiment::idle_axes::describe_idle_axes;
 use folkmoot_study::experiment::sweep_notices::{
-    describe_rare_steps, missing_sides, overloaded_teams, unshared_values,
+    describe_rare_steps, invalid_disputes, missing_sides, overloaded_teams, unshared_values,
 };
 use folkmoot_study::facts::Habits;
 use folkmoot_study::power_balance::{DisputeRunner, describe_full_turnout};
@@ -50,8 +50,8 @@ pub(crate) fn count_habits(
     habits_text::count_for_sweep(request.plan, NonZeroUsize::new(request.how.threads))
 }
 
-/// Names the facts that the simulation contradicts, and the axes that changed no result: above the
-/// report or, with `json`, on standard error.
+/// Names the facts that the simulation contradicts, the disputes that could not be staged, and the
+/// axes that changed no result: above the report or, with `json`, on standard error.
 pub(crate) fn report_doubts(
     request: &SweepRequest,
     finished: &SweepResults,
@@ -62,6 +62,13 @@ pub(crate) fn report_doubts(
     let Some(summary) = &finished.told else { return Ok(()) };
 
     habits_text::warn_of_disagreement(habits, json)?;
+    for gap in invalid_disputes(plan, summary) {
+        if json {
+            messages::warn_of_gaps(&[gap]);
+        } else {
+            messages::print(&(render_paragraph(&[format!("warning: {gap}.")]) + "\n"))?;
+        }
+    }
     if let Some(text) = describe_idle_axes(plan, summary, how, &STOP) {
         if json {
             messages::say(&format!("warning: {}", visible(&text)));

@@ -31,6 +31,13 @@ pub(crate) fn say(text: &str) {
     say_rendered(&visible_lines(text));
 }
 
+/// Warns of each figure of a dispute that is not computed.
+pub(crate) fn warn_of_gaps(gaps: &[impl AsRef<str>]) {
+    for gap in gaps {
+        say(&format!("warning: {}", gap.as_ref()));
+    }
+}
+
 /// Writes a message to standard error without escaping it. The text must be safe already and may
 /// have colours, like that of [`Problem::render`](crate::scenario::Problem::render).
 pub(crate) fn say_rendered(text: &str) {

@@ -5,9 +5,7 @@ use super::{Criterion, LEVEL, Trials};
 use crate::comparison::compare::Comparison;
 use crate::comparison::finding::{Finding, Findings, attack_clause};
 use crate::comparison::robustness::Worlds;
-use crate::comparison::view::{
-    ComparedRuleSets, SignificanceTest, finding_metrics, honest_rule_sets,
-};
+use crate::comparison::view::{ComparedRuleSets, SignificanceTest, finding_metrics};
 use crate::form::{ComparisonForm, SimulatedForm};
 use crate::power_balance::Rights;
 use crate::quantity::{Quantity, Role};
@@ -42,11 +40,16 @@ fn compare_samples(
 
 impl Trials {
     /// Compares the rule sets as they are, and with nobody dishonest.
-    pub(super) fn compare(&self, scenarios: &[Scenario], worlds: Option<&Worlds>) -> Comparisons {
+    pub(super) fn compare(
+        &self,
+        scenarios: &[Scenario],
+        honest_sets: Option<Vec<Scenario>>,
+        worlds: Option<&Worlds>,
+    ) -> Comparisons {
         let test = SignificanceTest::USUAL;
         let stated = compare_samples(&Vec::from_iter(scenarios), &self.runs.stated, worlds, test);
 
-        let honest = honest_rule_sets(scenarios).map(|honest| {
+        let honest = honest_sets.map(|honest| {
             let worlds = worlds.map(|all| all.of_others(&honest, HONEST_PART * self.sets()));
             compare_samples(&Vec::from_iter(&honest), &self.runs.honest, worlds.as_ref(), test)
         });

@@ -254,8 +254,9 @@ pub(crate) fn analyse_rule_sets(
     seen: &mut dyn FnMut(usize),
 ) -> Result<Brief, Halt> {
     let AnalysisOptions { priorities, checks_ranges, .. } = options;
+    let honest_sets = crate::comparison::view::honest_rule_sets(request.scenarios)?;
     let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop)
-        .with_thefts_apart(request.scenarios);
+        .with_thefts_apart(honest_sets.is_some());
     let first_day: Vec<Vec<[Option<f64>; 2]>> =
         request.scenarios.iter().map(final_say::first_day).collect();
     let deciding: Vec<Option<usize>> =
@@ -290,7 +291,7 @@ pub(crate) fn analyse_rule_sets(
     } else {
         (trials.clone(), stated_choice.clone(), None)
     };
-    let comparisons = trials.compare(request.scenarios, worlds.as_ref());
+    let comparisons = trials.compare(request.scenarios, honest_sets, worlds.as_ref());
 
     let pair @ [best, _] = [stated_choice.best, stated_choice.reference()];
     let mut leads = trials.sized_leads(pair);

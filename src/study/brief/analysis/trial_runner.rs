@@ -8,7 +8,7 @@ use crate::comparison::credit::Funding;
 use crate::comparison::end_of_run;
 use crate::power_balance::authority_text::Authority;
 
-use crate::comparison::view::{finding_metrics, honest_rule_sets};
+use crate::comparison::view::finding_metrics;
 use crate::quantity::criterion::{Criterion, EVERY_CRITERION};
 use crate::quantity::{Quantity, Role, moves_money, scope_metrics};
 use crate::runs::Status;
@@ -115,8 +115,7 @@ impl<'a> TrialRunner<'a> {
             has_long_cycle: rule_sets.iter().any(end_of_run::has_long_cycle),
             keeps_thefts_apart: false,
             is_theft: roles.contains(&attack::Role::Theft)
-                && !roles.contains(&attack::Role::Nuisance)
-                && rule_sets.iter().all(|it| without_attack(it).is_some()),
+                && !roles.contains(&attack::Role::Nuisance),
         };
 
         TrialRunner {
@@ -132,8 +131,8 @@ impl<'a> TrialRunner<'a> {
 
     /// Returns a runner that measures a theft in runs of its own, and all else with nobody
     /// dishonest. An attack that obstructs shows in the other criteria, so it stays in their runs.
-    pub(crate) fn with_thefts_apart(mut self, rule_sets: &[Scenario]) -> Self {
-        self.measures.has_honest_block = honest_rule_sets(rule_sets).is_some();
+    pub(crate) fn with_thefts_apart(mut self, has_honest_block: bool) -> Self {
+        self.measures.has_honest_block = has_honest_block;
         self.measures.keeps_thefts_apart = self.measures.is_theft;
         self
     }
@@ -216,9 +215,9 @@ impl<'a> TrialRunner<'a> {
             return Ok(Samples { stated, honest: Vec::new() });
         }
 
-        let honest: Vec<_> = scenarios.iter().copied().map(without_attack).collect();
-        let honest = honest.iter().zip(&scenarios).map(|(it, own)| it.as_ref().unwrap_or(own));
-        let honest = evaluator.run(honest.collect(), replicates.clone(), || ())?;
+        let honest: Vec<Scenario> =
+            scenarios.iter().copied().map(without_attack).collect::<Result<_, _>>()?;
+        let honest = evaluator.run(honest.iter().collect(), replicates.clone(), || ())?;
         on_honest(&honest);
 
         // Some metrics are costly, so the attacked runs measure only those that are read.

@@ -167,7 +167,14 @@ impl BriefReport {
     /// Returns how many runs failed under the stated assumptions.
     #[doc(hidden)]
     pub fn n_failed(&self) -> u64 {
-        self.results.comparisons.stated.failed.iter().sum()
+        let stated = &self.results.comparisons.stated;
+        stated.failed.iter().sum::<u64>() + stated.rights.n_failed()
+    }
+
+    /// Returns what the staged disputes leave out and why, as warnings.
+    #[doc(hidden)]
+    pub fn gaps(&self) -> Vec<&str> {
+        self.results.comparisons.stated.rights.gaps()
     }
 
     /// Returns the content of `trials.csv`: one row per run and rule set.

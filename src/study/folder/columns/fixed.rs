@@ -303,13 +303,20 @@ pub(crate) const OF_SIDES: &[Definition] = &[
         "As `leave_share`, if it decides to leave during the first year, or the first half of a shorter run than two years.",
     ),
     statistic("withdraw_money", MONEY, "The sum of `withdraw_share`."),
-    statistic("n_runs", ["count", "1 and up"], "Replicates in which the disputes were staged."),
+    statistic("n_runs", ["count", "1 and up"], "Replicates behind `stop_share` and `leave_share`."),
     statistic("stop_share_margin", SHARE, "Half the width of the 95 % interval of `stop_share`."),
     statistic("withdraw_share_margin", SHARE, "The same for `withdraw_share`."),
     note_column(
         "id",
         "Who is on the side: `staff`, `funders`, `lead`, or `of_` and its groups, joined by `+`.",
     ),
+    statistic("n_withdraw_runs", ["count", "0 and up"], "Runs behind `withdraw_share`."),
+    statistic(
+        "n_failed",
+        ["count", "0 and up"],
+        "Staged disputes in which a run failed. No figure counts them.",
+    ),
+    note_column("gaps", "Which figures are not computed, and why."),
 ];
 
 /// The columns of `settings.csv` on a setting's worst case over all worlds.

@@ -19,7 +19,7 @@ mod shown;
 mod side;
 
 pub(super) use seats::{deciding_body_ids, has_seat};
-pub(crate) use shown::is_stop_share_settled;
+pub(crate) use shown::{is_stop_share_settled, must_approve_everything};
 pub(super) use side::group_name;
 pub use side::{Side, SideRole};
 

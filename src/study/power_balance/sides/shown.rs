@@ -3,7 +3,9 @@
 use super::seats::{do_teams_decide, may_anybody_object, spends};
 use super::side::{Side, SideRole};
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_base::rules::{Asks, route};
+use folkmoot_base::rules::route::{self, Ending, Route, Step};
+use folkmoot_base::rules::{self, Asks, Facts, Stage, Verdict};
+use folkmoot_base::units::{Money, Ticks, Weight};
 use folkmoot_model::control::bands;
 use folkmoot_model::scenario::Scenario;
 
@@ -31,23 +33,58 @@ pub(super) fn mark(sides: &mut [Side], sets: &[&Scenario]) {
 /// has no deciding seat under any, or under each it has all of them and must approve every row.
 pub(crate) fn is_stop_share_settled(side: &Side, sets: &[&Scenario]) -> bool {
     sets.iter().all(|set| !side.has_deciding_seat(set, &[]))
-        || sets.iter().all(|set| side.has_all_seats(set) && needs_approval(set))
+        || sets.iter().all(|set| must_approve_everything(side, set))
 }
 
-/// Returns whether every request for money must pass a vote, a signature or a consent that members
-/// cannot miss by taking no notice.
-fn needs_approval(scenario: &Scenario) -> bool {
-    let mut kinds =
-        scenario.sources.iter().filter(|it| spends(it)).map(|it| &scenario.kinds[it.kind.idx()]);
-    kinds.all(|kind| {
-        bands(&kind.route).into_iter().map(|band| band.cost()).all(|cost| {
-            route::if_all_pass(&kind.route, cost).required().any(|visit| {
-                let after_lapse =
-                    route::advance(&kind.route, visit.id, route::Ending::Lapse, cost, u8::MAX);
-                route::decides(&kind.route, visit.id, cost)
-                    && visit.stage.mechanism.asks() != Asks::Objection
-                    && after_lapse != route::Step::Passed
-            })
-        })
-    })
+/// Returns whether a side has all deciding seats, and no request for money passes while it stays
+/// away, under any version of the rules. It then stops everything, whatever the runs show.
+pub(crate) fn must_approve_everything(side: &Side, scenario: &Scenario) -> bool {
+    if !side.has_all_seats(scenario) {
+        return false;
+    }
+
+    for (.., rules) in scenario.all_versions() {
+        for source in scenario.sources.iter().filter(|it| spends(it)) {
+            let route = &rules.kinds[source.kind.idx()].route;
+            let mut costs = bands(route).into_iter().map(|band| band.cost());
+            if costs.any(|cost| can_pass_in_silence(route, cost)) {
+                return false;
+            }
+        }
+    }
+    true
+}
+
+/// Returns whether a request of this cost can pass although no member responds to it.
+fn can_pass_in_silence(route: &Route, cost: Money) -> bool {
+    let mut seen = Vec::new();
+    let mut open = vec![route::begin(route, cost)];
+    while let Some(step) = open.pop() {
+        if step == Step::Passed {
+            return true;
+        }
+        let Some(id) = step.stage().filter(|_| !seen.contains(&step)) else { continue };
+        seen.push(step);
+
+        let stage = &route[id.idx()];
+        open.extend(route::bypass(route, step, cost));
+        open.extend(stage.beyond.map(Step::Escalate));
+
+        // Advice is given by members of other sides too.
+        let can_pass = passes_unanswered(stage) || !route::decides(route, id, cost);
+        for ending in [Ending::Pass, Ending::Block, Ending::Lapse] {
+            if can_pass || ending != Ending::Pass && stage.can_end(ending) {
+                open.push(route::advance(route, id, ending, cost, u8::MAX));
+            }
+        }
+    }
+    false
+}
+
+/// Returns whether a stage passes a request once its time is up, if nobody has responded.
+fn passes_unanswered(stage: &Stage) -> bool {
+    let one_seat = rules::Side { seats: 1, weight: Weight::ONE };
+    let facts = Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(one_seat) };
+    matches!(stage.mechanism.asks(), Asks::Nothing | Asks::Objection)
+        || stage.mechanism.verdict(&facts) == Verdict::Pass
 }

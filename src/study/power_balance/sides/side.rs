@@ -47,7 +47,7 @@ pub struct Side {
     pub(crate) has_proper_name: bool,
     /// Whether the side is staged as leaving.
     #[serde(skip)]
-    pub(crate) leaves: bool,
+    pub leaves: bool,
     /// Whether the side holds a right to stop requests that differs between the rule sets.
     #[serde(skip)]
     pub has_changed_right: bool,

@@ -6,6 +6,7 @@ mod lines;
 mod offices;
 mod rows;
 mod sides;
+mod staging;
 mod subjects;
 mod withdrawal;
 

@@ -13,7 +13,8 @@ use crate::roles::with_article;
 use crate::session::levers::{Lever, LeverValue};
 use crate::session::{Side, Staged};
 use columns::{LeverCell, LeverColumn};
-use folkmoot_base::format::count_of;
+use folkmoot_base::format::{count_of, distinct};
+use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::runs::sha256;
 use serde::Serialize;
@@ -134,7 +135,7 @@ impl LeverPlan {
             figures.push(runs.figures(scenario, &table.columns, n_runs, stop)?);
         }
         for (at, column) in table.columns.iter().enumerate() {
-            let values: Vec<_> = figures.iter().map(|row| row[at]).collect();
+            let values: Vec<_> = figures.iter().map(|row| row.values[at]).collect();
             for (row, cell) in table.rows.iter_mut().zip(column.cells(&values, &scenarios[0])) {
                 row.cells.push(cell);
             }
@@ -147,6 +148,9 @@ impl LeverPlan {
             "Means of up to {}{events}, not a forecast.",
             count_of(most as u64, "simulation")
         );
+        for gap in distinct(figures.iter().flat_map(|row| &row.gaps)) {
+            table.footnote += &format!(" {}.", capital(gap));
+        }
         Ok(LeverTable { n_runs, ..table })
     }
 }

@@ -34,6 +34,14 @@ struct RowRuns {
     disputes: BTreeMap<DisputeKey, DisputeMeans>,
 }
 
+/// The figures of one row of a lever table.
+pub(super) struct RowFigures {
+    /// The figure of each column; `None` if it is undefined.
+    pub values: Vec<Option<f64>>,
+    /// What is not computed, and why.
+    pub gaps: Vec<String>,
+}
+
 /// The cache key of a row's staged disputes: the ids of the metrics measured, and the limit on
 /// runs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,15 +83,15 @@ impl LeverRuns {
         !lacks_waits && known.disputes.contains_key(&DisputeKey::new(columns, n_runs))
     }
 
-    /// Returns the figure of each of the lever table's `columns` under one rule set, simulating the
-    /// runs that are not cached. A figure is `None` if it is undefined.
+    /// Returns the figures of the lever table's `columns` under one rule set, simulating the runs
+    /// that are not cached.
     pub(super) fn figures(
         &self,
         scenario: &Scenario,
         columns: &[LeverColumn],
         n_runs: usize,
         stop: &AtomicBool,
-    ) -> Result<Vec<Option<f64>>, Halt> {
+    ) -> Result<RowFigures, Halt> {
         let runner = DisputeRunner { max_replicates: n_runs as u64, threads: self.threads, stop };
         let key = DisputeKey::new(columns, n_runs);
 
@@ -111,7 +119,8 @@ impl LeverRuns {
                         mean(&waits[..n_runs].iter().flatten().copied().collect::<Vec<_>>())
                     }
                 };
-                Ok(columns.iter().map(figure).collect())
+                let values = columns.iter().map(figure).collect();
+                Ok(RowFigures { values, gaps: disputes[&key].gaps.clone() })
             },
         )
     }

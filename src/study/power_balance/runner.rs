@@ -1,0 +1,296 @@
+//! Stages the disputes of a report in several replicates, and takes the means and their margins.
+
+use super::accounts::{RowShare, total_stopped};
+use super::dispute::{
+    Abort, Action, Dispute, Outcome, Replicate, Stager, Stopped, Withdrawn, because_invalid,
+};
+use super::staging::N_DAYS_TO_LEAVE;
+use super::working::mean_rows;
+use super::{Side, SideFigures};
+use crate::folder::summary::LEVEL;
+use crate::runs::Pool;
+use crate::runs::variants::Halt;
+use folkmoot_base::format::count_of;
+use folkmoot_base::stats::{mean, sd, student_quantile};
+use folkmoot_model::scenario::Scenario;
+use std::sync::atomic::AtomicBool;
+
+/// The usual number of replicates of a dispute, which gives a share to within a few points. Large
+/// organisations and long runs get fewer, because they are slow and vary less.
+const N_REPLICATES: u64 = 20;
+const N_REPLICATES_IF_LARGE: u64 = 5;
+const MAX_MEMBERS_IF_SMALL: u32 = 1_000;
+const N_REPLICATES_IF_LONG: u64 = 3;
+const MAX_DAYS_IF_SHORT: f64 = 3_660.0;
+
+/// Full turnout is reported if it adds this share of the spending.
+const MIN_GAIN_OF_TURNOUT: f64 = 0.05;
+
+/// Runs staged disputes.
+pub struct DisputeRunner<'a> {
+    /// The number of replicates that the user asked for; no more are run.
+    pub max_replicates: u64,
+    pub threads: usize,
+    pub stop: &'a AtomicBool,
+}
+
+/// A dispute of a report, and how often it is staged.
+struct PlannedDispute {
+    /// The index of the side.
+    side: usize,
+    dispute: Dispute,
+    n_runs: u64,
+}
+
+impl DisputeRunner<'_> {
+    /// Returns the number of replicates in which the disputes of a rule set are staged.
+    pub(super) fn n_replicates(&self, scenario: &Scenario) -> u64 {
+        let n_members: u32 = scenario.groups.iter().map(|group| group.count).sum();
+        let enough = if scenario.clock.days(scenario.horizon) > MAX_DAYS_IF_SHORT {
+            N_REPLICATES_IF_LONG
+        } else if n_members > MAX_MEMBERS_IF_SMALL {
+            N_REPLICATES_IF_LARGE
+        } else {
+            N_REPLICATES
+        };
+        enough.min(self.max_replicates)
+    }
+
+    /// Returns the figures of each side under one rule set. `is_known_to_pass` says that the rules
+    /// let some request pass, which otherwise the calm runs must show.
+    pub(super) fn measure(
+        &self,
+        scenario: &Scenario,
+        sides: &[Side],
+        is_known_to_pass: bool,
+    ) -> Result<Vec<SideFigures>, Halt> {
+        let mut all = vec![SideFigures::default(); sides.len()];
+        if sides.is_empty() || self.max_replicates == 0 {
+            return Ok(all);
+        }
+
+        let n_replicates = self.n_replicates(scenario);
+        all.iter_mut().for_each(|figures| figures.n_runs = n_replicates);
+
+        // A settled figure needs the calm runs only for its rows, and those only if it is shown.
+        let is_known = |it: &PlannedDispute| {
+            it.dispute.is_settled && !it.dispute.side.shows_stopping && is_known_to_pass
+        };
+        let (known, planned): (Vec<_>, Vec<_>) =
+            plan(scenario, sides, n_replicates).into_iter().partition(is_known);
+        for PlannedDispute { side, .. } in known {
+            let shares = vec![Some(1.0); n_replicates as usize];
+            all[side].set_stop_shares(&shares, &shares);
+        }
+
+        let by_dispute = self.stage_all(scenario, &planned)?;
+        for (PlannedDispute { side, dispute, .. }, outcomes) in planned.iter().zip(by_dispute) {
+            all[*side].add(scenario, dispute, &outcomes);
+        }
+
+        for (at, side) in sides.iter().enumerate() {
+            if let Some(first) = first_with_same_people(&sides[..at], side) {
+                let first = all[first].clone();
+                all[at].copy_stopping_from(first);
+            }
+        }
+        Ok(all)
+    }
+
+    /// Returns the outcomes by dispute and then by run.
+    fn stage_all(
+        &self,
+        scenario: &Scenario,
+        planned: &[PlannedDispute],
+    ) -> Result<Vec<Vec<Result<Outcome, Abort>>>, Halt> {
+        let Some(n_jobs) = planned.iter().map(|it| it.n_runs).max() else { return Ok(Vec::new()) };
+
+        let n_replicates = self.n_replicates(scenario);
+        let stager = Stager::new(scenario, self.stop);
+        let stage_replicate = |job: u64| {
+            let replicate = Replicate::new(job % n_replicates, None).in_turn(job);
+            let mut outcomes = Vec::new();
+            for (at, own) in planned.iter().enumerate().filter(|(_, it)| job < it.n_runs) {
+                match stager.stage(&own.dispute, &replicate) {
+                    Err(Abort::Interruption) => return None,
+                    outcome => outcomes.push((at, outcome)),
+                }
+            }
+            Some(outcomes)
+        };
+
+        let pool = Pool::start(self.threads, n_replicates, scenario.demand.bytes(), self.stop)?;
+        let by_job = pool.answers(n_jobs, || stage_replicate).ok_or(Halt::Interruption)?;
+
+        let mut by_dispute: Vec<Vec<_>> = planned.iter().map(|_| Vec::new()).collect();
+        for (at, outcome) in by_job.into_iter().flatten() {
+            by_dispute[at].push(outcome);
+        }
+        Ok(by_dispute)
+    }
+}
+
+/// Lists the disputes of some sides. The same people refuse only once.
+fn plan(scenario: &Scenario, sides: &[Side], n_replicates: u64) -> Vec<PlannedDispute> {
+    // Every day to leave must count alike, so there are whole turns, if need be with repeated
+    // replicates.
+    let n_days = u64::from(N_DAYS_TO_LEAVE);
+    let n_withdrawals = (n_replicates / n_days).max(1) * n_days;
+
+    let mut planned = Vec::new();
+    for (at, side) in sides.iter().enumerate() {
+        let of_action = |action| Dispute::new(scenario, side.clone(), action);
+        let mut add = |dispute: Option<Dispute>, n_runs| {
+            planned.extend(dispute.map(|dispute| PlannedDispute { side: at, dispute, n_runs }));
+        };
+
+        if first_with_same_people(&sides[..at], side).is_none() {
+            add(of_action(Action::Refuse).map(|it| it.with_full_turnout(scenario)), n_replicates);
+        }
+        if side.leaves {
+            add(of_action(Action::Leave), n_replicates);
+            add(of_action(Action::Withdraw), n_withdrawals);
+        }
+    }
+    planned
+}
+
+fn first_with_same_people(sides: &[Side], side: &Side) -> Option<usize> {
+    sides.iter().position(|known| known.has_same_people(side))
+}
+
+impl SideFigures {
+    /// Adds the figures of one dispute, from its outcome in each run.
+    fn add(&mut self, scenario: &Scenario, dispute: &Dispute, outcomes: &[Result<Outcome, Abort>]) {
+        self.note_gaps(dispute, outcomes);
+
+        let mut stopped = Vec::new();
+        let mut withdrawn = Vec::new();
+        for outcome in outcomes {
+            match outcome {
+                Ok(Outcome::Stopped(found)) => stopped.push(found.clone()),
+                Ok(Outcome::Withdrawn(found)) => withdrawn.push(Some(*found)),
+                // The place of a run tells its day to leave.
+                Err(_) => withdrawn.push(None),
+            }
+        }
+
+        let values = |figure: fn(&Withdrawn) -> Option<f64>| -> Vec<Option<f64>> {
+            withdrawn.iter().map(|it| figure(it.as_ref()?)).collect()
+        };
+        match dispute.action {
+            Action::Refuse => self.add_refusals(scenario, &dispute.side, stopped),
+            Action::Leave => {
+                self.leave_money = mean_of(&values(|it| Some(it.money)));
+                self.leave_share = mean_of(&values(|it| it.share));
+            }
+            Action::Withdraw => {
+                let shares = values(|it| it.share);
+                self.withdraw_share = mean_of(&shares);
+                self.withdraw_share_margin = margin(&shares, N_DAYS_TO_LEAVE as usize);
+                self.withdraw_money = mean_of(&values(|it| Some(it.money)));
+                self.refund_money = mean_of(&values(|it| Some(it.refund)));
+                self.n_withdraw_runs = withdrawn.iter().flatten().count() as u64;
+            }
+        }
+    }
+
+    fn add_refusals(&mut self, scenario: &Scenario, side: &Side, runs: Vec<Stopped>) {
+        if !runs.is_empty() {
+            self.n_runs = runs.len() as u64;
+        }
+
+        let if_present: Vec<_> = runs.iter().map(|it| total_stopped(&it.rows_if_present)).collect();
+        let rows: Vec<Vec<RowShare>> = runs.into_iter().map(|it| it.rows).collect();
+        let shares: Vec<_> = rows.iter().map(|it| total_stopped(it)).collect();
+        self.set_stop_shares(&shares, &if_present);
+        self.rows = mean_rows(scenario, side, &rows);
+    }
+
+    /// Sets what the side can stop, from its share in each run, as assumed and at full turnout.
+    fn set_stop_shares(&mut self, shares: &[Option<f64>], if_present: &[Option<f64>]) {
+        self.stop_share = mean_of(shares);
+        self.stop_share_margin = margin(shares, 1);
+        self.stop_share_if_present = mean_of(if_present);
+
+        let notable = self.stop_share.unwrap_or(1.0) + MIN_GAIN_OF_TURNOUT;
+        self.stop_share_full_turnout = self.stop_share_if_present.filter(|it| *it >= notable);
+    }
+
+    /// Takes over the figures on what the same people can stop.
+    fn copy_stopping_from(&mut self, other: SideFigures) {
+        self.stop_share = other.stop_share;
+        self.stop_share_full_turnout = other.stop_share_full_turnout;
+        self.stop_share_if_present = other.stop_share_if_present;
+        self.n_runs = other.n_runs;
+        self.rows = other.rows;
+    }
+
+    /// Counts the failed runs of a dispute, and notes why it has no outcome in some runs.
+    fn note_gaps(&mut self, dispute: &Dispute, outcomes: &[Result<Outcome, Abort>]) {
+        let aborts = || outcomes.iter().filter_map(|it| it.as_ref().err());
+        let n_failed = aborts().filter(|it| matches!(it, Abort::Failure(_))).count() as u64;
+        self.n_failed += n_failed;
+
+        let reason = match aborts().next() {
+            None | Some(Abort::Interruption) => return,
+            Some(Abort::Invalid(reason)) => because_invalid(reason),
+            Some(Abort::Failure(run)) => {
+                format!(" in {} that failed: {}", count_of(n_failed, "run"), run.note)
+            }
+        };
+
+        // Leaving on day 1 and leaving later fail for the same reason.
+        let gap = dispute.describe_gap(&reason);
+        if !self.gaps.contains(&gap) {
+            self.gaps.push(gap);
+        }
+    }
+}
+
+fn mean_of(values: &[Option<f64>]) -> Option<f64> {
+    mean(&values.iter().flatten().copied().collect::<Vec<f64>>())
+}
+
+/// Returns half the width of the 95 % interval of the mean of runs that cycle through `n_turns`
+/// fixed cases, such as the days to leave. Only the spread within a case is chance. Returns `None`
+/// unless every case has two values.
+fn margin(values: &[Option<f64>], n_turns: usize) -> Option<f64> {
+    let mut variance = 0.0;
+    let mut freedom = 0.0;
+    for turn in 0..n_turns {
+        let own: Vec<f64> = values.iter().skip(turn).step_by(n_turns).flatten().copied().collect();
+        let n = own.len() as f64;
+        let spread = sd(&own)?;
+        variance += spread * spread / n;
+        freedom += n - 1.0;
+    }
+    Some(student_quantile(LEVEL, freedom) * variance.sqrt() / n_turns as f64)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::power_balance::SideRole;
+    use std::time::Duration;
+
+    #[test]
+    fn a_failed_run_is_counted_with_its_reason_and_left_out_of_the_figure() {
+        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("it is shipped");
+        let stop = AtomicBool::new(false);
+        let funders = Side::of_role(&[&scenario], SideRole::Funders);
+        let dispute = Dispute::new(&scenario, funders, Action::Refuse).expect("nobody protests");
+
+        let outcomes = [None, Some(Duration::ZERO), None].map(|time_limit| {
+            let mut stager = Stager::new(&scenario, &stop);
+            stager.time_limit = time_limit;
+            stager.stage(&dispute, &Replicate::new(0, None))
+        });
+        let mut figures = SideFigures::default();
+        figures.add(&scenario, &dispute, &outcomes);
+
+        assert_eq!((figures.n_runs, figures.n_failed), (2, 1));
+        let gap = "what the funders can stop is not computed in 1 run that failed: not finished after 0 s";
+        assert_eq!(figures.gaps, [gap]);
+    }
+}
