@@ -24,7 +24,8 @@ impl Pricing<'_> {
     /// `None` if `stop` was set.
     ///
     /// # Errors
-    /// When either version is invalid without its adversary, or the machine has no room for the runs.
+    /// When either version is invalid without its adversary, or the machine has no room for the
+    /// runs.
     pub fn findings(&self, edits: &[Edit]) -> Result<Option<Findings>, Error> {
         Ok(self.findings_with_rows(edits)?.map(|(findings, _)| findings))
     }
