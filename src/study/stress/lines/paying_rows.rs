@@ -17,7 +17,7 @@ pub(super) struct PayingRow<'w> {
     pub world: &'w World<'w>,
     pub kind: &'w Kind,
     pub band: CostBand,
-    /// Whether the requests go beyond the total of a body, to a further stage.
+    /// Whether the requests go beyond the limit of a body, to a further stage.
     pub is_referred: bool,
     pub payment: Payment<'w>,
     askers: BTreeSet<PartyId>,

@@ -28,7 +28,7 @@ pub(crate) const MAX_RING: u32 = 12;
 pub(crate) struct Ring {
     pub kind: String,
     pub band: CostBand,
-    /// Whether the requests go beyond the total of a body, to a further stage.
+    /// Whether the requests go beyond the limit of a body, to a further stage.
     pub is_referred: bool,
     pub payers: Payers,
     pub people: String,
@@ -335,8 +335,15 @@ impl Ring {
             && !other.asks_as_team
             && self.people != other.people;
 
+        // A limit on one request divides a row as a band of costs does.
+        let can_pay_as_much_at_once = match (self.largest_request(), other.largest_request()) {
+            (Some(own), Some(others)) => own >= others,
+            (own, _) => own.is_none(),
+        };
+
         self.can_replace(other)
             && self.bound_on_row() >= other.bound_on_row()
+            && (can_pay_as_much_at_once || !other.is_referred)
             && !has_own_money
             && !is_another_payer
     }
@@ -344,7 +351,7 @@ impl Ring {
     /// Names the requests that the ring can pay for: `purchase up to £50`.
     pub(crate) fn describe_requests(&self, rules: &Scenario) -> String {
         let row = format!("{} {}", rules.called(&self.kind), describe_band(rules, self.band));
-        format!("{}{}", row.trim_end(), if self.is_referred { " beyond the total" } else { "" })
+        format!("{}{}", row.trim_end(), if self.is_referred { " beyond the limit" } else { "" })
     }
 
     /// Returns the silence that the ring needs, as a clause with a leading space, such as ` if
