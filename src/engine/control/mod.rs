@@ -11,7 +11,8 @@
 //! spending controls. `request` builds the game of getting a request paid, with `delegation` for
 //! delegated votes and `stand_ins` for elected seats. `formal_power` takes the mean, and
 //! `known_games` caches solved games. `by_body` divides the result among bodies, `vetoes` counts
-//! who can block alone, and `scope` finds what the measure leaves out.
+//! who can block alone, and `scope` finds what the measure leaves out. `step_seats` has the seats
+//! of the first day, for the counts that reports take from the rules.
 //!
 //! For attacks, `payments` finds the smallest ring that can have a request paid, `unopposed` the
 //! ring that suffices if others stay silent, and `totals` how much the limits allow.
@@ -44,6 +45,8 @@ mod request;
 #[doc(hidden)]
 pub mod scope;
 mod stand_ins;
+#[doc(hidden)]
+pub mod step_seats;
 mod totals;
 mod unopposed;
 mod vetoes;

@@ -5,6 +5,7 @@
 
 use super::{Better, Metric, Topic, Unit, id};
 use folkmoot_base::format::list;
+use folkmoot_base::text::is_plural;
 
 const METRIC_DEFAULTS: Metric = Metric {
     unit: Unit::Share,
@@ -80,8 +81,8 @@ pub enum SideAction {
     Withdraw,
 }
 
-/// A measure of a side that is named by its groups: `stop_share_of_chair+treasurer`, or
-/// `withdraw_share_one_of_partners`.
+/// A measure of a side that is named by its groups: `stop_share_of_chair+treasurer`,
+/// `withdraw_share_one_of_partners` or `stop_share_row_2_of_partners`.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SideMetric<'i> {
@@ -90,6 +91,8 @@ pub struct SideMetric<'i> {
     pub groups: Vec<&'i str>,
     /// Whether the side is one member of its only group.
     pub is_one_member: bool,
+    /// That member's place in the group, counted from 0; `None` for the one who stands for it.
+    pub place: Option<usize>,
 }
 
 impl SideAction {
@@ -125,6 +128,15 @@ impl<'i> SideMetric<'i> {
         let split = |action: SideAction| Some((action, id.strip_prefix(action.prefix())?));
         let (action, side) = split(SideAction::Stop).or_else(|| split(SideAction::Withdraw))?;
 
+        // A run can single out a row that refuses, but none that leaves.
+        if let Some(row) = side.strip_prefix("row_")
+            && action == SideAction::Stop
+        {
+            let (number, group) = row.split_once("_of_")?;
+            let place = Some(number.parse::<usize>().ok()?.checked_sub(1)?);
+            return Some(SideMetric { action, groups: vec![group], is_one_member: true, place });
+        }
+
         let (groups, is_one_member) = match side.strip_prefix("one_of_") {
             Some(group) => (vec![group], true),
             None => (side.strip_prefix("of_")?.split('+').collect(), false),
@@ -132,7 +144,7 @@ impl<'i> SideMetric<'i> {
         if groups.contains(&"") {
             return None;
         }
-        Some(SideMetric { action, groups, is_one_member })
+        Some(SideMetric { action, groups, is_one_member, place: None })
     }
 
     /// Returns the released metric that measures the same of all funders, and has its unit.
@@ -147,14 +159,32 @@ impl<'i> SideMetric<'i> {
     /// Returns the display name, as far as the id tells it.
     pub(super) fn name(&self) -> String {
         let names: Vec<String> = self.groups.iter().map(|it| it.replace('_', " ")).collect();
-        let one_of = if self.is_one_member { "one of " } else { "" };
-        self.action.name(&format!("{one_of}the {}", list(&names)))
+        let groups = list(&names);
+        self.action.name(&match self.place {
+            Some(place) => format!("row {} of the {groups}", place + 1),
+            None if self.is_one_member => one_member_of(&groups),
+            None => format!("the {groups}"),
+        })
     }
 
     pub fn definition(&self) -> String {
         let names: Vec<String> = self.groups.iter().map(|it| format!("`{it}`")).collect();
-        let who = if self.is_one_member { "one member" } else { "all members" };
+        let who = match self.place {
+            Some(place) => format!("row {}", place + 1),
+            None if self.is_one_member => "one member".to_owned(),
+            None => "all members".to_owned(),
+        };
         format!("As `{}`, for {who} of {}.", self.model().id, list(&names))
+    }
+}
+
+/// Names any one member of a group: `one of the partners`, `one member of the office`.
+#[doc(hidden)]
+pub fn one_member_of(group: &str) -> String {
+    if is_plural(group) {
+        format!("one of the {group}")
+    } else {
+        format!("one member of the {group}")
     }
 }
 

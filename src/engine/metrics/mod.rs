@@ -76,7 +76,7 @@ pub use counted_requests::{DECIDED_PER_YEAR, NO_MONEY_SHARE, OVERDUE_SHARE, REQU
 #[doc(hidden)]
 pub use disputes::{DISPUTE_METRICS, dispute_metric_hint, is_dispute_metric};
 #[doc(hidden)]
-pub use disputes::{SideAction, SideMetric};
+pub use disputes::{SideAction, SideMetric, one_member_of};
 #[doc(hidden)]
 pub use follow_up::FollowUp;
 pub use funder_influence::Pull;

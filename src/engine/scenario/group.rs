@@ -8,7 +8,7 @@ use folkmoot_base::units::{BodyId, CellId, Money, PartyId, Point, Ratio, Weight}
 use std::ops::Range;
 
 /// A group of members of one type, with all defaults of its archetype filled in.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Group {
     /// Name in the file; for a cell's members, the cell's name.
     pub name: String,

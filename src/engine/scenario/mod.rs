@@ -234,7 +234,7 @@ pub struct Scenario {
 }
 
 /// A body that decides.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Body {
     /// Name in the file; for a cell, the cell's name.
     pub name: String,

@@ -216,7 +216,7 @@ people! {
 
 /// A delegation: a share of the group's members each delegate to a randomly drawn member of a
 /// group.
-#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "TrustFile")]
 pub struct Trust<G = GroupId> {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 /// A body's meetings. Attendees read unread proposals at the meeting, which uses up their attention
 /// for the following days.
-#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Meetings<T = Ticks> {
     /// Time between two meetings, above 0: the mean if they follow the calendar, and the notice

@@ -86,12 +86,12 @@ fn share_line(
 
 fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
     let side = &power.side;
-    let label = format!("Spending {} can stop", side.who());
+    let label = format!("Spending {} can stop{}", side.who(), side.equal_blockers);
     let mut usual = share_line("stop_share", label, power, |it| it.stop_share);
     for (cell, figures) in usual.cells.iter_mut().zip(&power.by_rule_set) {
         cell.note = describe_parts(figures);
     }
-    usual.short_label = format!("{} can stop", capital(&side.name));
+    usual.short_label = format!("{} can stop{}", capital(&side.name), side.equal_blockers);
     usual.is_detail = results.sets.iter().all(|set| holds_every_vote(set, side));
     if !matches!(side.role, SideRole::Funders | SideRole::Objectors) {
         return vec![usual];
@@ -150,8 +150,10 @@ fn withdrawal(results: &Results, power: &SidePower) -> FormLine {
     let who = if power.side.members > 1 { "all decide" } else { "it decides" };
     let when = describe_time_to_decide(results.sets[0]);
     line.note = format!("of all that would be paid in, if {who} to leave {when}");
-    line.short_label = format!("{} can withdraw", capital(&power.side.name));
-    line.grid_label = format!("{} {when}", line.label);
+    let equals = &power.side.equal_payers;
+    line.short_label = format!("{} can withdraw{equals}", capital(&power.side.name));
+    line.grid_label = format!("{} {when}{equals}", line.label);
+    line.label += equals;
 
     for ((cell, figures), set) in line.cells.iter_mut().zip(&power.by_rule_set).zip(results.sets) {
         let Some((all, refund)) = figures.withdraw_money.zip(figures.refund_money) else {

@@ -3,6 +3,7 @@
 use super::Grid;
 use super::verdict::FormVerdict;
 use crate::grid::Subject;
+use crate::power_balance::standing::Standing;
 use folkmoot_base::units::Money;
 use folkmoot_model::story::authority::Row;
 use serde::Serialize;
@@ -78,31 +79,6 @@ pub struct Clause {
     pub text: String,
     /// Whether another rule set lacks the sentence.
     pub is_changed: bool,
-}
-
-/// What a group can do about a request, if it votes as one against all others.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Standing {
-    NoVote,
-    Elects,
-    Advises,
-    Votes,
-    CanBlock,
-    CanApprove,
-}
-
-impl Standing {
-    pub(super) fn words(self) -> &'static str {
-        match self {
-            Standing::NoVote => "no vote",
-            Standing::Elects => "elects",
-            Standing::Advises => "advises",
-            Standing::Votes => "votes, cannot block",
-            Standing::CanBlock => "can block",
-            Standing::CanApprove => "can approve on its own",
-        }
-    }
 }
 
 impl Subject {

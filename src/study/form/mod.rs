@@ -43,9 +43,10 @@ mod verdict;
 mod workload;
 
 pub use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
+pub use crate::power_balance::standing::Standing;
 pub use event::SimulatedForm;
 pub use html::STYLE;
-pub use line::{Clause, FormCell, FormLine, FormSection, Standing};
+pub use line::{Clause, FormCell, FormLine, FormSection};
 pub use verdict::FormVerdict;
 
 use crate::comparison::finding::Remark;

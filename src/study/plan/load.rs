@@ -166,22 +166,33 @@ impl Plan {
         Ok(())
     }
 
-    /// Refuses the measure of a side with a group that no point has.
+    /// Refuses the measure of a side with a group or a row that no point has.
     fn check_sides(&self, experiment: &Experiment) -> Result<(), Problems> {
         for id in experiment.dispute_metrics() {
             let Some(metric) = SideMetric::parse(id) else { continue };
             let groups = self.points.iter().flat_map(|point| &point.scenario.groups);
-            let known = distinct(groups.map(|group| group.name.as_str()));
-            let Some(unknown) = metric.groups.iter().find(|name| !known.contains(name)) else {
-                continue;
-            };
-
+            let known = distinct(groups.clone().map(|group| group.name.as_str()));
             let span =
                 experiment.top.metrics.iter().find(|it| it.get_ref() == id).map(Spanned::span);
-            let message = format!("expected a group of the scenario in `{id}`, found `{unknown}`");
-            let hint = did_you_mean(unknown, &known)
-                .unwrap_or_else(|| format!("the groups are `{}`", known.join("`, `")));
-            return Err(experiment.document.problem(span, message).hint(hint).into());
+
+            if let Some(unknown) = metric.groups.iter().find(|name| !known.contains(name)) {
+                let message =
+                    format!("expected a group of the scenario in `{id}`, found `{unknown}`");
+                let hint = did_you_mean(unknown, &known)
+                    .unwrap_or_else(|| format!("the groups are `{}`", known.join("`, `")));
+                return Err(experiment.document.problem(span, message).hint(hint).into());
+            }
+
+            let own = groups.filter(|group| metric.groups.contains(&group.name.as_str()));
+            let n_rows = own.map(|group| group.count as usize).max().unwrap_or(0);
+            if let Some(place) = metric.place
+                && place >= n_rows
+            {
+                let message =
+                    format!("expected a row from 1 to {n_rows} in `{id}`, found {}", place + 1);
+                let hint = "count the rows of the group's table from 1, without its header";
+                return Err(experiment.document.problem(span, message).hint(hint).into());
+            }
         }
         Ok(())
     }

@@ -21,7 +21,9 @@ pub(super) struct LargestFunder<'s> {
     /// out such a member.
     pub listed: Option<PartyId>,
     /// Whether a member of another group pays as much.
-    is_tied: bool,
+    pub is_tied: bool,
+    /// The number of members who pay as much, this one included.
+    pub n_equals: u32,
     /// Whether no other group counts as a funder.
     is_alone: bool,
 }
@@ -42,15 +44,18 @@ impl<'s> LargestFunder<'s> {
                 share: payment / total,
                 listed,
                 is_tied: false,
+                n_equals: n_paying_most(group),
                 is_alone: funders.len() == 1,
             });
         }
 
         let most = all.iter().map(|it| it.share).fold(0.0, f64::max);
-        let is_tied = all.iter().filter(|it| it.share > most - TIE).count() > 1;
+        let equals = all.iter().filter(|it| it.share > most - TIE);
+        let is_tied = equals.clone().count() > 1;
+        let n_equals = equals.map(|it| it.n_equals).sum();
         let largest =
             all.into_iter().reduce(|best, it| if it.precedes(&best) { it } else { best })?;
-        Some(LargestFunder { is_tied, ..largest })
+        Some(LargestFunder { is_tied, n_equals, ..largest })
     }
 
     /// Finds the member with the largest share under any of several rule sets, among their largest
@@ -78,11 +83,24 @@ impl<'s> LargestFunder<'s> {
     }
 }
 
+/// Counts the members of a group who have its largest pledge.
+fn n_paying_most(group: &Group) -> u32 {
+    let pledges = pledges_of_rows(group);
+    let largest = pledges.iter().copied().fold(0.0, f64::max);
+    let n_smaller = pledges.iter().filter(|pledge| **pledge < largest).count();
+    group.count.saturating_sub(n_smaller as u32)
+}
+
+fn pledges_of_rows(group: &Group) -> Vec<f64> {
+    let (usual, _) = group.pledge.moments();
+    group.members.iter().map(|it| it.pledge.unwrap_or(usual)).collect()
+}
+
 /// Returns the most that one member contributes to what its group has `paid`, with that member's
 /// row if the pledges in a table differ.
 fn largest_payment(scenario: &Scenario, group: &Group, paid: f64) -> (f64, Option<PartyId>) {
     let (usual, _) = group.pledge.moments();
-    let pledges: Vec<f64> = group.members.iter().map(|it| it.pledge.unwrap_or(usual)).collect();
+    let pledges = pledges_of_rows(group);
     let largest = pledges.iter().copied().reduce(f64::max).unwrap_or(usual);
 
     let days = scenario.clock.days(scenario.horizon);

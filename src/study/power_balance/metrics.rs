@@ -59,7 +59,10 @@ fn parse_dispute(sets: &[&Scenario], id: &str) -> Option<(Action, Side)> {
             SideAction::Withdraw => Action::Withdraw,
         };
         let side = match metric.groups[..] {
-            [group] if metric.is_one_member => Side::of_member(sets, group),
+            [group] if metric.is_one_member => match metric.place {
+                Some(place) => Side::of_place(sets, group, place),
+                None => Side::of_member(sets, group),
+            },
             _ => Side::of_groups(
                 sets,
                 SideRole::Groups,

@@ -18,8 +18,9 @@
 //!
 //! The counts need no runs: `voting_power` and `holders` say who pays and who decides,
 //! `step_counts` how few members can approve or block a stage, `absence` how few can stop it by
-//! staying away, and `route_game` who can block a whole route. `side_lines` and `working` put
-//! results into words, `released` fills the JSON key `lines`, and `file` stores `sides.csv`.
+//! staying away, `route_game` who can block a whole route, and `row_games` what some members can
+//! do on a row. `side_lines` and `working` put results into words,
+//! `released` fills the JSON key `lines`, and `file` stores `sides.csv`.
 //!
 //! `authority` adds the figures of the runs to the table of who decides what, and `authority_text`
 //! lays that table out.
@@ -43,14 +44,16 @@ mod point_runs;
 
 mod released;
 pub(crate) mod route_game;
-pub(crate) mod row_way;
+#[doc(hidden)]
+pub mod row_games;
 mod runner;
 mod side_lines;
+mod side_measures;
 mod sides;
 mod staging;
+pub(crate) mod standing;
 pub(crate) mod step_counts;
 pub(crate) mod step_pairs;
-pub(crate) mod step_seats;
 mod sweep_sides;
 mod voting_power;
 pub(crate) mod watched_rows;
@@ -65,8 +68,9 @@ pub use released::{Measure, PowerLine};
 pub use runner::DisputeRunner;
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
+pub(crate) use side_measures::{SideMeasure, side_measures};
 pub use sweep_sides::describe_full_turnout;
-pub(crate) use sweep_sides::{SideMeasure, describe_sides, side_measures, sweep_metrics};
+pub(crate) use sweep_sides::{describe_sides, sweep_metrics};
 
 pub use sides::{Side, SideRole};
 pub use staging::leaving_edit;
@@ -212,9 +216,11 @@ impl Rights {
         Ok(self)
     }
 
-    /// Returns the sides of which a report shows what they can stop.
+    /// Returns the sides of which a report shows what they can stop. Those who approve come first.
     pub fn disputing(&self) -> impl DoubleEndedIterator<Item = &SidePower> + Clone {
-        self.sides.iter().filter(|power| power.side.shows_stopping)
+        let shown = self.sides.iter().filter(|power| power.side.shows_stopping);
+        let approves = |power: &&SidePower| power.side.part == sides::StaffPart::Approvers;
+        shown.clone().filter(approves).chain(shown.filter(move |power| !approves(power)))
     }
 
     /// Returns whether a report has a share to show that some side can stop.

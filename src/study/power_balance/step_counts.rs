@@ -2,12 +2,12 @@
 //! stop it by absence. The stage's own rule is asked about ever more of the heaviest seats, so no
 //! threshold is stated twice. Nobody abstains, and nobody sends a proxy.
 
-use super::step_seats::StageSeats;
 use folkmoot_base::power::{Acts, Compound, Participants, Seat};
 use folkmoot_base::rules::meeting_quorum::{Attendees, Presence, QuorumWeight};
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, GameForm, Guard, Next, Side, Stage};
 use folkmoot_base::units::{Money, PartyId, SourceId, StageId, Ticks};
+use folkmoot_model::control::step_seats::StageSeats;
 use folkmoot_model::control::without_casting_vote;
 use folkmoot_model::scenario::Meetings;
 use folkmoot_model::world::World;

@@ -1,8 +1,9 @@
 //! The sides in a sweep or a lever table, where each is known by the ids of its metrics.
 
 use super::dispute::Action;
-use super::metrics::{DisputeMetric, Figure};
-use super::sides::{group_name, is_stop_share_settled};
+use super::metrics::DisputeMetric;
+use super::side_measures::MeasuredSide;
+use super::sides::group_name;
 use super::{DisputeMetrics, DisputeRunner, Side, SidePower, SideRole};
 use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_model::metrics::{SideAction, id};
@@ -54,48 +55,13 @@ pub(crate) fn sweep_metrics(sets: &[&Scenario], is_only_exit: bool) -> Vec<Strin
     let never = AtomicBool::new(false);
     let mut ids = distinct(ids);
     ids.retain(|id| sets.iter().any(|set| DisputeMetrics::new(set, [id], &never).n_runs() > 0));
-    ids
-}
 
-/// What a report on a sweep says of one measure of a side.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct SideMeasure {
-    pub id: String,
-    /// The measure's name, with the side as people call it; `None` if the released name serves.
-    pub label: Option<String>,
-    /// Whether an earlier measure has the same people do the same.
-    pub is_repeated: bool,
-    /// Whether the rules alone keep the measure from moving.
-    pub is_settled: bool,
-}
-
-/// Describes the measures of a dispute among some ids, in their order.
-pub(crate) fn side_measures(sets: &[&Scenario], ids: &[&String]) -> Vec<SideMeasure> {
-    let mut earlier: Vec<DisputeMetric> = Vec::new();
-    let mut measures = Vec::new();
-    for id in ids {
-        let Some(metric) = DisputeMetric::parse(sets, id) else { continue };
-        let DisputeMetric { ref side, action, figure } = metric;
-
-        // The released measure of the largest funder's exit has a name of its own.
-        let is_named_by_side = *id != id::WITHDRAW_SHARE_LEAD && figure == Figure::Share;
-        let label = match action {
-            Action::Refuse => Some(SideAction::Stop.name(&side.who())),
-            Action::Withdraw if is_named_by_side => Some(SideAction::Withdraw.name(&side.who())),
-            _ => None,
-        };
-
-        measures.push(SideMeasure {
-            id: (*id).clone(),
-            label,
-            is_repeated: earlier.iter().any(|it| {
-                (it.action, it.figure) == (action, figure) && it.side.has_same_people(side)
-            }),
-            is_settled: action == Action::Refuse && is_stop_share_settled(side, sets),
-        });
-        earlier.push(metric);
+    let measures = MeasuredSide::all_of(sets, &Vec::from_iter(&ids));
+    let shifting = measures.iter().filter(|it| it.yields_to_fixed_people(&measures));
+    for measure in shifting {
+        ids.retain(|id| *id != measure.id);
     }
-    measures
+    ids
 }
 
 /// Says what the sides of these metrics can stop under a scenario if they always take part, where
@@ -138,16 +104,18 @@ pub(crate) fn describe_sides(scenario: &Scenario, ids: &[&String]) -> Vec<String
         ids.iter().filter_map(|id| DisputeMetric::parse(&[scenario], id))
     {
         let names: Vec<String> =
-            side.groups.iter().map(|key| format!("the {}", group_name(&[scenario], key))).collect();
+            side.groups.iter().map(|key| group_name(&[scenario], key)).collect();
+        let is_named_by_groups = side.name == list(&names);
         let who = if names.len() > MAX_NAMED_GROUPS {
             count_of(side.members, "member")
         } else {
-            list(&names)
+            list(&names.iter().map(|name| format!("the {name}")).collect::<Vec<_>>())
         };
 
         match side.role {
             _ if names.is_empty() => {}
-            SideRole::Funders | SideRole::Staff if names.len() > 1 => {
+            SideRole::Staff if side.approvers(&[scenario]).is_some() => {}
+            SideRole::Funders | SideRole::Staff if !is_named_by_groups => {
                 sentences.push(format!("The {} are {who}.", side.name))
             }
             SideRole::Lead if side.name != "lead funder" => {

@@ -112,10 +112,7 @@ fn many_groups_and_a_long_question_still_fit() {
         .chain(["small.toml", "--replicates", "3"])
         .collect();
     let text = summary(&place, &args);
-    assert!(
-        text.contains("  funders (6) ") && text.contains("  non-funders who decide ("),
-        "{text}"
-    );
+    assert!(text.contains("  funders (6) ") && text.contains("  partners (26) "), "{text}");
 }
 
 #[test]

@@ -140,7 +140,8 @@ fn a_copied_row_without_a_vote_still_elects() {
     assert_eq!([&election["by"], &election["seats"]], [&json!("residents"), &json!(3)]);
 
     let route = rules["decisions"]["grant"]["route"].as_array().expect("it is a list");
-    assert_eq!(Vec::from_iter(route.iter().map(|step| &step["vote"]["body"])), ["board"]);
+    let bodies: Vec<_> = route.iter().map(|step| &step["vote"]["body"]).collect();
+    assert_eq!(bodies, ["board"]);
 }
 
 #[track_caller]

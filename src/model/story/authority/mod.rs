@@ -9,8 +9,12 @@ mod accounts;
 mod bodies;
 mod course;
 mod differences;
+#[doc(hidden)]
+pub mod row_way;
 mod rule_words;
 mod scope;
+#[doc(hidden)]
+pub mod seating;
 mod way;
 
 pub use accounts::Account;
@@ -68,8 +72,8 @@ pub struct Row {
     pub is_round: bool,
     /// For each rule set, the stages that the row's requests pass, in order.
     pub ways: Vec<Vec<Cell>>,
-    /// For each rule set, whether the row's stages, bodies, limits or accounts differ from those of
-    /// the first rule set.
+    /// For each rule set, whether the row's stages, bodies, votes, limits or accounts differ from
+    /// those of the first rule set.
     pub is_changed: Vec<bool>,
     /// The bodies that decide or judge in this row under any rule set, by their names in the file.
     #[serde(skip)]
@@ -169,6 +173,7 @@ impl AuthorityTable {
             }
             differences.push(others.lines);
         }
+        seating::mark_changed_rows(&mut rows, &sets);
 
         let mut changes = sets.iter().flat_map(|set| &set.changes);
         let has_phases = changes.any(|it| !it.never && !it.is_attack && !it.edits.is_empty());

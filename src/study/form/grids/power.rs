@@ -2,12 +2,13 @@
 
 use super::columns::{self, Column, DASH, name_rows_among};
 use crate::form::rules::groups::{GroupColumn, Groups};
-use crate::form::rules::standing::{GroupStanding, Reach, SeatShare};
 use crate::form::rules::{RowWays, name_rows};
 use crate::form::{FormLine, Grid, GridBlock, GridCell, GridLine, Standing};
 use crate::power_balance::authority::side_name;
+use crate::power_balance::row_games::{GroupStanding, Reach, SeatShare};
 use folkmoot_base::format::{count, distinct, joined, percent};
 use folkmoot_base::text::capital;
+use folkmoot_model::control::step_seats::members_of;
 use folkmoot_model::story::authority::Row;
 
 /// The groups of one line.
@@ -150,7 +151,8 @@ fn holders(groups: &Groups) -> Vec<Holder> {
 fn seat_columns<'r>(own: &GroupColumn<'r>, holders: &[&[usize]]) -> Vec<Column<'r>> {
     let seats_of = |groups: &&[usize]| -> Vec<SeatShare> {
         let games = own.games.iter().filter_map(|(_, games)| games.as_ref());
-        games.flat_map(|games| games.seats_of(groups)).collect()
+        let members = members_of(own.scenario, groups);
+        games.flat_map(|games| games.seats_of(&members)).collect()
     };
     let seats: Vec<Vec<SeatShare>> = holders.iter().map(seats_of).collect();
     let shared = seats.iter().flatten().filter(|it| it.n_own < it.n_seats);
@@ -183,7 +185,9 @@ fn standing_columns<'r>(own: &GroupColumn<'r>, holders: &[&[usize]]) -> Vec<Colu
         let Some(games) = games else { continue };
         let cell = |groups: &&[usize]| match groups {
             [] => vec!["no such group".to_owned()],
-            _ => games.standing_of(groups).map_or(vec!["not computed".to_owned()], describe),
+            _ => games
+                .standing_of(&members_of(own.scenario, groups))
+                .map_or(vec!["not computed".to_owned()], describe),
         };
         let cells = holders.iter().map(cell).collect();
         columns.push(Column { subject: String::new(), rows: vec![row], cells });

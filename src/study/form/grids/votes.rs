@@ -5,14 +5,14 @@ use crate::form::rules::steps::StepOnWay;
 use crate::form::rules::{RowWays, gather, name_rows};
 use crate::form::{Grid, GridLine};
 use crate::power_balance::authority::side_name;
-use crate::power_balance::row_way::RowWay;
 use crate::power_balance::step_counts::{Fewest, StepCounts};
-use crate::power_balance::step_seats::{body_name, members};
 use folkmoot_base::format::{count, distinct, list};
 use folkmoot_base::rules::{Asks, Ending, Mechanism};
 use folkmoot_base::text::capital;
+use folkmoot_model::control::step_seats::{body_name, members};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::Row;
+use folkmoot_model::story::authority::row_way::RowWay;
 
 const LINES: [(&str, &str); 5] = [
     ("quorum", "Must take part (quorum)"),

@@ -2,11 +2,12 @@
 
 use super::join_rows;
 use crate::form::rules::groups::{GroupColumn, Groups};
-use crate::form::rules::standing::{GroupStanding, Reach, SeatShare};
 use crate::form::rules::{NO_SUCH_DECISION, RowWays, gather, name_rows};
 use crate::form::{FormCell, FormLine, Standing, Subject};
+use crate::power_balance::row_games::{GroupStanding, Reach, SeatShare};
 use folkmoot_base::format::{count, distinct, percent};
 use folkmoot_base::text::capital;
+use folkmoot_model::control::step_seats::members_of;
 use folkmoot_model::story::authority::Row;
 
 pub(in crate::form) fn lines(groups: &Groups, rows: &[RowWays]) -> Vec<FormLine> {
@@ -56,12 +57,15 @@ impl GroupColumn<'_> {
             return FormCell::of_text("no such group");
         }
 
+        let members = members_of(self.scenario, groups);
         let mut cells = Vec::new();
         let mut seats = Vec::new();
         for (row, games) in &self.games {
-            let cell = games.as_ref().map(|games| cell_of(games.standing_of(groups)));
+            let cell = games.as_ref().map(|games| cell_of(games.standing_of(&members)));
             cells.push((cell.unwrap_or(FormCell::of_text(NO_SUCH_DECISION)), *row));
-            seats.extend(games.iter().flat_map(|games| games.seats_of(groups)).map(describe_seats));
+            seats.extend(
+                games.iter().flat_map(|games| games.seats_of(&members)).map(describe_seats),
+            );
         }
         FormCell { note: distinct(seats).join("; "), ..join_rows(self.scenario, &cells) }
     }

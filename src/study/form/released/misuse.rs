@@ -3,7 +3,7 @@
 use crate::form::rules::rings::{PayingRow, RowRings, ThinMeeting, limits_of_ring};
 use crate::form::rules::{NO_SUCH_DECISION, gather, name_rows};
 use crate::form::{FormCell, FormLine, Subject};
-use crate::power_balance::row_way::RowWay;
+use folkmoot_model::story::authority::row_way::RowWay;
 
 use crate::stress::Ring;
 use folkmoot_base::format::count;

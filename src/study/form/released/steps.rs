@@ -4,16 +4,16 @@ use super::step_cells::StepCells;
 use crate::form::rules::steps::StepOnWay;
 use crate::form::rules::{RowWays, gather, name_rows};
 use crate::form::{FormCell, FormLine, Subject};
-use crate::power_balance::row_way::RowWay;
 use crate::power_balance::step_pairs::{pair_steps, resemblance};
-use crate::power_balance::step_seats::body_name;
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
+use folkmoot_model::control::step_seats::body_name;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::Row;
+use folkmoot_model::story::authority::row_way::RowWay;
 
 const HEADING: &str = "How few it takes at each step";
 

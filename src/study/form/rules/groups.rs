@@ -1,10 +1,11 @@
 //! The groups that pay or have a say on some rows, with their money and their voting games.
 
 use super::RowWays;
-use super::standing::RowGames;
 use crate::form::Standing;
+use crate::power_balance::row_games::RowGames;
 use folkmoot_base::format::{distinct, percent};
 use folkmoot_model::control::by_body::money_by_group;
+use folkmoot_model::control::step_seats::members_of;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::Row;
 
@@ -90,9 +91,10 @@ impl GroupColumn<'_> {
 
     /// Returns whether a group may have any standing above "no vote" on the rows.
     pub(in crate::form) fn has_say(&self, group: usize) -> bool {
+        let members = members_of(self.scenario, &[group]);
         let mut games = self.games.iter().filter_map(|(_, games)| games.as_ref());
         games.any(|games| {
-            games.standing_of(&[group]).is_none_or(|it| {
+            games.standing_of(&members).is_none_or(|it| {
                 it.within.max(it.beyond) > Standing::NoVote || it.reviews_instalments
             })
         })

@@ -3,13 +3,13 @@
 use super::{NO_SUCH_DECISION, RowWays, pays_out};
 use crate::form::released::join_rows;
 use crate::form::{FormCell, FormLine, Subject};
-use crate::power_balance::row_way::RowWay;
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{MainWay, Visit};
 use folkmoot_base::rules::{Asks, Ending, Stage, Step, route};
 use folkmoot_base::units::Ticks;
 use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::row_way::RowWay;
 use folkmoot_model::story::words::length;
 
 const LABEL: &str = "An outvoted funder can leave with a refund before the request is paid";

@@ -12,16 +12,16 @@
 pub(super) mod groups;
 mod leaving;
 pub(super) mod rings;
-pub(super) mod standing;
 pub(super) mod steps;
 
 use super::{FROM_THE_RULES, FormSection, grids, released};
-use crate::power_balance::row_way::{RowWay, seeded};
 use crate::requests::demand::HonestDemand;
 use crate::stress::Rings;
 use folkmoot_model::control::CostBand;
+use folkmoot_model::control::step_seats::seeded;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::row_way::RowWay;
 use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
 use groups::Groups;
 use rings::PayingRow;

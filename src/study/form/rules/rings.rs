@@ -2,7 +2,6 @@
 
 use super::RowWays;
 use crate::form::FormCell;
-use crate::power_balance::row_way::RowWay;
 use crate::power_balance::step_counts::{Fewest, StepCounts};
 use crate::quantity::Scale;
 use crate::stress::{Ring, Rings};
@@ -11,6 +10,7 @@ use folkmoot_base::units::Money;
 use folkmoot_model::control::Total;
 use folkmoot_model::scenario::{Period, Scenario};
 use folkmoot_model::story::authority::Row;
+use folkmoot_model::story::authority::row_way::RowWay;
 use folkmoot_model::story::period_in_words;
 use std::cmp::Reverse;
 

@@ -1,14 +1,14 @@
 //! The steps on the way of a row: who is asked, when, and what follows a refusal.
 
 use super::gather;
-use crate::power_balance::row_way::{RowWay, StreamWay};
 use crate::power_balance::step_counts::Fewest;
-use crate::power_balance::step_seats::{StageSeats, body_name};
 use folkmoot_base::format::list;
 use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_base::units::BodyId;
+use folkmoot_model::control::step_seats::{StageSeats, body_name};
+use folkmoot_model::story::authority::row_way::{RowWay, StreamWay};
 use folkmoot_model::story::members_in_words;
 use std::cmp::Reverse;
 

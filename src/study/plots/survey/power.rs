@@ -98,7 +98,12 @@ impl Survey {
             (0..self.drawn).filter(|at| self.metrics[*at].is_stop_share()).collect();
         sides.stable_sort_by_key(|at| self.is_omitted(&self.metrics[*at]));
 
-        let moving = sides.iter().copied().rev().filter(|at| size(at) > 1.0);
+        let is_replaced = |at: &usize| {
+            self.context
+                .side_measure(&self.metrics[*at].measure.id)
+                .is_some_and(|it| it.is_replaced)
+        };
+        let moving = sides.iter().copied().rev().filter(|at| size(at) > 1.0 && !is_replaced(at));
         moving.max_by(|one, other| size(one).total_cmp(&size(other))).or(sides.first().copied())
     }
 
@@ -119,15 +124,15 @@ impl Survey {
         if self.is_power_fixed() { self.absentees.as_ref() } else { None }
     }
 
-    /// Returns whether a measure of a side is left to the tables: it repeats another, or the rules
-    /// alone keep it still.
+    /// Returns whether a measure of a side is left to the tables: another stands in its place, or
+    /// the rules alone keep it still.
     pub(super) fn is_omitted(&self, seen: &Response) -> bool {
         // While money is left, an exit costs no work by the end of the run, but only later.
         if seen.measure.id == id::WORK_AFTER_EXIT_SHARE {
             return self.metrics.len() > 1;
         }
         let measure = self.context.side_measure(&seen.measure.id);
-        measure.is_some_and(|it| it.is_repeated || it.is_settled && !seen.counts())
+        measure.is_some_and(|it| it.is_replaced || it.is_settled && !seen.counts())
     }
 
     /// Returns the columns of the table of settings. Of the measures of a dispute, it has those

@@ -6,21 +6,26 @@
 //! 2. Where a step or the terms of exit differ between the rule sets, those who hold that right are
 //!    a side too, and so is one of them, if one member can block or leave alone (`changes`).
 //! 3. So is a group that can block a changed row under one rule set and not under another, unless a
-//!    side already listed can block just the same rows (`changes`).
+//!    side already listed can block just the same rows (`blockers`).
 //! 4. A report shows the same people once, and shows a dispute if two sides have a seat or money to
 //!    withdraw, or somebody may object (`shown`).
 //!
-//! `side` has what a side is and what it is called, and `seats` who decides on spending.
+//! `side` has what a side is, `names` what it is called, `lone_member` who acts alone for a group,
+//! and `seats` who decides on spending.
 
+mod blockers;
 mod changes;
+mod lone_member;
+mod names;
 mod roles;
 mod seats;
 mod shown;
 mod side;
 
+pub(super) use names::group_name;
 pub(super) use seats::{deciding_body_ids, has_seat};
 pub(crate) use shown::{is_stop_share_settled, must_approve_everything};
-pub(super) use side::group_name;
+pub(super) use side::StaffPart;
 pub use side::{Side, SideRole};
 
 use folkmoot_model::scenario::Scenario;
@@ -38,14 +43,25 @@ impl Side {
         {
             sides[at..].rotate_left(1);
         }
-        for bloc in roles::blocs(sets) {
-            add(&mut sides, bloc);
+        let blocs = roles::blocs(sets);
+        for bloc in &blocs {
+            add(&mut sides, bloc.clone());
+        }
+
+        // The staff come first, if there are any. A declared bloc is shown as it is.
+        if let Some(staff) = sides.first_mut()
+            && let Some(approvers) = staff.approvers(sets)
+        {
+            if !blocs.iter().any(|bloc| bloc.has_same_people(staff)) {
+                staff.part = StaffPart::Joint;
+            }
+            add(&mut sides, approvers).part = StaffPart::Approvers;
         }
 
         if sets.len() > 1 {
             changes::add_holders(&mut sides, sets);
         }
-        side::make_names_unique(&mut sides, sets);
+        names::make_unique(&mut sides, sets);
         shown::mark(&mut sides, sets);
         sides
     }

@@ -1,5 +1,7 @@
-//! The sides that a single rule set has: the four released roles, and the declared blocs.
+//! The sides that a single rule set has: the four released roles, the approvers among the staff,
+//! and the declared blocs.
 
+use super::names::filled_body;
 use super::seats::{objecting_groups, seated_groups};
 use super::side::{Side, SideRole, names_where};
 use crate::power_balance::largest_funder::LargestFunder;
@@ -30,6 +32,27 @@ impl Side {
             SideRole::Groups | SideRole::Member => Vec::new(),
         };
         Side::of_groups(sets, role, groups)
+    }
+
+    /// Returns those of the staff who approve, by the name of their body if they fill one; `None`
+    /// unless the side is the staff, and also has members who may only object.
+    pub(crate) fn approvers(&self, sets: &[&Scenario]) -> Option<Side> {
+        if self.role != SideRole::Staff {
+            return None;
+        }
+
+        let objectors = Side::of_role(sets, SideRole::Objectors);
+        let mut groups = self.groups.clone();
+        groups.retain(|group| !objectors.groups.contains(group));
+        if groups.is_empty() || groups.len() == self.groups.len() {
+            return None;
+        }
+
+        let mut side = Side::of_groups(sets, SideRole::Groups, groups);
+        if let Some(body) = filled_body(sets, &side.groups) {
+            side.name = body;
+        }
+        Some(side)
     }
 
     /// Returns whether any of the side's funders has a refund or a payment to come.

@@ -1,6 +1,7 @@
 //! Who has a seat in a body that decides on spending.
 
 use super::side::{Side, names_where};
+use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route::{self, Decider, Judge};
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, GroupId};
@@ -17,6 +18,10 @@ impl Side {
     /// Returns whether the side has a seat in a body that decides on spending, other than the
     /// bodies in `without`.
     pub(crate) fn has_deciding_seat(&self, scenario: &Scenario, without: &[BodyId]) -> bool {
+        if self.row.is_some() && self.members_in(scenario).is_empty() {
+            return false;
+        }
+
         let bodies = deciding_body_ids(scenario).filter(|id| !without.contains(id));
         bodies
             .flat_map(|id| &scenario.bodies[id.idx()].groups_in_any_version)
@@ -54,7 +59,19 @@ fn groups_with_seats(scenario: &Scenario, is_allowed: &dyn Fn(BodyId) -> bool) -
     })
 }
 
-pub(super) fn is_team(scenario: &Scenario, group: GroupId) -> bool {
+/// Returns the groups that sit in a body under any rule set, without the teams.
+pub(super) fn groups_of(sets: &[&Scenario], body: &str) -> Vec<String> {
+    let mut groups = Vec::new();
+    for set in sets {
+        for body in set.bodies.iter().filter(|it| it.name == body) {
+            groups
+                .extend(names_where(set, &|id, _| body.groups.contains(&id) && !is_team(set, id)));
+        }
+    }
+    distinct(groups)
+}
+
+fn is_team(scenario: &Scenario, group: GroupId) -> bool {
     scenario.cells.iter().any(|cell| cell.group == group)
 }
 

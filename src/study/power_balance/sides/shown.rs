@@ -24,7 +24,7 @@ pub(super) fn mark(sides: &mut [Side], sets: &[&Scenario]) {
     let has_refund = sets.iter().any(|set| set.organisation.exit.takes != Takes::Nothing);
     for (side, counts) in sides.iter_mut().zip(counts) {
         let is_settled = sets.len() > 1 && is_stop_share_settled(side, sets);
-        side.shows_stopping = has_dispute && counts && !is_settled;
+        side.shows_stopping = has_dispute && counts && !is_settled && !side.is_replaced();
         side.shows_leaving |= side.role == SideRole::Funders && has_refund;
     }
 }

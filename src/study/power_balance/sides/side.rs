@@ -1,14 +1,14 @@
 //! A side of a dispute: who is on it, its id and its name.
 
-use folkmoot_base::format::list;
+use super::lone_member::{TableRow, lone_member};
+use super::names::name_of;
+use folkmoot_base::format::distinct;
 use folkmoot_base::units::{GroupId, PartyId};
-use folkmoot_model::control::by_body::{funding_groups, money_by_group, payment_per_member};
+use folkmoot_model::control::by_body::{money_by_group, payment_per_member};
+use folkmoot_model::metrics::one_member_of;
 use folkmoot_model::scenario::{Group, Scenario};
 use folkmoot_model::story::words::has_proper_name;
 use serde::Serialize;
-
-/// The most groups that the name of a side lists.
-const MAX_NAMED_GROUPS: usize = 3;
 
 /// The part that a side plays in a dispute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -37,7 +37,8 @@ pub struct Side {
     /// The side's groups, by their names in the scenario file.
     pub groups: Vec<String>,
     pub members: u32,
-    /// Who is on the side: `funders`, `lead`, `staff`, `of_chair+treasurer` or `one_of_partners`.
+    /// Who is on the side: `funders`, `lead`, `staff`, `of_chair+treasurer`, `one_of_partners` or
+    /// `row_2_of_partners`.
     pub id: String,
     /// Whether the side is one member of a larger group.
     #[serde(skip)]
@@ -57,6 +58,30 @@ pub struct Side {
     /// Whether a comparison of these rule sets shows what the side can withdraw.
     #[serde(skip)]
     pub shows_leaving: bool,
+    /// The member's row, if the side is another member of a table than the one who stands for it.
+    #[serde(skip)]
+    pub(crate) row: Option<TableRow>,
+    /// The side's part in telling those who approve from those who may only object.
+    #[serde(skip)]
+    pub(crate) part: StaffPart,
+    /// How many can block what the side can, to follow its label: ` (40 have this right)`. It is
+    /// empty unless the side stands for other groups too.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub equal_blockers: String,
+    /// How many pay as much as the side, in the same form: ` (twelve pay as much)`.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub equal_payers: String,
+}
+
+/// The staff can join a body that approves to those who may object to its decisions. Reports then
+/// show the approvers in their place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StaffPart {
+    Joint,
+    Approvers,
+    Neither,
 }
 
 impl SideRole {
@@ -100,6 +125,10 @@ impl Side {
             has_changed_right: false,
             shows_stopping: false,
             shows_leaving: false,
+            row: None,
+            part: StaffPart::Neither,
+            equal_blockers: String::new(),
+            equal_payers: String::new(),
         }
     }
 
@@ -107,8 +136,47 @@ impl Side {
     pub(crate) fn of_member(sets: &[&Scenario], group: &str) -> Side {
         let whole = Side::of_groups(sets, SideRole::Member, vec![group.to_owned()]);
         let is_part_of_group = versions(sets, group).any(|it| it.count != 1);
-        let name = if is_part_of_group { format!("one of the {}", whole.name) } else { whole.name };
+        let name = if is_part_of_group { one_member_of(&whole.name) } else { whole.name };
         Side { name, members: 1, id: format!("one_of_{group}"), is_part_of_group, ..whole }
+    }
+
+    /// Returns the side of the member at a place in a group's table, counted from 0. It has no
+    /// groups if no rule set has that row.
+    pub(crate) fn of_place(sets: &[&Scenario], group: &str, place: usize) -> Side {
+        let rows = distinct(versions(sets, group).map(|it| TableRow::of(it, place)));
+        let row = match &rows[..] {
+            [same] => same.clone(),
+            _ => TableRow { place, name: None },
+        };
+
+        let mut side = Side::of_row(sets, group, row);
+        if sets.iter().all(|set| side.members_in(set).is_empty()) {
+            side.groups.clear();
+        }
+        side
+    }
+
+    /// Returns the side of one row of a group's table.
+    pub(super) fn of_row(sets: &[&Scenario], group: &str, mut row: TableRow) -> Side {
+        // The id must not depend on the order of the rule sets.
+        row.place =
+            versions(sets, group).filter_map(|it| row.place_in(it)).min().unwrap_or(row.place);
+
+        let whole = Side::of_groups(sets, SideRole::Member, vec![group.to_owned()]);
+        let number = row.place + 1;
+        Side {
+            name: row.name.clone().unwrap_or_else(|| format!("row {number} of the {}", whole.name)),
+            members: 1,
+            id: format!("row_{number}_of_{group}"),
+            is_part_of_group: true,
+            row: Some(row),
+            ..whole
+        }
+    }
+
+    /// Returns whether reports show those of the side who approve, and not the side itself.
+    pub(crate) fn is_replaced(&self) -> bool {
+        self.part == StaffPart::Joint && !self.has_changed_right
     }
 
     /// Returns the side's name as the subject of a sentence: `the funders`, `one of the partners`.
@@ -126,7 +194,9 @@ impl Side {
     }
 
     pub(crate) fn has_same_people(&self, other: &Side) -> bool {
-        self.is_part_of_group == other.is_part_of_group && are_same(&self.groups, &other.groups)
+        self.is_part_of_group == other.is_part_of_group
+            && self.row == other.row
+            && are_same(&self.groups, &other.groups)
     }
 
     /// Returns the names of the side's groups that exist in a rule set.
@@ -135,8 +205,12 @@ impl Side {
     }
 
     /// Returns the side's members on the first day, in the order of their ids.
-    pub(crate) fn members_in(&self, scenario: &Scenario) -> Vec<PartyId> {
+    #[doc(hidden)]
+    pub fn members_in(&self, scenario: &Scenario) -> Vec<PartyId> {
         let groups = scenario.groups.iter().filter(|group| self.groups.contains(&group.name));
+        if let Some(row) = &self.row {
+            return groups.filter_map(|group| row.member_in(group)).collect();
+        }
         if self.is_part_of_group {
             return groups.filter_map(lone_member).collect();
         }
@@ -156,25 +230,6 @@ impl Side {
     }
 }
 
-/// Returns the member who stands for a group: the first, or the row of a table with the largest
-/// pledge, and of equals the most tokens. An empty group has none.
-pub(in crate::power_balance) fn lone_member(group: &Group) -> Option<PartyId> {
-    let (usual_pledge, _) = group.pledge.moments();
-    let holding = |at: &usize| {
-        let row = &group.members[*at];
-        (row.pledge.unwrap_or(usual_pledge), row.tokens)
-    };
-
-    let n_rows = group.members.len().max(1).min(group.count as usize);
-    let mut largest = (n_rows > 0).then_some(0)?;
-    for at in 1..n_rows {
-        if holding(&at) > holding(&largest) {
-            largest = at;
-        }
-    }
-    Some(PartyId::at(group.first.idx() + largest))
-}
-
 fn id_of_groups(groups: &[String]) -> String {
     let mut sorted = groups.to_vec();
     sorted.sort();
@@ -189,64 +244,7 @@ pub(super) fn versions<'s>(
     sets.iter().flat_map(|set| &set.groups).filter(move |group| group.name == name)
 }
 
-fn name_of(sets: &[&Scenario], role: SideRole, groups: &[String]) -> String {
-    if let [only] = groups {
-        return group_name(sets, only);
-    }
-
-    let pay_dues =
-        groups.iter().filter_map(|name| versions(sets, name).next()).all(|it| it.dues.is_some());
-    let has_funders = sets.iter().any(|set| !funding_groups(set).is_empty());
-    match (role, filled_body(sets, groups)) {
-        (SideRole::Funders, _) if pay_dues => "paying members".to_owned(),
-        (SideRole::Funders, _) => "funders".to_owned(),
-        (_, Some(body)) => body,
-        (SideRole::Objectors, None) => "objectors".to_owned(),
-        (SideRole::Staff, None) if has_funders => "non-funders who decide".to_owned(),
-        (SideRole::Staff, None) => "approvers".to_owned(),
-        (SideRole::Lead | SideRole::Groups | SideRole::Member, None) => list_groups(sets, groups),
-    }
-}
-
-fn list_groups(sets: &[&Scenario], groups: &[String]) -> String {
-    let mut names: Vec<String> = groups.iter().map(|it| group_name(sets, it)).collect();
-    if names.len() > MAX_NAMED_GROUPS {
-        let n_others = names.split_off(MAX_NAMED_GROUPS - 1).len();
-        names.push(format!("{n_others} other groups"));
-    }
-    list(&names)
-}
-
-/// Calls a side of several groups by those groups if other people have its name, as when a body is
-/// named after one of its groups.
-pub(super) fn make_names_unique(sides: &mut [Side], sets: &[&Scenario]) {
-    let originals = sides.to_vec();
-    for side in sides.iter_mut().filter(|side| side.groups.len() > 1) {
-        if originals.iter().any(|other| other.name == side.name && !other.has_same_people(side)) {
-            side.name = list_groups(sets, &side.groups);
-        }
-    }
-}
-
-/// Returns the display name of a group, from the first rule set that has the group.
-pub(in crate::power_balance) fn group_name(sets: &[&Scenario], key: &str) -> String {
-    let name = |set: &&Scenario| Some(set.people(set.groups.iter().position(|it| it.name == key)?));
-    sets.iter().find_map(name).unwrap_or_default()
-}
-
-/// Returns the name of a body in which just these groups sit.
-fn filled_body(sets: &[&Scenario], groups: &[String]) -> Option<String> {
-    for set in sets {
-        for body in set.bodies.iter().filter(|body| body.elected.is_none()) {
-            if are_same(&names_where(set, &|id, _| body.groups.contains(&id)), groups) {
-                return Some(set.called(&body.name));
-            }
-        }
-    }
-    None
-}
-
-fn are_same(one: &[String], other: &[String]) -> bool {
+pub(super) fn are_same(one: &[String], other: &[String]) -> bool {
     one.len() == other.len() && one.iter().all(|name| other.contains(name))
 }
 

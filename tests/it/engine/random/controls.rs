@@ -3,6 +3,7 @@
 
 use super::{Cast, Choices, WEIGHTS, route};
 use folkmoot::event::{Event, Reason};
+use folkmoot::scenario::Scenario;
 use folkmoot::units::{Money, PartyId};
 use folkmoot::world::World;
 use toml::{Table, Value};
@@ -22,6 +23,7 @@ pub(super) fn add(c: &mut Choices, mut text: String, cast: &Cast) -> String {
     draft.add_sanctions(cast);
     draft.names("decisions").iter().for_each(|kind| draft.add_to_kind(kind));
     draft.names("bodies").iter().for_each(|body| draft.add_offices(body, cast));
+    draft.add_referral(cast);
     toml::to_string(&draft.root).expect("it was read as TOML")
 }
 
@@ -82,6 +84,44 @@ impl Draft<'_> {
             "{ request = SUM, amount = SUM, every = DAYS }",
         ];
         self.maybe(0.12, &format!("{owner}.limit"), &limits);
+    }
+
+    /// Lets one body refer what exceeds its limit to a further vote of another, if that is valid.
+    fn add_referral(&mut self, cast: &Cast) {
+        if !self.c.chance(0.6) {
+            return;
+        }
+
+        let before = self.root.clone();
+        let bodies = self.names("bodies");
+        let route = self.get("decisions.operational.route").expect("it exists").to_string();
+        let deciding: Vec<_> =
+            bodies.iter().filter(|body| route.contains(&format!("body = \"{body}\""))).collect();
+        let Some(&limited) = self.c.one(&deciding) else { return };
+        let others: Vec<_> = cast.deciders.iter().filter(|it| it.name != *limited).collect();
+        let higher = self.c.one(&others).expect("there is a cell");
+
+        let limits = [
+            "{ request = SUM, beyond = 'higher' }",
+            "{ amount = SUM, every = DAYS, beyond = 'higher' }",
+        ];
+        self.maybe(1.0, &format!("bodies.{limited}.limit"), &limits);
+
+        let stage = format!(
+            "{{ name = 'higher', only = 'escalated', vote = {{ body = '{}', {} weight = {} }} }}",
+            higher.name,
+            if higher.meets { "" } else { "period = '5 days'," },
+            self.c.pick(&WEIGHTS)
+        );
+        for kind in self.names("decisions") {
+            let route = self.get(&format!("decisions.{kind}.route")).and_then(Value::as_array_mut);
+            route.expect("it is a list").push(stage.parse().expect("it is TOML"));
+        }
+
+        let text = toml::to_string(&self.root).expect("it was read as TOML");
+        if Scenario::parse("random", &text).is_err() {
+            self.root = before;
+        }
     }
 
     /// The groups with seats in a body or cell.

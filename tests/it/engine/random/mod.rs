@@ -4,6 +4,8 @@
 //! Scenario `n` is the same text on every machine: its choices are uniform numbers at the address
 //! (`random scenario`, `n`).
 
+pub mod amendments;
+pub mod boards;
 mod changes;
 pub mod combined;
 mod controls;

@@ -1,8 +1,10 @@
 //! The power balance: every lever moves its measure, and every amendment has its line.
 
+mod changed_votes;
 mod findings;
 mod levers;
 mod lines;
+mod names;
 mod offices;
 mod rows;
 mod sides;
@@ -10,15 +12,18 @@ mod staging;
 mod subjects;
 mod withdrawal;
 
-use crate::support::{Place, edited};
+use crate::support::{Place, edited, stderr, succeeded};
 use folkmoot::runs::Worker;
 use folkmoot::scenario::Scenario;
-use folkmoot_study::power_balance::{DisputeMetrics, DisputeRunner, Rights, SideFigures, SideRole};
+use folkmoot_study::power_balance::{
+    DisputeMetrics, DisputeRunner, Rights, Side, SideFigures, SideRole,
+};
 use std::sync::atomic::AtomicBool;
 
 type Edits<'a> = &'a [(&'a str, &'a str)];
 
 const PARTNERSHIP: &str = include_str!("../../../../scenarios/partnership.toml");
+const BOARD: &str = include_str!("board.toml");
 const CLUB: &str = include_str!("club.toml");
 const FUND: &str = include_str!("fund.toml");
 
@@ -57,4 +62,20 @@ fn screen(command: &str, text: &str, edits: Edits) -> String {
     place.write("rules.toml", edited(text, edits).resolved);
     let printed = place.printed(&[command, "rules.toml", "--replicates", "4"]);
     printed.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns what a sweep of a rule set prints, on one line.
+fn sweep_screen(text: &str, edits: Edits, vary: &str) -> String {
+    let place = Place::new().with_plots("none");
+    place.write("rules.toml", edited(text, edits).resolved);
+    let done = place.folkmoot(&["sweep", "rules.toml", "--vary", vary, "--replicates", "2"]);
+    (succeeded(&done) + &stderr(&done)).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the sides of which a comparison shows what they can stop because their right differs.
+fn changed_sides(text: &str, rule_sets: [Edits; 2]) -> Vec<Side> {
+    let scenarios = rule_sets.map(|edits| edited(text, edits));
+    let mut sides = Side::all_of(&scenarios.each_ref());
+    sides.retain(|side| side.shows_stopping && side.has_changed_right);
+    sides
 }

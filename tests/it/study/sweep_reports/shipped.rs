@@ -10,7 +10,7 @@ fn each_fits_one_screen_opens_with_power_and_draws_the_plot_of_the_guide() {
     for (name, opening) in [
         ("veto", "Spending that the funders can stop"),
         ("quorum", "Spending that the lead funder can stop"),
-        ("exit", "Money that the largest funder can withdraw"),
+        ("exit", "Money that the lead funder can withdraw"),
         ("capture", "Money stolen"),
         ("aims", "Useful work"),
     ] {

@@ -56,7 +56,8 @@ impl LeverColumn {
         let sides = Side::all_of(sets);
         for side in sides.iter().filter(|side| side.has_changed_right && side.shows_stopping) {
             let together = if side.members > 1 { " together" } else { "" };
-            let label = format!("Spending {} can stop{together}", side.who());
+            let label =
+                format!("Spending {} can stop{together}{}", side.who(), side.equal_blockers);
             columns.push(LeverColumn::new(
                 label,
                 Measure::Dispute(side.metric_id(SideAction::Stop, sets)),
@@ -65,7 +66,11 @@ impl LeverColumn {
 
         if sets.iter().any(|set| set.organisation.exit != draft.organisation.exit) {
             for side in sides.iter().filter(|side| side.shows_leaving) {
-                let label = format!("Share of all money that {} can withdraw", side.who());
+                let label = format!(
+                    "Share of all money that {} can withdraw{}",
+                    side.who(),
+                    side.equal_payers
+                );
                 columns.push(LeverColumn::new(
                     label,
                     Measure::Dispute(side.metric_id(SideAction::Withdraw, sets)),

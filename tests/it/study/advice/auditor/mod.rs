@@ -2,6 +2,7 @@
 //! SVG for eight organisations, and for changes of them that must not matter.
 
 mod authority;
+mod blocking_law;
 mod changes;
 pub mod edits;
 mod one_answer;

@@ -1,24 +1,15 @@
 //! The stages that the requests of one row can enter under one rule set.
 
-use super::step_seats::StageSeats;
+use super::Row;
+use crate::control::step_seats::StageSeats;
+use crate::scenario::{Kind, Source};
+use crate::world::World;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::rules::{Ending, Route};
 use folkmoot_base::units::{BodyId, Money, SourceId, StageId};
-use folkmoot_model::scenario::{Kind, Scenario, Source};
-use folkmoot_model::story::authority::Row;
-use folkmoot_model::world::World;
-
-/// The seed with which random holdings are drawn. It is the default seed, so that choosing another
-/// changes no line.
-const SEED: u64 = 1;
-
-/// Returns a rule set with the seed under which its seats are counted.
-pub(crate) fn seeded(scenario: &Scenario) -> Scenario {
-    Scenario { seed: SEED, ..scenario.clone() }
-}
 
 /// The stages that the requests of one row can enter under one rule set, on the first day.
-pub(crate) struct RowWay<'w> {
+pub struct RowWay<'w> {
     pub world: &'w World<'w>,
     pub kind: &'w Kind,
     /// A cost that stands for the whole row.
@@ -28,7 +19,7 @@ pub(crate) struct RowWay<'w> {
 }
 
 /// The stages that one stream's requests can enter, and the seats in each.
-pub(crate) struct StreamWay<'w> {
+pub struct StreamWay<'w> {
     pub source: &'w Source,
     /// The seats in every stage of the route.
     pub seats: Vec<StageSeats<'w>>,
@@ -42,7 +33,7 @@ pub(crate) struct StreamWay<'w> {
 
 impl<'w> RowWay<'w> {
     /// Returns the way of a row; `None` if the rule set lacks its kind of decision.
-    pub(crate) fn of(world: &'w World<'w>, row: &Row) -> Option<RowWay<'w>> {
+    pub fn of(world: &'w World<'w>, row: &Row) -> Option<RowWay<'w>> {
         let scenario = world.scenario();
         let at = scenario.kinds.iter().position(|kind| kind.name == row.kind)?;
         let cost = if row.is_motion { Money(0) } else { row.band.cost() };
@@ -58,18 +49,18 @@ impl<'w> RowWay<'w> {
     }
 
     /// Returns the seats of every stage that asks anybody, once for each stream.
-    pub(crate) fn all_seats(&self) -> impl Iterator<Item = &StageSeats<'w>> {
+    pub fn all_seats(&self) -> impl Iterator<Item = &StageSeats<'w>> {
         let all =
             self.streams.iter().flat_map(|it| it.entered.iter().map(|id| &it.seats[id.idx()]));
         all.filter(|seats| seats.body.is_some())
     }
 
-    pub(crate) fn allows_proxies(&self) -> bool {
+    pub fn allows_proxies(&self) -> bool {
         self.all_seats().any(|seats| seats.stage.mechanism.delegation().is_some())
     }
 
     /// Returns the body that can cancel the later instalments of some of a row's requests.
-    pub(crate) fn reviewers(&self, row: &Row) -> Option<BodyId> {
+    pub fn reviewers(&self, row: &Row) -> Option<BodyId> {
         let terms = self.kind.instalments?;
         let is_too_cheap =
             terms.cost_above.zip(row.band.at_most).is_some_and(|(floor, top)| top <= floor);
@@ -79,17 +70,17 @@ impl<'w> RowWay<'w> {
         terms.reviewed_by
     }
 
-    pub(crate) fn is_advice(&self, stage: StageId) -> bool {
+    pub fn is_advice(&self, stage: StageId) -> bool {
         route::is_advice(&self.kind.route, stage, self.cost)
     }
 
     /// Returns whether a stage is on the way of a request that passes every stage.
-    pub(crate) fn is_main(&self, stage: StageId) -> bool {
+    pub fn is_main(&self, stage: StageId) -> bool {
         route::if_all_pass(&self.kind.route, self.cost).any(|visit| visit.id == stage)
     }
 
     /// Returns where a request goes after an ending, once its revisions are used up.
-    pub(crate) fn after(&self, stage: StageId, ending: Ending) -> Step {
+    pub fn after(&self, stage: StageId, ending: Ending) -> Step {
         route::advance(&self.kind.route, stage, ending, self.cost, u8::MAX)
     }
 }

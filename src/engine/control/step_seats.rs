@@ -1,16 +1,32 @@
 //! Who holds a seat in one stage on the first day, and which of those seats belong to a group.
 
+use super::without_casting_vote;
+use crate::engine::Simulation;
+use crate::scenario::Scenario;
+use crate::world::World;
 use folkmoot_base::power::{Assembly, Participants, Seat, Seating};
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId};
-use folkmoot_model::control::without_casting_vote;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, Weight};
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// The seed with which random holdings are drawn. It is the default seed, so that choosing another
+/// changes no line.
+const SEED: u64 = 1;
+
+/// Returns a rule set with the seed under which its seats are counted.
+pub fn seeded(scenario: &Scenario) -> Scenario {
+    Scenario { seed: SEED, ..scenario.clone() }
+}
+
+/// Reads the world of the first day, with the seed under which seats are counted.
+pub fn on_first_day<T>(scenario: &Scenario, read: impl FnOnce(&World) -> T) -> T {
+    read(Simulation::new(&seeded(scenario), 0).world())
+}
 
 /// The seats of a stage, without those of groups that must stand aside.
-pub(crate) struct StageSeats<'w> {
+pub struct StageSeats<'w> {
     pub world: &'w World<'w>,
     pub id: StageId,
     pub stage: &'w Stage,
@@ -25,8 +41,17 @@ pub(crate) struct StageSeats<'w> {
     pub may_lose_asker: bool,
 }
 
+/// Whose a seat is, in words that can be compared between rule sets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SeatOwner<'w> {
+    /// The group's name in the file; `None` for an elected seat.
+    group: Option<&'w str>,
+    /// The member's name in a table; `None` if it has none, or all seats weigh the same.
+    member: Option<&'w str>,
+}
+
 impl<'w> StageSeats<'w> {
-    pub(crate) fn of(world: &'w World<'w>, source_id: SourceId, id: StageId) -> StageSeats<'w> {
+    pub fn of(world: &'w World<'w>, source_id: SourceId, id: StageId) -> StageSeats<'w> {
         let scenario = world.scenario();
         let source = &scenario.sources[source_id.idx()];
         let stage = &scenario.kinds[source.kind.idx()].route[id.idx()];
@@ -62,30 +87,49 @@ impl<'w> StageSeats<'w> {
     }
 
     /// Returns the seats in every stage of a stream's route.
-    pub(crate) fn of_route(world: &'w World<'w>, source: SourceId) -> Vec<StageSeats<'w>> {
+    pub fn of_route(world: &'w World<'w>, source: SourceId) -> Vec<StageSeats<'w>> {
         let scenario = world.scenario();
         let route = &scenario.kinds[scenario.sources[source.idx()].kind.idx()].route;
         (0..route.len()).map(|at| StageSeats::of(world, source, StageId::at(at))).collect()
     }
 
     /// Returns whether the seats differ by more than a casting vote.
-    pub(crate) fn is_weighted(&self) -> bool {
+    pub fn is_weighted(&self) -> bool {
         let votes = |(_, seat): &(PartyId, Seat)| without_casting_vote(self.stage, seat.weight);
         self.held.first().map(votes) != self.held.last().map(votes)
     }
 
     /// Returns whether all seats weigh exactly the same.
-    pub(crate) fn is_even(&self) -> bool {
+    pub fn is_even(&self) -> bool {
         self.held.iter().all(|(_, seat)| seat.weight == self.held[0].1.weight)
     }
 
     /// Returns the group for which a member's seat counts.
-    pub(crate) fn group_of(&self, party: PartyId) -> Option<usize> {
+    pub fn group_of(&self, party: PartyId) -> Option<usize> {
         group_of_seat(self.world.scenario(), self.body?, party)
     }
 
+    /// Returns the weights of the seats of each owner, the heaviest first.
+    pub fn weights_by_owner(&self) -> BTreeMap<SeatOwner<'w>, Vec<Weight>> {
+        let is_even = self.is_even();
+
+        let mut weights: BTreeMap<SeatOwner, Vec<Weight>> = BTreeMap::new();
+        for (party, seat) in &self.held {
+            let group = self.group_of(*party).map(|at| &self.world.scenario().groups[at]);
+            let row = group.and_then(|it| it.members.get(it.place_of(*party) as usize));
+            let member = match row {
+                Some(row) if !is_even && !row.name.is_empty() => Some(row.name.as_str()),
+                _ => None,
+            };
+
+            let owner = SeatOwner { group: group.map(|it| it.name.as_str()), member };
+            weights.entry(owner).or_default().push(seat.weight);
+        }
+        weights
+    }
+
     /// Returns the players of the stage. A stand-in, who is in no group, holds each elected seat.
-    pub(crate) fn participants(&self) -> Participants {
+    pub fn participants(&self) -> Participants {
         let scenario = self.world.scenario();
         let player = |body: Option<BodyId>, party: PartyId| match body
             .and_then(|body| group_of_seat(scenario, body, party))
@@ -114,7 +158,7 @@ impl<'w> StageSeats<'w> {
 }
 
 /// Returns the group for which a seat counts; `None` if it depends on an election.
-pub(crate) fn group_of_seat(scenario: &Scenario, body: BodyId, party: PartyId) -> Option<usize> {
+pub fn group_of_seat(scenario: &Scenario, body: BodyId, party: PartyId) -> Option<usize> {
     let group = scenario.group_of(party);
     let is_elected_to = |id: &BodyId| {
         let body = &scenario.bodies[id.idx()];
@@ -127,12 +171,12 @@ pub(crate) fn group_of_seat(scenario: &Scenario, body: BodyId, party: PartyId) -
 }
 
 /// Returns the members of a body on the first day.
-pub(crate) fn members(world: &World, body: BodyId) -> Vec<PartyId> {
+pub fn members(world: &World, body: BodyId) -> Vec<PartyId> {
     world.seats().members(body).filter(|party| world.parties().active()[party.idx()]).collect()
 }
 
 /// Returns what people call a body.
-pub(crate) fn body_name(scenario: &Scenario, body: BodyId) -> String {
+pub fn body_name(scenario: &Scenario, body: BodyId) -> String {
     match scenario.cells.iter().find(|cell| cell.body == body) {
         Some(cell) => scenario.people(cell.group.idx()),
         None => scenario.called(&scenario.bodies[body.idx()].name),
@@ -140,7 +184,7 @@ pub(crate) fn body_name(scenario: &Scenario, body: BodyId) -> String {
 }
 
 /// Returns the members that some groups have on the first day, in the order of their ids.
-pub(crate) fn members_of(scenario: &Scenario, groups: &[usize]) -> Vec<PartyId> {
+pub fn members_of(scenario: &Scenario, groups: &[usize]) -> Vec<PartyId> {
     let groups = groups.iter().map(|at| &scenario.groups[*at]);
     let mut members: Vec<PartyId> =
         groups.flat_map(|it| it.first.0..it.first.0 + it.count).map(PartyId).collect();

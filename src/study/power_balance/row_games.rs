@@ -1,40 +1,66 @@
-//! What some groups can do about the requests of one row, if they vote as one against all others.
+//! What some members can do about the requests of one row, if they vote as one against all others.
+//! The grid of the power balance and the choice of sides both ask here.
+//!
+//! Members are given in the order of their ids. An elected seat counts for none of them.
 
-use crate::form::Standing;
-use crate::power_balance::route_game::RouteGame;
-use crate::power_balance::row_way::{RowWay, StreamWay};
-
-use crate::power_balance::step_seats::{StageSeats, body_name, group_of_seat, members, members_of};
+use super::route_game::RouteGame;
+use super::standing::Standing;
 use folkmoot_base::format::distinct;
 use folkmoot_base::power::Seat;
 use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, PartyId, StageId};
+use folkmoot_model::control::step_seats::{StageSeats, body_name, group_of_seat, members};
 use folkmoot_model::story::authority::Row;
+use folkmoot_model::story::authority::row_way::{RowWay, StreamWay};
 
-/// What some groups can do about the requests of one row, where their standing is highest.
+/// What some members can do about the requests of one row, where their standing is highest.
 #[derive(Clone, Copy, PartialEq)]
-pub(in crate::form) struct GroupStanding {
+pub struct GroupStanding {
     /// The standing on a request within all limits, and on one beyond the limit of a body.
     pub within: Standing,
     pub beyond: Standing,
     pub reach: Reach,
-    /// Whether the groups can block only by staying away.
+    /// Whether the members can block only by staying away.
     pub needs_absence: bool,
     pub reviews_instalments: bool,
 }
 
-/// The requests of a row on which some groups have their highest standing.
+/// The requests of a row on which some members have their highest standing.
 #[derive(Clone, Copy, PartialEq)]
-pub(in crate::form) enum Reach {
+pub enum Reach {
     All,
     Own,
     Some,
 }
 
-/// The seats that some groups hold in one body.
+/// Which requests of a row some members can block: within all limits, and beyond that of a body.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub struct Blocking {
+    pub within: Blocked,
+    pub beyond: Blocked,
+}
+
+/// Whose requests some members can block.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub enum Blocked {
+    /// Nobody's, or only some of their own.
+    #[default]
+    Nothing,
+    /// Those of some other bodies.
+    Some,
+    All,
+}
+
+impl Blocking {
+    pub fn is_any(self) -> bool {
+        self != Blocking::default()
+    }
+}
+
+/// The seats that some members hold in one body.
 #[derive(Clone, PartialEq)]
-pub(in crate::form) struct SeatShare {
+pub struct SeatShare {
     /// What people call the body.
     pub body: String,
     pub n_own: usize,
@@ -46,7 +72,7 @@ pub(in crate::form) struct SeatShare {
 }
 
 /// The voting games of one row under one rule set. In all of them, the proposer keeps any vote.
-pub(in crate::form) struct RowGames<'w> {
+pub struct RowGames<'w> {
     way: &'w RowWay<'w>,
     reviewers: Option<BodyId>,
     by_stream: Vec<StreamGames<'w>>,
@@ -59,7 +85,7 @@ struct StreamGames<'w> {
 }
 
 impl<'w> RowGames<'w> {
-    pub(super) fn of(way: &'w RowWay<'w>, row: &Row) -> RowGames<'w> {
+    pub fn of(way: &'w RowWay<'w>, row: &Row) -> RowGames<'w> {
         let mut by_stream = Vec::new();
         for stream in &way.streams {
             let game = |route| RouteGame::of(route, way.cost, &stream.seats);
@@ -73,13 +99,40 @@ impl<'w> RowGames<'w> {
         RowGames { way, reviewers: way.reviewers(row), by_stream }
     }
 
-    /// Returns the standing of some groups; `None` if seats do not tell who wins.
-    pub(in crate::form) fn standing_of(&self, groups: &[usize]) -> Option<GroupStanding> {
+    /// Returns which requests some members can block. Their standing does not tell, because those
+    /// who can approve alone cannot always keep others from doing so.
+    pub fn blocking_of(&self, parties: &[PartyId]) -> Blocking {
+        let mut within = Vec::new();
+        let mut beyond = Vec::new();
+        for StreamGames { within_limit, beyond_limit, .. } in &self.by_stream {
+            let can_block = within_limit.can_block(parties);
+            within.push(can_block);
+            beyond.push(beyond_limit.as_ref().map_or(can_block, |game| game.can_block(parties)));
+        }
+        Blocking { within: self.blocked(parties, &within), beyond: self.blocked(parties, &beyond) }
+    }
+
+    /// Sums up whether some members can block each stream.
+    fn blocked(&self, parties: &[PartyId], can_block: &[bool]) -> Blocked {
+        if !can_block.is_empty() && !can_block.contains(&false) {
+            return Blocked::All;
+        }
+
+        for (games, can_block) in self.by_stream.iter().zip(can_block) {
+            if *can_block && !self.sits_in(parties, games.stream.source.own_body) {
+                return Blocked::Some;
+            }
+        }
+        Blocked::Nothing
+    }
+
+    /// Returns the standing of some members; `None` if seats do not tell who wins.
+    pub fn standing_of(&self, parties: &[PartyId]) -> Option<GroupStanding> {
         let mut found = Vec::new();
         for StreamGames { stream, within_limit, beyond_limit } in &self.by_stream {
-            let within = self.standing(groups, stream, &stream.within_limit, within_limit)?;
+            let within = self.standing(parties, stream, &stream.within_limit, within_limit)?;
             let beyond = match beyond_limit {
-                Some(game) => self.standing(groups, stream, &stream.entered, game)?,
+                Some(game) => self.standing(parties, stream, &stream.entered, game)?,
                 None => within,
             };
             found.push(((within, beyond), stream.source.own_body));
@@ -88,31 +141,30 @@ impl<'w> RowGames<'w> {
         let mut best = found.iter().map(|(both, _)| *both).max()?;
         let mut reach = if found.iter().all(|(both, _)| *both == best) {
             Reach::All
-        } else if found.iter().all(|(both, team)| (*both == best) == self.sits_in(groups, *team)) {
+        } else if found.iter().all(|(both, team)| (*both == best) == self.sits_in(parties, *team)) {
             Reach::Own
         } else {
             Reach::Some
         };
-        let parties = members_of(self.way.world.scenario(), groups);
         let needs_absence = best.0 == Standing::CanBlock
-            && !self.by_stream.iter().any(|it| it.within_limit.can_outvote(&parties));
+            && !self.by_stream.iter().any(|it| it.within_limit.can_outvote(parties));
 
         if best == (Standing::NoVote, Standing::NoVote)
-            && let Some(own) = self.standing_on_own_requests(groups)
+            && let Some(own) = self.standing_on_own_requests(parties)
         {
             best = (own, own);
             reach = Reach::Own;
         }
 
         let (within, beyond) = best;
-        let is_reviewer = self.reviewers.is_some_and(|body| self.sits_in(groups, body));
+        let is_reviewer = self.reviewers.is_some_and(|body| self.sits_in(parties, body));
         let reviews_instalments = within < Standing::CanBlock && is_reviewer;
         Some(GroupStanding { within, beyond, reach, needs_absence, reviews_instalments })
     }
 
-    /// Returns the standing of groups whose team may ask, and would then decide as `own_cell`,
-    /// although no stream comes from it. Returns `None` for any other groups.
-    fn standing_on_own_requests(&self, groups: &[usize]) -> Option<Standing> {
+    /// Returns the standing of members whose team may ask, and would then decide as `own_cell`,
+    /// although no stream comes from it. Returns `None` for any other members.
+    fn standing_on_own_requests(&self, parties: &[PartyId]) -> Option<Standing> {
         let RowWay { world, kind, cost, .. } = *self.way;
         let scenario = world.scenario();
         let reachable = route::reachable(&kind.route, cost);
@@ -125,14 +177,15 @@ impl<'w> RowGames<'w> {
         teams.retain(|body| {
             kind.admission.is_open_to(*body)
                 && kind.own_cell_of(&scenario.bodies, *body) == *body
-                && self.sits_in(groups, *body)
+                && self.sits_in(parties, *body)
         });
         if !kind.pays_out || own.is_empty() || teams.is_empty() {
             return None;
         }
 
-        let parties = members_of(scenario, groups);
-        let fills = |body: &BodyId| members(world, *body).iter().all(|it| parties.contains(it));
+        let fills = |body: &BodyId| {
+            members(world, *body).iter().all(|it| parties.binary_search(it).is_ok())
+        };
         let needs_consent = own.iter().any(|stage| stage.mechanism.asks() == Asks::Consent);
         Some(match teams.iter().any(fills) {
             true if others.is_empty() => Standing::CanApprove,
@@ -141,10 +194,11 @@ impl<'w> RowGames<'w> {
         })
     }
 
-    /// Returns the standing in one game; `None` if the groups vote, but seats do not tell who wins.
+    /// Returns the standing in one game; `None` if the members vote, but seats do not tell who
+    /// wins.
     fn standing(
         &self,
-        groups: &[usize],
+        parties: &[PartyId],
         stream: &StreamWay,
         stages: &[StageId],
         game: &RouteGame,
@@ -152,14 +206,14 @@ impl<'w> RowGames<'w> {
         let mut by_seats = Standing::NoVote;
         for seats in stages.iter().map(|id| &stream.seats[id.idx()]) {
             let judges =
-                seats.judges.is_some_and(|it| Some(it) != seats.body && self.sits_in(groups, it));
-            if judges || !own_seats(seats, groups).is_empty() {
+                seats.judges.is_some_and(|it| Some(it) != seats.body && self.sits_in(parties, it));
+            if judges || !own_seats(seats, parties).is_empty() {
                 by_seats = by_seats.max(if self.way.is_advice(seats.id) {
                     Standing::Advises
                 } else {
                     Standing::Votes
                 });
-            } else if seats.body.is_some_and(|body| self.elects(groups, body)) {
+            } else if seats.body.is_some_and(|body| self.elects(parties, body)) {
                 by_seats = by_seats.max(Standing::Elects);
             }
         }
@@ -167,31 +221,31 @@ impl<'w> RowGames<'w> {
             return Some(by_seats);
         }
 
-        let parties = members_of(self.way.world.scenario(), groups);
-        if game.can_approve(&parties) {
+        if game.can_approve(parties) {
             return Some(Standing::CanApprove);
         }
-        if game.can_block(&parties) {
+        if game.can_block(parties) {
             return Some(Standing::CanBlock);
         }
         game.is_known().then_some(Standing::Votes)
     }
 
-    fn sits_in(&self, groups: &[usize], body: BodyId) -> bool {
+    fn sits_in(&self, parties: &[PartyId], body: BodyId) -> bool {
         let world = self.way.world;
-        let mut seated = members(world, body)
-            .into_iter()
-            .filter_map(|it| group_of_seat(world.scenario(), body, it));
-        seated.any(|group| groups.contains(&group))
+        let is_own = |party: &PartyId| {
+            parties.binary_search(party).is_ok()
+                && group_of_seat(world.scenario(), body, *party).is_some()
+        };
+        members(world, body).iter().any(is_own)
     }
 
-    /// Returns whether some groups elect a body, or those who elect it.
-    fn elects(&self, groups: &[usize], mut body: BodyId) -> bool {
+    /// Returns whether some members elect a body, or those who elect it.
+    fn elects(&self, parties: &[PartyId], mut body: BodyId) -> bool {
         // Bodies can elect each other, so the chain needs an end.
         let bodies = &self.way.world.scenario().bodies;
         for _ in bodies {
             let Some(election) = bodies[body.idx()].elected else { return false };
-            if self.sits_in(groups, election.by) {
+            if self.sits_in(parties, election.by) {
                 return true;
             }
             body = election.by;
@@ -199,13 +253,13 @@ impl<'w> RowGames<'w> {
         false
     }
 
-    /// Returns the seats of some groups in each body on the way.
-    pub(in crate::form) fn seats_of(&self, groups: &[usize]) -> Vec<SeatShare> {
+    /// Returns the seats of some members in each body on the way.
+    pub fn seats_of(&self, parties: &[PartyId]) -> Vec<SeatShare> {
         let votes = |seat: &Seat| seat.weight.0 as f64;
 
         let mut all = Vec::new();
         for seats in self.way.all_seats() {
-            let own = own_seats(seats, groups);
+            let own = own_seats(seats, parties);
             let Some(body) = seats.body else { continue };
             if own.is_empty() || seats.stage.decider == Decider::OwnCell {
                 continue;
@@ -230,7 +284,8 @@ impl<'w> RowGames<'w> {
     }
 }
 
-fn own_seats(seats: &StageSeats, groups: &[usize]) -> Vec<Seat> {
-    let is_own = |party: PartyId| seats.group_of(party).is_some_and(|it| groups.contains(&it));
+fn own_seats(seats: &StageSeats, parties: &[PartyId]) -> Vec<Seat> {
+    let is_own =
+        |party: PartyId| parties.binary_search(&party).is_ok() && seats.group_of(party).is_some();
     seats.held.iter().filter(|(party, _)| is_own(*party)).map(|(_, seat)| *seat).collect()
 }
