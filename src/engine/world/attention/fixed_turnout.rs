@@ -18,7 +18,6 @@ use crate::event::Event;
 use crate::world::{Attack, Attention, Decisions, Members, Run, Slot};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, Stream};
-use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{PartyId, Ratio, Ticks};
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -124,8 +123,7 @@ pub(super) fn turnout_draws(
 }
 
 /// Returns whether a member who has read a proposal takes part whatever the turnout: the member
-/// backs its own proposal, is paid to support or oppose the proposal, or is only asked for
-/// objections.
+/// backs its own proposal, or is paid to support or oppose the proposal.
 fn takes_part_anyway(
     run: &Run,
     members: &Members,
@@ -136,7 +134,5 @@ fn takes_part_anyway(
 ) -> bool {
     let at = decisions.states[slot.idx()].proposal.idx();
     let is_against = decisions.proposals.obstructed()[at] && members.table.bought()[party.idx()];
-    decisions.stage(slot).mechanism.asks() == Asks::Objection
-        || attack.is_behind(run, members, decisions, party, slot)
-        || is_against
+    attack.is_behind(run, members, decisions, party, slot) || is_against
 }
