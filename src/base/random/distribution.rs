@@ -66,6 +66,25 @@ impl Distribution {
         }
     }
 
+    /// Returns the share of draws that are at most `bound`.
+    #[doc(hidden)]
+    pub fn share_at_most(&self, bound: f64) -> f64 {
+        let share = match *self {
+            Distribution::Uniform { low, high } if high > low => (bound - low) / (high - low),
+            Distribution::Normal { mean, sd } if sd > 0.0 => math::normal_cdf((bound - mean) / sd),
+            Distribution::Lognormal { median, sigma } if sigma > 0.0 && bound > 0.0 => {
+                math::normal_cdf(math::ln(bound / median) / sigma)
+            }
+            Distribution::Exponential { mean } if mean > 0.0 => 1.0 - math::exp(-bound / mean),
+            Distribution::Pareto { min, alpha } if bound > min => {
+                1.0 - math::pow(min / bound, alpha)
+            }
+            // All draws are equal, or above the bound.
+            _ => f64::from(self.median() <= bound),
+        };
+        share.clamp(0.0, 1.0)
+    }
+
     /// Returns a bound that none of `draws` values exceeds, in all but one run of a million.
     pub fn highest(&self, draws: f64) -> f64 {
         match *self {
@@ -111,5 +130,32 @@ impl Distribution {
                 (mean, sd)
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_share_below_a_quantile_is_its_probability() {
+        for law in [
+            Distribution::Uniform { low: 2.0, high: 6.0 },
+            Distribution::Normal { mean: 5.0, sd: 2.0 },
+            Distribution::Lognormal { median: 5.0, sigma: 0.7 },
+            Distribution::Exponential { mean: 5.0 },
+            Distribution::Pareto { min: 2.0, alpha: 1.5 },
+        ] {
+            for share in [0.1, 0.5, 0.9] {
+                assert!((law.share_at_most(law.quantile(share)) - share).abs() < 1e-6, "{law:?}");
+            }
+            assert!(law.share_at_most(-20.0) < 1e-6, "{law:?}");
+        }
+    }
+
+    #[test]
+    fn a_constant_is_at_most_itself() {
+        let shares = [4.0, 5.0, 6.0].map(|bound| Distribution::Fixed(5.0).share_at_most(bound));
+        assert_eq!(shares.map(|share| share > 0.0), [false, true, true]);
     }
 }

@@ -48,7 +48,7 @@ pub enum Flaw {
     BlindVote,
     /// Money can leave without meeting a spending limit or the terms of exit.
     BypassedRule,
-    /// An election has fewer eligible candidates than seats.
+    /// An election has fewer eligible candidates than seats, or nobody replaces those who leave.
     UnfilledSeats,
     /// One holder gains weight by using many names, and nobody checks them.
     SplitIdentities,

@@ -35,6 +35,13 @@ pub fn periods_to_turn_out(uniform: f64, turnout: f64) -> f64 {
     if turnout > 0.0 { math::ln_1p(-uniform) / math::ln_1p(-turnout) } else { f64::INFINITY }
 }
 
+/// Returns the part of a member's reading rate that one proposal gets while `load` others are open:
+/// `rate / (1 + load)`.
+#[inline]
+pub(crate) fn rate_for_one(rate: f64, load: f64) -> f64 {
+    rate / (1.0 + load)
+}
+
 /// Returns the probability that a member with nothing else to read finishes a proposal in time:
 /// `1 - exp(-rate window / need)`.
 ///

@@ -8,7 +8,7 @@
 //! * **The text:** `time_limits` for deadlines and meetings, `unused_stages`, `spending_controls`,
 //!   `sanctions`, `exit_terms`, `offices`, `unfilled_seats`, `split_identities` and `diligence`.
 //! * **The seats as runs begin:** `unreachable_outcomes` for recusal and weights, `super_quorum`,
-//!   and `dominant_seat` for a seat that decides alone.
+//!   `dominant_seat` for a seat that decides alone, and `vacancies` for what turnover locks.
 //! * **Pilot runs,** a few simulations made by `pilot`: `turnout` checks who reads and votes in
 //!   time, `overload` the queues, `spending_controls` what limits stop, and `runway` when the money
 //!   ends. `stage_pilot` makes a *rehearsal*, which sends extra proposals to a rarely reached
@@ -46,6 +46,7 @@ mod turnout;
 mod unfilled_seats;
 mod unreachable_outcomes;
 mod unused_stages;
+mod vacancies;
 
 use crate::engine::Simulation;
 use crate::scenario::{Body, BodyKind, Document, Length, Problem, Scenario};
@@ -190,6 +191,7 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         found.extend(
             contexts.iter().flat_map(|context| unreachable_outcomes::defects(world, context)),
         );
+        found.extend(contexts.iter().filter_map(|context| vacancies::defect(world, context)));
         found
     };
 

@@ -12,8 +12,12 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Days,
         better: Better::Down,
         definition: "Mean time from submission to decision of honest proposals, weighted by the money asked for; by number if \
-                     none asks for any. One that is still open counts with its wait so far.",
-        value: Value::OfRun(|r| mean_by_money(r, r.after_warm_up().map(|l| (l, r.days_waited(l))))),
+                     none asks for any. One that is still open counts with its wait so far; one that a locked stage refuses \
+                     is left out.",
+        value: Value::OfRun(|r| {
+            let waiting = r.after_warm_up().filter(|l| !l.is_locked_out());
+            mean_by_money(r, waiting.map(|l| (l, r.days_waited(l))))
+        }),
         ..Metric::with_defaults(
             Topic::Speed,
             "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",

@@ -9,9 +9,14 @@ use crate::scenario::{Dates, Kind, Meetings, Scenario, Schedule, Source};
 use folkmoot_base::rules::route;
 use folkmoot_base::rules::route::{Next, Stage};
 use folkmoot_base::units::{DAYS_PER_YEAR, Tick, Ticks};
+use std::iter::successors;
+use std::ops::Range;
 
 /// Dates are evenly spaced if no gap exceeds their mean by this factor. Months differ by less.
 const MAX_UNEVENNESS: f64 = 1.1;
+
+/// No month begins further than this from where twelve equal months would put it.
+const MAX_SHIFT_DAYS: f64 = 4.0;
 
 /// The span of a run in which a request of one kind must be submitted to count in reports.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -52,7 +57,8 @@ impl CountedPeriod {
         let n_cycles = ((f64::from(too_late.since(start).0) + 0.49) / cycle).floor();
         let is_whole = n_cycles >= 1.0;
         let end = if is_whole {
-            start + Ticks((n_cycles * cycle).round() as u32)
+            let end = start + Ticks((n_cycles * cycle).round() as u32);
+            with_usual_dates(scenario, kind, start..end, too_late)
         } else if too_late > start {
             too_late
         } else {
@@ -84,6 +90,37 @@ impl CountedPeriod {
     pub(super) fn years_before(&self, scenario: &Scenario, tick: Tick) -> f64 {
         scenario.clock.days(self.end.min(tick).since(self.start)) / DAYS_PER_YEAR
     }
+}
+
+/// Moves the end of a period by a few days, if that gives it the usual number of the requests that
+/// come by the calendar. Months differ in length, so six quarters can otherwise hold seven dates.
+fn with_usual_dates(scenario: &Scenario, kind: usize, period: Range<Tick>, latest: Tick) -> Tick {
+    let own = scenario.sources.iter().filter(|it| it.kind.idx() == kind);
+    let dated = own.filter_map(|source| Some((source.per_day, source.dates.as_ref()?)));
+    if dated.clone().next().is_none() {
+        return period.end;
+    }
+
+    let days = scenario.clock.days(period.end.since(period.start));
+    let n_wrong = |end: Tick| -> usize {
+        let off = |(per_day, dates): (f64, &Dates)| {
+            let first = next_date(Some(dates), period.start);
+            let after =
+                |date: &Tick| (*date < end).then(|| next_date(Some(dates), *date + Ticks(1)));
+            let n_dates = successors(Some(first), after).filter(|date| *date < end).count();
+            n_dates.abs_diff((per_day * days).round() as usize)
+        };
+        dated.clone().map(off).sum()
+    };
+    if n_wrong(period.end) == 0 {
+        return period.end;
+    }
+
+    let reach = (MAX_SHIFT_DAYS / scenario.clock.days_per_tick()).ceil() as u32;
+    let ends = period.end.0.saturating_sub(reach).max(period.start.0 + 1)
+        ..=(period.end.0 + reach).min(latest.0.max(period.end.0));
+    let best = ends.min_by_key(|end| (n_wrong(Tick(*end)), end.abs_diff(period.end.0)));
+    best.map_or(period.end, Tick)
 }
 
 /// When the honest requests of one kind come and can be decided, under one version of the rules.

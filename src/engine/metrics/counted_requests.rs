@@ -28,7 +28,7 @@ pub(super) const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Mean time from submission to decision of the counted requests, weighted by the money that they would \
                      spend; by number if none asks for any. One that is still open counts with its wait so far; one that a \
-                     cap bars is left out.",
+                     cap bars or a locked stage refuses is left out.",
         value: Value::OfRun(|r| mean_wait(r, &|_| true, asks_for_money(r.scenario))),
         ..METRIC_DEFAULTS
     },
@@ -68,10 +68,23 @@ pub(super) const METRICS: &[Metric] = &[
     },
 ];
 
+/// The share of the counted requests that a vacancy stops.
+pub(super) const LOCKED_OUT: &[Metric] = &[Metric {
+    id: id::LOCKED_OUT_SHARE,
+    name: "requests refused by a locked step",
+    unit: Unit::Share,
+    better: Better::Down,
+    definition: "Share of the counted requests that a stage refused because too few members or votes were left for anything \
+                 to pass.",
+    value: Value::OfRun(|r| share_that(r.counted(), History::is_locked_out)),
+    ..METRIC_DEFAULTS
+}];
+
 /// Returns the mean wait, in days, of the counted requests that `includes` accepts; `None` without
 /// any weight. Each request is weighted by what it adds to a yearly rate. With `weighs_by_money`,
 /// it is also weighted by the money that it would spend, or that it asks for if no request spends
-/// any. An open request counts with its wait so far, and one that a cap bars does not count.
+/// any. An open request counts with its wait so far, and one that a cap bars or a locked
+/// stage refuses does not count.
 pub(super) fn mean_wait(
     record: &Recorder,
     includes: &dyn Fn(&History) -> bool,
@@ -80,7 +93,7 @@ pub(super) fn mean_wait(
     let mean = |weight_of: fn(&History) -> f64| {
         let mut sum = 0.0;
         let mut total_weight = 0.0;
-        for history in record.counted().filter(|it| !it.is_barred && includes(it)) {
+        for history in record.counted().filter(|it| it.is_considered() && includes(it)) {
             let weight = weight_of(history) * record.per_year(history);
             sum += weight * record.days_waited(history);
             total_weight += weight;
@@ -122,9 +135,12 @@ impl Recorder<'_> {
         1.0 / self.periods[history.kind.idx()].years_before(self.scenario, self.now)
     }
 
-    /// Returns the days until a request was decided, or until now. Without the open requests, rules
-    /// that never decide on large sums would look fast.
+    /// Returns the days until a request was decided, or until now; 0 if a locked stage refused it.
+    /// Without the open requests, rules that never decide on large sums would look fast.
     pub(super) fn days_waited(&self, history: &History) -> f64 {
+        if history.is_locked_out() {
+            return 0.0;
+        }
         self.days_between(history.submitted, history.decided.unwrap_or(self.now))
     }
 }

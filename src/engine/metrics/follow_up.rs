@@ -6,12 +6,12 @@
 //!
 #![doc = include_str!("../description/observation.md")]
 
-use super::{History, Recorder};
+use super::{History, Recorder, id};
 
 use crate::event::Outcome;
 use crate::scenario::Pays;
 use crate::world::{World, instalments_for};
-use folkmoot_base::units::{DAYS_PER_YEAR, Tick, Ticks, share_of};
+use folkmoot_base::units::{DAYS_PER_YEAR, Money, Tick, Ticks, share_of};
 
 /// The days that work gets beyond the longest way through a route. With much more, an overloaded
 /// team would catch up, and its backlog would cost nothing.
@@ -20,11 +20,19 @@ const DAYS_TO_FINISH: f64 = 90.0;
 /// The most days that are added for a schedule of instalments.
 const MAX_DAYS_TO_PAY: f64 = 3.0 * DAYS_PER_YEAR;
 
+/// Returns whether the metric with this id has a value only if the run goes on beyond its horizon.
+#[doc(hidden)]
+pub fn needs_follow_up(id: &str) -> bool {
+    [id::FOLLOWED_VALUE_PER_MONTH, id::VALUE_FOR_MONEY, id::FOLLOWED_UNSPENT_SHARE].contains(&id)
+}
+
 /// The requests for money that are neither finished nor stopped when a run reaches its horizon.
 #[doc(hidden)]
 pub struct FollowUp {
     /// The requests' places among the proposals.
     requests: Vec<usize>,
+    /// The uncommitted money at the horizon; `None` if money is not limited.
+    money_left: Option<Money>,
     /// The longest time for which the run goes on.
     pub limit: Ticks,
 }
@@ -44,6 +52,16 @@ pub(super) struct Returns {
     pub(super) value: f64,
     /// The money that they have used up, in major units.
     pub(super) money: f64,
+    /// The uncommitted money of the horizon that they leave, in major units; `None` if money is not
+    /// limited.
+    pub(super) money_left: Option<f64>,
+}
+
+/// The result of charging the followed requests to the money of the horizon.
+struct Charges {
+    money_left: Option<Money>,
+    /// The places of the requests that only later income has paid for.
+    unaffordable: Vec<usize>,
 }
 
 impl Recorder<'_> {
@@ -53,24 +71,56 @@ impl Recorder<'_> {
         let mut requests: Vec<usize> = (0..self.histories.len()).collect();
         requests
             .retain(|at| self.histories[*at].submitted >= self.warm_up && is_under_way(world, *at));
-        FollowUp { limit: self.longest_follow_up(&requests, world), requests }
+
+        let treasury = world.treasury();
+        let money_left = treasury.is_limited().then(|| treasury.at_hand());
+        FollowUp { limit: self.longest_follow_up(&requests, world), requests, money_left }
     }
 
-    /// Records what the requests have delivered and used up by now. Until then,
-    /// `followed_value_per_month` and `value_for_money` have no value.
+    /// Records what the requests have delivered and used up by now. Until then, the metrics for
+    /// which [`needs_follow_up`] holds have no value.
     #[doc(hidden)]
     pub fn end_follow_up(&mut self, follow_up: &FollowUp, world: &World) {
         let finished = self.after_warm_up().filter(|it| it.completed.is_some());
         let by_horizon: f64 = finished.map(History::delivered).sum();
-        let later: f64 = follow_up.requests.iter().map(|at| self.value_by_now(world, *at)).sum();
+
+        let Charges { money_left, unaffordable } = self.charge(follow_up, world);
+        let counted = follow_up.requests.iter().filter(|at| !unaffordable.contains(at));
+        let later: f64 = counted.map(|at| self.value_by_now(world, *at)).sum();
 
         let mut money = 0.0;
         for (at, history) in self.histories.iter().enumerate() {
-            if history.submitted >= self.warm_up {
+            if history.submitted >= self.warm_up && !unaffordable.contains(&at) {
                 money += world.proposals().used_up(at).major();
             }
         }
-        self.returns = Some(Returns { value: by_horizon + later, money });
+
+        let money_left = money_left.map(Money::major);
+        self.returns = Some(Returns { value: by_horizon + later, money, money_left });
+    }
+
+    /// Charges the requests that were funded after the horizon to the money that was left then, in
+    /// the order of funding. Otherwise a delay would keep the money and still get the work.
+    fn charge(&self, follow_up: &FollowUp, world: &World) -> Charges {
+        let mut charges = Charges { money_left: follow_up.money_left, unaffordable: Vec::new() };
+        let Some(left) = &mut charges.money_left else { return charges };
+
+        let table = world.proposals();
+        let mut funded = follow_up.requests.clone();
+        funded.retain(|at| {
+            self.histories[*at].outcome.is_none() && table.outcome()[*at] == Some(Outcome::Executed)
+        });
+        funded.sort_by_key(|at| table.decided()[*at]);
+
+        for at in funded {
+            let cost = table.cost()[at];
+            if cost <= *left {
+                *left = *left - cost;
+            } else {
+                charges.unaffordable.push(at);
+            }
+        }
+        charges
     }
 
     /// Returns the time that the requests at these places get after the horizon.

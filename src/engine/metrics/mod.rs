@@ -78,7 +78,7 @@ pub use disputes::{DISPUTE_METRICS, dispute_metric_hint, is_dispute_metric};
 #[doc(hidden)]
 pub use disputes::{SideAction, SideMetric, one_member_of};
 #[doc(hidden)]
-pub use follow_up::FollowUp;
+pub use follow_up::{FollowUp, needs_follow_up};
 pub use funder_influence::Pull;
 #[doc(hidden)]
 pub use funding::MONEY_GAP_SHARE;
@@ -346,6 +346,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         funding::GAPS,
         counted_requests::METRICS,
         throughput::RETURNS,
+        counted_requests::LOCKED_OUT,
     ]
     .into_iter()
     .flatten()

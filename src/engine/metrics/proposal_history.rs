@@ -90,6 +90,17 @@ impl History {
         if self.is_refill { 0.0 } else { self.asked }
     }
 
+    /// Returns whether a locked stage refused the proposal, so that nobody decided on it.
+    pub(super) fn is_locked_out(&self) -> bool {
+        self.outcome.is_some() && self.decided.is_none()
+    }
+
+    /// Returns whether members were asked to decide: neither a cap nor a locked stage refused the
+    /// proposal.
+    pub(super) fn is_considered(&self) -> bool {
+        !self.is_barred && !self.is_locked_out()
+    }
+
     /// Returns whether the proposal lapsed, because too few members responded in time.
     pub(super) fn lapsed(&self) -> bool {
         self.outcome == Some(Outcome::Lapsed)

@@ -28,7 +28,8 @@ pub enum RowSum {
     Rejected,
     /// The number of honest requests submitted after the warm-up, even outside the counted period.
     Submitted,
-    /// The number of requests that no cap bars, and that therefore wait for a decision.
+    /// The number of requests that wait for a decision: neither a cap nor a locked stage refuses
+    /// them.
     Considered,
 }
 
@@ -254,7 +255,7 @@ fn sum_of_row(record: &Recorder, row: &ScopeRow, sum: RowSum) -> f64 {
 
     let term = |it: &History| match sum {
         RowSum::Requests | RowSum::Submitted => 1.0,
-        RowSum::Considered => f64::from(!it.is_barred),
+        RowSum::Considered => f64::from(it.is_considered()),
         RowSum::DaysWaited => record.days_waited(it),
         RowSum::Refused => f64::from(it.stopped()),
         RowSum::Money => it.asked,

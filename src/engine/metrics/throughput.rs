@@ -174,7 +174,8 @@ pub(crate) const RETURNS: &[Metric] = &[
         is_headline: true,
         definition: "True worth times cost, in reference costs, of the finished requests that came between the warm-up and the \
                      horizon, per 30 days; a theft counts 0. The run goes on until those requests are refused or finished, for \
-                     at most the longest route, the instalments and 90 days.",
+                     at most the longest route, the instalments and 90 days. One that is funded after the horizon counts only \
+                     if the money left at the horizon pays for it.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| per_month(r, r.returns?.value, r.now.since(r.warm_up))),
         ..METRIC_DEFAULTS
@@ -194,12 +195,24 @@ pub(crate) const RETURNS: &[Metric] = &[
     },
     Metric {
         id: id::UNSPENT_SHARE,
-        name: "money left",
+        name: "money left on the last day",
         unit: Unit::Share,
         definition: "`money_uncommitted` over `money_paid_in`, at the end; empty if money is not limited.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
             share_of(treasury_amount(r, Treasury::at_hand)?, treasury_amount(r, Treasury::paid_in)?)
+        }),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: id::FOLLOWED_UNSPENT_SHARE,
+        name: "money left",
+        unit: Unit::Share,
+        definition: "As `unspent_share`, less the cost of the requests that `followed_value_per_month` counts and that are \
+                     funded after the horizon.",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
+        value: Value::OfRun(|r| {
+            share_of(r.returns?.money_left?, treasury_amount(r, Treasury::paid_in)?)
         }),
         ..METRIC_DEFAULTS
     },
@@ -249,6 +262,7 @@ fn sorted_values(values: impl Iterator<Item = f64>) -> Vec<f64> {
 fn censored_quantile(r: &Recorder, p: f64) -> Option<f64> {
     let mut spells: Vec<(f64, bool)> = r
         .after_warm_up()
+        .filter(|l| !l.is_locked_out())
         .map(|l| (r.days_between(l.submitted, l.decided.unwrap_or(r.now)), l.decided.is_some()))
         .collect();
     // Of equal times, decisions come before open proposals: those were still at risk.

@@ -278,6 +278,9 @@ pub struct Body {
     pub liaison: Option<GroupId>,
     /// Whether the body also discusses proposals between meetings.
     pub forum: bool,
+    /// The expected number of honest requests that are open before the body outside meetings.
+    #[doc(hidden)]
+    pub reading_load: f64,
     /// How the body checks the identity of its members; `None` if they are known persons.
     pub identity: Option<Identity>,
 }

@@ -6,8 +6,8 @@ use super::trade_off::{Objective, TradeOff};
 use super::{invalid, selection};
 use crate::error::Error;
 use crate::export::survey::{
-    Front, Response, SAMPLED, Survey, SweepContext, Trend, paired_intervals, shown_settings,
-    value_label, value_words,
+    Front, Response, SAMPLED, Survey, SweepContext, Trend, is_relative, paired_intervals,
+    shown_settings, value_label, value_words,
 };
 use crate::export::{Drawing, Head, RuleSetSummary};
 use crate::folder::Kind;
@@ -197,12 +197,14 @@ pub(crate) fn plot_data_in(
         ..survey_of(tables, settings, responses, context)
     };
 
-    if let Some(work) =
-        all.iter().position(|at| RuleSetSummary::WORK.contains(&tables.metrics[*at].id.as_str()))
-    {
-        let sights = &survey.metrics[work].sights;
-        survey.work_intervals =
-            paired_intervals(settings, &Column(tables, &values[work]), sights, survey.present);
+    for (at, metric) in all.iter().enumerate() {
+        let id = &tables.metrics[*metric].id;
+        if is_relative(id) {
+            let column = Column(tables, &values[at]);
+            let found =
+                paired_intervals(settings, &column, &survey.metrics[at].sights, survey.present);
+            survey.index_intervals.insert(id.clone(), found);
+        }
     }
     if is_usual_front {
         survey.choose_plotted_power();

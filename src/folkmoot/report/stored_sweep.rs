@@ -3,7 +3,6 @@
 
 use crate::experiment::origin::Origin;
 use crate::export::survey::{Response, Survey, SweepContext};
-use crate::metrics::is_dispute_metric;
 use crate::stats::mean;
 use crate::tables::{Settings, Tables};
 use folkmoot_model::scenario::Scenario;
@@ -29,9 +28,9 @@ pub(crate) fn stored_context(
             _ => SweepContext::default(),
         };
     };
-    let is_asked = |id: &str| SweepContext::METRICS.contains(&id) || is_dispute_metric(id);
-    let metrics: Vec<usize> =
-        (0..tables.metrics.len()).filter(|at| is_asked(&tables.metrics[*at].id)).collect();
+    let metrics: Vec<usize> = (0..tables.metrics.len())
+        .filter(|at| SweepContext::reads(&tables.metrics[*at].id))
+        .collect();
     let Ok(columns) = tables.values(&metrics) else {
         return SweepContext::default();
     };

@@ -25,6 +25,10 @@ pub fn fill(file: &mut ScenarioFile) {
         cell.people = cell.people.clone().over(cell.archetype.traits());
     }
 
+    for (_, stream) in &mut file.proposals.0 {
+        stream.merit = Some(stream.merit_or_default());
+    }
+
     if file.constituents.is_empty() {
         let names = file
             .people

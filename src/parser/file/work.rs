@@ -245,9 +245,9 @@ pub struct ProposalsFile {
     #[schemars(extend("x-unit" = "money"))]
     pub size: DistributionSpec,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
-    /// 1, assumed.
-    #[serde(default = "default_merit")]
-    pub merit: DistributionSpec,
+    /// 1, or with `months` mean 2 and deviation 0.5; assumed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub merit: Option<DistributionSpec>,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
@@ -284,6 +284,13 @@ pub struct ProposalsFile {
 }
 
 impl ProposalsFile {
+    /// Returns the stated merit, or else the default. A proposal that comes by the calendar cannot
+    /// be withheld, but it is prepared business such as a budget, and seldom does harm.
+    pub fn merit_or_default(&self) -> DistributionSpec {
+        let of_calendar = DistributionSpec(Distribution::Normal { mean: 2.0, sd: 0.5 });
+        self.merit.unwrap_or(if self.months.is_some() { of_calendar } else { default_merit() })
+    }
+
     /// Returns the mean number of ideas a day.
     pub fn per_day(&self) -> f64 {
         self.arrivals

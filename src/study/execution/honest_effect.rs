@@ -23,13 +23,14 @@ use folkmoot_model::scenario::Scenario;
 
 /// What is measured, besides the headline metrics and the costs of controls. Fewer metrics make the
 /// runs cheaper.
-const FURTHER_METRICS: [&str; 8] = [
+const FURTHER_METRICS: [&str; 9] = [
     DECIDED_PER_YEAR,
     NO_MONEY_SHARE,
     id::DELAY_MEDIAN_DAYS,
     id::GOOD_BLOCKED_SHARE,
     id::DECISIONS_PER_MONTH,
     id::ENDED_LOCKED,
+    id::LOCKED_OUT_SHARE,
     MONEY_RUNS_OUT_MONTH,
     MONEY_GAP_SHARE,
 ];

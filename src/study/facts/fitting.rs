@@ -4,7 +4,7 @@ use super::fact::{Check, Fact, Measure};
 use super::parameters::{FittedParameter, Key, Values, stream_keys};
 use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, Tally, counted_replicates};
-use super::values::are_same;
+use super::values::{Movement, are_same};
 use super::words::{self, honest};
 use crate::command_line::{Edit, honest_edits};
 use crate::runs::variants::Halt;
@@ -380,6 +380,9 @@ fn describe_offset(parameter: &FittedParameter, offset: f64) -> String {
         Measure::Decided => format!("ideas arrive {factor} times as often"),
         Measure::Turnout | Measure::Lapsed => {
             format!("{} members take part", if rises { "more" } else { "fewer" })
+        }
+        Measure::Passed if rises && parameter.keys.iter().any(|it| it.1 == Movement::Laxer) => {
+            "ideas are better, and members look less closely".to_owned()
         }
         Measure::Passed => format!("ideas are {}", if rises { "better" } else { "worse" }),
         Measure::Objected => {

@@ -6,7 +6,7 @@ use crate::command_line::Edit;
 use crate::stated_ranges::{Override, allows};
 use folkmoot_base::format::distinct;
 use folkmoot_base::math::ln;
-use folkmoot_base::rules::Stage;
+use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_model::metrics::habits::{objection_stage, vote_stage};
 use folkmoot_model::scenario::{Scenario, Source};
@@ -175,7 +175,7 @@ pub(super) fn keys_of(
     let with = |keys: Vec<Key>, movement| keys.into_iter().map(|key| (key, movement)).collect();
     let mut keys: Vec<(Key, Movement)> = match measure {
         Measure::Decided => with(stream_keys(scenario, kind, "arrivals"), Movement::Scale),
-        Measure::Passed => with(stream_keys(scenario, kind, "merit"), Movement::Shift),
+        Measure::Passed => pass_rate_keys(scenario, values, kind),
         Measure::Turnout | Measure::Lapsed => turnout_keys(scenario, values, kind),
         Measure::Objected => {
             let bodies = deciding_bodies(scenario, kind, objection_stage(&scenario.kinds[kind]));
@@ -194,6 +194,30 @@ pub(super) fn keys_of(
     keys.retain(|(key, movement)| {
         values.get(key).is_some_and(|it| movement.apply(it, 0.0).is_some())
     });
+    keys
+}
+
+/// Returns the keys that move a kind's pass rate: the merit of its streams, and the context of the
+/// groups outside the cells that decide on it. Minutes cannot tell good ideas from a lax review.
+fn pass_rate_keys(scenario: &Scenario, values: &Values, kind: usize) -> Vec<(Key, Movement)> {
+    let merits = stream_keys(scenario, kind, "merit");
+    let mut keys: Vec<_> = merits.into_iter().map(|key| (key, Movement::Shift)).collect();
+
+    // Without better ideas, a lax review alone would add harm.
+    if values.moved(&keys, 1.0).is_empty() {
+        return keys;
+    }
+
+    let asking =
+        scenario.kinds[kind].route.iter().filter(|it| it.mechanism.asks() != Asks::Nothing);
+    let bodies = distinct(asking.flat_map(|stage| deciding_bodies(scenario, kind, Some(stage))));
+    for group in group_keys(scenario, &bodies).iter().filter(|it| it.0[0] == "people") {
+        let context = [(group.and("context"), Movement::Laxer)];
+        // A context that is known stays.
+        if !values.moved(&context, 1.0).is_empty() {
+            keys.extend(context);
+        }
+    }
     keys
 }
 
@@ -316,7 +340,10 @@ pub(crate) fn countable_keys(scenario: &Scenario) -> Vec<Countable> {
                 format!("What share of last year\u{2019}s {requests} met an objection?"),
             ),
         ] {
-            let keys = keys_of(scenario, &values, kind, measure).into_iter().map(|(key, _)| key);
+            // A pass rate moves the context, but does not tell what it is.
+            let mut keys = keys_of(scenario, &values, kind, measure);
+            keys.retain(|(_, movement)| *movement != Movement::Laxer);
+            let keys = keys.into_iter().map(|(key, _)| key);
             let is_stated = facts.iter().any(|it| it.kind == kind && it.measure == measure);
             add(keys.collect(), question, is_stated);
         }

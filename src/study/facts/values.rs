@@ -8,6 +8,10 @@ use toml::Value;
 /// The share that stands in for 100 % when odds are moved, since 100 % has no finite odds.
 pub(super) const NEARLY_ALL: f64 = 0.99;
 
+/// How much less closely members look for each unit of merit that a fit adds. At this ratio, about
+/// as many harmful requests pass as before. It was chosen on the tutorial's scenario.
+const LAXITY: f64 = 3.0;
+
 /// How an offset moves a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Movement {
@@ -19,6 +23,8 @@ pub(super) enum Movement {
     ShiftFromZero,
     /// The odds of a share are multiplied by the exponential of the offset.
     Odds,
+    /// A positive offset multiplies the odds of a share by `exp(-LAXITY * offset)`.
+    Laxer,
 }
 
 impl Movement {
@@ -28,9 +34,11 @@ impl Movement {
         let shifted = |level: f64| (100.0 * (level + offset)).round() / 100.0;
 
         match (self, value) {
-            (Movement::Odds, _) => {
-                let share = share_of(value)?.min(NEARLY_ALL);
-                Some(share_value(factor * share / (factor * share + 1.0 - share)))
+            (Movement::Odds, _) => Some(share_value(with_odds_times(share_of(value)?, factor))),
+            (Movement::Laxer, _) if offset < 0.0 => None,
+            (Movement::Laxer, _) => {
+                let lower = |share| with_odds_times(share, exp(-LAXITY * offset));
+                moved_level(value, &["mean", "median"], &lower)
             }
             (Movement::Scale, Value::String(text)) => match ratio_of(text) {
                 Some(share) => Some(share_value((factor * share.value()).min(1.0))),
@@ -50,6 +58,11 @@ impl Movement {
             }
         }
     }
+}
+
+fn with_odds_times(share: f64, factor: f64) -> f64 {
+    let share = share.min(NEARLY_ALL);
+    factor * share / (factor * share + 1.0 - share)
 }
 
 /// Moves a number, both ends of a uniform distribution, or these parameters of another.
@@ -163,6 +176,14 @@ mod tests {
                 "{ uniform = [0.3, 0.7] }",
                 Some("{ uniform = [0, 0.2] }"),
             ),
+            (Movement::Laxer, double / LAXITY, "0.5", Some("0.333")),
+            (
+                Movement::Laxer,
+                double / LAXITY,
+                "{ uniform = [0.2, 0.5] }",
+                Some("{ uniform = [0.111, 0.333] }"),
+            ),
+            (Movement::Laxer, -1.0, "0.5", None),
             (Movement::Odds, double, "\"20%\"", Some("\"33.3%\"")),
             (Movement::Odds, -ln(99.0), "\"100%\"", Some("\"50%\"")),
         ] {

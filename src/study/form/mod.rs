@@ -77,6 +77,9 @@ const USEFUL_WORK: &str = "followed_work";
 /// The id of the line on the work that is finished when the run ends. It counts a delay as a loss,
 /// so only the JSON has it.
 const FINISHED_WORK: &str = "useful_work";
+/// The id of the line on the money that is uncommitted when the run ends. It counts a delay as a
+/// saving, so only the JSON has it.
+const MONEY_ON_LAST_DAY: &str = "money_left";
 
 /// One rule set or several, as every report lays them out.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]

@@ -12,6 +12,8 @@ use folkmoot_model::scenario::Scenario;
 /// All that was simulated for a form.
 pub(super) struct Results<'a> {
     pub sets: &'a [&'a Scenario],
+    /// The names of the rule sets, in quotation marks.
+    pub names: &'a [String],
     pub n_runs: u64,
     pub authority: Authority,
     pub rights: &'a Rights,
@@ -46,6 +48,7 @@ impl<'a> Results<'a> {
 
         Results {
             sets,
+            names: &compared.names,
             n_runs: compared.n_runs,
             authority: compared.authority(),
             rights,

@@ -2,9 +2,13 @@
 
 use super::results::Results;
 use super::workload::describe_workload;
-use super::{FINISHED_WORK, FormCell, FormLine, FormSection, Subject, USEFUL_WORK, quorums};
+use super::{
+    FINISHED_WORK, FormCell, FormLine, FormSection, MONEY_ON_LAST_DAY, Subject, USEFUL_WORK,
+    quorums,
+};
 use crate::comparison::Criterion;
 use crate::comparison::finding::{Quantity, Remark, Scale};
+use crate::quantity::failures::describe_locks;
 use crate::quantity::{STANDSTILL, duration_words};
 use folkmoot_base::format::count_of;
 use folkmoot_base::rules::exit::Takes;
@@ -17,7 +21,10 @@ pub(super) fn section(results: &Results) -> FormSection {
     lines.extend(quorums::lines(results));
     lines.extend(effort_and_failures(results));
     lines.extend(outcomes(results));
-    with_lines(results, "Throughput", lines)
+
+    let mean = |set, id: &str| results.ordinary.comparison.mean(set, id);
+    let locks = describe_locks(results.sets.len(), results.names, &mean);
+    FormSection { notes: Vec::from_iter(locks), ..with_lines(results, "Throughput", lines) }
 }
 
 /// Returns the section with the metrics that the user has named, in their order.
@@ -197,13 +204,24 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
         if results.sets.iter().all(|set| Simulation::new(set, 0).world().treasury().is_limited()) {
             let per_money = "the value of what is done, for the money spent";
             lines.push(index("value_for_money", "Value for money", id::VALUE_FOR_MONEY, per_money));
+            lines.push(runs.line(
+                MONEY_ON_LAST_DAY,
+                "Money left on the last day",
+                id::UNSPENT_SHARE,
+            ));
             let label = format!("Money left after {period}");
-            lines.push(runs.line("money_left", &label, id::UNSPENT_SHARE));
+            let left = runs.line("followed_money_left", &label, id::FOLLOWED_UNSPENT_SHARE);
+            lines.push(FormLine {
+                note: "once the requests of that time are paid".to_owned(),
+                ..left
+            });
         }
     }
 
-    if results.sets[0].facts.iter().all(|(_, facts)| facts.passed.is_none()) {
-        lines.iter_mut().for_each(|line| line.heading = "On assumed behaviour only".to_owned());
+    // Minutes tell how many requests pass, but not what those are worth.
+    let knows_pass_rate = results.sets[0].facts.iter().any(|(_, facts)| facts.passed.is_some());
+    for line in &mut lines[usize::from(knows_pass_rate)..] {
+        line.heading = "On assumed behaviour only".to_owned();
     }
     lines
 }

@@ -118,6 +118,12 @@ pub(super) const CATALOGUE: &[Entry] = &[
         ..Entry::SHOWN
     },
     Entry {
+        id: id::FOLLOWED_UNSPENT_SHARE,
+        article: Some(SHARE_OF),
+        note: "after the run\u{2019}s requests, of all that was paid in",
+        ..Entry::SHOWN
+    },
+    Entry {
         id: id::UNSPENT_SHARE,
         article: Some(SHARE_OF),
         note: "at the end, of all that was paid in",

@@ -1,4 +1,5 @@
-//! Says that the money runs out, or that meetings hardly ever reach their quorum.
+//! Says that the money runs out, that meetings hardly ever reach their quorum, or that a step is
+//! locked.
 //!
 //! Each function takes the rule sets, their names as they stand in a sentence, and the mean of a
 //! metric by rule set and id. With no names, the sentence is about a single scenario.
@@ -11,6 +12,12 @@ use folkmoot_model::story::words::list;
 
 pub(crate) const ENDED_WITHOUT_MONEY: &str = id::ENDED_WITHOUT_MONEY;
 pub(crate) const MISSED_QUORUM: &str = id::MISSED_QUORUM_SHARE;
+
+/// The share of requests that a locked step refuses, and of runs that end with one.
+pub(crate) const LOCK_METRICS: [&str; 2] = [id::LOCKED_OUT_SHARE, id::ENDED_LOCKED];
+
+/// A smaller share of either would be printed as none.
+const MIN_LOCKED_SHARE: f64 = 0.005;
 
 /// Meetings hardly ever reach their quorum if more than this share of them miss it.
 const MAX_MISSED_QUORUM_SHARE: f64 = 0.75;
@@ -36,8 +43,8 @@ pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
     missed_share.is_some_and(|share| share > MAX_MISSED_QUORUM_SHARE)
 }
 
-/// Returns the alerts that depend on the runs: that the money runs out, and that quorums are
-/// missed.
+/// Returns the alerts that depend on the runs: that the money runs out, that quorums are missed,
+/// and that a step is locked.
 pub(crate) fn describe_failures(
     scenarios: &[&Scenario],
     names: &[String],
@@ -46,7 +53,30 @@ pub(crate) fn describe_failures(
 ) -> Vec<String> {
     let money = describe_money_gaps(scenarios.len(), names, mean)
         .or_else(|| describe_money_running_out(scenarios, names, include_attack, mean));
-    money.into_iter().chain(describe_missed_quorums(scenarios.len(), names, mean)).collect()
+    let quorums = describe_missed_quorums(scenarios.len(), names, mean);
+    [money, quorums, describe_locks(scenarios.len(), names, mean)].into_iter().flatten().collect()
+}
+
+/// Says that vacancies lock a step, and what that stops; `None` if it happens under no rule set.
+pub(crate) fn describe_locks(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
+    let notable = |set: usize, id: &str| mean(set, id).filter(|share| *share >= MIN_LOCKED_SHARE);
+    let is_locked = |set: &usize| LOCK_METRICS.iter().any(|id| notable(*set, id).is_some());
+    let sets: Vec<_> = (0..n_sets).filter(is_locked).collect();
+
+    let [refused, lasting] = LOCK_METRICS
+        .map(|id| range(sets.iter().filter_map(|set| notable(*set, id)), whole_percent));
+    let effects = [
+        refused.map(|share| format!("refuses {share} of the requests")),
+        lasting.map(|share| format!("stays locked in {share} of runs")),
+    ];
+    let effects: Vec<String> = effects.into_iter().flatten().collect();
+    (!effects.is_empty()).then(|| {
+        capital(&format!(
+            "{}vacancies lock a step, which then has too few members to pass anything. It {}.",
+            under(&sets, names),
+            list(&effects)
+        ))
+    })
 }
 
 /// Says for how much of a year requests wait for the next payment; `None` if that is short under

@@ -41,6 +41,7 @@ mod sweep_reports;
 mod sweep_size;
 mod tactics;
 mod throughput;
+mod undistorted;
 mod value_unit;
 mod verdicts;
 mod without;

@@ -10,6 +10,7 @@
 //!   finds gaps and overlaps between the cost ranges of stages.
 //! * **Time.** `timing` walks a route through the calendar for its shortest and longest decision
 //!   times. `longest_route` is a simpler sum, by which metrics leave out late proposals.
+//!   `reading_load` counts the requests that are open before a body at once.
 //! * **Size.** `resource_demand` estimates the memory of one run. The estimate is the same on every
 //!   machine, because it decides whether a scenario is valid.
 //!
@@ -20,6 +21,7 @@ pub(super) mod cost_limits;
 pub(crate) mod expected_merit;
 pub(super) mod longest_route;
 pub(crate) mod outlook;
+mod reading_load;
 pub(super) mod resource_demand;
 mod schedule;
 mod spending_bounds;

@@ -123,7 +123,7 @@ impl Resolver<'_, '_> {
             months: None,
             day: None,
             size: nothing,
-            merit: nothing,
+            merit: Some(nothing),
             risk: nothing,
             selective: false,
             anticipates: false,

@@ -117,6 +117,7 @@ impl Resolver<'_, '_> {
             facilitator: None,
             liaison: None,
             forum: false,
+            reading_load: 0.0,
             identity: None,
         }
     }

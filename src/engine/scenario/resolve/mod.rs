@@ -115,6 +115,7 @@ pub(crate) fn resolve(
     resolver.check_whole_scenario(&scenario);
     let problems = resolver.into_problems();
     if complete && problems.iter().all(|problem| problem.severity == Severity::Warning) {
+        scenario.estimate_reading_loads();
         let n_series = if shared.is_edited { 0 } else { (results.n_series)(&scenario) };
         estimate_demand(document, file, &mut scenario, n_series);
     }

@@ -98,7 +98,7 @@ fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
     )
 }
 
-/// Renders warnings on departures, locked stages, and undecided or unfunded requests. They can make
+/// Renders warnings on departures, and on undecided or unfunded requests. They can make
 /// an organisation that does nothing look safe and quick.
 pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -> String {
     const MIN_CAVEAT_SHARE: f64 = 0.2;
@@ -120,13 +120,7 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
     let unfunded = unfunded.map(|share| {
         format!("{} of all requests fail for lack of money{or_limit}.", whole_percent(share))
     });
-    let locked = mean(id::ENDED_LOCKED).filter(|share| *share > 0.0).map(|share| {
-        format!(
-            "In {} of runs a step ended up locked: too few members or votes were left for anything to pass. Its automatic \
-             rejections do not count as decisions. `folkmoot trace` names the step and the day.", whole_percent(share)
-        )
-    });
-    [describe_departures(mean, scenario), locked, undecided, no_quorum, unfunded]
+    [describe_departures(mean, scenario), undecided, no_quorum, unfunded]
         .into_iter()
         .flatten()
         .map(|line| wrapped(&line, ""))

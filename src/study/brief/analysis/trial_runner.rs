@@ -10,6 +10,7 @@ use crate::power_balance::authority_text::Authority;
 
 use crate::comparison::view::finding_metrics;
 use crate::quantity::criterion::{Criterion, EVERY_CRITERION};
+use crate::quantity::failures::LOCK_METRICS;
 use crate::quantity::{Quantity, Role, moves_money, scope_metrics};
 use crate::runs::Status;
 use crate::runs::variants::{Evaluator, Halt, Sample};
@@ -248,6 +249,7 @@ impl<'a> TrialRunner<'a> {
             .map(Criterion::metric_id)
             .into_iter()
             .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE])
+            .chain(LOCK_METRICS)
             .chain(end_of_run::METRICS)
             .chain(CONTROL_METRICS);
         let mut metrics: Vec<String> = common

@@ -4,6 +4,7 @@ use super::{LEVEL, Pair};
 use crate::comparison::credit::{Evidence, Funding, criterion_like};
 use crate::comparison::{Criterion, significant_increase};
 use crate::power_balance::watched_rows::{has_quorum, steps_in_scope};
+use crate::quantity::failures::LOCK_METRICS;
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::{Kind, mean};
 use folkmoot_model::metrics::{Column, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};
@@ -16,6 +17,7 @@ pub(crate) fn evidence_metrics() -> impl Iterator<Item = String> {
         .into_iter()
         .map(Criterion::id)
         .chain([MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE])
+        .chain(LOCK_METRICS)
         .chain([Criterion::WaitByMoney, Criterion::Open].map(Criterion::finding_id))
         .map(str::to_owned)
 }

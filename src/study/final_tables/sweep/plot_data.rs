@@ -54,7 +54,7 @@ impl Survey {
         let axes: Vec<[&str; 2]> = levers.map(|axis| [axis.path.as_str(), &axis.name]).collect();
         Survey {
             head,
-            work_intervals: sweep_summary.work_intervals.clone(),
+            index_intervals: sweep_summary.index_intervals.clone(),
             ..Survey::new(&axes, &sweep_summary.settings, metrics, context)
         }
     }

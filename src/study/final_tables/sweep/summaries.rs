@@ -4,8 +4,7 @@ use crate::error::Error;
 use crate::folder::pooled::{self, Decisiveness};
 use crate::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
 use crate::plan::{Plan, Role};
-use crate::plots::RuleSetSummary;
-use crate::plots::survey::paired_intervals;
+use crate::plots::survey::{IndexIntervals, is_relative, paired_intervals};
 use crate::tables::{Settings, Values};
 use folkmoot_base::stats::{Interval, Kind, RankedSetting, Summary, of_means, rank_settings};
 use folkmoot_model::metrics::Column;
@@ -26,9 +25,9 @@ pub struct SweepSummary {
     pub sights: Vec<Vec<RankedSetting>>,
     /// The error that kept the plot from being drawn, if any. The tables are written regardless.
     pub undrawn: Option<Error>,
-    /// By setting, the interval of useful work for its index; empty unless that is reported.
+    /// The intervals of the reported metrics that are shown as indices.
     #[doc(hidden)]
-    pub work_intervals: Vec<Option<Interval>>,
+    pub index_intervals: IndexIntervals,
 }
 
 impl SweepSummary {
@@ -110,13 +109,13 @@ pub(crate) fn summarise_points(
     }
     let sights: Vec<_> = plan.reported.iter().map(|column| reported[column].clone()).collect();
 
-    let mut work_intervals = Vec::new();
-    if let Some(work) = place_of_work(plan) {
+    let mut index_intervals = IndexIntervals::new();
+    for (at, id) in indices(plan) {
         let mut by_point = Vec::new();
-        spread.column(rows, plan.reported[work], &mut by_point)?;
-        work_intervals = spread.paired_intervals(&settings, &sights[work], &by_point);
+        spread.column(rows, plan.reported[at], &mut by_point)?;
+        index_intervals.insert(id, spread.paired_intervals(&settings, &sights[at], &by_point));
     }
-    Ok(SweepSummary { points, settings, sights, undrawn: None, work_intervals })
+    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals })
 }
 
 /// Rebuilds the summary of a sweep from the tables of its finished folder. Numbers read back
@@ -149,19 +148,18 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
     };
     let sights: Vec<_> = plan.reported.iter().zip(&columns).map(sights).collect();
 
-    let mut work_intervals = Vec::new();
-    if let Some(work) = place_of_work(plan) {
-        work_intervals =
-            spread.paired_intervals(&settings, &sights[work], &spread.by_point(&columns[work]));
+    let mut index_intervals = IndexIntervals::new();
+    for (at, id) in indices(plan) {
+        let by_point = spread.by_point(&columns[at]);
+        index_intervals.insert(id, spread.paired_intervals(&settings, &sights[at], &by_point));
     }
-    Ok(SweepSummary { points, settings, sights, undrawn: None, work_intervals })
+    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals })
 }
 
-/// Returns the place of useful work among the reported metrics.
-fn place_of_work(plan: &Plan) -> Option<usize> {
-    plan.reported
-        .iter()
-        .position(|at| RuleSetSummary::WORK.contains(&plan.columns[*at].id.as_str()))
+/// Returns the place and the id of each reported metric that is shown as an index.
+fn indices(plan: &Plan) -> impl Iterator<Item = (usize, String)> {
+    let ids = plan.reported.iter().map(|at| plan.columns[*at].id.clone());
+    ids.enumerate().filter(|(_, id)| is_relative(id))
 }
 
 /// Reads from `runs.csv` the point of each row, and the values of each reported metric.

@@ -12,7 +12,8 @@ use crate::power_balance::{
     side_measures,
 };
 use crate::quantity::failures::{
-    ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures, describe_money_running_out,
+    ENDED_WITHOUT_MONEY, LOCK_METRICS, MISSED_QUORUM, MeanOf, describe_failures,
+    describe_money_running_out,
 };
 use crate::quantity::{
     Threshold, attack_clause, attack_notice, moves_money, quoted, rounded_money,
@@ -22,7 +23,9 @@ use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::attack::Move;
-use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, SideAction, Unit, id};
+use folkmoot_model::metrics::{
+    MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, SideAction, Unit, id, is_dispute_metric,
+};
 use folkmoot_model::scenario::{Scenario, split_path};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -78,7 +81,7 @@ pub struct SweepContext {
 }
 
 impl SweepContext {
-    /// The metrics whose means [`SweepContext::new`] asks for, beside the measures of a dispute.
+    /// The main metrics whose means [`SweepContext::new`] asks for.
     pub const METRICS: [&str; 8] = [
         id::GOOD_BLOCKED_SHARE,
         ENDED_WITHOUT_MONEY,
@@ -89,6 +92,15 @@ impl SweepContext {
         id::MONEY_SPENT,
         id::DELIVERED_VALUE_PER_MONTH,
     ];
+
+    /// Returns whether [`SweepContext::new`] asks for the means of a metric.
+    #[doc(hidden)]
+    pub fn reads(id: &str) -> bool {
+        SweepContext::METRICS.contains(&id)
+            || LOCK_METRICS.contains(&id)
+            || id == id::FOLLOWED_UNSPENT_SHARE
+            || is_dispute_metric(id)
+    }
 
     /// Returns the context of the runs of one scenario, which says only whether they are attacked.
     #[doc(hidden)]
@@ -305,7 +317,7 @@ fn means_by_setting(plan: &Plan, mean_at: MeanOf, id: &str) -> BTreeMap<usize, f
 fn describe_spending(plan: &Plan, mean_at: MeanOf) -> Option<String> {
     let present = plan.present_setting?;
     let [spent, left] =
-        [id::MONEY_SPENT, id::UNSPENT_SHARE].map(|id| means_by_setting(plan, mean_at, id));
+        [id::MONEY_SPENT, id::FOLLOWED_UNSPENT_SHARE].map(|id| means_by_setting(plan, mean_at, id));
 
     let spent = rounded_money(&plan.base.currency, two_digits(*spent.get(&present)?) as f64);
     let share = whole_percent(*left.get(&present)?);

@@ -1,11 +1,15 @@
-//! Shows useful work as an index. Its base is 100 by definition, so the other settings get the
-//! interval of their paired ratio to the base.
+//! Shows useful work and value for money as indices. The base is 100 by definition, so the other
+//! settings get the interval of their paired ratio to the base.
 
 use super::{Response, Survey};
 use crate::plots::RuleSetSummary;
 use crate::tables::{Settings, Values};
 use folkmoot_base::stats::{Interval, RankedSetting, Summary};
 use folkmoot_model::metrics::{Unit, id};
+use std::collections::BTreeMap;
+
+/// By the id of each metric that is shown as an index, the result of [`paired_intervals`].
+pub type IndexIntervals = BTreeMap<String, Vec<Option<Interval>>>;
 
 /// The present rules are no base of an index if another setting gets so many times as much done.
 const MAX_RATIO_TO_BASE: f64 = 5.0;
@@ -68,11 +72,8 @@ impl Survey {
             }
         }
 
-        // Only the first metric of work has intervals of its paired differences.
-        let mut intervals = self.work_intervals.as_slice();
         for seen in self.metrics.iter_mut().filter(|seen| is_relative(&seen.measure.id)) {
-            let is_work = RuleSetSummary::WORK.contains(&seen.measure.id.as_str());
-            let paired = if is_work { std::mem::take(&mut intervals) } else { &[] };
+            let paired = self.index_intervals.get(&seen.measure.id).map_or(&[][..], Vec::as_slice);
             let Some(base) = base_setting(&seen.sights, self.present) else { continue };
 
             for (sight, interval) in seen.sights.iter_mut().zip(paired) {
@@ -92,7 +93,8 @@ impl Survey {
 }
 
 /// Returns whether a metric has no unit that a reader knows, so that one setting stands for 100.
-fn is_relative(id: &str) -> bool {
+#[doc(hidden)]
+pub fn is_relative(id: &str) -> bool {
     RuleSetSummary::WORK.contains(&id) || id == id::VALUE_FOR_MONEY
 }
 

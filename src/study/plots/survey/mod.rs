@@ -33,7 +33,7 @@ pub(crate) use curves::{Curve, Curves, Panel, Subject};
 #[doc(hidden)]
 pub use for_readers::THEFTS;
 #[doc(hidden)]
-pub use index::paired_intervals;
+pub use index::{IndexIntervals, is_relative, paired_intervals};
 pub use lever::Lever;
 
 use super::{Head, RuleSetSummary};
@@ -42,7 +42,7 @@ use crate::quantity::quoted;
 use crate::tables::{Measure, Over, Settings, Standing};
 use folkmoot_base::format::{self, list};
 use folkmoot_base::sort::sort_numbers;
-use folkmoot_base::stats::{Interval, RankedSetting, Summary};
+use folkmoot_base::stats::{RankedSetting, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
 
 /// The largest number of settings that are drawn one by one. More are treated as a sample.
@@ -142,9 +142,9 @@ pub struct Survey {
     /// The fewest absentees who can stop a body, if the levers change that number.
     #[doc(hidden)]
     pub absentees: Option<Response>,
-    /// The result of [`paired_intervals`] for useful work.
+    /// The intervals of the metrics that are shown as indices.
     #[doc(hidden)]
-    pub work_intervals: Vec<Option<Interval>>,
+    pub index_intervals: IndexIntervals,
 }
 
 impl Survey {
@@ -191,7 +191,7 @@ impl Survey {
             context,
             absences: Vec::new(),
             phrases: Vec::new(),
-            work_intervals: Vec::new(),
+            index_intervals: IndexIntervals::new(),
         }
     }
 
