@@ -173,7 +173,7 @@ fn every_report_says_that_vacancies_lock_a_step_and_only_then() {
     let place = place_with(SIGNERS);
     let said = |line: &str| {
         let text = place.exits(&format!("{line} --replicates 10"), 0);
-        Vec::from_iter(text.split_whitespace()).join(" ").contains("acancies lock a step")
+        text.split_whitespace().collect::<Vec<_>>().join(" ").contains("acancies lock a step")
     };
 
     let two = "decisions.grant.route.sign.council.approvals=2";
@@ -195,7 +195,8 @@ fn every_report_says_that_vacancies_lock_a_step_and_only_then() {
 fn check_warns_if_turnover_will_probably_lock_a_step_for_good() {
     let place = place_with(SIGNERS);
     let warns = |edits: &str| {
-        let output = place.folkmoot(&Vec::from_iter(format!("check rules.toml{edits}").split(' ')));
+        let output =
+            place.folkmoot(&format!("check rules.toml{edits}").split(' ').collect::<Vec<_>>());
         crate::support::stderr(&output).contains("nobody replaces those who leave")
     };
 

@@ -29,7 +29,7 @@ fn with_losses(n_changes: usize) -> Place {
 
 /// Returns all that a command prints, on one line. It must succeed.
 fn said(place: &Place, line: &str) -> String {
-    Vec::from_iter(place.exits(line, 0).split_whitespace()).join(" ")
+    place.exits(line, 0).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 #[test]
