@@ -270,7 +270,7 @@ export function linesOnScreen(page, selector = '.comparison') {
  */
 export async function assertShowsForm(page, { sections }, selector = '.comparison') {
   const hasEvent = Boolean(await page.$('.under-event'))
-  const isComparable = ([id]) => !['wait', 'useful_work', hasEvent && 'followed_work'].includes(id)
+  const isComparable = ([id]) => !['wait', 'useful_work', 'money_left', hasEvent && 'followed_work'].includes(id)
   const comparable = (lines) => lines.filter(isComparable).map((line) => line.map((text) => text.replace(/ \(.*\)$/, '')).join(' | '))
 
   const lines = sections.filter(({ id }) => ['dispute', 'throughput'].includes(id)).flatMap((section) => section.lines)

@@ -51,7 +51,7 @@ mod totals;
 mod unopposed;
 mod vetoes;
 
-pub use crate::scenario::cost_band::CostBand;
+pub use crate::scenario::cost_band::{CostBand, bands};
 pub use vetoes::veto_holders;
 #[doc(hidden)]
 pub use {
@@ -66,7 +66,7 @@ use crate::world::World;
 pub(crate) use flows::has_proposers;
 use folkmoot_base::power::{Acts, Compound, Estimate, PowerTable};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_base::rules::{Route, Stage};
+use folkmoot_base::rules::Stage;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, PartyId, SourceId, StageId, Weight};
 use proposal_case::ProposalCase;
@@ -175,22 +175,6 @@ pub struct Coalitions {
     pub smallest: Vec<PartyId>,
     /// Whether `smallest` is proven minimal; `false` if the search was given up.
     pub is_proven: bool,
-}
-
-/// Divides all costs into the bands that take the same stages of a route, cheapest first.
-pub fn bands(route: &Route) -> Vec<CostBand> {
-    let limits =
-        route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
-    let divides = |at: &Money| {
-        route
-            .iter()
-            .any(|stage| stage.guard.holds(*at) != stage.guard.holds(Money(at.0.saturating_add(1))))
-    };
-    let mut limits: Vec<Option<Money>> = limits.filter(divides).map(Some).chain([None]).collect();
-    limits.sort_unstable();
-    limits.dedup();
-    limits.push(None);
-    limits.windows(2).map(|pair| CostBand { above: pair[0], at_most: pair[1] }).collect()
 }
 
 /// Returns a procedure for each kind of decision that has a stream of proposals and each band of

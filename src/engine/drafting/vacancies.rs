@@ -10,7 +10,7 @@ use folkmoot_base::rules::{Asks, Defect, Flaw, Verdict};
 use folkmoot_base::text::counted;
 use folkmoot_base::theory::binomial;
 
-/// Larger bodies are not checked: they lose a predictable share, and the check takes quadratic time.
+/// Larger bodies are not checked, because the check takes quadratic time.
 const MAX_SEATS: usize = 50;
 
 /// Reports a stage that will probably have too few members to pass anything before the run ends.

@@ -71,7 +71,7 @@ pub(super) const METRICS: &[Metric] = &[
 /// The share of the counted requests that a vacancy stops.
 pub(super) const LOCKED_OUT: &[Metric] = &[Metric {
     id: id::LOCKED_OUT_SHARE,
-    name: "requests refused by a locked step",
+    name: "requests stopped by a locked step",
     unit: Unit::Share,
     better: Better::Down,
     definition: "Share of the counted requests that a stage refused because too few members or votes were left for anything \

@@ -1,5 +1,6 @@
 //! A band of costs.
 
+use folkmoot_base::rules::Route;
 use folkmoot_base::units::Money;
 use serde::Serialize;
 
@@ -31,4 +32,20 @@ impl CostBand {
     pub fn contains(&self, cost: Money) -> bool {
         self.above.is_none_or(|above| cost > above) && self.at_most.is_none_or(|most| cost <= most)
     }
+}
+
+/// Divides all costs into the bands that take the same stages of a route, cheapest first.
+pub fn bands(route: &Route) -> Vec<CostBand> {
+    let limits =
+        route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
+    let divides = |at: &Money| {
+        route
+            .iter()
+            .any(|stage| stage.guard.holds(*at) != stage.guard.holds(Money(at.0.saturating_add(1))))
+    };
+    let mut limits: Vec<Option<Money>> = limits.filter(divides).map(Some).chain([None]).collect();
+    limits.sort_unstable();
+    limits.dedup();
+    limits.push(None);
+    limits.windows(2).map(|pair| CostBand { above: pair[0], at_most: pair[1] }).collect()
 }

@@ -138,7 +138,8 @@ mod tests {
             (Unit::Money, 12.3, "12.30"),
             (Unit::Share, 0.0188, "1.88"),
             (Unit::Share, 1.0, "100"),
-            (Unit::Score, -0.001, "0.00"),
+            (Unit::Score, 0.0, "0.00"),
+            (Unit::Score, -0.001, "-1.00e-3"),
             (Unit::Score, -0.25, "-0.25"),
         ] {
             assert_eq!(value(unit, number), text);

@@ -71,11 +71,7 @@ pub(crate) fn describe_locks(n_sets: usize, names: &[String], mean: MeanOf) -> O
     ];
     let effects: Vec<String> = effects.into_iter().flatten().collect();
     (!effects.is_empty()).then(|| {
-        capital(&format!(
-            "{}vacancies lock a step, which then has too few members to pass anything. It {}.",
-            under(&sets, names),
-            list(&effects)
-        ))
+        capital(&format!("{}vacancies lock a step: it {}.", under(&sets, names), list(&effects)))
     })
 }
 

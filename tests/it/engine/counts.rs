@@ -154,8 +154,7 @@ fn the_trace_and_the_summary_name_a_lock() {
         "{trace}"
     );
     assert!(
-        words(&["run", "safe.toml", "--replicates", "3"])
-            .contains("In 100 % of runs a step ended up locked")
+        words(&["run", "safe.toml", "--replicates", "3"]).contains("stays locked in 100 % of runs")
     );
 }
 

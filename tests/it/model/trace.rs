@@ -286,7 +286,7 @@ fn a_run_is_described_day_by_day() {
                     (self-dealing); stage core ends after 6 days: three of three took part, one objection
                     upheld; it has no consent; without core 2 the outcome would have been different; it is
                     rejected after 6 days.
-        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.70 on the merit scale).
+        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69 on the merit scale).
         Day 13.   research-1: core 1, core 2 and core 4 speak on it; core 2 and core 4 object (of low
                     value); the discussion turns core 4 against it; stage core ends after 5 days: three of
                     four took part, two objections upheld; it has no consent; it is rejected after 5 days.

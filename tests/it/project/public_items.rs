@@ -109,7 +109,7 @@ fn no_public_item_is_added_by_accident() {
     expect![[r#"
         base 1780
         parser 1330
-        engine 1370
+        engine 1371
         model 206
         study 2052
         records 209

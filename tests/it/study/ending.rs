@@ -32,7 +32,7 @@ fn the_first_lines_say_how_far_each_metric_moves() {
 fn one_run_of_each_setting_is_reported_without_marks_or_intervals() {
     let text = place("replicates = 1", &four()).printed(&["sweep", "what.toml"]);
     assert!(
-        text.replace("\n ", "").contains("one run per setting is too few to test differences."),
+        text.replace("\n ", "").contains("one run per setting is too few to compare."),
         "{text}"
     );
     assert!(!text.contains(['~', '*', '(']), "{text}");

@@ -1,7 +1,7 @@
 //! How many requests a body usually has to read at once.
 
 use super::expected_merit::submitted_by;
-use crate::control::bands;
+use crate::scenario::cost_band::bands;
 use crate::scenario::{Scenario, Source};
 use folkmoot_base::rules::{Asks, route};
 

@@ -181,7 +181,7 @@ impl Survey {
             text += &format!(" ({} {})", self.level(seen, mean), self.context.present_word);
         }
         if !seen.is_exact && seen.sights.iter().filter_map(|it| it.summary).all(|it| it.n == 1) {
-            text += ", but one run per setting is too few to test differences";
+            text += ", but one run per setting is too few to compare";
         } else if !seen.counts() {
             text += ", but the differences could go either way";
         }
@@ -298,10 +298,7 @@ mod tests {
                 "20 % to 90 %. It is lowest with a = 0 or 1, and highest with a = 2.",
             ),
             (&[LOW, &[0.21; 3]], "about the same under every setting, 20 % to 21 %."),
-            (
-                &[&[0.2], &[0.9]],
-                "20 % to 90 %, but one run per setting is too few to test differences.",
-            ),
+            (&[&[0.2], &[0.9]], "20 % to 90 %, but one run per setting is too few to compare."),
             (&[LOW, LOW], "20 % under every setting."),
             (&[LOW], "20 %."),
             (&[&[], LOW], "20 % with a = 1; the other settings have no value."),

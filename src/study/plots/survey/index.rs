@@ -9,6 +9,7 @@ use folkmoot_model::metrics::{Unit, id};
 use std::collections::BTreeMap;
 
 /// By the id of each metric that is shown as an index, the result of [`paired_intervals`].
+#[doc(hidden)]
 pub type IndexIntervals = BTreeMap<String, Vec<Option<Interval>>>;
 
 /// The present rules are no base of an index if another setting gets so many times as much done.
