@@ -73,7 +73,10 @@ fn _native(module: &Bound<PyModule>) -> PyResult<()> {
     module.add("MODEL_VERSION", folkmoot::runs::MODEL_VERSION)?;
     module.add("MAX_RUNS", folkmoot::scenario::MOST_RUNS)?;
 
-    module.add("DISPUTE_METRICS", folkmoot::metrics::DISPUTE_METRICS.each_ref().map(|it| it.id))?;
+    module.add(
+        "DISPUTE_METRICS",
+        Vec::from_iter(folkmoot::metrics::staged_metrics().map(|it| it.id)),
+    )?;
     module.add_class::<scenario::Scenario>()?;
 
     let functions = [

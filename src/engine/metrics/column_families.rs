@@ -8,8 +8,8 @@
 
 use super::report_scope::ScopeMetric;
 use super::{
-    Better, DISPUTE_METRICS, Metric, Recorder, SideMetric, Topic, Unit, all, evolution, families,
-    habits, treasury,
+    Better, Metric, Recorder, SideMetric, Topic, Unit, all, evolution, families, habits,
+    staged_metrics, treasury,
 };
 use crate::scenario::Scenario;
 use folkmoot_base::text::snake_case;
@@ -109,14 +109,14 @@ impl Column {
         )
     }
 
-    /// Returns the column of a metric that takes a staged dispute; `None` for any other id.
+    /// Returns the column of a metric that takes further runs; `None` for any other id.
     #[doc(hidden)]
     pub fn for_dispute(id: &str) -> Option<Column> {
         if let Some(of_side) = SideMetric::parse(id) {
             let model = Column::for_metric(of_side.model());
             return Some(Column { id: id.to_owned(), definition: of_side.definition(), ..model });
         }
-        DISPUTE_METRICS.iter().find(|metric| metric.id == id).map(Column::for_metric)
+        staged_metrics().find(|metric| metric.id == id).map(Column::for_metric)
     }
 
     fn for_family_member(family: &'static Family, row: usize, name: &str) -> Column {

@@ -73,6 +73,29 @@ pub const DISPUTE_METRICS: &[Metric; 8] = &[
     },
 ];
 
+/// The metric of a further run in which only the funders keep their aims.
+#[doc(hidden)]
+pub const OTHER_AIMS_METRIC: &Metric = &Metric {
+    id: id::VALUE_FOR_MONEY_OTHER_AIMS,
+    name: "value for money if aims differ",
+    definition: "`value_for_money` if everybody is honest, and all who are no funders have other priorities; empty if everybody \
+                 or nobody is a funder. Reports show the share of `value_for_money` that is lost. Only in sweeps that name it.",
+    better: Better::Up,
+    ..Metric::with_defaults(Topic::Speed, "other aims; see docs/model.md")
+};
+
+/// Returns the metrics with a fixed id that take further runs, in the order of their columns.
+#[doc(hidden)]
+pub fn staged_metrics() -> impl Iterator<Item = &'static Metric> {
+    DISPUTE_METRICS.iter().chain([OTHER_AIMS_METRIC])
+}
+
+/// Returns whether a metric takes further runs: in a dispute, or with other aims.
+#[doc(hidden)]
+pub fn is_staged_metric(id: &str) -> bool {
+    is_dispute_metric(id) || id == OTHER_AIMS_METRIC.id
+}
+
 /// What a side does in a staged dispute.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -196,6 +219,11 @@ pub fn is_dispute_metric(id: &str) -> bool {
 /// Returns a hint on how to get a dispute metric, for a command that lacks it; `None` for any other
 /// id.
 pub fn dispute_metric_hint(id: &str) -> Option<&'static str> {
+    if id == OTHER_AIMS_METRIC.id {
+        return Some(
+            "only a sweep measures it, if `metrics` in the experiment names it; `compare` shows the value that is lost",
+        );
+    }
     is_dispute_metric(id).then_some(
         "only a sweep measures it, if `metrics` in the experiment names it; `run` and `compare` show it under \"Power balance\"",
     )

@@ -115,7 +115,7 @@ impl Recorder<'_> {
         for at in funded {
             let cost = table.cost()[at];
             if cost <= *left {
-                *left = *left - cost;
+                *left -= cost;
             } else {
                 charges.unaffordable.push(at);
             }

@@ -119,6 +119,7 @@ pub const THEIL_WEIGHT: &str = "theil_weight";
 pub const UNFUNDED_SHARE: &str = "unfunded_share";
 pub const UNSPENT_SHARE: &str = "unspent_share";
 pub const VALUE_FOR_MONEY: &str = "value_for_money";
+pub const VALUE_FOR_MONEY_OTHER_AIMS: &str = "value_for_money_other_aims";
 pub const WAIT_BY_MONEY_DAYS: &str = "wait_by_money_days";
 pub const WITHDRAW_SHARE_FUNDERS: &str = "withdraw_share_funders";
 pub const WITHDRAW_SHARE_LEAD: &str = "withdraw_share_lead";

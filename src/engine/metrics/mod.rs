@@ -73,8 +73,10 @@ pub use controls_in_use::{NET_LOSS, control_metrics};
 pub use counted_period::CountedPeriod;
 #[doc(hidden)]
 pub use counted_requests::{DECIDED_PER_YEAR, NO_MONEY_SHARE, OVERDUE_SHARE, REQUEST_WAIT};
-#[doc(hidden)]
 pub use disputes::{DISPUTE_METRICS, dispute_metric_hint, is_dispute_metric};
+#[doc(hidden)]
+#[doc(hidden)]
+pub use disputes::{OTHER_AIMS_METRIC, is_staged_metric, staged_metrics};
 #[doc(hidden)]
 pub use disputes::{SideAction, SideMetric, one_member_of};
 #[doc(hidden)]
@@ -316,7 +318,7 @@ pub fn name(id: &str) -> String {
     };
     let plain = all()
         .chain(optional())
-        .chain(DISPUTE_METRICS)
+        .chain(staged_metrics())
         .find(|metric| metric.id == id)
         .map(|metric| metric.name.to_owned());
     let of_side = || Some(SideMetric::parse(id)?.name());

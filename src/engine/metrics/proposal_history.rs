@@ -18,7 +18,7 @@ pub struct History {
     /// The final outcome; `None` while the proposal is open.
     pub outcome: Option<Outcome>,
     /// Worth for the purpose at submission, or at its last revision, per unit of size: good above
-    /// 0, harmful below.
+    /// 0, harmful below. Once it is funded, its stream's half-life has lowered a positive worth.
     pub worth: f64,
     /// The proposal's cost divided by the scenario's reference cost.
     pub size: f64,

@@ -318,6 +318,8 @@ impl<'s> Recorder<'s> {
             Event::Decided(proposal, outcome) => {
                 let history = &mut self.histories[proposal.idx()];
                 history.outcome = Some(outcome);
+                // A proposal with a half-life is worth less once it is funded.
+                history.worth = world.proposals().worth()[proposal.idx()];
                 history.unaffordable = is_unaffordable(world, proposal);
                 history.local = world.proposals().local()[proposal.idx()];
 

@@ -395,6 +395,8 @@ pub struct Source {
     /// What the stream's motions would do to an accused member; `None` for any other stream.
     #[doc(hidden)]
     pub case_motion: Option<CaseMotion>,
+    /// The time in which waiting halves the worth of a good proposal; `None` if it keeps its worth.
+    pub half_life: Option<Length>,
 }
 
 impl Source {

@@ -47,7 +47,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             always
                 .chain(metrics::optional().map(metric_entry))
                 .chain(metrics::optional_families().map(metric_entry))
-                .chain(metrics::DISPUTE_METRICS.iter().map(metric_entry))
+                .chain(folkmoot_model::metrics::staged_metrics().map(metric_entry))
                 .collect()
         }
     };

@@ -207,7 +207,11 @@ fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
         Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn) => ", wrongly stopped",
         Some(Outcome::Unfunded) | None => "",
     };
-    let revised = scene.revised_worth(p).map(|worth| worth + " as it was last revised");
+    let has_faded = table.worth()[at] > 0.0
+        && table.outcome()[at] == Some(Outcome::Executed)
+        && scene.names.source(scene.world, p).half_life.is_some();
+    let when = if has_faded { " after its wait" } else { " as it was last revised" };
+    let revised = scene.revised_worth(p).map(|worth| worth + when);
     revised.unwrap_or_else(|| scene.worth(p) + " when it was submitted") + verdict
 }
 

@@ -215,6 +215,10 @@ pub struct WorkFile {
     /// this stream were accepted. Default: false.
     #[serde(default)]
     pub anticipates: bool,
+    /// Time in which waiting halves the worth of a good request, counted from its submission until
+    /// it is funded. Members do not foresee the loss. Absent: waiting costs no worth.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub half_life: Option<Length>,
 }
 
 /// A stream of proposals that a body submits: decisions, purchases, or tasks for a cell.
@@ -258,6 +262,10 @@ pub struct ProposalsFile {
     /// this stream were accepted. Default: false.
     #[serde(default)]
     pub anticipates: bool,
+    /// Time in which waiting halves the worth of a good request, counted from its submission until
+    /// it is funded. Members do not foresee the loss. Absent: waiting costs no worth.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub half_life: Option<Length>,
     /// Body from which each executed proposal expels one member: the remaining member, other than
     /// the proposer, whose preferred position is farthest from the organisation's. That member is
     /// paid a share of the uncommitted money at once (Moloch's guild kick). Absent: nobody is

@@ -46,6 +46,7 @@ pub mod robustness;
 #[doc(hidden)]
 mod rule_sets;
 mod significance;
+pub(crate) mod value_lost;
 #[doc(hidden)]
 pub mod view;
 

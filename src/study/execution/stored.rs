@@ -7,7 +7,7 @@ use crate::folder::{COLUMNS, Manifest, POINTS, RUNS, column_names, table};
 use crate::plan::{Plan, Point, Replicates};
 use folkmoot_base::text::unguarded;
 use folkmoot_model::input::Limit;
-use folkmoot_model::metrics::is_dispute_metric;
+use folkmoot_model::metrics::is_staged_metric;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
@@ -150,7 +150,7 @@ pub(crate) fn for_writing<'p>(
 /// be lost, or stay empty.
 fn ensure_same_disputes(plan: &Plan, folder: &Path) -> Result<(), Error> {
     let header = if folder.join(RUNS).is_file() { header(folder)? } else { Vec::new() };
-    let stored: Vec<&String> = header.iter().filter(|id| is_dispute_metric(id)).collect();
+    let stored: Vec<&String> = header.iter().filter(|id| is_staged_metric(id)).collect();
     let asked = plan.dispute_metrics();
 
     let found = if let Some(id) = stored.iter().find(|id| !asked.contains(id)) {

@@ -1,9 +1,12 @@
-//! Section 3 of the form: what each side stops or withdraws in a dispute, and what an attack takes.
+//! Section 3 of the form: what each side stops or withdraws in a dispute, and what other aims or
+//! an attack cost.
 
 use super::results::Results;
-use super::{FormCell, FormLine, FormSection, Subject};
+use super::{ASSUMED, FormCell, FormLine, FormSection, FormVerdict, Subject, VALUE_LOST};
 use crate::comparison::finding::{Quantity, attack_clause, loss_metric};
-use crate::power_balance::{Side, SideFigures, SidePower, SideRole, describe_time_to_decide};
+use crate::power_balance::{
+    OtherAims, Side, SideFigures, SidePower, SideRole, describe_loss, describe_time_to_decide,
+};
 use crate::quantity::duration_words;
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::rules::route::Decider;
@@ -43,7 +46,12 @@ pub(super) fn section(results: &Results) -> Option<FormSection> {
         basis = "one side opposes every request, or leaves".to_owned();
         basis.extend(results.rights.describe_sample().map(|sample| format!("; {sample}")));
     }
+    lines.extend(value_lost(results));
     lines.extend(theft(results));
+
+    let lost = results.stated.comparison.value_lost.iter();
+    let gaps =
+        results.rights.gaps().into_iter().chain(lost.flat_map(|it| &it.gaps).map(String::as_str));
 
     let title = "In a dispute".to_owned();
     (!lines.is_empty()).then(|| FormSection {
@@ -51,7 +59,7 @@ pub(super) fn section(results: &Results) -> Option<FormSection> {
         title,
         basis,
         lines,
-        notes: results.rights.gaps().iter().map(|gap| format!("Warning: {gap}.")).collect(),
+        notes: gaps.map(|gap| format!("Warning: {gap}.")).collect(),
         ..FormSection::default()
     })
 }
@@ -94,7 +102,7 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
     usual.short_label = format!("{} can stop{}", capital(&side.name), side.equal_blockers);
     usual.is_detail = results.sets.iter().all(|set| holds_every_vote(set, side));
     if !matches!(side.role, SideRole::Funders | SideRole::Objectors) {
-        return vec![usual];
+        return [usual].into_iter().chain(if_split(power)).collect();
     }
 
     let label = if side.members > 1 {
@@ -113,7 +121,48 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
         }
     }
     present.is_detail = usual.is_detail;
-    vec![usual, present]
+    [usual, present].into_iter().chain(if_split(power)).collect()
+}
+
+/// Returns the line on what a side can stop if requests are split; `None` unless a right of the
+/// side begins at an amount under some rule set.
+fn if_split(power: &SidePower) -> Option<FormLine> {
+    power.by_rule_set.iter().find_map(|it| it.stop_share_if_split)?;
+
+    let label = "\u{2013} if requests are split".to_owned();
+    let line = share_line("stop_share_if_split", label, power, |it| {
+        it.stop_share_if_split.or(it.stop_share)
+    });
+    let note = "the same money is asked for in requests that stay within the amount at which the right begins";
+    Some(FormLine { note: note.to_owned(), ..line })
+}
+
+/// Returns the line on what the funders lose if aims differ; `None` if they have no right, or
+/// everybody or nobody is a funder.
+fn value_lost(results: &Results) -> Option<FormLine> {
+    let label = capital(&OtherAims::shown(results.sets)?.label());
+    let lost = results.stated.comparison.value_lost.as_ref();
+
+    let mut cells = Vec::new();
+    for set in 0..results.sets.len() {
+        let Some((lost, share)) = lost.and_then(|it| Some((it, it.mean(set)?))) else {
+            cells.push(FormCell::not_computed());
+            continue;
+        };
+        let finding = if set > 0 { lost.finding(results.sets, set) } else { None };
+        cells.push(FormCell {
+            bar: Some(share.clamp(0.0, 1.0)),
+            verdict: finding.as_ref().and_then(FormVerdict::of),
+            ..FormCell::of_value(share, describe_loss(share))
+        });
+    }
+
+    Some(FormLine {
+        heading: ASSUMED.to_owned(),
+        note: "of the value for money, if all who are no funders have other priorities".to_owned(),
+        short_label: "Value lost if aims differ".to_owned(),
+        ..FormLine::simulated(VALUE_LOST, label, cells)
+    })
 }
 
 /// Returns whether a side has all seats in every step, and must approve there. What it can stop is

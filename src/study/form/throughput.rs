@@ -3,8 +3,8 @@
 use super::results::Results;
 use super::workload::describe_workload;
 use super::{
-    FINISHED_WORK, FormCell, FormLine, FormSection, MONEY_ON_LAST_DAY, Subject, USEFUL_WORK,
-    quorums,
+    ASSUMED, FINISHED_WORK, FormCell, FormLine, FormSection, MONEY_ON_LAST_DAY, Subject,
+    USEFUL_WORK, quorums,
 };
 use crate::comparison::Criterion;
 use crate::comparison::finding::{Quantity, Remark, Scale};
@@ -221,7 +221,7 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
     // Minutes tell how many requests pass, but not what those are worth.
     let knows_pass_rate = results.sets[0].facts.iter().any(|(_, facts)| facts.passed.is_some());
     for line in &mut lines[usize::from(knows_pass_rate)..] {
-        line.heading = "On assumed behaviour only".to_owned();
+        line.heading = ASSUMED.to_owned();
     }
     lines
 }

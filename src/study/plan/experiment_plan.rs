@@ -6,7 +6,7 @@ use super::caveats::Caveat;
 use super::point::{AxisHead, Point};
 use super::replicates::Replicates;
 use crate::runs::{Identity, MODEL_VERSION};
-use folkmoot_model::metrics::{Column, Columns, is_dispute_metric};
+use folkmoot_model::metrics::{Column, Columns, is_staged_metric};
 use folkmoot_model::scenario::{Problem, Scenario};
 use std::collections::BTreeMap;
 
@@ -181,7 +181,7 @@ impl Plan {
 
     /// Returns the ids of the columns that take a staged dispute.
     pub(crate) fn dispute_metrics(&self) -> Vec<&String> {
-        self.ids().filter(|id| is_dispute_metric(id)).collect()
+        self.ids().filter(|id| is_staged_metric(id)).collect()
     }
 
     /// Returns the index of the column with this id.

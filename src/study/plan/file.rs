@@ -23,7 +23,7 @@ use super::value::{Value, removed_part, value};
 use crate::command_line::{Line, honest_edits};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::input::read_toml;
-use folkmoot_model::metrics::{DISPUTE_METRICS, is_dispute_metric};
+use folkmoot_model::metrics::{DISPUTE_METRICS, is_staged_metric};
 use folkmoot_model::scenario::{
     Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings,
     did_you_mean, entries, report, unreadable,
@@ -267,7 +267,7 @@ impl<'t> Experiment<'t> {
             ids.push(&target.metric);
         }
 
-        ids.retain(|id| is_dispute_metric(id));
+        ids.retain(|id| is_staged_metric(id));
         ids.stable_sort_by_key(|id| {
             (DISPUTE_METRICS.iter().take_while(|it| it.id != *id).count(), *id)
         });

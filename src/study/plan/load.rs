@@ -10,7 +10,7 @@ use super::replicates::Replicates;
 use super::{Role, analysis, called, named, short, stored_inputs};
 use crate::runs::sha256;
 use folkmoot_base::format::distinct;
-use folkmoot_model::metrics::{Column, Columns, DISPUTE_METRICS, SideMetric, id};
+use folkmoot_model::metrics::{Column, Columns, SideMetric, id, staged_metrics};
 use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, did_you_mean, report};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -133,7 +133,7 @@ impl Plan {
 
         // Those measures of a dispute that are not named are only suggested, for a misspelt id.
         let ids = self.columns.iter().map(|column| column.id.as_str());
-        let known: Vec<&str> = ids.chain(DISPUTE_METRICS.iter().map(|metric| metric.id)).collect();
+        let known: Vec<&str> = ids.chain(staged_metrics().map(|metric| metric.id)).collect();
         let place = |id: &str, span| {
             let found = known.iter().position(|known| *known == id);
             found.ok_or_else(|| unknown_metric_problem(&experiment.document, id, span, &known))

@@ -1,8 +1,6 @@
 //! Follows the money of one run, so that a staged dispute can be compared with its calm run.
 
-use crate::runs::{Run, Status, Worker};
 use folkmoot_base::units::share_of;
-use folkmoot_model::agents::Voter;
 use folkmoot_model::control::bands;
 use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::scenario::Pays;
@@ -51,7 +49,7 @@ pub(super) fn total_stopped(rows: &[RowShare]) -> Option<f64> {
 pub(super) struct Accounts {
     rows: BTreeMap<RowId, RowAccounts>,
     /// The useful work, if that is the metric that the run has measured.
-    work: Option<f64>,
+    pub work: Option<f64>,
     /// The requests that were rejected, lapsed, were withdrawn or are still open.
     refused: BTreeSet<RequestId>,
     paid_in: f64,
@@ -60,21 +58,8 @@ pub(super) struct Accounts {
 }
 
 impl Accounts {
-    /// Runs a replicate, and returns its accounts, or the run if it failed; `None` if it was given
-    /// up.
-    pub(super) fn of(
-        worker: &mut Worker,
-        replicate: u64,
-        voter: Option<&mut dyn Voter>,
-    ) -> Option<Result<Accounts, Run>> {
-        let mut accounts = Accounts::default();
-        let run = worker
-            .run_with(replicate, voter, &mut |world, events| accounts.observe(world, events))?;
-        accounts.work = run.metrics.first().copied().flatten();
-        Some(if run.status == Status::Ok { Ok(accounts) } else { Err(run) })
-    }
-
-    fn observe(&mut self, world: &World, events: &[Event]) {
+    /// Notes the refunds of a tick, and at the horizon what became of the requests.
+    pub(super) fn observe(&mut self, world: &World, events: &[Event]) {
         let scenario = world.scenario();
         for event in events {
             if let Event::Left(party, _, refund) = event {

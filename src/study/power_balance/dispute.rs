@@ -8,15 +8,18 @@ use super::Side;
 use super::accounts::{Accounts, RowShare, total_stopped};
 use super::blocking::BlockingGames;
 use super::sides::must_approve_everything;
+use super::splitting::splitting_edits;
 use super::staging::{
     Ways, full_turnout_edits, stage, way_to_leave, ways_to_refuse, ways_to_withdraw,
 };
 use crate::command_line::{Edit, first_error};
-use crate::runs::{Run, Worker};
+use crate::runs::{Run, Status, Worker};
 use folkmoot_base::units::PartyId;
 use folkmoot_model::agents::Voter;
+use folkmoot_model::event::Event;
 use folkmoot_model::metrics::{Columns, id};
 use folkmoot_model::scenario::Scenario;
+use folkmoot_model::world::World;
 use std::cell::OnceCell;
 use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
@@ -38,6 +41,8 @@ pub(super) struct Dispute {
     pub action: Action,
     /// Whether the rules alone say that the side stops everything, so that it is not staged.
     pub is_settled: bool,
+    /// Whether the requests are split to avoid the side.
+    pub is_split: bool,
     /// Whether the staged runs also measure the useful work.
     pub measures_work: bool,
     /// A scenario for each way in which the side can act. A replicate tries every way to refuse,
@@ -107,7 +112,7 @@ pub(super) struct Replicate<'a> {
 
 /// Stages the disputes of one rule set.
 pub(super) struct Stager<'s> {
-    scenario: &'s Scenario,
+    pub scenario: &'s Scenario,
     games: BlockingGames<'s>,
     calm: StagedScenario,
     /// The columns of the scenario, which all staged runs share.
@@ -140,11 +145,28 @@ impl Dispute {
             side,
             action,
             is_settled,
+            is_split: false,
             measures_work: false,
             ways: staged.into_iter().map(|edits| StagedScenario::new(edits, lone_member)).collect(),
             at_full_turnout: None,
             own_calm: (!calm.is_empty()).then(|| StagedScenario::new(calm, None)),
         })
+    }
+
+    /// Prepares a refusal that meets requests which are split to avoid it; `None` if no right of the
+    /// side begins at an amount, or its refusal cannot be staged.
+    pub(super) fn against_splitting(scenario: &Scenario, side: Side) -> Option<Dispute> {
+        let split = splitting_edits(scenario, &side);
+        let mut dispute = Dispute::new(scenario, side, Action::Refuse)?;
+        if split.is_empty() || dispute.ways.is_empty() {
+            return None;
+        }
+
+        let calm = dispute.own_calm.get_or_insert_with(|| StagedScenario::new(Vec::new(), None));
+        for staged in dispute.ways.iter_mut().chain([calm]) {
+            staged.edits.extend(split.iter().cloned());
+        }
+        Some(Dispute { is_split: true, ..dispute })
     }
 
     /// Makes a refusal also try voting against with all members of the side taking part.
@@ -170,7 +192,8 @@ impl Dispute {
     /// Says what is not computed, and why, as a warning without its full stop.
     pub(super) fn describe_gap(&self, reason: &str) -> String {
         let verb = if self.action == Action::Refuse { "stop" } else { "withdraw" };
-        format!("what {} can {verb} is not computed{reason}", self.side.who())
+        let case = if self.is_split { " if requests are split" } else { "" };
+        format!("what {} can {verb}{case} is not computed{reason}", self.side.who())
     }
 
     fn scenarios(&self) -> impl Iterator<Item = &StagedScenario> {
@@ -198,6 +221,22 @@ impl<'a> Replicate<'a> {
     /// Returns this replicate with the day to leave of another.
     pub(super) fn in_turn(self, turn: u64) -> Replicate<'a> {
         Replicate { turn, ..self }
+    }
+
+    /// Runs this replicate of a scenario, on a worker for that scenario.
+    fn run(
+        &self,
+        scenario: &'a Scenario,
+        mut worker: Worker,
+        watch: &mut dyn FnMut(&World, &[Event]),
+    ) -> Result<Run, Abort> {
+        let run = match self.new_voter {
+            Some(new_voter) => worker.run_with(self.number, Some(&mut *new_voter(scenario)), watch),
+            None => worker.run_watched(self.number, watch),
+        };
+
+        let run = run.ok_or(Abort::Interruption)?;
+        if run.status == Status::Ok { Ok(run) } else { Err(Abort::Failure(Box::new(run))) }
     }
 }
 
@@ -306,22 +345,32 @@ impl<'s> Stager<'s> {
     ) -> Result<Accounts, Abort> {
         let scenario = staged.parsed(self.scenario).map_err(|it| Abort::Invalid(it.clone()))?;
 
-        let columns = self.columns.get_or_init(|| Columns::of(self.scenario));
-        let worker = Worker::with_columns(scenario, columns.clone(), self.stop);
         let worker = if measures_work {
-            worker.measuring_only(&[id::DELIVERED_VALUE_PER_MONTH.to_owned()])
+            self.worker(scenario).measuring_only(&[id::DELIVERED_VALUE_PER_MONTH.to_owned()])
         } else {
-            worker.unmeasured()
+            self.worker(scenario).unmeasured()
         };
-        let mut worker = worker.with_limit(self.time_limit);
 
-        let ended = match replicate.new_voter {
-            Some(new_voter) => {
-                Accounts::of(&mut worker, replicate.number, Some(&mut *new_voter(scenario)))
-            }
-            None => Accounts::of(&mut worker, replicate.number, None),
-        };
-        ended.ok_or(Abort::Interruption)?.map_err(|run| Abort::Failure(Box::new(run)))
+        let mut accounts = Accounts::default();
+        let run = replicate
+            .run(scenario, worker, &mut |world, events| accounts.observe(world, events))?;
+        accounts.work = run.metrics.first().copied().flatten();
+        Ok(accounts)
+    }
+
+    /// Returns the value for money of an edited scenario in one replicate.
+    pub(super) fn value_for_money<'a>(
+        &self,
+        scenario: &'a Scenario,
+        replicate: &Replicate<'a>,
+    ) -> Result<Option<f64>, Abort> {
+        let worker = self.worker(scenario).measuring_only(&[id::VALUE_FOR_MONEY.to_owned()]);
+        Ok(replicate.run(scenario, worker, &mut |_, _| {})?.metrics[0])
+    }
+
+    fn worker<'w>(&'w self, scenario: &'w Scenario) -> Worker<'w> {
+        let columns = self.columns.get_or_init(|| Columns::of(self.scenario));
+        Worker::with_columns(scenario, columns.clone(), self.stop).with_limit(self.time_limit)
     }
 }
 

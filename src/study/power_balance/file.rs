@@ -31,6 +31,7 @@ impl Rights {
             row.push(side.id.clone());
             row.extend([own.n_withdraw_runs, own.n_failed].map(|n| n.to_string()));
             row.push(own.gaps.join(GAP_SEPARATOR));
+            row.push(cell(own.stop_share_if_split));
             rows.push(row);
         }
         folder.write(SIDES, &csv_table(rows))
@@ -68,6 +69,7 @@ impl Rights {
                 stop_share_margin: number(9),
                 withdraw_share_margin: number(10),
                 n_withdraw_runs: count(12),
+                stop_share_if_split: number(15),
                 n_failed: count(13),
                 gaps: gaps.filter(|gap| !gap.is_empty()).map(str::to_owned).collect(),
                 ..SideFigures::default()

@@ -4,12 +4,13 @@
 use super::accounts::total_stopped;
 use super::dispute::{Abort, Action, Dispute, NewVoter, Outcome, Replicate, Stager};
 use super::largest_funder::LargestFunder;
-use super::{Side, SideRole};
+use super::{OtherAims, Side, SideRole};
 use crate::runs::{Run, Status};
 use folkmoot_base::format::distinct;
 use folkmoot_model::agents::Voter;
 use folkmoot_model::metrics::{SideAction, SideMetric, id};
 use folkmoot_model::scenario::Scenario;
+use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
@@ -40,6 +41,21 @@ struct MeasuredDispute {
 pub struct DisputeMetrics<'s> {
     pub(super) stager: Stager<'s>,
     disputes: Vec<MeasuredDispute>,
+    other_aims: Option<OtherAimsRun>,
+}
+
+/// The run with other aims, and the index of its value in a run.
+struct OtherAimsRun {
+    aims: OtherAims,
+    column: usize,
+    /// The scenario once it has been needed, or the warning that it is invalid.
+    scenario: OnceLock<Result<Scenario, String>>,
+}
+
+impl OtherAimsRun {
+    fn scenario(&self, stager: &Stager) -> &Result<Scenario, String> {
+        self.scenario.get_or_init(|| self.aims.apply(stager.scenario))
+    }
 }
 
 impl DisputeMetric {
@@ -109,10 +125,17 @@ impl<'s> DisputeMetrics<'s> {
         ids: impl IntoIterator<Item = &'i String>,
         stop: &'s AtomicBool,
     ) -> DisputeMetrics<'s> {
-        let mut metrics = DisputeMetrics { stager: Stager::new(scenario, stop), disputes: vec![] };
+        let mut metrics = DisputeMetrics {
+            stager: Stager::new(scenario, stop),
+            disputes: Vec::new(),
+            other_aims: None,
+        };
         for (column, id) in ids.into_iter().enumerate() {
             if let Some(metric) = DisputeMetric::parse(&[scenario], id) {
                 metrics.add(scenario, column, metric);
+            } else if id == id::VALUE_FOR_MONEY_OTHER_AIMS {
+                let run = |aims| OtherAimsRun { aims, column, scenario: OnceLock::new() };
+                metrics.other_aims = OtherAims::of(&[scenario]).map(run);
             }
         }
         metrics
@@ -153,14 +176,19 @@ impl<'s> DisputeMetrics<'s> {
     /// Returns how many further runs a replicate takes at most.
     pub(crate) fn n_runs(&self) -> usize {
         let n_calm = usize::from(!self.disputes.is_empty());
-        n_calm + self.disputes.iter().map(|it| it.dispute.n_runs()).sum::<usize>()
+        let n_other = usize::from(self.other_aims.is_some());
+        n_calm + n_other + self.disputes.iter().map(|it| it.dispute.n_runs()).sum::<usize>()
     }
 
     /// Returns a warning for each dispute that cannot be staged, and whose metrics therefore have
     /// no values. Makes no run.
     #[doc(hidden)]
     pub fn describe_invalid(&self) -> Vec<String> {
-        distinct(self.disputes.iter().filter_map(|it| self.stager.describe_invalid(&it.dispute)))
+        let of_aims =
+            self.other_aims.iter().filter_map(|it| it.scenario(&self.stager).as_ref().err());
+        let of_disputes =
+            self.disputes.iter().filter_map(|it| self.stager.describe_invalid(&it.dispute));
+        distinct(of_disputes.chain(of_aims.cloned()))
     }
 
     /// Adds the metrics of disputes to a run, which fails if a staged run does; `None` if a staged
@@ -219,6 +247,12 @@ impl<'s> DisputeMetrics<'s> {
             for (column, figure) in columns {
                 values[*column] = figure.of(&outcome);
             }
+        }
+
+        if let Some(run) = &self.other_aims
+            && let Ok(scenario) = run.scenario(&self.stager)
+        {
+            values[run.column] = self.stager.value_for_money(scenario, replicate)?;
         }
         Ok(())
     }

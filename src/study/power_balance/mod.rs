@@ -14,7 +14,8 @@
 //! into *staged* versions, in which one side refuses or leaves. `dispute` runs them, and `accounts`
 //! compares the money of each staged run with the calm run of the same replicate. `runner` takes
 //! the means for a report; `metrics`, `sweep_sides` and `point_runs` serve sweeps. A *row* is one
-//! kind of decision in one band of cost.
+//! kind of decision in one band of cost. `splitting` has the reply of smaller requests, and
+//! `other_aims` the world in which only the funders keep their aims.
 //!
 //! The counts need no runs: `voting_power` and `holders` say who pays and who decides,
 //! `step_counts` how few members can approve or block a stage, `absence` how few can stop it by
@@ -40,6 +41,7 @@ mod largest_funder;
 
 mod metrics;
 mod offices;
+mod other_aims;
 mod point_runs;
 
 mod released;
@@ -50,6 +52,7 @@ mod runner;
 mod side_lines;
 mod side_measures;
 mod sides;
+mod splitting;
 mod staging;
 pub(crate) mod standing;
 pub(crate) mod step_counts;
@@ -62,6 +65,8 @@ mod working;
 pub use holders::{Holder, N_COLOURS};
 pub use largest_funder::explain_missing_lead;
 pub use metrics::DisputeMetrics;
+pub(crate) use other_aims::Loss;
+pub use other_aims::{OtherAims, describe_loss};
 #[doc(hidden)]
 pub use point_runs::{DisputeMeans, absentees_who_stop};
 pub use released::{Measure, PowerLine};
@@ -69,7 +74,7 @@ pub use runner::DisputeRunner;
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
 pub(crate) use side_measures::{SideMeasure, side_measures};
-pub use sweep_sides::describe_full_turnout;
+pub use sweep_sides::describe_other_cases;
 pub(crate) use sweep_sides::{describe_sides, sweep_metrics};
 
 pub use sides::{Side, SideRole};
@@ -138,6 +143,9 @@ pub struct SideFigures {
     pub n_failed: u64,
     /// What is not computed and why, as warnings without their full stops.
     pub gaps: Vec<String>,
+    /// The share that the side can stop if requests are kept within the amount at which its right
+    /// begins, and at most `stop_share`; `None` if no right of the side begins at an amount.
+    pub stop_share_if_split: Option<f64>,
     /// The part of `withdraw_money` that is refunded. The rest is never paid in.
     #[serde(skip)]
     pub(crate) refund_money: Option<f64>,

@@ -93,6 +93,11 @@ impl DisputeRunner<'_> {
                 let first = all[first].clone();
                 all[at].copy_stopping_from(first);
             }
+
+            // The others split their requests only if that helps them.
+            let own = &mut all[at];
+            own.stop_share_if_split =
+                own.stop_share_if_split.zip(own.stop_share).map(|(split, whole)| split.min(whole));
         }
         Ok(all)
     }
@@ -147,6 +152,9 @@ fn plan(scenario: &Scenario, sides: &[Side], n_replicates: u64) -> Vec<PlannedDi
         if first_with_same_people(&sides[..at], side).is_none() {
             add(of_action(Action::Refuse).map(|it| it.with_full_turnout(scenario)), n_replicates);
         }
+        if side.shows_splitting() {
+            add(Dispute::against_splitting(scenario, side.clone()), n_replicates);
+        }
         if side.leaves {
             add(of_action(Action::Leave), n_replicates);
             add(of_action(Action::Withdraw), n_withdrawals);
@@ -179,6 +187,10 @@ impl SideFigures {
             withdrawn.iter().map(|it| figure(it.as_ref()?)).collect()
         };
         match dispute.action {
+            Action::Refuse if dispute.is_split => {
+                let shares: Vec<_> = stopped.iter().map(|it| total_stopped(&it.rows)).collect();
+                self.stop_share_if_split = mean_of(&shares);
+            }
             Action::Refuse => self.add_refusals(scenario, &dispute.side, stopped),
             Action::Leave => {
                 self.leave_money = mean_of(&values(|it| Some(it.money)));

@@ -46,12 +46,20 @@ pub(crate) fn differ_in_time_to_retract(sets: [&Scenario; 2]) -> bool {
 }
 
 impl SidePower {
-    /// Says what the side can stop at full turnout: `54 % if they always take part`. Returns `None`
-    /// if full turnout adds little under this rule set.
-    pub fn describe_full_turnout(&self, set: usize) -> Option<String> {
-        let share = whole_percent(self.by_rule_set[set].stop_share_full_turnout?);
+    /// Says what else the side can stop: `54 % if they always take part, and 0 % if requests are
+    /// split`. Returns `None` if neither changes much under this rule set.
+    pub fn describe_other_cases(&self, set: usize) -> Option<String> {
+        let figures = &self.by_rule_set[set];
         let who = if self.side.members > 1 { "they always take" } else { "it always takes" };
-        Some(format!("{share} if {who} part"))
+        let present = figures
+            .stop_share_full_turnout
+            .map(|it| format!("{} if {who} part", whole_percent(it)));
+
+        let split = figures.notable_share_if_split();
+        let split = split.map(|share| format!("{} if requests are split", whole_percent(share)));
+
+        let cases: Vec<String> = present.into_iter().chain(split).collect();
+        (!cases.is_empty()).then(|| cases.join(", and "))
     }
 
     /// Says what the side can stop or withdraw under a single rule set, in words that follow its
@@ -60,7 +68,7 @@ impl SidePower {
         let figures = &self.by_rule_set[0];
         let of_what = if is_first { " of the spending" } else { "" };
         let mut text = format!("can stop {}{of_what}", whole_percent(figures.stop_share?));
-        text.extend(self.describe_full_turnout(0).map(|more| format!(" ({more})")));
+        text.extend(self.describe_other_cases(0).map(|more| format!(" ({more})")));
 
         text.extend(self.describe_leaving(scenario).map(|more| format!(", or {more}")));
         Some(text)

@@ -5,7 +5,7 @@ use super::metrics::DisputeMetric;
 use super::side_measures::MeasuredSide;
 use super::sides::group_name;
 use super::{DisputeMetrics, DisputeRunner, Side, SidePower, SideRole};
-use folkmoot_base::format::{count_of, distinct, list};
+use folkmoot_base::format::{count_of, distinct, list, whole_percent};
 use folkmoot_model::metrics::{SideAction, id};
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
@@ -64,9 +64,9 @@ pub(crate) fn sweep_metrics(sets: &[&Scenario], is_only_exit: bool) -> Vec<Strin
     ids
 }
 
-/// Says what the sides of these metrics can stop under a scenario if they always take part, where
-/// that adds five points, and how they are assumed to take part otherwise.
-pub fn describe_full_turnout(
+/// Says what the sides of these metrics can stop under a scenario if they always take part, or if
+/// requests are split, where that changes five points. Adds how they are assumed to take part.
+pub fn describe_other_cases(
     scenario: &Scenario,
     ids: &[&str],
     runner: &DisputeRunner,
@@ -80,18 +80,33 @@ pub fn describe_full_turnout(
         }
     }
     sides.retain(|side| side.has_deciding_seat(scenario, &[]) && !side.is_part_of_group);
-    sides.iter_mut().for_each(|side| side.leaves = false);
+    for side in &mut sides {
+        side.leaves = false;
+        side.shows_stopping = true;
+    }
 
     // The sweep is complete without these runs.
     let figures = runner.measure(scenario, &sides, false).unwrap_or_default();
     let mut sentences = Vec::new();
+    let mut if_split = Vec::new();
     for (side, figures) in sides.into_iter().zip(figures) {
+        let who = side.who();
+        if figures.stop_share_full_turnout.is_none() {
+            let share = figures.notable_share_if_split().map(whole_percent);
+            if_split.extend(share.map(|share| format!("{who} can stop {share}")));
+            continue;
+        }
+
         let power = SidePower { side, by_rule_set: vec![figures] };
-        if let Some(more) = power.describe_full_turnout(0) {
-            sentences
-                .push(format!("Under the present rules, {} can stop {more}.", power.side.who()));
+        if let Some(more) = power.describe_other_cases(0) {
+            sentences.push(format!("Under the present rules, {who} can stop {more}."));
             sentences.extend(power.side.describe_taking_part(scenario));
         }
+    }
+
+    if !if_split.is_empty() {
+        let clauses = if_split.join("; ");
+        sentences.push(format!("If requests are split under the present rules, {clauses}."));
     }
     sentences
 }

@@ -80,6 +80,11 @@ pub fn missing_sides(plan: &Plan) -> Vec<Caveat> {
                 "a staged dispute would leave out the `[protest]`".to_owned(),
                 "name `formal_power_top` in its place",
             )
+        } else if id == id::VALUE_FOR_MONEY_OTHER_AIMS {
+            (
+                "everybody or nobody is a funder".to_owned(),
+                "leave it out, or give some groups an `ideal`",
+            )
         } else if [id::STOP_SHARE_LEAD, id::LEAVE_SHARE_LEAD].contains(&id.as_str()) {
             (
                 explain_missing_lead(&plan.base),

@@ -12,6 +12,7 @@ use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_study::error::Error;
 use folkmoot_study::experiment::brief::{RangeRunner, Trials};
 use folkmoot_study::experiment::robustness::Worlds;
+use folkmoot_study::experiment::view::ValueLost;
 use folkmoot_study::facts::{Counter, Habits};
 use folkmoot_study::form::{FormSection, sections_from_rules};
 use folkmoot_study::power_balance::{DisputeRunner, Rights};
@@ -51,10 +52,15 @@ impl Runs {
     }
 }
 
+/// What the funders lose if aims differ; `None` if the rule sets have no such figure.
+#[derive(Clone)]
+struct Losses(Option<ValueLost>);
+
 pub(super) struct Cache {
     runs: Memo<Runs>,
     logs: Memo<Option<Arc<Log>>>,
     rights: Memo<Option<Rights>>,
+    losses: Memo<Option<Losses>>,
     sections: Memo<Option<[FormSection; 2]>>,
     worlds: Memo<Option<Arc<Worlds>>>,
     habits: Memo<Option<Rates>>,
@@ -89,6 +95,7 @@ impl Cache {
                 pause,
             ),
             rights: Memo::new(4 * MAX_PAIRS, |_| 1, pause),
+            losses: Memo::new(4 * MAX_PAIRS, |_| 1, pause),
             sections: Memo::new(MAX_PAIRS, |_| 1, pause),
             worlds: Memo::new(MAX_PAIRS, |_| 1, pause),
             levers: LeverRuns::new(threads, pause),
@@ -197,6 +204,32 @@ impl Cache {
         self.rights.get(&format!("{key} {n_watched} {n_disputes}"), stop, &stage)
     }
 
+    /// Returns what the funders lose if aims differ, from at most `n` runs, and with its verdict once
+    /// `check` has given one. Returns `None` unless `depth` includes the disputes.
+    pub(super) fn value_lost(
+        &self,
+        sets: &[&Scenario],
+        n: usize,
+        depth: Depth,
+        stop: &AtomicBool,
+    ) -> Result<Option<ValueLost>, Halt> {
+        if depth < Depth::Disputes || n == 0 {
+            return Ok(None);
+        }
+
+        let key = key_of(sets);
+        let n = n.min(super::TRIALS_BEFORE_CHECK);
+        if n == super::TRIALS_BEFORE_CHECK
+            && let Some(Some(checked)) = self.losses.peek(&key, Option::clone)
+        {
+            return Ok(checked.0);
+        }
+
+        let runner = DisputeRunner { max_replicates: n as u64, threads: self.threads, stop };
+        let measure = || ValueLost::measure(sets, &runner).map(Losses).map_err(halt_of);
+        Ok(self.losses.get(&format!("{key} {n}"), stop, &measure)?.0)
+    }
+
     /// Returns the runs of two rule sets under other plausible assumptions, which `check` makes;
     /// `None` if they are not cached or another thread holds them.
     pub(super) fn worlds(&self, pair: [&Scenario; 2]) -> Option<Arc<Worlds>> {
@@ -209,6 +242,16 @@ impl Cache {
         if pair[0].resolved == pair[1].resolved {
             return Ok(());
         }
+
+        let lost = self.value_lost(&pair, super::TRIALS_BEFORE_CHECK, Depth::Disputes, stop)?;
+        self.losses.get(&key_of(&pair), stop, &|| {
+            let mut lost = lost.clone();
+            if let Some(lost) = &mut lost {
+                let runner = DisputeRunner { max_replicates: 0, threads: self.threads, stop };
+                lost.check(&pair, &runner).map_err(halt_of)?;
+            }
+            Ok(Losses(lost))
+        })?;
 
         self.worlds.get(&key_of(&pair), stop, &|| {
             let (trials, _) = self.side_by_side(pair, LOOKS[0], stop)?;

@@ -44,6 +44,7 @@ mod throughput;
 mod undistorted;
 mod value_unit;
 mod verdicts;
+mod what_a_rule_buys;
 mod without;
 #[cfg(target_os = "linux")]
 mod writer;

@@ -127,6 +127,7 @@ impl Resolver<'_, '_> {
             risk: nothing,
             selective: false,
             anticipates: false,
+            half_life: None,
             expels: None,
             admits: None,
             refills: None,

@@ -93,6 +93,7 @@ impl Resolver<'_, '_> {
             risk: adversary.risk.0,
             selective: false,
             anticipates: false,
+            half_life: None,
             expels: None,
             admits: None,
             refills: None,

@@ -110,7 +110,8 @@ impl Resolver<'_, '_> {
 
     /// Resolves a cell's `work` as a stream that the cell's own body proposes.
     fn resolve_cell_stream(&mut self, i: usize, name: &str, work: &WorkFile) -> Source {
-        let WorkFile { arrivals, size, kind, merit, risk, selective, anticipates } = work.clone();
+        let WorkFile { arrivals, size, kind, merit, risk, selective, anticipates, half_life } =
+            work.clone();
         let pays = Pays::Work(CellId::at(i));
         let body = name.to_owned();
         let stream = ProposalsFile {
@@ -125,6 +126,7 @@ impl Resolver<'_, '_> {
             risk,
             selective,
             anticipates,
+            half_life,
             expels: None,
             admits: None,
             refills: None,
@@ -147,6 +149,9 @@ impl Resolver<'_, '_> {
             self.expected_idea_count(stream.per_day()),
         );
         self.check_distribution_range(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
+        if let Some(half_life) = stream.half_life {
+            self.check_nonzero_duration(&format!("{path}.half_life"), half_life);
+        }
         self.check_stream_has_cell(path, name, stream);
         self.check_has_proposers(path, name, stream);
 
@@ -185,6 +190,7 @@ impl Resolver<'_, '_> {
             risk: stream.risk.0,
             selective: stream.selective && stream.months.is_none(),
             anticipates: stream.anticipates,
+            half_life: stream.half_life,
             admits: stream
                 .admits
                 .as_ref()

@@ -1,6 +1,7 @@
 //! What becomes of a proposal: its outcome, its step and the money released for it.
 
 use super::stage_state::StageState;
+use crate::behaviour::fading::share_kept;
 use crate::event::{Event, Outcome};
 use crate::scenario::{Approvers, BodyKind};
 use crate::world::attention::readers::Flags;
@@ -76,6 +77,22 @@ impl<'s> Decisions<'s> {
 
         self.proposals.delivered[row] = self.proposals.merit[row] + gain;
         step
+    }
+
+    /// Lowers the worth of a proposal that is funded today by its wait, if its stream has a
+    /// half-life. Harm does not fade.
+    pub(crate) fn fade_worth(&mut self, run: &Run, proposal: ProposalId) {
+        let Some(half_life) = self.source_of(run, proposal).half_life else { return };
+        let row = proposal.idx();
+        let days = run.in_force.clock.days(run.now.since(self.proposals.submitted[row]));
+        let kept = share_kept(days, half_life.in_days());
+
+        for worth in [&mut self.proposals.worth[row], &mut self.proposals.delivered[row]] {
+            if *worth > 0.0 {
+                // A good proposal still counts as good.
+                *worth = (*worth * kept).max(f64::MIN_POSITIVE);
+            }
+        }
     }
 
     /// Records how a proposal ended, counts the result for its stream, and frees its place in the

@@ -67,6 +67,7 @@ impl World<'_> {
 
                 let row = proposal.idx();
                 let step = self.decisions.fix_step(&self.work, proposal);
+                self.decisions.fade_worth(&self.run, proposal);
                 self.work.position.advance(&step);
                 if let Some(share) = self.decisions.source_of(&self.run, proposal).aligns_cells {
                     self.work.align_cells(share.value());

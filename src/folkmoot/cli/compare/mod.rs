@@ -258,12 +258,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     kept.map_or(Ok(()), |kept| kept.remove())?;
 
     // The screen has these warnings below its figures.
-    let rights = &report.comparison.rights;
     if args.json {
-        messages::warn_of_gaps(&rights.gaps());
+        messages::warn_of_gaps(&report.comparison.gaps());
     }
-    let n_failed: u64 = report.comparisons().flat_map(|it| &it.failed).sum();
-    Ok(ExitCode::from(if n_failed + rights.n_failed() > 0 { 3 } else { 0 }))
+    Ok(ExitCode::from(if report.comparisons().any(|it| it.n_failed() > 0) { 3 } else { 0 }))
 }
 
 /// Returns the failure for a comparison that was interrupted after `n` replicates, which says

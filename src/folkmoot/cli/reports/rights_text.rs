@@ -104,7 +104,7 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: D
     for power in rights.disputing() {
         notes.extend(
             power
-                .describe_full_turnout(0)
+                .describe_other_cases(0)
                 .map(|more| message_line(&format!("The {} can stop {more}.", power.side.name))),
         );
         if power.by_rule_set[0].stop_share.is_some() {

@@ -14,7 +14,7 @@ use folkmoot_study::experiment::sweep_notices::{
     describe_rare_steps, invalid_disputes, missing_sides, overloaded_teams, unshared_values,
 };
 use folkmoot_study::facts::Habits;
-use folkmoot_study::power_balance::{DisputeRunner, describe_full_turnout};
+use folkmoot_study::power_balance::{DisputeRunner, describe_other_cases};
 use std::num::NonZeroUsize;
 
 /// Warns of settings that do not mean what they say, which is known before the first run. With
@@ -90,7 +90,7 @@ pub(super) fn notes(request: &SweepRequest, survey: &Survey) -> Vec<String> {
 
         let ids: Vec<&str> =
             survey.tabled_metrics().iter().map(|it| it.measure.id.as_str()).collect();
-        notes.extend(describe_full_turnout(plan.present_rules(), &ids, &dispute_runner(request)));
+        notes.extend(describe_other_cases(plan.present_rules(), &ids, &dispute_runner(request)));
     }
     notes
 }

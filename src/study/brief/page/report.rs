@@ -14,6 +14,7 @@ use super::{Handout, MOST_SETS, assembly};
 use crate::brief::analysis::{
     self as experiment, AnalysisOptions, Brief, BriefRequest, Priorities,
 };
+use crate::comparison::view::ValueLost;
 use crate::error::{Error, refusal};
 use crate::form::ComparisonForm;
 use crate::power_balance::authority_text::Authority;
@@ -138,6 +139,16 @@ impl BriefReport {
         let Some(rights) = unless_interrupted(rights)? else { return Ok(None) };
         results.comparisons.stated.rights = rights.clone();
 
+        let Some(mut lost) = unless_interrupted(ValueLost::measure(sets, &runner))? else {
+            return Ok(None);
+        };
+        if let Some(lost) = lost.as_mut().filter(|_| analysis.checks_ranges && sets.len() > 1)
+            && unless_interrupted(lost.check(sets, &runner))?.is_none()
+        {
+            return Ok(None);
+        }
+        results.comparisons.stated.value_lost = lost;
+
         let has_priorities = options.has_priorities || analysis.priorities != Priorities::default();
         let context = Context {
             thefts,
@@ -167,14 +178,13 @@ impl BriefReport {
     /// Returns how many runs failed under the stated assumptions.
     #[doc(hidden)]
     pub fn n_failed(&self) -> u64 {
-        let stated = &self.results.comparisons.stated;
-        stated.failed.iter().sum::<u64>() + stated.rights.n_failed()
+        self.results.comparisons.stated.n_failed()
     }
 
     /// Returns what the staged disputes leave out and why, as warnings.
     #[doc(hidden)]
     pub fn gaps(&self) -> Vec<&str> {
-        self.results.comparisons.stated.rights.gaps()
+        self.results.comparisons.stated.gaps()
     }
 
     /// Returns the content of `trials.csv`: one row per run and rule set.

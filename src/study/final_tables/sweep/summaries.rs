@@ -4,10 +4,10 @@ use crate::error::Error;
 use crate::folder::pooled::{self, Decisiveness};
 use crate::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
 use crate::plan::{Plan, Role};
-use crate::plots::survey::{IndexIntervals, is_relative, paired_intervals};
+use crate::plots::survey::{IndexIntervals, is_relative, losses_by_setting, paired_intervals};
 use crate::tables::{Settings, Values};
 use folkmoot_base::stats::{Interval, Kind, RankedSetting, Summary, of_means, rank_settings};
-use folkmoot_model::metrics::Column;
+use folkmoot_model::metrics::{Column, id};
 use rayon::ThreadPool;
 use rayon::prelude::*;
 use std::collections::BTreeMap;
@@ -28,6 +28,9 @@ pub struct SweepSummary {
     /// The intervals of the reported metrics that are shown as indices.
     #[doc(hidden)]
     pub index_intervals: IndexIntervals,
+    /// By setting, the value that is lost if aims differ; empty unless that is measured.
+    #[doc(hidden)]
+    pub losses: Vec<RankedSetting>,
 }
 
 impl SweepSummary {
@@ -115,7 +118,16 @@ pub(crate) fn summarise_points(
         spread.column(rows, plan.reported[at], &mut by_point)?;
         index_intervals.insert(id, spread.paired_intervals(&settings, &sights[at], &by_point));
     }
-    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals })
+
+    let mut losses = Vec::new();
+    if let Some(places) = columns_of_loss(plan) {
+        let mut both = [Vec::new(), Vec::new()];
+        for (column, by_point) in places.into_iter().zip(&mut both) {
+            spread.column(rows, column, by_point)?;
+        }
+        losses = spread.losses(&settings, &both);
+    }
+    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals, losses })
 }
 
 /// Rebuilds the summary of a sweep from the tables of its finished folder. Numbers read back
@@ -139,7 +151,7 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
     })?;
     points.iter_mut().for_each(|answers| answers.resize(plan.columns.len(), Statistics::default()));
 
-    let (order, columns) = read_reported_columns(folder, plan, &numbers)?;
+    let (order, columns) = read_columns(folder, plan, &numbers, &plan.reported)?;
     let spread = Offsets::new(plan, &order);
     let settings = group_points_by_setting(plan);
     let sights = |(&column, values): (&usize, &Vec<f64>)| {
@@ -153,7 +165,13 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
         let by_point = spread.by_point(&columns[at]);
         index_intervals.insert(id, spread.paired_intervals(&settings, &sights[at], &by_point));
     }
-    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals })
+
+    let mut losses = Vec::new();
+    if let Some(places) = columns_of_loss(plan) {
+        let (_, both) = read_columns(folder, plan, &numbers, &places)?;
+        losses = spread.losses(&settings, &[0, 1].map(|at| spread.by_point(&both[at])));
+    }
+    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals, losses })
 }
 
 /// Returns the place and the id of each reported metric that is shown as an index.
@@ -162,20 +180,26 @@ fn indices(plan: &Plan) -> impl Iterator<Item = (usize, String)> {
     ids.enumerate().filter(|(_, id)| is_relative(id))
 }
 
-/// Reads from `runs.csv` the point of each row, and the values of each reported metric.
-fn read_reported_columns(
+/// Returns the columns of the value for money with shared and with other aims, if both exist.
+fn columns_of_loss(plan: &Plan) -> Option<[usize; 2]> {
+    Some([plan.column(id::VALUE_FOR_MONEY)?, plan.column(id::VALUE_FOR_MONEY_OTHER_AIMS)?])
+}
+
+/// Reads from `runs.csv` the point of each row, and the values in some columns of the plan.
+fn read_columns(
     folder: &Folder,
     plan: &Plan,
     numbers: &BTreeMap<&str, usize>,
+    places: &[usize],
 ) -> Result<(Vec<u32>, Vec<Vec<f64>>), Error> {
     // Keys and axes come before the metrics.
     let first = 4 + plan.axes.len();
     let mut order = Vec::new();
-    let mut columns = vec![Vec::new(); plan.reported.len()];
+    let mut columns = vec![Vec::new(); places.len()];
     table::each_row(&folder.path().join(RUNS), |row| {
         let Some(point) = row.get(1).and_then(|id| numbers.get(id)) else { return };
         order.push(*point as u32);
-        for (values, column) in columns.iter_mut().zip(&plan.reported) {
+        for (values, column) in columns.iter_mut().zip(places) {
             let cell = row.get(first + column).and_then(|cell| cell.parse::<f64>().ok());
             values.push(cell.unwrap_or(f64::NAN));
         }
@@ -267,6 +291,13 @@ impl<'p> Offsets<'p> {
         let present =
             (0..settings.len()).find(|at| settings.points(*at).any(|(_, it)| is_present(it)));
         paired_intervals(settings, &ColumnByPoint { offsets: self, point_values }, sights, present)
+    }
+
+    /// Returns each setting's loss, from the value for money with shared and with other aims.
+    fn losses(&self, settings: &Settings, by_point: &[Vec<f64>; 2]) -> Vec<RankedSetting> {
+        let [shared, other] =
+            by_point.each_ref().map(|point_values| ColumnByPoint { offsets: self, point_values });
+        losses_by_setting(settings, &shared, &other)
     }
 
     /// Returns one design point's slice of a column that is ordered by point.

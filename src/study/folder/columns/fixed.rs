@@ -317,6 +317,11 @@ pub(crate) const OF_SIDES: &[Definition] = &[
         "Staged disputes in which a run failed. No figure counts them.",
     ),
     note_column("gaps", "Which figures are not computed, and why."),
+    statistic(
+        "stop_share_if_split",
+        SHARE,
+        "As `stop_share`, if requests are kept within the amount at which its right begins; empty without such an amount.",
+    ),
 ];
 
 /// The columns of `settings.csv` on a setting's worst case over all worlds.

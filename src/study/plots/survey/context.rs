@@ -7,6 +7,7 @@ use crate::amendments::steps::{meetings_path, money_steps};
 use crate::amendments::two_digits;
 use crate::facts::do_facts_confirm_refusals;
 use crate::plan::Plan;
+use crate::power_balance::OtherAims;
 use crate::power_balance::{
     SideMeasure, describe_blocked_budgets, describe_sides, describe_taking_part_in, exit_caveats,
     side_measures,
@@ -57,6 +58,11 @@ pub struct SweepContext {
     pub(super) attacked: BTreeSet<Vec<String>>,
     pub(super) absentees: Absentees,
     side_measures: Vec<SideMeasure>,
+    /// The name of the value that the funders lose if aims differ; `None` unless that is reported
+    /// of honest runs.
+    pub(super) loss_label: Option<String>,
+    /// What is assumed of the concessions on which that loss rests; may be empty.
+    pub(crate) concessions: String,
     /// A warning that many good requests fail by assumption alone; usually empty.
     #[doc(hidden)]
     pub refusals: String,
@@ -155,15 +161,18 @@ impl SweepContext {
         let attacked = plan.points.iter().filter(|it| it.scenario.organisation.adversary.is_some());
         let attacked: BTreeSet<_> = attacked.map(|it| it.values[..levers.len()].to_vec()).collect();
 
+        let has_loss = attacked.is_empty() && plan.column(id::VALUE_FOR_MONEY_OTHER_AIMS).is_some();
+        let sets: Vec<&Scenario> = plan.points.iter().map(|it| &it.scenario).collect();
+        let other_aims = if has_loss { OtherAims::of(&sets) } else { None };
+
         SweepContext {
+            loss_label: other_aims.map(|it| it.label()),
+            concessions: describe_concessions(&sets).unwrap_or_default(),
             is_honest: attacked.is_empty(),
             lever_paths: levers.iter().map(|axis| plan.axes[*axis].path.clone()).collect(),
             attacked,
             absentees: Absentees::of(plan),
-            side_measures: side_measures(
-                &plan.points.iter().map(|it| &it.scenario).collect::<Vec<_>>(),
-                &reported_ids(plan),
-            ),
+            side_measures: side_measures(&sets, &reported_ids(plan)),
             refusals: describe_refusals(plan, mean_at).unwrap_or_default(),
             spending: describe_spending(plan, mean_at).unwrap_or_default(),
             assumption: describe_assumption(plan).unwrap_or_default(),
@@ -193,6 +202,15 @@ impl SweepContext {
             && self.present.len() == paths.len()
             && self.present.iter().all(has)
     }
+}
+
+/// Says how far proposers are assumed to concede; `None` if that differs between the points.
+fn describe_concessions(sets: &[&Scenario]) -> Option<String> {
+    let shares = distinct(
+        sets.iter().map(|it| whole_percent(it.organisation.leverage.accommodation.value())),
+    );
+    let [share] = &shares[..] else { return None };
+    Some(format!("Assumed: proposers concede up to {share} to those who can stop them."))
 }
 
 fn reported_ids(plan: &Plan) -> Vec<&String> {

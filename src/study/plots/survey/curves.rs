@@ -5,7 +5,6 @@
 
 use super::lever::OrderedValues;
 use super::{Response, SAMPLED, Survey, THEFTS, value_label};
-use crate::plots::RuleSetSummary;
 use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::metrics::{REQUEST_WAIT, SideAction, is_dispute_metric};
@@ -15,6 +14,8 @@ const MAX_LINES: usize = 6;
 const MAX_LEVELS: usize = 3;
 /// The most panels for metrics of the author's own choice.
 const MAX_CHOSEN_PANELS: usize = 3;
+/// The most panels of power balance and what it buys and costs.
+const MAX_PANELS: usize = 4;
 /// A second measure of power has a panel if it moves by this share of the money.
 const MIN_SECOND_SHIFT: f64 = 0.2;
 
@@ -52,18 +53,21 @@ pub(crate) enum Subject {
     Absentees,
     Withdrawing,
     Theft,
+    Loss,
     Wait,
     Work,
     Other,
 }
 
 impl Subject {
-    fn of(id: &str) -> Subject {
+    fn of(seen: &Response) -> Subject {
+        let id = seen.measure.id.as_str();
         match id {
+            _ if seen.is_loss() => Subject::Loss,
             _ if SideAction::Stop.is_measured_by(id) => Subject::Stopping,
             _ if SideAction::Withdraw.is_measured_by(id) => Subject::Withdrawing,
             _ if THEFTS.contains(&id) => Subject::Theft,
-            _ if RuleSetSummary::WORK.contains(&id) => Subject::Work,
+            _ if seen.is_work() => Subject::Work,
             REQUEST_WAIT => Subject::Wait,
             _ => Subject::Other,
         }
@@ -128,6 +132,16 @@ impl<'s> Curves<'s> {
     }
 }
 
+/// Keeps `MAX_PANELS` panels. A further measure of power goes first, and then the value lost.
+fn drop_least_important(panels: &mut Vec<Panel>) {
+    let is_power = |it: &Panel| matches!(it.subject, Subject::Stopping | Subject::Withdrawing);
+    while panels.len() > MAX_PANELS {
+        let further_power = panels.iter().rposition(is_power).filter(|at| *at > 0);
+        let loss = panels.iter().position(|it| it.subject == Subject::Loss);
+        panels.remove(further_power.or(loss).unwrap_or(panels.len() - 1));
+    }
+}
+
 impl Survey {
     /// Returns whether the values of a lever need no name before them.
     fn names_itself(&self, lever: usize) -> bool {
@@ -159,7 +173,7 @@ impl Survey {
     fn panels(&self) -> (Vec<Panel<'_>>, Vec<&str>) {
         let mut asked = Vec::new();
         for seen in self.metrics[..self.drawn].iter().filter(|seen| seen.range().is_some()) {
-            asked.push(Panel { seen, subject: Subject::of(&seen.measure.id) });
+            asked.push(Panel { seen, subject: Subject::of(seen) });
         }
         if asked.iter().any(|it| !self.is_omitted(it.seen)) {
             asked.retain(|it| !self.is_omitted(it.seen));
@@ -180,9 +194,12 @@ impl Survey {
 
         let mut panels = self.panels_of_stopping();
         let has_wait = has(Subject::Wait);
-        for subject in [Subject::Withdrawing, Subject::Theft, Subject::Wait, Subject::Work] {
+        for subject in
+            [Subject::Withdrawing, Subject::Theft, Subject::Loss, Subject::Wait, Subject::Work]
+        {
             let is_shown = |seen: &Response| match subject {
                 Subject::Withdrawing => panels.is_empty() || self.shift(seen) >= MIN_SECOND_SHIFT,
+                Subject::Loss => !self.is_still(seen),
                 Subject::Wait => !has_theft || !has(Subject::Work),
                 Subject::Work => has_theft || !has_wait || seen.counts(),
                 _ => true,
@@ -195,6 +212,12 @@ impl Survey {
             own.stable_sort_by(|one, other| top(other).total_cmp(&top(one)));
             panels.extend(own.into_iter().map(|seen| Panel { seen, subject }));
         }
+
+        // Beside a theft, a flat curve of work is the answer: the rule costs nothing.
+        if !has_theft && panels.iter().any(|it| !self.is_still(it.seen)) {
+            panels.retain(|it| !self.is_still(it.seen));
+        }
+        drop_least_important(&mut panels);
         (panels, Vec::new())
     }
 

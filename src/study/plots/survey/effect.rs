@@ -6,6 +6,7 @@
 //! nothing.
 
 use super::{Lever, Response, Survey, SweepContext, THEFTS, is_same_everywhere};
+use crate::power_balance::describe_loss;
 use crate::quantity::{Scale, Threshold};
 use crate::tables::Measure;
 use folkmoot_base::format::{self, count_with};
@@ -244,6 +245,7 @@ impl Survey {
         let id = &seen.measure.id;
         match seen.measure.unit.map(|unit| Scale::of(unit, &self.context.currency)) {
             _ if seen.is_index() || seen.is_exact => format::fixed(mean, 0),
+            _ if seen.is_loss() => describe_loss(mean),
             Some(Scale::Share) if is_dispute_metric(id) || is_formal_power(id) => {
                 format::whole_percent(mean)
             }

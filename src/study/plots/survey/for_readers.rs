@@ -16,6 +16,7 @@ impl Survey {
     #[must_use]
     pub fn for_readers(mut self) -> Survey {
         self.make_indices();
+        self.show_losses();
         self.drop_needless_bounds();
 
         for lever in (0..self.levers.len()).rev() {
@@ -139,6 +140,13 @@ impl Survey {
     /// leave out. Some may be empty.
     pub fn describe_assumptions(&self) -> Vec<String> {
         let context = &self.context;
-        [&context.assumption].into_iter().chain(&context.notes).cloned().collect()
+        let has_loss = self.metrics.iter().any(|seen| seen.is_loss() && !self.is_still(seen));
+        let concessions = has_loss.then_some(&context.concessions);
+        [&context.assumption]
+            .into_iter()
+            .chain(concessions)
+            .chain(&context.notes)
+            .cloned()
+            .collect()
     }
 }

@@ -107,6 +107,11 @@ impl Response {
             && self.measure.unit == Some(Unit::Score)
     }
 
+    /// Returns whether the values measure useful work.
+    pub(crate) fn is_work(&self) -> bool {
+        RuleSetSummary::WORK.contains(&self.measure.id.as_str())
+    }
+
     /// Scales all values so that `base` becomes 100. `word` follows that number in the label.
     fn rescale(&mut self, base: f64, word: &str) {
         let factor = 100.0 / base;

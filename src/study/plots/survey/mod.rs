@@ -10,6 +10,7 @@
 //! - `lever` reads a lever's values as numbers for an axis.
 //! - `for_readers` drops constant levers, words the switches, and orders the metrics.
 //! - `index` rescales useful work so that a base setting is 100.
+//! - `value_lost` turns the value for money with other aims into the share that is lost.
 //! - `power` chooses the measure of power to show.
 //! - `curves` chooses the axis, the lines and the panels of the usual plot.
 //! - `effect` says in words what the levers do to a metric.
@@ -25,6 +26,7 @@ mod for_readers;
 mod index;
 mod lever;
 mod power;
+mod value_lost;
 
 #[doc(hidden)]
 pub use context::SweepContext;
@@ -35,6 +37,8 @@ pub use for_readers::THEFTS;
 #[doc(hidden)]
 pub use index::{IndexIntervals, is_relative, paired_intervals};
 pub use lever::Lever;
+#[doc(hidden)]
+pub use value_lost::losses_by_setting;
 
 use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};
@@ -145,6 +149,9 @@ pub struct Survey {
     /// The intervals of the metrics that are shown as indices.
     #[doc(hidden)]
     pub index_intervals: IndexIntervals,
+    /// The result of [`losses_by_setting`]; empty unless the value with other aims is reported.
+    #[doc(hidden)]
+    pub losses: Vec<RankedSetting>,
 }
 
 impl Survey {
@@ -192,6 +199,7 @@ impl Survey {
             absences: Vec::new(),
             phrases: Vec::new(),
             index_intervals: IndexIntervals::new(),
+            losses: Vec::new(),
         }
     }
 

@@ -135,8 +135,8 @@ impl Survey {
         measure.is_some_and(|it| it.is_replaced || it.is_settled && !seen.counts())
     }
 
-    /// Returns the columns of the table of settings. Of the measures of a dispute, it has those
-    /// that move, and one power to stop in any case.
+    /// Returns the columns of the table of settings. Of the measures of a dispute, useful work and
+    /// the value lost, it has those that move, and one power to stop in any case.
     pub fn tabled_metrics(&self) -> Vec<&Response> {
         let leading = self.leading_side();
 
@@ -144,6 +144,8 @@ impl Survey {
         for (at, seen) in self.metrics.iter().enumerate() {
             let is_still = if seen.is_stop_share() {
                 self.movement(seen) <= 1.0
+            } else if seen.is_loss() || seen.is_work() {
+                self.is_still(seen) && self.metrics.iter().any(|other| !self.is_still(other))
             } else {
                 leading.is_some() && is_dispute_metric(&seen.measure.id) && seen.size() <= 1.0
             };

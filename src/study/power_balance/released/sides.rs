@@ -22,7 +22,7 @@ impl SidePower {
     fn stop_line(&self) -> PowerLine {
         let level = |(set, figures): (usize, &SideFigures)| PowerLevel {
             full_turnout: figures.stop_share_full_turnout,
-            note: self.describe_full_turnout(set).unwrap_or_default(),
+            note: self.describe_other_cases(set).unwrap_or_default(),
             ..PowerLevel::of_share(figures.stop_share)
         };
         PowerLine {

@@ -67,7 +67,7 @@ impl Side {
     }
 
     /// Returns whether the side has a deciding seat or money to withdraw, under any rule set.
-    pub(super) fn has_any_right(&self, sets: &[&Scenario]) -> bool {
+    pub(crate) fn has_any_right(&self, sets: &[&Scenario]) -> bool {
         sets.iter().any(|set| self.has_deciding_seat(set, &[]) || self.can_withdraw(set))
     }
 }

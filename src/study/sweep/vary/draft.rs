@@ -3,7 +3,7 @@
 
 use crate::command_line::{Edit, file_name, honest_edits};
 use crate::plan::{path_of, removed_part};
-use crate::power_balance::sweep_metrics;
+use crate::power_balance::{OtherAims, sweep_metrics};
 use crate::runs::Identity;
 use folkmoot_base::format::joined;
 use folkmoot_model::metrics::{REQUEST_WAIT, id};
@@ -167,27 +167,42 @@ impl Draft {
     }
 
     /// Chooses what the finished draft measures: theft if it `has_attack`, and otherwise the power
-    /// of the sides that a comparison of its values would show. Both add useful work and the wait,
-    /// unless only the terms of exit vary, which move no request.
+    /// of the sides that a comparison of its values would show. It adds useful work, the wait and,
+    /// without an attack, the value lost if aims differ, unless only the terms of exit vary, which
+    /// move no request.
     pub(super) fn choose_metrics(&mut self, has_attack: bool) {
-        self.metrics =
-            if has_attack { vec![id::DRAINED_SHARE.to_owned()] } else { self.measures_of_power() };
-        if has_attack || !self.varies_only_exit() {
-            self.metrics.extend([id::FOLLOWED_VALUE_PER_MONTH, REQUEST_WAIT].map(str::to_owned));
+        let throughput = [id::FOLLOWED_VALUE_PER_MONTH, REQUEST_WAIT].map(str::to_owned);
+        if has_attack {
+            self.metrics = [id::DRAINED_SHARE.to_owned()].into_iter().chain(throughput).collect();
+            return;
         }
+
+        let others = self.compared_rule_sets();
+        let sets: Vec<&Scenario> = [&self.scenario].into_iter().chain(&others).collect();
+        self.metrics = self.measures_of_power(&sets);
+        if !self.varies_only_exit() {
+            if OtherAims::shown(&sets).is_some() {
+                self.metrics.push(id::VALUE_FOR_MONEY_OTHER_AIMS.to_owned());
+            }
+            self.metrics.extend(throughput);
+        }
+
         // Only the tables have the work after an exit.
         self.metrics.sort_by_key(|metric| metric == id::WORK_AFTER_EXIT_SHARE);
     }
 
-    /// Returns the metrics of the sides, or voting power where no dispute can be staged.
-    fn measures_of_power(&self) -> Vec<String> {
+    /// Returns the scenario at each value that counts in choosing the sides.
+    fn compared_rule_sets(&self) -> Vec<Scenario> {
         let mut others = Vec::new();
         for Lever { paths, compared, .. } in &self.levers {
             others.extend(compared.iter().filter_map(|value| self.load_at(paths, value)));
         }
-        let sets: Vec<&Scenario> = [&self.scenario].into_iter().chain(&others).collect();
+        others
+    }
 
-        let mut ids = sweep_metrics(&sets, self.varies_only_exit());
+    /// Returns the metrics of the sides, or voting power where no dispute can be staged.
+    fn measures_of_power(&self, sets: &[&Scenario]) -> Vec<String> {
+        let mut ids = sweep_metrics(sets, self.varies_only_exit());
         if ids.is_empty() {
             ids.push(id::FORMAL_POWER_TOP.to_owned());
         }

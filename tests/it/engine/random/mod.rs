@@ -435,6 +435,9 @@ fn cell(c: &mut Choices, text: &mut String, number: u32, cast: &mut Cast, n_cell
     let anticipates = c.chance(0.3);
     write!(text, "work = {{ arrivals = \"{per_month} per month\", size = {size}, ")
         .expect("strings do not fail");
+    if selective && anticipates {
+        text.push_str("half_life = \"20 days\", ");
+    }
     writeln!(
         text,
         "selective = {selective}, anticipates = {anticipates} }}\n[cells.{name}.people]"

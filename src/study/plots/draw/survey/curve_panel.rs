@@ -205,6 +205,7 @@ fn heading(panel: &Panel, up: &Axis) -> String {
             format!("Power balance: {label}")
         }
         Subject::Theft => format!("Capture: {label}"),
+        Subject::Loss => format!("Risk: {label}"),
         Subject::Wait | Subject::Work => format!("Throughput: {label}"),
         Subject::Other => capital(label),
     };

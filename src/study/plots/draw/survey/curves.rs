@@ -10,12 +10,12 @@ use crate::plots::draw::scenario_page::{self, Page};
 use crate::plots::draw::style::{
     LINE_STYLES, MARGIN, NOTE, QUESTION, SMALL, STRONG, THICK, WIDTH, WORD,
 };
-use crate::plots::survey::{Curves, Subject, Survey};
+use crate::plots::survey::{Curves, Response, Subject, Survey};
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
 
 const TEXT_WIDTH: f64 = WIDTH - 2.0 * MARGIN;
-const MAX_FOOT_LINES: usize = 4;
+const MAX_FOOT_LINES: usize = 5;
 
 /// The height of a panel with its heading and its numbers, and the room for the title of the axis.
 const PANEL_HEIGHT: f64 = 205.0;
@@ -79,6 +79,7 @@ fn describe_ranges(survey: &Survey, curves: &Curves) -> String {
             Subject::Absentees => "absentees",
             Subject::Withdrawing => "can be withdrawn",
             Subject::Theft => "stolen",
+            Subject::Loss => "value lost",
             Subject::Wait => "wait",
             Subject::Work => "work",
             Subject::Other => &panels[0].seen.measure.shown(),
@@ -119,9 +120,17 @@ fn foot(survey: &Survey, curves: &Curves) -> String {
         }
         Subject::Withdrawing => Some(context.describe_withdrawing()),
         Subject::Theft => Some("Stolen: a share of the money paid in."),
+        Subject::Loss => Some("Value lost: a share of the value for money with shared aims."),
         Subject::Absentees | Subject::Wait | Subject::Work | Subject::Other => None,
     });
-    let further = context.caveats.iter().chain([&context.assumption, &context.money_alert]);
+    let has_work = curves.panels.iter().any(|panel| panel.subject == Subject::Work);
+    let is_still_work = |seen: &Response| seen.is_work() && survey.is_still(seen);
+    let has_still_work = !has_work && survey.metrics.iter().any(is_still_work);
+    let shares = has_still_work.then_some("Useful work hardly changes.").into_iter().chain(shares);
+
+    let has_loss = curves.panels.iter().any(|panel| panel.subject == Subject::Loss);
+    let further = context.caveats.iter().chain(has_loss.then_some(&context.concessions));
+    let further = further.chain([&context.assumption, &context.money_alert]);
 
     let mut text = String::new();
     for sentence in distinct(shares).into_iter().chain(further.map(String::as_str)) {

@@ -3,10 +3,11 @@
 use super::name_of_body;
 use crate::session::levers::{Lever, LeverRule};
 use folkmoot_base::format::{trimmed, whole_percent};
+use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{SideAction, id};
 use folkmoot_model::scenario::{Pays, Scenario};
 use folkmoot_study::experiment::finding::Quantity;
-use folkmoot_study::power_balance::Side;
+use folkmoot_study::power_balance::{OtherAims, Side, describe_loss};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -26,6 +27,8 @@ pub(super) enum Measure {
     },
     /// A share from staged disputes, by the id of its metric.
     Dispute(String),
+    /// The share of the value for money that these funders lose if aims differ.
+    ValueLost(OtherAims),
     Wait,
 }
 
@@ -80,6 +83,9 @@ impl LeverColumn {
 
         // The terms of exit move no request.
         if !lever.rule.is_exit_term() {
+            if let Some(aims) = OtherAims::shown(sets) {
+                columns.push(LeverColumn::new(capital(&aims.label()), Measure::ValueLost(aims)));
+            }
             columns.push(LeverColumn::new("Mean wait for a yes or no, by amount", Measure::Wait));
         }
         columns
@@ -115,12 +121,15 @@ impl LeverColumn {
     pub(super) fn cells(&self, values: &[Option<f64>], scenario: &Scenario) -> Vec<LeverCell> {
         let least_scale = match self.measure {
             Measure::Absentees { n_seats, .. } => f64::from(n_seats),
-            Measure::DecidedBy(_) | Measure::Dispute(_) | Measure::Wait => 1.0,
+            Measure::DecidedBy(_) | Measure::Dispute(_) | Measure::ValueLost(_) | Measure::Wait => {
+                1.0
+            }
         };
         let scale = values.iter().flatten().copied().fold(least_scale, f64::max);
 
         let words = |value: f64| match self.measure {
             Measure::DecidedBy(_) | Measure::Dispute(_) => whole_percent(value),
+            Measure::ValueLost(_) => describe_loss(value),
             Measure::Absentees { .. } => trimmed(value, 0),
             Measure::Wait => Quantity::of(id::REQUEST_WAIT_DAYS, scenario).level(value, None),
         };

@@ -9,13 +9,17 @@ use crate::results::memo::{Memo, Pause};
 use folkmoot_base::stats::mean;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
+use folkmoot_study::experiment::view::ValueLost;
 use folkmoot_study::power_balance::{DisputeMeans, DisputeRunner, absentees_who_stop};
 use folkmoot_study::runs::sha256;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
-/// The number of runs behind a row's first figures. Only the mean wait gets more runs later.
+/// The number of runs behind a row's first figures. The staged disputes get no more later.
 pub(crate) const N_FIRST_RUNS: usize = 20;
+
+/// The most runs behind the value that is lost if aims differ: as many as in a drafted sweep.
+const MAX_RUNS_OF_LOSS: usize = 40;
 
 /// The number of cached rows above which old rows are evicted: enough for every lever under every
 /// assumption. A row takes about 4 kB.
@@ -32,6 +36,8 @@ struct RowRuns {
     /// The mean wait in each replicate, in days.
     waits: Vec<Option<f64>>,
     disputes: BTreeMap<DisputeKey, DisputeMeans>,
+    /// The value lost if aims differ, by the result of [`loss_key`].
+    losses: BTreeMap<(String, usize), ValueLost>,
 }
 
 /// The figures of one row of a lever table.
@@ -62,6 +68,12 @@ impl DisputeKey {
     }
 }
 
+/// Returns the cache key of a column on the value lost if aims differ: its heading, which names the
+/// funders, and the number of its runs.
+fn loss_key(column: &LeverColumn, n_runs: usize) -> (String, usize) {
+    (column.label.clone(), n_runs.min(MAX_RUNS_OF_LOSS))
+}
+
 impl LeverRuns {
     pub(crate) fn new(threads: usize, pause: Pause) -> LeverRuns {
         LeverRuns { rows: Memo::new(MAX_ROWS, |_| 1, pause), threads }
@@ -80,7 +92,13 @@ impl LeverRuns {
             .peek(&sha256(scenario.resolved.as_bytes()), RowRuns::clone)
             .unwrap_or_default();
         let lacks_waits = known.waits.len() < n_runs && columns.iter().any(LeverColumn::is_wait);
-        !lacks_waits && known.disputes.contains_key(&DisputeKey::new(columns, n_runs))
+        let lacks_loss = columns.iter().any(|it| {
+            matches!(it.measure, Measure::ValueLost(_))
+                && !known.losses.contains_key(&loss_key(it, n_runs))
+        });
+        !lacks_waits
+            && !lacks_loss
+            && known.disputes.contains_key(&DisputeKey::new(columns, n_runs))
     }
 
     /// Returns the figures of the lever table's `columns` under one rule set, simulating the runs
@@ -98,7 +116,7 @@ impl LeverRuns {
         self.rows.update(
             &sha256(scenario.resolved.as_bytes()),
             stop,
-            |RowRuns { waits, disputes }| {
+            |RowRuns { waits, disputes, losses }| {
                 if !disputes.contains_key(&key) {
                     let means = runner.dispute_means(scenario, &key.ids).map_err(halt_of)?;
                     disputes.insert(key.clone(), means);
@@ -109,18 +127,32 @@ impl LeverRuns {
                     waits.extend(more.map_err(halt_of)?);
                 }
 
+                let mut gaps = disputes[&key].gaps.clone();
+                for column in columns {
+                    let Measure::ValueLost(aims) = &column.measure else { continue };
+                    let own_key = loss_key(column, n_runs);
+                    if !losses.contains_key(&own_key) {
+                        let runner = DisputeRunner { max_replicates: own_key.1 as u64, ..runner };
+                        let lost =
+                            ValueLost::of(aims.clone(), &[scenario], &runner).map_err(halt_of)?;
+                        losses.insert(own_key.clone(), lost);
+                    }
+                    gaps.extend(losses[&own_key].gaps.iter().cloned());
+                }
+
                 let figure = |column: &LeverColumn| match &column.measure {
                     Measure::DecidedBy(body) => disputes[&key].decided_shares.get(body).copied(),
                     Measure::Dispute(id) => disputes[&key].metrics.get(id).copied(),
                     Measure::Absentees { quorum_path, .. } => {
                         absentees_who_stop(scenario, quorum_path).map(f64::from)
                     }
+                    Measure::ValueLost(_) => losses[&loss_key(column, n_runs)].mean(0),
                     Measure::Wait => {
                         mean(&waits[..n_runs].iter().flatten().copied().collect::<Vec<_>>())
                     }
                 };
                 let values = columns.iter().map(figure).collect();
-                Ok(RowFigures { values, gaps: disputes[&key].gaps.clone() })
+                Ok(RowFigures { values, gaps })
             },
         )
     }
