@@ -42,11 +42,14 @@ impl Scale {
 }
 
 /// Parses a number, share, length of time or rate; `None` for anything else. Lengths are in days,
-/// and rates per day.
+/// and rates per day. A share such as `> 50%` counts as its bound.
 pub fn quantity(text: &str) -> Option<(Scale, f64)> {
     let text = text.trim();
     let plain = text.replace('_', "").parse::<f64>().ok().filter(|number| number.is_finite());
-    let share = || ratio_of(text).map(|ratio| (Scale::Share, ratio.num as f64 / ratio.den as f64));
+    let share = || {
+        let ratio = ratio_of(text.strip_prefix('>').map_or(text, str::trim))?;
+        Some((Scale::Share, ratio.num as f64 / ratio.den as f64))
+    };
     let length =
         || Length::parse(text).map(|length| (Scale::Days, length.0 as f64 / DAY_MS as f64));
     let rate = || Rate::parse(text).map(|rate| (Scale::PerDay, rate.per_day()));

@@ -61,7 +61,8 @@ impl Scenario {
         let is_team = self.names.get(name).is_none_or(|own| is_bare_title(own))
             && self.cells.iter().any(|cell| cell.group.idx() == group);
         let called = self.called(name);
-        if is_team && !called.ends_with(" team") { format!("{called} team") } else { called }
+        let says_so = called.rsplit(' ').next() == Some("team");
+        if is_team && !says_so { format!("{called} team") } else { called }
     }
 
     /// Returns the display name and the size of the group or office that the insiders come from;

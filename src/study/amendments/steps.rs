@@ -184,6 +184,20 @@ pub fn veto_steps(mut steps: Vec<MoneyStep<'_>>) -> Vec<MoneyStep<'_>> {
     by_decider(steps).into_iter().next().unwrap_or_default()
 }
 
+/// Returns how many members take part in the largest of some steps by their stated turnouts; `None`
+/// if a member has none, and so needs time to read.
+pub(crate) fn n_taking_part(scenario: &Scenario, steps: &[MoneyStep]) -> Option<f64> {
+    let mut most = None;
+    for step in steps.iter().filter(|step| step.body.elected.is_none()) {
+        let mut n_members = 0.0;
+        for group in step.body.groups.iter().map(|id| &scenario.groups[id.idx()]) {
+            n_members += f64::from(group.count) * group.turnout?.value();
+        }
+        most = Some(n_members.max(most.unwrap_or(0.0)));
+    }
+    most
+}
+
 /// Returns, body by body, the steps whose quorums move together, each with its key. First come the
 /// bodies that decide without a referral, then those that have a quorum, then those in which
 /// funders sit, then those that see most money.

@@ -10,6 +10,9 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("route.*.when.cost_at_most", "highest cost decided by the {}"),
     ("optimistic.window", "time to object"),
     ("optimistic.objections.seats", "objections needed"),
+    ("optimistic.objections.weight", "share that must object"),
+    ("optimistic.objections.weight_above", "share that must object"),
+    ("optimistic.objections.votes", "votes that must object"),
     ("optimistic.objections", "objections needed"),
     ("timelock.delay", "delay of payments"),
     ("judging", "time to judge"),
@@ -55,10 +58,29 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
 /// Returns a distinct display name for each axis, in the order of `paths`. `names` holds the
 /// author's names for ends of paths, and for the parts of the scenario.
 pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
-    let all: Vec<String> = paths
-        .iter()
-        .map(|path| explicit_name(path, names).unwrap_or_else(|| name_from_path(path, paths)))
-        .collect();
+    axis_names(paths, &BTreeMap::new(), names)
+}
+
+/// Names axes as [`called`] does. The names of a scenario's `parts` apply only where a path has a
+/// group, a body, a kind or a step, while those of an experiment apply to any of the `ends`.
+pub(crate) fn axis_names(
+    paths: &[&str],
+    parts: &BTreeMap<String, String>,
+    ends: &BTreeMap<String, String>,
+) -> Vec<String> {
+    let mut names = parts.clone();
+    names.extend(ends.clone());
+
+    let name = |path: &&str| {
+        let of_end = ends.iter().find(|(end, _)| ends_in(path, end)).map(|(_, name)| name);
+        let stated = of_end.or_else(|| parts.get(last_part(path)?)).cloned();
+        let built_in = || {
+            BUILT_IN_NAMES.iter().find_map(|(end, words)| built_in_name(path, end, words, &names))
+        };
+        stated.or_else(built_in).unwrap_or_else(|| name_from_path(path, paths))
+    };
+    let all: Vec<String> = paths.iter().map(name).collect();
+
     let unique = |(path, name): (&&str, &String)| {
         let namesakes: Vec<&str> = paths
             .iter()
@@ -84,11 +106,12 @@ fn distinguishing_word<'a>(path: &'a str, namesakes: &[&str]) -> Option<&'a str>
     path.split('.').enumerate().find(is_unique).map(|(_, word)| word)
 }
 
-fn explicit_name(path: &str, names: &BTreeMap<String, String>) -> Option<String> {
-    let said = names.iter().find(|(end, _)| ends_in(path, end));
-    said.map(|(_, name)| name.clone()).or_else(|| {
-        BUILT_IN_NAMES.iter().find_map(|(end, words)| built_in_name(path, end, words, names))
-    })
+/// Returns the last key of a path if it is the name of a part of the scenario.
+fn last_part(path: &str) -> Option<&str> {
+    let holders = ["people", "bodies", "cells", "proposals", "decisions", "route", "changes"];
+    let mut keys = path.rsplit('.');
+    let last = keys.next()?;
+    holders.contains(&keys.next()?).then_some(last)
 }
 
 fn built_in_name(
@@ -176,6 +199,14 @@ mod tests {
             "purpose drift",
         ];
         assert_eq!(called(&paths, &names), expected);
+    }
+
+    #[test]
+    fn the_name_of_a_group_does_not_rename_a_key_that_is_spelt_alike() {
+        let parts = BTreeMap::from([("members".to_owned(), "delegates".to_owned())]);
+        let paths = ["bodies.members.meets.quorum.members", "people.members"];
+        let expected = ["members for a quorum of the delegates", "delegates"];
+        assert_eq!(axis_names(&paths, &parts, &BTreeMap::new()), expected);
     }
 
     #[test]

@@ -7,10 +7,12 @@ use super::design;
 use super::errors::{add_point_problems, refuse_too_many_runs};
 use super::experiment_plan::Plan;
 use super::file::Experiment;
+use super::named_steps::closing_instead_of_deleting;
 use super::point::Point;
 use super::section::Section;
 use super::value::{Value, all_shown, removed_part};
 use super::world_seeds::Seeds;
+use crate::command_line::Edit;
 use crate::runs::Identity;
 use folkmoot_model::scenario::{Document, Problem, Problems, Scenario, Severity, report};
 use rayon::prelude::*;
@@ -231,13 +233,22 @@ pub(super) fn load_point(
     seed: Option<u64>,
 ) -> Result<LoadedPoint, Problems> {
     let file = experiment.scenario_index(values);
-    let edits = experiment.edits(values, seed);
-    let (mut scenario, warnings) = experiment.scenarios[file].load_point(&edits)?;
+    let source = &experiment.scenarios[file];
+    let mut edits = experiment.edits(values, seed);
+    let (mut scenario, warnings) = match source.load_point(&edits) {
+        Ok(loaded) => loaded,
+        Err(problems) => {
+            let load = |edits: &[Edit]| Ok(source.load(edits)?.0);
+            edits = closing_instead_of_deleting(&edits, &load).ok_or(problems)?;
+            // That no request enters the step is no fault here.
+            (source.load_point(&edits)?.0, Vec::new())
+        }
+    };
     if let Some(originals) = originals {
         let mut shared = scenario.edits_to_share_unit(&originals[0]);
         shared.extend(scenario.edit_to_share_prices(&originals[file]));
         if !shared.is_empty() {
-            (scenario, _) = experiment.scenarios[file].load_point(&[edits, shared].concat())?;
+            (scenario, _) = source.load_point(&[edits, shared].concat())?;
         }
     }
 

@@ -7,7 +7,7 @@ use super::experiment_plan::Plan;
 use super::file::{self, Experiment, Overrides, unknown_metric_problem};
 use super::point::AxisHead;
 use super::replicates::Replicates;
-use super::{Role, analysis, called, named, short, stored_inputs};
+use super::{Role, analysis, axis_names, named, short, stored_inputs};
 use crate::runs::sha256;
 use folkmoot_base::format::distinct;
 use folkmoot_model::metrics::{Column, Columns, SideMetric, id, staged_metrics};
@@ -250,7 +250,7 @@ fn load_scenarios(experiment: &Experiment) -> Result<(Vec<Scenario>, Vec<Problem
 
 fn axis_headers(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead>, Problems> {
     let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
-    let mut names = base.names.clone();
+    let mut names = BTreeMap::new();
     for (end, name) in &experiment.top.names {
         if !matches!(named(end.get_ref(), &paths), Ok(Some(_))) {
             let problem = experiment
@@ -265,7 +265,7 @@ fn axis_headers(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead
 
     let roles =
         experiment.levers.axes.iter().map(|_| Role::Lever).chain(std::iter::repeat(Role::World));
-    let axes = paths.iter().zip(called(&paths, &names)).zip(roles);
+    let axes = paths.iter().zip(axis_names(&paths, &base.names, &names)).zip(roles);
     Ok(axes
         .map(|((&path, name), role)| AxisHead {
             path: path.to_owned(),

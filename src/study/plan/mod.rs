@@ -45,6 +45,7 @@ mod fixed_values;
 mod key_places;
 mod linked;
 mod load;
+mod named_steps;
 mod point;
 mod provenance;
 mod replicates;
@@ -60,6 +61,7 @@ mod world_seeds;
 
 pub(crate) use added_parts::{group_path, path_of};
 pub use analysis::Analysis;
+pub(crate) use axis_names::axis_names;
 pub use axis_names::{called, ends_in, named, short, two_words};
 pub(crate) use axis_pairs::AxisPairs;
 #[doc(hidden)]
@@ -68,6 +70,7 @@ pub use design::Design;
 pub use experiment_plan::Plan;
 pub use file::{Overrides, is_experiment};
 pub use load::REPORTED;
+pub(crate) use named_steps::closing_instead_of_deleting;
 pub use point::{AxisHead, Point};
 pub use provenance::{DesignKind, Group, Provenance};
 pub use replicates::{Replicates, Target};
@@ -76,7 +79,7 @@ pub use round::Job;
 pub(crate) use schedule::Schedule;
 pub use shard::Shard;
 pub use stored_inputs::{EXPERIMENT, SCENARIO};
-pub(crate) use value::removed_part;
+pub(crate) use value::{counts_thieves, removed_part};
 
 /// An experiment to start from, comments and all.
 pub const STARTER: &str = include_str!("starter.toml");

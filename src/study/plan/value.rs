@@ -27,14 +27,20 @@ impl Value {
     }
 }
 
-/// Returns the part of the scenario that a value removes, if any. Zero insiders remove the attack,
-/// which gives a sweep over their number its control.
+/// Returns the part of the scenario that a value removes, if any. Zero insiders or recruits remove
+/// the attack, which gives a sweep over their number its control.
 pub(crate) fn removed_part<'p>(path: &'p str, shown: &str) -> Option<&'p str> {
     match (path, shown) {
         (_, NONE) => Some(path),
-        ("adversary.insiders.seats", "0") => Some("adversary"),
+        (_, "0") if counts_thieves(path) => Some("adversary"),
         _ => None,
     }
+}
+
+/// Returns whether a path leads to the number of the insiders, or of some recruits.
+pub(crate) fn counts_thieves(path: &str) -> bool {
+    path == "adversary.insiders.seats"
+        || path.starts_with("adversary.plan.") && path.ends_with(".recruit.seats")
 }
 
 /// Formats the values of a setting for a table. An axis within a part that another axis removes is

@@ -90,7 +90,10 @@ pub(crate) fn absentees_under_quorum<'s>(
                 }
                 _ => false,
             };
-            if is_bound && can_absence_stop(scenario, stage) {
+            if is_bound && does_lapse_stop(stage) {
+                if let Some(size) = scenario.panel(stage, 0) {
+                    return Some((body, fewest_absentees_from_panel(stage, size)?));
+                }
                 let start = Simulation::new(scenario, 0);
                 let row = start.world().seats().row_of(source_id, StageId::at(at));
                 return Some((body, fewest_absentees_or_all(start.world(), stage, row)?));
@@ -116,8 +119,20 @@ fn fewest_absentees_or_all(world: &World, stage: &Stage, row: usize) -> Option<u
 
 /// Returns whether a lapse stops a proposal at a stage whose members are known in advance.
 fn can_absence_stop(scenario: &Scenario, stage: &Stage) -> bool {
+    does_lapse_stop(stage) && scenario.panel(stage, 0).is_none()
+}
+
+fn does_lapse_stop(stage: &Stage) -> bool {
     matches!(stage.on_lapse, Next::Reject | Next::Revise { .. })
-        && scenario.panel(stage, 0).is_none()
+}
+
+/// Counts like [`fewest_absentees_or_all`] for a drawn panel, whose seats weigh alike.
+fn fewest_absentees_from_panel(stage: &Stage, size: u32) -> Option<u32> {
+    let side = |seats: u32| Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
+    (1..=size).find(|n_absent| {
+        let count = Count { yes: side(size - n_absent), ..Count::default() };
+        count.yes.seats == 0 || !passes(stage, side(size), count)
+    })
 }
 
 /// Returns the fewest members of a row of seats who satisfy `is_enough`, taking the heaviest first;

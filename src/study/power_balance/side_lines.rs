@@ -13,7 +13,7 @@ const MAX_SIDES_IN_SENTENCE: usize = 2;
 const REFUND_CAVEAT: &str = "Whether more would leave for a larger refund is not simulated.";
 const HORIZON_CAVEAT: &str = "Leaving after the simulated years does not count.";
 const RETRACTION_CAVEAT: &str =
-    "Some who give notice are assumed to withdraw it, and a longer notice gives them more time.";
+    "Some who give notice are assumed to take it back, and a longer notice gives them more time.";
 const DUES_CAVEAT: &str = "The sum includes dues that are no longer paid.";
 
 /// Returns what a reader must know about the terms of exit of a rule set, beside the present ones.

@@ -4,7 +4,7 @@
 use super::dispute::Action;
 use super::metrics::{DisputeMetric, Figure};
 use super::sides::is_stop_share_settled;
-use super::{Side, SideRole};
+use super::{Side, SideRole, leaving_verb};
 use folkmoot_model::metrics::SideAction;
 use folkmoot_model::scenario::Scenario;
 
@@ -73,7 +73,7 @@ impl MeasuredSide {
     }
 
     /// Names the measure. `compared` is its side in a comparison of all points, if it has one.
-    fn label(&self, compared: Option<&Side>) -> Option<String> {
+    fn label(&self, compared: Option<&Side>, sets: &[&Scenario]) -> Option<String> {
         let side = compared.unwrap_or(&self.side);
         let who = if side.role == SideRole::Groups { side.who() } else { self.side.who() };
         match self.action {
@@ -83,7 +83,9 @@ impl MeasuredSide {
                 None
             }
             Action::Withdraw if self.side.groups.is_empty() || self.figure != Figure::Share => None,
-            Action::Withdraw => Some(SideAction::Withdraw.name(&who) + &side.equal_payers),
+            Action::Withdraw => {
+                Some(format!("money that {who} can {}{}", leaving_verb(sets), side.equal_payers))
+            }
             Action::Leave => None,
         }
     }
@@ -110,7 +112,7 @@ pub(crate) fn side_measures(sets: &[&Scenario], ids: &[&String]) -> Vec<SideMeas
 
         measures.push(SideMeasure {
             id: own.id.clone(),
-            label: own.label(compared),
+            label: own.label(compared, sets),
             is_replaced,
             is_settled: own.action == Action::Refuse && is_stop_share_settled(&own.side, sets),
         });

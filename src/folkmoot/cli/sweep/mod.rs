@@ -56,10 +56,12 @@ use super::{EXIT_CODES, Failure, Output, messages};
 use crate::experiment::RunOptions;
 use crate::experiment::sweep::{self, SweepRequest};
 use crate::folder::{Mode, SHARDS, refuse_format};
-use crate::plan::{Overrides, Plan, Shard};
+use crate::plan::{Overrides, Plan, Shard, is_experiment};
 use crate::report::DryRunReport;
 use crate::runs::Stopwatch;
 use crate::scenario::MOST_RUNS;
+use folkmoot_model::scenario::{Scenario, portable};
+use folkmoot_workbench::edit::{TextFile, apply};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -269,9 +271,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 fn load_plan(args: &Args) -> Result<Plan, Failure> {
     let overrides = Overrides { seed: args.seed, replicates: args.replicates };
     if !args.vary.is_empty() {
+        let edited = edited_scenario(&args.experiment, &args.set)?;
         return Ok(Plan::vary_edited(
             &args.experiment,
-            &args.set,
+            edited,
             &args.vary,
             overrides,
             args.honest,
@@ -280,4 +283,17 @@ fn load_plan(args: &Args) -> Result<Plan, Failure> {
 
     let load = if args.honest { Plan::load_honest } else { Plan::load };
     Ok(load(&args.experiment, overrides)?)
+}
+
+/// Returns the text of a scenario after `--set`, with its tables of members written out; `None`
+/// without an edit, and for an experiment.
+fn edited_scenario(file: &Path, edits: &[Edit]) -> Result<Option<String>, Failure> {
+    if edits.is_empty() || is_experiment(file) {
+        return Ok(None);
+    }
+
+    // Errors in an edit point at the command line only this way.
+    let (scenario, _) = Scenario::load_of_any_size_with_warnings(file, edits)?;
+    let text = apply(&file.display().to_string(), &TextFile::read(file)?.text, edits)?;
+    Ok(Some(portable(&text, &scenario.resolved)))
 }

@@ -102,6 +102,7 @@ pub(super) fn explain_fixed_power(request: &SweepRequest, survey: &Survey) -> Ve
     }
 
     let finding = match survey.shown_absentees() {
+        None if survey.lacks_holders() => &survey.context.unmeasured,
         // Those who gain, such as one member of an elected board, are then no side.
         Some(_) if !survey.has_contested_side() => return Vec::new(),
         Some(_) => "A stricter quorum adds less than five points to what each side can stop.",

@@ -6,7 +6,7 @@ use crate::cli::reports::sweep_findings::{render_effect, render_paragraph, rende
 use crate::cli::trace_text::wrapped_after;
 use crate::experiment::sweep::SweepResults;
 use crate::export::brief::alerts::describe_suppositions;
-use crate::export::survey::{Response, Survey};
+use crate::export::survey::{Response, Survey, THEFTS};
 use crate::export::sweep::SweepSummary;
 use crate::folder::Statistics;
 use crate::metrics::Unit;
@@ -23,6 +23,9 @@ const MIN_HEADING_WIDTH: usize = 12;
 
 /// The most rows of a table in which a reader finds the lowest and the highest figure unaided.
 const MAX_ROWS_AT_A_GLANCE: usize = 24;
+
+/// What stands in the place of a figure that failing requests distort.
+const OMITTED: &str = "-";
 
 /// A finished sweep, with all that its screen tells.
 pub(super) struct SweepScreen<'a> {
@@ -213,6 +216,9 @@ fn settings_table(survey: &Survey) -> String {
         rows[height + present].push("<".to_owned());
         below += &format!("< The rules {}.\n", survey.context.present_word);
     }
+    if metrics.iter().any(|seen| seen.omitted.iter().any(|at| *at < n)) {
+        below += &format!("{OMITTED} Left out, because failing requests would distort it.\n");
+    }
     aligned_table(rows) + &below
 }
 
@@ -230,7 +236,16 @@ fn heading_lines(name: &str, widest: usize) -> Vec<String> {
 }
 
 fn mean_cell(seen: &Response, setting: usize) -> String {
+    if seen.omitted.contains(&setting) {
+        return OMITTED.to_owned();
+    }
     let Some(summary) = seen.sights[setting].summary else { return "no value".to_owned() };
+    if THEFTS.contains(&seen.measure.id.as_str())
+        && summary.mean == 0.0
+        && summary.interval.is_some()
+    {
+        return format!("none in {}", count_of(summary.n, "run"));
+    }
     if seen.is_exact {
         return format::count(summary.mean);
     }

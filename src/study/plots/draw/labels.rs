@@ -9,6 +9,8 @@ use folkmoot_base::text;
 
 /// The width between a frame and its labels, for the leader line and the line sample.
 const LEADER_WIDTH: f64 = 38.0;
+/// The distance from a frame to the middle of a label's line sample.
+pub(crate) const SAMPLE_MIDDLE: f64 = 23.0;
 /// The minimum vertical distance between two labels.
 const MIN_LABEL_GAP: f64 = 14.0;
 

@@ -1,32 +1,28 @@
 //! What readers of a sweep must know beyond its tables: the present rules, the attack, and the
 //! alerts.
 
+use super::failing::Outcomes;
 use super::lever::is_quorum;
 use super::power::Absentees;
-use crate::amendments::steps::{meetings_path, money_steps};
+use crate::amendments::steps::{MoneyStep, meetings_path, money_steps, n_taking_part, veto_steps};
 use crate::amendments::two_digits;
 use crate::facts::do_facts_confirm_refusals;
-use crate::plan::Plan;
+use crate::plan::{Plan, counts_thieves};
 use crate::power_balance::OtherAims;
 use crate::power_balance::{
-    SideMeasure, describe_blocked_budgets, describe_sides, describe_taking_part_in, exit_caveats,
-    side_measures,
+    SideMeasure, describe_sides, describe_taking_part_in, exit_caveats, leaving_verb, side_measures,
 };
 use crate::quantity::failures::{
     ENDED_WITHOUT_MONEY, LOCK_METRICS, MISSED_QUORUM, MeanOf, describe_failures,
     describe_money_running_out,
 };
-use crate::quantity::{
-    Threshold, attack_clause, attack_notice, moves_money, quoted, rounded_money,
-};
+use crate::quantity::{attack_clause, attack_notice, moves_money, quoted, rounded_money};
 use folkmoot_base::format::{count, distinct, list, whole_percent, with_noun};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::attack::Move;
-use folkmoot_model::metrics::{
-    MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, SideAction, Unit, id, is_dispute_metric,
-};
+use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id};
 use folkmoot_model::scenario::{Scenario, split_path};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,9 +33,6 @@ const MAX_USUAL_REFUSALS: f64 = 1.0 / 3.0;
 /// The spread of the money left, as a share of all, from which a sweep states it.
 const MIN_NOTABLE_SPREAD: f64 = 0.05;
 
-/// A setting that spends less than this share of what another does pays hardly anything.
-const MIN_SPENDING_RATIO: f64 = 0.1;
-
 /// Facts and warnings about a sweep that come from its plan. The context is empty for the tables of
 /// another program.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,7 +41,7 @@ pub struct SweepContext {
     /// them.
     present: Vec<(String, String)>,
     /// The words that mark a figure of the present setting, such as `now`.
-    pub present_word: &'static str,
+    pub present_word: String,
     /// Whether anybody is dishonest, in a sentence.
     pub attack: String,
     /// Whether nobody is dishonest at any point.
@@ -57,6 +50,15 @@ pub struct SweepContext {
     /// The values of the levers, for each setting with an attack in any world.
     pub(super) attacked: BTreeSet<Vec<String>>,
     pub(super) absentees: Absentees,
+    pub(super) outcomes: Outcomes,
+    /// The paths of the varied steps in which members may object.
+    pub(super) veto_paths: Vec<String>,
+    /// A sentence that those who decide in the varied steps are elected or drawn, and so are no
+    /// side; usually empty.
+    #[doc(hidden)]
+    pub unmeasured: String,
+    /// What the money that a side takes away by leaving is a share of, and when the side leaves.
+    pub(crate) withdrawing: String,
     side_measures: Vec<SideMeasure>,
     /// The name of the value that the funders lose if aims differ; `None` unless that is reported
     /// of honest runs.
@@ -104,8 +106,7 @@ impl SweepContext {
     pub fn reads(id: &str) -> bool {
         SweepContext::METRICS.contains(&id)
             || LOCK_METRICS.contains(&id)
-            || id == id::FOLLOWED_UNSPENT_SHARE
-            || is_dispute_metric(id)
+            || [id::FOLLOWED_UNSPENT_SHARE, id::OVERDUE_SHARE].contains(&id)
     }
 
     /// Returns the context of the runs of one scenario, which says only whether they are attacked.
@@ -115,16 +116,6 @@ impl SweepContext {
             attack: attack_notice(&[scenario]),
             is_honest: scenario.organisation.adversary.is_none(),
             ..SweepContext::default()
-        }
-    }
-
-    /// Says what the money that a side can withdraw is a share of, and when the side leaves.
-    #[cfg(feature = "plots")]
-    pub(crate) fn describe_withdrawing(&self) -> &'static str {
-        if self.days.is_some_and(|days| days < 730.0) {
-            "Withdraw: a share of the money paid in, by deciding to leave in the first half of the run."
-        } else {
-            "Withdraw: a share of the money paid in, by deciding to leave during the first year."
         }
     }
 
@@ -138,24 +129,19 @@ impl SweepContext {
         }
 
         let present_word = if !plan.further_scenarios.is_empty() {
-            "in the first file"
+            format!("in {}", quoted(&plan.base.display_name()))
         } else if present.iter().any(|(path, _)| path.starts_with("adversary"))
             && plan.present_rules().organisation.adversary.is_some()
         {
             // An attack is supposed, and does not go on today.
-            "as stated"
+            "as stated".to_owned()
         } else {
-            "now"
+            "now".to_owned()
         };
 
         let paid_in: Vec<f64> =
             (0..plan.points.len()).filter_map(|at| mean_at(at, id::MONEY_PAID_IN)).collect();
-        let alerts = [
-            describe_lack_of_spending(plan, mean_at),
-            describe_failing_points(plan, mean_at),
-            describe_unbound_tranches(plan),
-            describe_budgets(plan, mean_at),
-        ];
+        let alerts = [describe_failing_points(plan, mean_at), describe_unbound_tranches(plan)];
 
         let levers = plan.levers();
         let attacked = plan.points.iter().filter(|it| it.scenario.organisation.adversary.is_some());
@@ -172,6 +158,10 @@ impl SweepContext {
             lever_paths: levers.iter().map(|axis| plan.axes[*axis].path.clone()).collect(),
             attacked,
             absentees: Absentees::of(plan),
+            outcomes: Outcomes::of(plan, mean_at),
+            veto_paths: veto_steps(varied_steps(plan)).iter().map(MoneyStep::path).collect(),
+            unmeasured: describe_unmeasured(plan).unwrap_or_default(),
+            withdrawing: describe_withdrawing(&sets),
             side_measures: side_measures(&sets, &reported_ids(plan)),
             refusals: describe_refusals(plan, mean_at).unwrap_or_default(),
             spending: describe_spending(plan, mean_at).unwrap_or_default(),
@@ -229,11 +219,8 @@ fn notes(plan: &Plan) -> Vec<String> {
         }
     }
     notes.extend(describe_empty_seats(plan));
-
-    for axis in &plan.axes {
-        let Some(linked) = plan.linked_paths.get(&axis.path) else { continue };
-        let paths = list(&linked.iter().map(|path| format!("`{path}`")).collect::<Vec<_>>());
-        notes.push(format!("The lever {} also moves {paths}.", quoted(&axis.name)));
+    if n_taking_part(&plan.base, &veto_steps(varied_steps(plan))).is_some() {
+        notes.push("A stated turnout holds whatever the time to object.".to_owned());
     }
     distinct(notes)
 }
@@ -269,17 +256,25 @@ fn describe_attack(plan: &Plan) -> String {
     sentences.join(" ")
 }
 
-/// Says how much and how often the thieves request; `None` unless the attack is one repeated theft
-/// of a share of the funds.
+/// Says how much and how often the thieves request; `None` unless they repeat one theft.
 fn describe_thefts(scenario: &Scenario) -> Option<String> {
-    let [Move::SelfDeal(deal)] = &scenario.organisation.adversary.as_ref()?.plan[..] else {
-        return None;
+    let plan = &scenario.organisation.adversary.as_ref()?.plan;
+    let thefts: Vec<&Move> = plan.iter().filter(|it| !matches!(it, Move::Recruit(_))).collect();
+    let [Move::SelfDeal(deal)] = thefts[..] else { return None };
+
+    let requested = match deal.share_of_pool {
+        Some(share) => {
+            let share = whole_percent((share.value() / deal.diverted.value()).min(1.0));
+            format!("{share} of the uncommitted funds")
+        }
+        None => rounded_money(&scenario.currency, deal.sum?.major()),
     };
-    let requested = whole_percent((deal.share_of_pool?.value() / deal.diverted.value()).min(1.0));
     let kept = whole_percent(deal.diverted.value());
-    let every = with_noun(count(deal.every.in_days()), "day");
+    let days = deal.every.in_days();
+    let every =
+        if (days - 1.0).abs() < 0.5 { "day".to_owned() } else { with_noun(count(days), "day") };
     Some(format!(
-        "The thieves are assumed to request {requested} of the uncommitted funds every {every}, and to keep {kept}."
+        "The thieves are assumed to request {requested} every {every}, and to keep {kept}."
     ))
 }
 
@@ -293,21 +288,55 @@ fn describe_assumption(plan: &Plan) -> Option<String> {
     }
 
     let rules = &plan.base;
-    let is_varied = |part: String| {
-        paths.iter().any(|path| {
-            path.strip_prefix(&part).is_some_and(|it| it.is_empty() || it.starts_with('.'))
-        })
-    };
     let mut steps = Vec::new();
-    for step in money_steps(rules) {
+    for step in varied_steps(plan) {
         let body = rules.bodies.iter().position(|it| it.name == step.body.name)?;
-        if is_varied(step.path())
-            || step.stage.at_meeting && is_varied(meetings_path(rules, step.body))
-        {
-            steps.push((step.stage, BodyId::at(body)));
-        }
+        steps.push((step.stage, BodyId::at(body)));
     }
     describe_taking_part_in(rules, &steps).map(|habit| format!("Assumed: each member {habit}."))
+}
+
+/// Returns the steps on money that an axis changes, or whose meetings it changes.
+fn varied_steps(plan: &Plan) -> Vec<MoneyStep<'_>> {
+    let is_varied = |part: String| {
+        plan.axes.iter().any(|axis| {
+            axis.path.strip_prefix(&part).is_some_and(|it| it.is_empty() || it.starts_with('.'))
+        })
+    };
+
+    let mut steps = money_steps(&plan.base);
+    steps.retain(|step| {
+        is_varied(step.path())
+            || step.stage.at_meeting && is_varied(meetings_path(&plan.base, step.body))
+    });
+    steps
+}
+
+/// Says that the body of a varied step is elected or drawn; `None` if no such body is.
+fn describe_unmeasured(plan: &Plan) -> Option<String> {
+    let mut bodies = varied_steps(plan).into_iter().map(|step| step.body);
+    let body = bodies.find(|it| it.elected.is_some() || it.drawn.is_some())?;
+    let how = if body.elected.is_some() { "elected" } else { "drawn by lot" };
+    let name = plan.base.called(&body.name);
+    Some(format!("The members of the {name} are {how}, so what they can stop is not measured."))
+}
+
+/// Says what the money that a side takes away by leaving is a share of, and when the side leaves.
+fn describe_withdrawing(sets: &[&Scenario]) -> String {
+    let Some(first) = sets.first() else { return String::new() };
+    let days = first.clock.days(first.horizon);
+    let when = if days < 730.0 { "in the first half of the run" } else { "during the first year" };
+
+    let groups = || sets.iter().flat_map(|set| &set.groups);
+    let pays_later =
+        groups().any(|it| it.dues.is_some() || it.tranches.is_some_and(|it| it.count > 1));
+    let what = match (leaving_verb(sets), pays_later) {
+        ("withhold", _) => "Withhold: later payments that stop",
+        (_, true) => "Withdraw: refunds and payments withheld",
+        (_, false) => "Withdraw: refunds",
+    };
+    let run = with_noun(count(days), "day");
+    format!("{what}, as a share of the money paid in over {run}, by deciding to leave {when}.")
 }
 
 /// Says when the money runs out under the present rules; `None` if that is rare.
@@ -349,49 +378,6 @@ fn describe_spending(plan: &Plan, mean_at: MeanOf) -> Option<String> {
     Some(format!(
         "The present rules spend {spent}, and end with {share} of the money left{others}."
     ))
-}
-
-/// Says where less spending makes another figure mislead.
-fn describe_lack_of_spending(plan: &Plan, mean_at: MeanOf) -> Option<String> {
-    let [spent, work] = [id::MONEY_SPENT, id::DELIVERED_VALUE_PER_MONTH]
-        .map(|id| means_by_setting(plan, mean_at, id));
-    let [most, most_work] =
-        [&spent, &work].map(|means| means.values().copied().fold(0.0, f64::max));
-
-    // A setting that only keeps thieves out spends less too, but gets as much done.
-    let is_stalled = |(setting, own): &(&usize, &f64)| {
-        **own < MIN_SPENDING_RATIO * most
-            && work.get(setting).is_some_and(|it| *it < MIN_SPENDING_RATIO * most_work)
-    };
-    match spent.iter().filter(is_stalled).count() {
-        0 => None,
-        n => Some(format!(
-            "Under {n} of {} settings hardly anything is spent, so a short wait or little harm there is no gain.",
-            spent.len()
-        )),
-    }
-}
-
-/// Says where budgets that fail without a dispute lower what a side can stop.
-fn describe_budgets(plan: &Plan, mean_at: MeanOf) -> Option<String> {
-    let spent = means_by_setting(plan, mean_at, id::MONEY_SPENT);
-    let most = spent.values().copied().fold(0.0, f64::max);
-    let least = spent.values().copied().fold(most, f64::min);
-
-    let does_stop_share_move =
-        plan.ids().filter(|id| SideAction::Stop.is_measured_by(id)).any(|id| {
-            let shares = means_by_setting(plan, mean_at, id);
-            let low = shares.values().copied().fold(1.0, f64::min);
-            shares
-                .values()
-                .any(|share| share - low > Threshold::of(id, Unit::Share, 0.0).at([low, *share]))
-        });
-    if !does_stop_share_move || most - least <= Threshold::Relative.at([least, most]) {
-        return None;
-    }
-
-    let all: Vec<&Scenario> = plan.points.iter().map(|point| &point.scenario).collect();
-    describe_blocked_budgets(&all).map(str::to_owned)
 }
 
 /// Warns if many good requests fail under the present rules, or under all settings if none is the
@@ -436,10 +422,7 @@ fn describe_empty_seats(plan: &Plan) -> Option<String> {
     let can_dismiss = organisation.sanctions.as_ref().is_some_and(|it| it.dismiss.is_some());
     let is_replaced = adversary.office.is_some()
         || plan.base.groups[adversary.insiders.0.idx()].membership.replaced_after.is_some();
-    if !can_dismiss
-        || is_replaced
-        || plan.axes.iter().all(|it| it.path != "adversary.insiders.seats")
-    {
+    if !can_dismiss || is_replaced || plan.axes.iter().all(|it| !counts_thieves(&it.path)) {
         return None;
     }
 

@@ -7,7 +7,8 @@ use super::lever::OrderedValues;
 use super::{Response, SAMPLED, Survey, THEFTS, value_label};
 use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::metrics::{REQUEST_WAIT, SideAction, is_dispute_metric};
+use folkmoot_model::metrics::{REQUEST_WAIT, is_dispute_metric};
+use folkmoot_model::scenario::NONE;
 
 /// The most lines that a reader can tell apart, and the most level lines beside them.
 const MAX_LINES: usize = 6;
@@ -16,6 +17,8 @@ const MAX_LEVELS: usize = 3;
 const MAX_CHOSEN_PANELS: usize = 3;
 /// The most panels of power balance and what it buys and costs.
 const MAX_PANELS: usize = 4;
+/// Two measures of power are the same curve if they never differ by this share of the money.
+const MIN_DISTANCE: f64 = 0.05;
 /// A second measure of power has a panel if it moves by this share of the money.
 const MIN_SECOND_SHIFT: f64 = 0.2;
 
@@ -64,8 +67,8 @@ impl Subject {
         let id = seen.measure.id.as_str();
         match id {
             _ if seen.is_loss() => Subject::Loss,
-            _ if SideAction::Stop.is_measured_by(id) => Subject::Stopping,
-            _ if SideAction::Withdraw.is_measured_by(id) => Subject::Withdrawing,
+            _ if seen.is_stop_share() => Subject::Stopping,
+            _ if seen.is_withdraw_share() => Subject::Withdrawing,
             _ if THEFTS.contains(&id) => Subject::Theft,
             _ if seen.is_work() => Subject::Work,
             REQUEST_WAIT => Subject::Wait,
@@ -89,8 +92,7 @@ impl<'s> Curves<'s> {
         let mut levels = Vec::new();
         for setting in 0..survey.settings.len() {
             if across.numbers[setting].is_none() {
-                let label = survey.describe_values(setting, &[&[axis], &others[..]].concat());
-                levels.push(Curve { label, settings: vec![setting] });
+                levels.extend(survey.level_line(setting, axis, &others));
                 continue;
             }
 
@@ -132,6 +134,12 @@ impl<'s> Curves<'s> {
     }
 }
 
+/// Returns the largest difference between two measures at any setting.
+fn distance(one: &Response, other: &Response) -> f64 {
+    let gaps = (0..one.sights.len()).filter_map(|at| Some((one.mean(at)? - other.mean(at)?).abs()));
+    gaps.fold(0.0, f64::max)
+}
+
 /// Keeps `MAX_PANELS` panels. A further measure of power goes first, and then the value lost.
 fn drop_least_important(panels: &mut Vec<Panel>) {
     let is_power = |it: &Panel| matches!(it.subject, Subject::Stopping | Subject::Withdrawing);
@@ -143,6 +151,24 @@ fn drop_least_important(panels: &mut Vec<Panel>) {
 }
 
 impl Survey {
+    /// Returns the line of a setting that has no number on the axis. Of the present rule without a
+    /// number, only the present setting has one: the others would look like further rules.
+    fn level_line(&self, setting: usize, axis: usize, others: &[usize]) -> Option<Curve> {
+        let cell = &self.settings[setting][axis];
+        let is_present_rule = !self.absences.contains(cell)
+            && cell != NONE
+            && self.present.is_some_and(|at| self.settings[at][axis] == *cell);
+
+        let label = if !is_present_rule {
+            self.describe_values(setting, &[&[axis], others].concat())
+        } else if self.present == Some(setting) {
+            format!("the rules {}", self.context.present_word)
+        } else {
+            return None;
+        };
+        Some(Curve { label, settings: vec![setting] })
+    }
+
     /// Returns whether the values of a lever need no name before them.
     fn names_itself(&self, lever: usize) -> bool {
         let is_control = |cell: &String| self.absences.contains(cell);
@@ -210,6 +236,9 @@ impl Survey {
             // A part of the funders comes after the whole.
             let top = |seen: &Response| seen.range().map_or(0.0, |[_, high]| high);
             own.stable_sort_by(|one, other| top(other).total_cmp(&top(one)));
+            own.dedup_by(|one, other| {
+                subject == Subject::Withdrawing && distance(one, other) < MIN_DISTANCE
+            });
             panels.extend(own.into_iter().map(|seen| Panel { seen, subject }));
         }
 
@@ -226,8 +255,8 @@ impl Survey {
         self.movement(seen) * seen.threshold
     }
 
-    /// Returns the panels of the one or two sides whose power to stop moves most, or else that of
-    /// the fewest absentees.
+    /// Returns the panels of the side whose power to stop moves most, and of the moving side
+    /// that lies furthest from it; or else that of the fewest absentees.
     fn panels_of_stopping(&self) -> Vec<Panel<'_>> {
         if let Some(seen) = self.shown_absentees() {
             return vec![Panel { seen, subject: Subject::Absentees }];
@@ -236,13 +265,13 @@ impl Survey {
             return Vec::new();
         };
 
-        let shift = |seen: &Response| self.shift(seen);
+        let gap = |seen: &Response| distance(leading, seen);
         let others = self.metrics[..self.drawn].iter().filter(|seen| {
             seen.is_stop_share() && seen.measure.id != leading.measure.id && !self.is_omitted(seen)
         });
         let second = others
-            .filter(|seen| shift(seen) >= MIN_SECOND_SHIFT)
-            .max_by(|one, other| shift(one).total_cmp(&shift(other)));
+            .filter(|seen| self.shift(seen) >= MIN_SECOND_SHIFT && gap(seen) >= MIN_DISTANCE)
+            .max_by(|one, other| gap(one).total_cmp(&gap(other)));
 
         let sides = [leading].into_iter().chain(second).filter(|seen| seen.range().is_some());
         sides.map(|seen| Panel { seen, subject: Subject::Stopping }).collect()

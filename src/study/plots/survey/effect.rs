@@ -36,6 +36,7 @@ impl Response {
                 .unwrap_or_else(|| measure.shown()),
             threshold: 0.0,
             is_exact: false,
+            omitted: Vec::new(),
             measure,
             sights,
             runs: Vec::new(),
@@ -126,7 +127,7 @@ impl Survey {
     #[doc(hidden)]
     pub fn is_still(&self, seen: &Response) -> bool {
         let n_known = seen.sights.iter().filter(|sight| sight.summary.is_some()).count();
-        n_known > 1 && n_known == seen.sights.len() && seen.size() <= 1.0
+        n_known > 1 && n_known + seen.omitted.len() == seen.sights.len() && seen.size() <= 1.0
     }
 
     /// Names some metrics that hardly differ between the settings, with their levels; empty without
@@ -139,7 +140,9 @@ impl Survey {
         if parts.is_empty() {
             return String::new();
         }
-        format!("About the same under every setting: {}.", parts.join("; "))
+        let is_whole = metrics.iter().all(|seen| seen.omitted.is_empty());
+        let scope = if is_whole { "under every setting" } else { "wherever requests pass" };
+        format!("About the same {scope}: {}.", parts.join("; "))
     }
 
     /// Says how far a metric moves, without a full stop.
@@ -194,13 +197,16 @@ impl Survey {
         if !seen.counts() {
             return None;
         }
-        let [low, high] = seen.extremes()?.map(|it| self.describe_extreme(seen, it));
-        Some(format!("lowest {low}, and highest {high}"))
+        match seen.extremes()?.map(|it| self.describe_extreme(seen, it)) {
+            [Some(low), Some(high)] => Some(format!("lowest {low}, and highest {high}")),
+            [Some(low), None] => Some(format!("lowest {low}")),
+            [None, high] => Some(format!("highest {}", high?)),
+        }
     }
 
     /// Names the settings that are close to an extreme, by the values of a single lever if that is
-    /// enough.
-    fn describe_extreme(&self, seen: &Response, extreme: SettingMean) -> String {
+    /// enough. Returns `None` if most settings are as close as those that it would name.
+    fn describe_extreme(&self, seen: &Response, extreme: SettingMean) -> Option<String> {
         let all = 0..self.settings.len();
         let is_close = |at: &usize| seen.is_close_to(extreme.mean, *at);
 
@@ -229,11 +235,12 @@ impl Survey {
         }
 
         match all.filter(is_close).count() - n_named {
-            0 => words,
-            n => format!(
-                "{words} ({} close)",
-                count_with(n, "other setting is", "other settings are")
-            ),
+            0 => Some(words),
+            n if 2 * n >= self.settings.len() => None,
+            n => {
+                let others = count_with(n, "other setting is", "other settings are");
+                Some(format!("{words} ({others} close)"))
+            }
         }
     }
 
@@ -316,6 +323,12 @@ mod tests {
                 );
             }
         }
+    }
+
+    #[test]
+    fn no_setting_is_called_the_highest_if_most_are_as_high() {
+        let text = describe("stop_share_funders", &[LOW, HIGH, HIGH, HIGH, HIGH]);
+        assert!(text.ends_with("It is lowest with a = 0."), "{text}");
     }
 
     #[test]

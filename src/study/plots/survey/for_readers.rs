@@ -17,6 +17,7 @@ impl Survey {
     pub fn for_readers(mut self) -> Survey {
         self.make_indices();
         self.show_losses();
+        self.omit_distorted_figures();
         self.drop_needless_bounds();
 
         for lever in (0..self.levers.len()).rev() {
@@ -142,11 +143,10 @@ impl Survey {
         let context = &self.context;
         let has_loss = self.metrics.iter().any(|seen| seen.is_loss() && !self.is_still(seen));
         let concessions = has_loss.then_some(&context.concessions);
-        [&context.assumption]
-            .into_iter()
-            .chain(concessions)
-            .chain(&context.notes)
-            .cloned()
-            .collect()
+        let has_withdrawing = self.tabled_metrics().iter().any(|seen| seen.is_withdraw_share());
+        let withdrawing = has_withdrawing.then_some(&context.withdrawing);
+
+        let assumed = [&context.assumption].into_iter().chain(concessions);
+        assumed.chain(withdrawing).chain(&context.notes).cloned().collect()
     }
 }

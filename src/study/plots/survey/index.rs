@@ -83,7 +83,7 @@ impl Survey {
                 }
             }
             let word =
-                if Some(base) == self.present { self.context.present_word } else { "at most" };
+                if Some(base) == self.present { &self.context.present_word } else { "at most" };
             seen.rescale(seen.mean(base).expect("the base has a positive mean"), word);
 
             for (set, sight) in self.rule_sets.iter_mut().zip(&seen.sights) {

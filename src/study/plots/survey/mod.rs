@@ -11,6 +11,7 @@
 //! - `for_readers` drops constant levers, words the switches, and orders the metrics.
 //! - `index` rescales useful work so that a base setting is 100.
 //! - `value_lost` turns the value for money with other aims into the share that is lost.
+//! - `failing` leaves out the figures that failing requests distort.
 //! - `power` chooses the measure of power to show.
 //! - `curves` chooses the axis, the lines and the panels of the usual plot.
 //! - `effect` says in words what the levers do to a metric.
@@ -22,6 +23,7 @@ mod context;
 #[cfg(feature = "plots")]
 mod curves;
 mod effect;
+mod failing;
 mod for_readers;
 mod index;
 mod lever;
@@ -44,6 +46,7 @@ use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};
 use crate::quantity::quoted;
 use crate::tables::{Measure, Over, Settings, Standing};
+use failing::Outcome;
 use folkmoot_base::format::{self, list};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{RankedSetting, Summary};
@@ -77,6 +80,9 @@ pub struct Response {
     /// Whether the metric is counted from the rules, and so has no simulation noise.
     #[doc(hidden)]
     pub is_exact: bool,
+    /// The settings whose figure is left out, because failing requests distort it.
+    #[doc(hidden)]
+    pub omitted: Vec<usize>,
 }
 
 /// A metric along one axis of a sampled design, pooled over the other axes.
@@ -152,6 +158,9 @@ pub struct Survey {
     /// The result of [`losses_by_setting`]; empty unless the value with other aims is reported.
     #[doc(hidden)]
     pub losses: Vec<RankedSetting>,
+    /// What gets done and what fails at each setting; empty unless that is known.
+    #[doc(hidden)]
+    pub outcomes: Vec<Option<Outcome>>,
 }
 
 impl Survey {
@@ -194,6 +203,11 @@ impl Survey {
                 context.absentees.response(&settings.cells)
             } else {
                 None
+            },
+            outcomes: if has_all_levers {
+                context.outcomes.at(&settings.cells)
+            } else {
+                Vec::new()
             },
             context,
             absences: Vec::new(),
@@ -305,7 +319,9 @@ pub fn value_words(path: &str, cell: &str) -> String {
 
     let Ok(toml::Value::Table(table)) = cell.parse() else { return cell.to_owned() };
     match Vec::from_iter(&table)[..] {
-        [(key, toml::Value::String(share))] if key == "participation" => share.clone(),
+        [(key, toml::Value::String(share))] if key == "participation" || lever::is_quorum(path) => {
+            share.clone()
+        }
         [(key, toml::Value::String(text))] => format!("{} {text}", key.replace('_', " ")),
         [(key, toml::Value::Integer(n))] if key == "members" && *n > 1 => format!("{n} members"),
         [(key, toml::Value::Integer(n))] => format!("{} {n}", key.replace('_', " ")),
@@ -337,10 +353,9 @@ pub fn shown_settings(settings: &[Vec<String>]) -> Vec<Vec<String>> {
 /// Describes the wanted settings by the lever values that they alone share, and names the levers
 /// that vary among them: `cap = 0.1%` and `tokens`. Returns `None` if the shared values do not
 /// single out these settings, or if no lever or every lever is shared.
-/// no such group.
+///
 /// `names` holds the names of the levers, `settings` their values at each setting, and `wanted` a
 /// flag for each setting.
-/// * `names`: of the levers. `settings`: their values, by setting. `wanted`: one per setting.
 pub fn in_common(
     names: &[&str],
     settings: &[Vec<String>],

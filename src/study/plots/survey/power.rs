@@ -1,6 +1,7 @@
 //! Chooses the measure of power that a sweep shows: what the side that moves most can stop, or else
 //! the fewest absentees who can stop a body.
 
+use super::lever::is_quorum;
 use super::{Response, SAMPLED, Survey, SweepContext};
 use crate::folder::LEVEL;
 use crate::plan::{Plan, ends_in};
@@ -64,6 +65,10 @@ impl Response {
     pub(super) fn is_stop_share(&self) -> bool {
         SideAction::Stop.is_measured_by(&self.measure.id)
     }
+
+    pub(super) fn is_withdraw_share(&self) -> bool {
+        SideAction::Withdraw.is_measured_by(&self.measure.id)
+    }
 }
 
 #[doc(hidden)]
@@ -113,6 +118,11 @@ impl Survey {
         self.settings.len() > 1 && side.range().is_some() && self.movement(side) <= 1.0
     }
 
+    /// Returns whether no side's power moves, and those whose right varies are no side.
+    pub fn lacks_holders(&self) -> bool {
+        self.is_power_fixed() && !self.context.unmeasured.is_empty()
+    }
+
     /// Returns whether the rules leave open what any of the measured sides can stop.
     #[doc(hidden)]
     pub fn has_contested_side(&self) -> bool {
@@ -131,6 +141,12 @@ impl Survey {
         if seen.measure.id == id::WORK_AFTER_EXIT_SHARE {
             return self.metrics.len() > 1;
         }
+        // Under a stricter quorum, more can be withdrawn only because less is spent.
+        let varies_quorum = self.context.lever_paths.iter().any(|path| is_quorum(path));
+        if varies_quorum && seen.is_withdraw_share() && self.metrics.iter().any(Response::is_work) {
+            return true;
+        }
+
         let measure = self.context.side_measure(&seen.measure.id);
         measure.is_some_and(|it| it.is_replaced || it.is_settled && !seen.counts())
     }
@@ -150,9 +166,13 @@ impl Survey {
                 leading.is_some() && is_dispute_metric(&seen.measure.id) && seen.size() <= 1.0
             };
 
-            if Some(at) == leading {
-                columns.push(self.shown_absentees().unwrap_or(seen));
-            } else if !is_still && !self.is_omitted(seen) {
+            if Some(at) != leading {
+                if !is_still && !self.is_omitted(seen) {
+                    columns.push(seen);
+                }
+            } else if let Some(absentees) = self.shown_absentees() {
+                columns.push(absentees);
+            } else if !self.lacks_holders() {
                 columns.push(seen);
             }
         }

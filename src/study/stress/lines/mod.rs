@@ -16,7 +16,7 @@
 //! `bound` computes the most that the totals allow them, and `seats` names their members. `casts`
 //! turns each ring into a plan's people, and `races` picks the best plan and evaluates it.
 //! `comparison` sets the lines of several rule sets side by side, and `ring_sizes` those of today
-//! and of a remedy.
+//! and of a remedy. `steady_ring` has the ring of a sweep of capture.
 //!
 //! Every race starts from the same random numbers, so a line's sum does not depend on which other
 //! lines are asked for. Rings above `MAX_RING` members are not simulated.
@@ -29,6 +29,7 @@ mod races;
 pub(super) mod ring_sizes;
 pub(super) mod rings;
 pub(super) mod seats;
+pub(super) mod steady_ring;
 
 pub use comparison::{ComparedRow, LineComparison};
 pub(super) use races::{LineSearch, Scope};

@@ -102,6 +102,19 @@ impl Space {
     /// Returns the space with all moves, in which kinds with the same rules have surfaces of their
     /// own.
     pub(crate) fn of_rings(rules: &Scenario) -> Space {
+        // A ring in a board of several groups asks through that board.
+        Space::with_insiders_in(rules, |rules, body| {
+            body.kind == BodyKind::Council && is_mixed(rules, body)
+        })
+    }
+
+    /// Returns the space of [`Space::of_rings`], in which the insiders may be any members of a body
+    /// whichever groups sit there.
+    pub(crate) fn of_rings_in_any_body(rules: &Scenario) -> Space {
+        Space::with_insiders_in(rules, is_mixed)
+    }
+
+    fn with_insiders_in(rules: &Scenario, has_insiders: fn(&Scenario, &Body) -> bool) -> Space {
         let terms = &SearchOptions::usual(rules);
         let mut space = Space::of(rules, terms);
 
@@ -112,16 +125,9 @@ impl Space {
             }
         }
 
-        // A ring in a board of several groups asks through that board.
-        let is_mixed = |rules: &Scenario, body: &Body| {
-            body.kind == BodyKind::Council
-                && body.groups.len() > 1
-                && body.drawn.is_none()
-                && !is_office(rules, body)
-        };
         let start = Simulation::new(rules, 0);
         for kind in &rules.kinds {
-            more.extend(AttackSurface::of_offices(start.world(), terms, kind, is_mixed));
+            more.extend(AttackSurface::of_offices(start.world(), terms, kind, has_insiders));
         }
 
         space.surfaces.extend(more);
@@ -208,6 +214,11 @@ impl Space {
         }
         plans
     }
+}
+
+/// Returns whether all members of several groups sit in a body.
+fn is_mixed(rules: &Scenario, body: &Body) -> bool {
+    body.groups.len() > 1 && body.drawn.is_none() && !is_office(rules, body)
 }
 
 fn ask_only_above(plan: &mut Plan, floor: Money) {

@@ -1,22 +1,65 @@
 //! `--vary capture`: the number of thieves, with and without a veto.
 
-use super::draft::{Draft, toml_string};
+use super::draft::{Draft, shown, toml_string};
 use super::rules::amount;
 use super::veto::Veto;
 use crate::amendments::steps::{MoneyStep, money_kinds, money_steps, paying_streams};
 use crate::amendments::values::{Unit, surrounding};
+use crate::command_line::Edit;
 use crate::power_balance::counts_of_step;
+use crate::stress::SteadyRing;
+use folkmoot_base::format::list;
+use folkmoot_base::text::count;
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Adversary, Body, Kind, NONE, Problems, Scenario, UNCHANGED};
+use folkmoot_model::scenario::{
+    Adversary, Body, Kind, NONE, Problems, Scenario, UNCHANGED, number,
+};
 use toml::Value;
 
-/// The attack on a scenario that states none: every month, work that costs twice what it should.
+/// The attack where seats do not tell who can pay: every month, work that costs twice what it should.
 const OVERCHARGING: &str =
     r#"[{ self_deal = { share_of_pool = "5%", diverted = "50%", every = "30 days" } }]"#;
 
+/// Drafts an attack for a scenario that states none, and varies the number of thieves in it.
+pub(super) fn vary_drafted(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
+    // A ring that had to buy the veto's holders too would say nothing about the veto.
+    let veto = Veto::among(scenario, money_steps(scenario));
+    let without_veto = veto.and_then(|it| draft.load_at(&it.paths, &NONE.into()));
+    let Some(ring) = SteadyRing::of(without_veto.as_ref().unwrap_or(scenario)) else {
+        add_attack(draft, scenario)?;
+        return vary_stated(draft);
+    };
+    draft.set(&attack_edits(draft, ring.plan.inline()))?;
+
+    let SteadyRing { varied, helpers, n_unopposed, .. } = ring;
+    let mut counts =
+        [0, 1, 2, n_unopposed, varied.size / 2, varied.size].map(|n| n.min(varied.size));
+    counts.sort_unstable();
+    draft.try_lever(std::slice::from_ref(&varied.path), &counts.map(|n| amount(n.into())));
+
+    draft.question = format!("How much do thieves among the {} take", varied.name);
+    if !helpers.is_empty() {
+        draft.names.push((varied.path, format!("dishonest members of the {}", varied.name)));
+        let names: Vec<String> =
+            helpers.iter().map(|it| format!("{} of the {}", count(it.size), it.name)).collect();
+        draft.question += &format!(" together with {}", list(&names));
+    }
+    vary_veto(draft);
+    Ok(())
+}
+
+/// Returns the edits that add an attack, written as TOML, and say when it counts as a capture.
+fn attack_edits(draft: &Draft, adversary: String) -> Vec<Edit> {
+    let mut edits = vec![("adversary".to_owned(), adversary)];
+    if draft.present_value("captured.drained_above").is_none() {
+        edits.push(("captured.drained_above".to_owned(), toml_string("10%")));
+    }
+    edits
+}
+
 /// Adds an attack in which a member of the first deciding body overcharges. If its members may not
 /// ask for money, a later stage's body takes its place, or else the usual applicants.
-pub(super) fn add_attack(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
+fn add_attack(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
     let steps = money_steps(scenario);
 
     for kind in money_kinds(scenario).into_iter().filter(|kind| kind.pays_out) {
@@ -24,11 +67,7 @@ pub(super) fn add_attack(draft: &mut Draft, scenario: &Scenario) -> Result<(), P
         let applicants = &scenario.bodies[paying_streams(scenario, kind)[0].body.idx()];
 
         for body in deciders.chain([applicants]) {
-            let mut edits = vec![("adversary".to_owned(), overcharging(scenario, kind, body))];
-            if draft.present_value("captured.drained_above").is_none() {
-                edits.push(("captured.drained_above".to_owned(), toml_string("10%")));
-            }
-
+            let edits = attack_edits(draft, overcharging(scenario, kind, body));
             if draft.load_with(&edits).is_ok_and(|attacked| may_insiders_ask(&attacked)) {
                 return draft.set(&edits);
             }
@@ -53,7 +92,8 @@ fn may_insiders_ask(scenario: &Scenario) -> bool {
     attacks.any(|source| scenario.kinds[source.kind.idx()].admission.is_open_to(source.body))
 }
 
-pub(super) fn vary(draft: &mut Draft) -> Result<(), Problems> {
+/// Varies the number of insiders in the attack that the scenario has.
+pub(super) fn vary_stated(draft: &mut Draft) -> Result<(), Problems> {
     let scenario = &draft.scenario.clone();
     let attack = scenario.organisation.adversary.as_ref().zip(scenario.insider_pool());
     let Some((adversary, (who, n_members))) = attack else {
@@ -63,11 +103,7 @@ pub(super) fn vary(draft: &mut Draft) -> Result<(), Problems> {
         ));
     };
 
-    // Only the steps of the attacked kind can stop the attack.
-    let kind = &scenario.kinds[scenario.sources[adversary.source.idx()].kind.idx()];
-    let mut steps = money_steps(scenario);
-    steps.retain(|step| step.kind.name == kind.name);
-
+    let (_, steps) = attacked_steps(scenario, adversary);
     let counts = counts_of_thieves(scenario, adversary, &steps, n_members);
     draft.try_lever(&["adversary.insiders.seats".to_owned()], &counts);
     draft.question = if n_members == 1 {
@@ -76,25 +112,44 @@ pub(super) fn vary(draft: &mut Draft) -> Result<(), Problems> {
         format!("How much do thieves among the {who} take")
     };
 
+    vary_veto(draft);
+    Ok(())
+}
+
+/// Returns the kind under which the thieves ask, and its steps. Only those can stop the attack.
+fn attacked_steps<'s>(
+    scenario: &'s Scenario,
+    adversary: &Adversary,
+) -> (&'s Kind, Vec<MoneyStep<'s>>) {
+    let kind = &scenario.kinds[scenario.sources[adversary.source.idx()].kind.idx()];
+    let mut steps = money_steps(scenario);
+    steps.retain(|step| step.kind.name == kind.name);
+    (kind, steps)
+}
+
+/// Runs the attack with and without a veto, and ends the question.
+fn vary_veto(draft: &mut Draft) {
+    let scenario = &draft.scenario.clone();
+    let adversary = scenario.organisation.adversary.as_ref().expect("the draft has an attack");
+    let (kind, steps) = attacked_steps(scenario, adversary);
+
     if let Some(veto) =
         Veto::among(scenario, steps).or_else(|| Veto::add(draft, scenario, &[kind]).ok())
-        && veto.try_switch(draft, [UNCHANGED, NONE])
+        && veto.try_switch(draft, [UNCHANGED, NONE], veto.name_with_terms())
     {
-        draft.question += if veto.is_added {
-            ", with and without a veto for the funders"
+        draft.question += &if veto.is_added {
+            format!(", with and without a veto for {}", veto.holders)
         } else {
-            ", with and without the veto"
+            ", with and without the veto".to_owned()
         };
         if let Some(threshold) = veto.threshold {
             try_requests_up_to(draft, threshold);
         }
     }
-
     draft.question.push('?');
-    Ok(())
 }
 
-/// Returns the numbers of thieves to try: none, a few, most and all, and as many as can approve a
+/// Returns the numbers of thieves to try: none, a few, a majority, and as many as can approve a
 /// step of their own body, at the lowest turnout and against all others.
 fn counts_of_thieves(
     scenario: &Scenario,
@@ -105,7 +160,7 @@ fn counts_of_thieves(
     let (group, n_stated) = adversary.insiders;
     let start = Simulation::new(scenario, 0);
 
-    let mut counts = vec![0, 1, 2, n_members / 2 + 1, n_members];
+    let mut counts = vec![0, 1, 2, n_members / 2 + 1];
     for step in steps.iter().filter(|step| step.body.groups.contains(&group)) {
         let [to_approve, at_lowest_turnout, ..] =
             counts_of_step(start.world(), step.source, step.id);
@@ -113,10 +168,8 @@ fn counts_of_thieves(
     }
 
     let usual = counts.into_iter().map(f64::from).collect::<Vec<_>>();
-    surrounding(&usual, n_stated.into(), Unit::Whole, n_members.into())
-        .into_iter()
-        .map(amount)
-        .collect()
+    let most = usual.iter().copied().fold(0.0, f64::max).min(n_members.into());
+    surrounding(&usual, n_stated.into(), Unit::Whole, most).into_iter().map(amount).collect()
 }
 
 /// Lets the thieves also keep their requests within a veto's threshold, so that the sweep has
@@ -124,7 +177,10 @@ fn counts_of_thieves(
 fn try_requests_up_to(draft: &mut Draft, threshold: f64) {
     let Some(Value::Array(plan)) = draft.present_value("adversary.plan") else { return };
     if let Some(at) = plan.iter().position(|tactic| tactic.get("self_deal").is_some()) {
-        let sum = Value::from(threshold.floor() as i64);
-        draft.try_lever(&[format!("adversary.plan.{at}.self_deal.sum")], &[sum]);
+        let path = format!("adversary.plan.{at}.self_deal.sum");
+        let present = draft.present_value(&path).and_then(|it| number(&shown(&it)));
+        if present.is_none_or(|sum| sum > threshold) {
+            draft.try_lever(&[path], &[Value::from(threshold.floor() as i64)]);
+        }
     }
 }

@@ -2,7 +2,7 @@
 //! which mean the same, so `72 hours` and `3 days` make one point.
 
 use crate::command_line::{Edit, file_name, honest_edits};
-use crate::plan::{path_of, removed_part};
+use crate::plan::{closing_instead_of_deleting, path_of, removed_part};
 use crate::power_balance::{OtherAims, sweep_metrics};
 use crate::runs::Identity;
 use folkmoot_base::format::joined;
@@ -23,10 +23,15 @@ const MAX_VALUE_LENGTH: usize = 40;
 /// count.
 const MAX_COMPARED_VALUES: usize = 5;
 
+/// A drafted value within this share of the present one is left out.
+const MAX_GAP_TO_PRESENT: f64 = 0.03;
+
 const MAX_SUGGESTED_PATHS: usize = 3;
 
 pub(super) struct Draft {
     file: PathBuf,
+    /// The text of the file after the user's edits; `None` without any.
+    edited: Option<String>,
     /// The scenario after `fixed`.
     pub scenario: Scenario,
     pub question: String,
@@ -35,7 +40,7 @@ pub(super) struct Draft {
     fixed: Vec<Edit>,
     levers: Vec<Lever>,
     /// The experiment's `names`: a lever's path, and what to call it.
-    pub names: Vec<(String, &'static str)>,
+    pub names: Vec<(String, String)>,
     /// Whether the scenario has an attack that the draft takes out.
     pub omits_attack: bool,
 }
@@ -49,13 +54,17 @@ struct Lever {
 }
 
 impl Draft {
-    /// Starts an experiment without levers on the scenario in `file`, with the user's edits. Unless
-    /// `has_attack`, it removes any adversary.
-    pub(super) fn new(file: &Path, edits: &[Edit], has_attack: bool) -> Result<Draft, Problems> {
-        let (scenario, _) = Scenario::load_of_any_size_with_warnings(file, &[])?;
+    /// Starts an experiment without levers on the scenario in `file`, or on its `edited` text.
+    /// Unless `has_attack`, it removes any adversary.
+    pub(super) fn new(
+        file: &Path,
+        edited: Option<String>,
+        has_attack: bool,
+    ) -> Result<Draft, Problems> {
         let mut draft = Draft {
+            scenario: load(file, edited.as_deref(), &[])?,
             file: file.to_owned(),
-            scenario,
+            edited,
             question: String::new(),
             metrics: Vec::new(),
             fixed: Vec::new(),
@@ -63,9 +72,6 @@ impl Draft {
             names: Vec::new(),
             omits_attack: false,
         };
-        if !edits.is_empty() {
-            draft.set(&edits.iter().map(as_toml).collect::<Vec<_>>())?;
-        }
 
         if !has_attack && draft.scenario.organisation.adversary.is_some() {
             draft.set(&honest_edits().map(|(part, _)| (part, toml_string(NONE))))?;
@@ -85,17 +91,18 @@ impl Draft {
 
     /// Loads the scenario with some further edits.
     pub(super) fn load_with(&self, edits: &[Edit]) -> Result<Scenario, Problems> {
-        let edits = [&self.fixed, edits].concat();
-        Ok(Scenario::load_of_any_size_with_warnings(&self.file, &edits)?.0)
+        load(&self.file, self.edited.as_deref(), &[&self.fixed, edits].concat())
     }
 
     /// Loads the scenario with `value` at all of some paths; `None` if that value is invalid.
-    fn load_at(&self, paths: &[String], value: &Value) -> Option<Scenario> {
+    pub(super) fn load_at(&self, paths: &[String], value: &Value) -> Option<Scenario> {
         let edit = |path: &String| match removed_part(path, &shown(value)) {
             Some(part) => (part.to_owned(), NONE.to_owned()),
             None => (path.clone(), value.to_string()),
         };
-        self.load_with(&paths.iter().map(edit).collect::<Vec<_>>()).ok()
+        let edits: Vec<Edit> = paths.iter().map(edit).collect();
+        let load = |edits: &[Edit]| self.load_with(edits);
+        load(&edits).ok().or_else(|| load(&closing_instead_of_deleting(&edits, &load)?).ok())
     }
 
     /// Returns the id of the design point that has `value` at some paths; `None` if that value is
@@ -121,8 +128,9 @@ impl Draft {
         Some(node.clone())
     }
 
-    /// Adds a lever with the candidates that the scenario allows, and its present value. Returns
-    /// false, and adds none, if that leaves nothing to compare.
+    /// Adds a lever with the candidates that the scenario allows, and its present value, which
+    /// replaces a candidate right beside it. Returns false, and adds none, if that leaves nothing
+    /// to compare.
     pub(super) fn try_lever(&mut self, paths: &[String], candidates: &[Value]) -> bool {
         let mut points = Vec::new();
         let mut values = Vec::new();
@@ -135,13 +143,22 @@ impl Draft {
             }
         }
 
-        self.insert_present_value(paths, &mut values);
+        if let Some(present) = self.insert_present_value(paths, &mut values) {
+            values.retain(|value| *value == present || !is_beside(value, &present));
+        }
         if values.len() < 2 {
             return false;
         }
         let axis = Value::Array(values.clone());
         self.levers.push(Lever { paths: paths.to_vec(), axis, compared: values });
         true
+    }
+
+    /// Lets one more value of the last lever count in choosing the sides, although it is not run.
+    pub(super) fn compare_also(&mut self, value: Value) {
+        if let Some(lever) = self.levers.last_mut() {
+            lever.compared.push(value);
+        }
     }
 
     /// Adds an axis of the user's. It replaces the values of a rule's lever that has its path.
@@ -217,21 +234,22 @@ impl Draft {
     }
 
     /// Puts the present value before the first larger one, unless the list has it in some form.
-    fn insert_present_value(&self, paths: &[String], values: &mut Vec<Value>) {
+    /// Returns the value that was put in.
+    fn insert_present_value(&self, paths: &[String], values: &mut Vec<Value>) -> Option<Value> {
         let present_point = Some(Identity::of(&self.scenario.resolved).point);
         let is_present = |value: &Value| self.point_with(paths, value) == present_point;
         if values.iter().any(is_present) {
-            return;
+            return None;
         }
 
         let forms =
             self.present_value(&paths[0]).into_iter().chain([NONE.into(), UNCHANGED.into()]);
         let mut short_forms = forms.filter(|form| shown(form).len() <= MAX_VALUE_LENGTH);
-        let Some(present) = short_forms.find(is_present) else { return };
+        let present = short_forms.find(is_present)?;
 
-        let size = |value: &Value| number(&shown(value));
-        let larger = values.iter().position(|value| size(value) > size(&present));
-        values.insert(larger.unwrap_or(values.len()), present);
+        let larger = values.iter().position(|value| size_of(value) > size_of(&present));
+        values.insert(larger.unwrap_or(values.len()), present.clone());
+        Some(present)
     }
 
     /// Refuses a bare key that stands deeper in the scenario, and gives its paths in this file.
@@ -258,10 +276,17 @@ impl Draft {
 
     /// Returns the text of an experiment file that lies beside the scenario.
     pub(super) fn text(&self) -> String {
+        let scenario = match &self.edited {
+            Some(text) => {
+                let [name, text] = [&self.scenario.name, text].map(|it| toml_string(it));
+                format!("{{ name = {name}, text = {text} }}")
+            }
+            None => toml_string(&file_name(&self.file)),
+        };
         let mut lines = vec![
             "schema     = 1".to_owned(),
             format!("question   = {}", toml_string(&self.question)),
-            format!("scenario   = {}", toml_string(&file_name(&self.file))),
+            format!("scenario   = {scenario}"),
             format!("replicates = {N_REPLICATES}"),
             format!("metrics    = {}", Value::from(self.metrics.clone())),
         ];
@@ -298,6 +323,24 @@ impl Draft {
         }
         lines.join("\n") + "\n"
     }
+}
+
+fn load(file: &Path, edited: Option<&str>, edits: &[Edit]) -> Result<Scenario, Problems> {
+    let loaded = match edited {
+        Some(text) => Scenario::parse_of_any_size(&file_name(file), text, edits),
+        None => Scenario::load_of_any_size_with_warnings(file, edits),
+    };
+    Ok(loaded?.0)
+}
+
+fn size_of(value: &Value) -> Option<f64> {
+    number(&shown(value))
+}
+
+/// Returns whether two numbers are too close to tell anything apart, such as 50 % and 51 %.
+fn is_beside(value: &Value, present: &Value) -> bool {
+    let sizes = size_of(value).zip(size_of(present));
+    sizes.is_some_and(|(own, present)| (own - present).abs() <= MAX_GAP_TO_PRESENT * present)
 }
 
 /// Returns the values of a user's axis that count in choosing the sides: those of a short list,
@@ -349,10 +392,4 @@ fn find_key(node: &Value, key: &str, above: &mut Vec<String>, found: &mut Vec<St
         find_key(child, key, above, found);
         above.pop();
     }
-}
-
-/// Returns an edit of the command line as an experiment's `set` needs it: a bare text has quotes.
-fn as_toml((path, value): &Edit) -> Edit {
-    let is_toml = value.parse::<Value>().is_ok();
-    (path.clone(), if is_toml { value.clone() } else { toml_string(value) })
 }

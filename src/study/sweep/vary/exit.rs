@@ -1,7 +1,7 @@
 //! `--vary exit`: the notice, with and without a refund.
 
 use super::draft::Draft;
-use super::rules::days;
+use super::rules::{days, describe_funders};
 use crate::amendments::values::{Unit, surrounding};
 use crate::power_balance::longest_notice_in_run;
 use folkmoot_base::rules::exit::Takes;
@@ -24,7 +24,7 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
             "shorten `exit.lock_up`, or lengthen the `horizon`",
         ));
     }
-    "What can the funders withdraw by leaving?".clone_into(&mut draft.question);
+    draft.question = format!("What can {} take away by leaving?", describe_funders(scenario));
 
     // A notice that ends after the run would seem to cancel the refund.
     let exit = &scenario.organisation.exit;

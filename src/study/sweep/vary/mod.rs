@@ -12,18 +12,20 @@ mod draft;
 mod exit;
 mod quorum;
 mod rules;
+mod turnout;
 mod veto;
 
 pub use exit::NOTICE_DAYS;
 pub use quorum::QUORUM_PERCENTAGES;
 pub use veto::WINDOW_DAYS;
 
-use crate::command_line::{Edit, honest_edits};
-use crate::plan::{Overrides, Plan, called, is_experiment};
+use crate::command_line::honest_edits;
+use crate::plan::{Overrides, Plan, axis_names, is_experiment};
 use draft::Draft;
 use folkmoot_base::format::list;
 use folkmoot_model::scenario::{Problem, Problems, split_path};
 use rules::NamedRule;
+use std::collections::BTreeMap;
 use std::path::Path;
 use toml::Value;
 
@@ -52,17 +54,18 @@ impl Plan {
         instead: Overrides,
         is_honest: bool,
     ) -> Result<Plan, Problems> {
-        Plan::vary_edited(file, &[], options, instead, is_honest)
+        Plan::vary_edited(file, None, options, instead, is_honest)
     }
 
-    /// Drafts and loads an experiment like [`Plan::vary`], on the scenario after some edits.
+    /// Drafts and loads an experiment like [`Plan::vary`], on the `edited` text of the file if
+    /// there is one. That text must name no other file.
     ///
     /// # Errors
-    /// As [`Plan::vary`], and if the edits are invalid.
+    /// As [`Plan::vary`].
     #[doc(hidden)]
     pub fn vary_edited(
         file: &Path,
-        edits: &[Edit],
+        edited: Option<String>,
         options: &[String],
         instead: Overrides,
         is_honest: bool,
@@ -78,7 +81,7 @@ impl Plan {
             return Err(option_problem(message, "omit `--honest`"));
         }
 
-        let draft = variations.draft(file, edits)?;
+        let draft = variations.draft(file, edited)?;
         let path = file.with_file_name(format!("{}.toml", variations.experiment_name(file)));
         let plan = Plan::load_draft(&path, DRAFT_NAME, &draft.text(), instead)?;
         Ok(Plan { omits_attack: draft.omits_attack && !is_honest, ..plan })
@@ -98,7 +101,13 @@ impl Variations {
     }
 
     fn add_rule(&mut self, word: &str) -> Result<(), Problems> {
-        let Some(rule) = NamedRule::ALL.into_iter().find(|rule| rule.word() == word) else {
+        if word.split(',').count() > 1
+            && word.split(',').all(|it| NamedRule::of(it.trim()).is_some())
+        {
+            let message = format!("expected one named rule, found `{word}`");
+            return Err(option_problem(&message, "make one sweep for each rule"));
+        }
+        let Some(rule) = NamedRule::of(word) else {
             let choices = NamedRule::ALL.map(|rule| format!("`{}`", rule.word())).join(", ");
             return Err(option_problem(
                 &format!("expected {choices} or PATH=AXIS, found `{word}`"),
@@ -115,10 +124,9 @@ impl Variations {
 
     fn add_axis(&mut self, path: &str, text: &str) -> Result<(), Problems> {
         let Ok(axis @ (Value::Array(_) | Value::Table(_))) = text.parse::<Value>() else {
-            return Err(option_problem(
-                &format!("expected a list or a range of values for `{path}`, found `{text}`"),
-                &format!("keep the shell from removing quotes, as in {AXIS_EXAMPLE}"),
-            ));
+            let message =
+                format!("expected a list or a range of values for `{path}`, found `{text}`");
+            return Err(option_problem(&message, &hint_for_axis(path, text)));
         };
         if self.axes.iter().any(|(known, _)| known == path) {
             let message = format!("expected each path once, found `{path}` twice");
@@ -136,8 +144,8 @@ impl Variations {
             || sections.any(|section| honest_edits().iter().any(|(part, _)| part == section))
     }
 
-    fn draft(&self, file: &Path, edits: &[Edit]) -> Result<Draft, Problems> {
-        let mut draft = Draft::new(file, edits, self.has_attack())?;
+    fn draft(&self, file: &Path, edited: Option<String>) -> Result<Draft, Problems> {
+        let mut draft = Draft::new(file, edited, self.has_attack())?;
 
         // No key of `[exit]` can be set by itself. These terms are what its absence means.
         let varies_exit = self.rule == Some(NamedRule::Exit)
@@ -150,7 +158,7 @@ impl Variations {
             rule.add_to(&mut draft)?;
         } else {
             let paths: Vec<&str> = self.axes.iter().map(|(path, _)| path.as_str()).collect();
-            let names = list(&called(&paths, &draft.scenario.names));
+            let names = list(&axis_names(&paths, &draft.scenario.names, &BTreeMap::new()));
             draft.question = format!("What changes with the {names}?");
         }
 
@@ -171,6 +179,17 @@ impl Variations {
         }
         words.join("-")
     }
+}
+
+/// Says how to write the values that follow a path as a list.
+fn hint_for_axis(path: &str, text: &str) -> String {
+    if text.starts_with(['[', '{']) || text.is_empty() {
+        return format!("keep the shell from removing quotes, as in {AXIS_EXAMPLE}");
+    }
+
+    let value = |word: &str| word.parse::<Value>().unwrap_or_else(|_| word.into());
+    let values: Vec<Value> = text.split(',').map(str::trim).map(value).collect();
+    format!("put the values in brackets: `--vary '{path}={}'`", Value::from(values))
 }
 
 fn option_problem(message: &str, hint: &str) -> Problems {

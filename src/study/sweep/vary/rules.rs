@@ -21,6 +21,10 @@ impl NamedRule {
     pub(super) const ALL: [NamedRule; 4] =
         [NamedRule::Veto, NamedRule::Quorum, NamedRule::Exit, NamedRule::Capture];
 
+    pub(super) fn of(word: &str) -> Option<NamedRule> {
+        NamedRule::ALL.into_iter().find(|rule| rule.word() == word)
+    }
+
     pub(super) fn word(self) -> &'static str {
         match self {
             NamedRule::Veto => "veto",
@@ -38,17 +42,16 @@ impl NamedRule {
         let scenario = &draft.scenario.clone();
         match self {
             NamedRule::Exit => exit::vary(draft, scenario),
-            NamedRule::Capture if scenario.organisation.adversary.is_some() => capture::vary(draft),
+            NamedRule::Capture if scenario.organisation.adversary.is_some() => {
+                capture::vary_stated(draft)
+            }
             _ if money_kinds(scenario).is_empty() => Err(draft.refusal(
                 &format!("expected requests for money for `--vary {}`, found none", self.word()),
                 "give a stream under `[proposals]` `pays = \"at_once\"`, or use `--vary PATH=AXIS`",
             )),
             NamedRule::Veto => veto::vary(draft, scenario),
             NamedRule::Quorum => quorum::vary(draft, scenario),
-            NamedRule::Capture => {
-                capture::add_attack(draft, scenario)?;
-                capture::vary(draft)
-            }
+            NamedRule::Capture => capture::vary_drafted(draft, scenario),
         }
     }
 }
@@ -57,13 +60,17 @@ impl NamedRule {
 pub(super) fn describe_deciders(scenario: &Scenario, steps: &[MoneyStep]) -> String {
     let funders = funding_groups(scenario);
     match distinct(steps.iter().map(|step| &step.body.name))[..] {
-        [_] if steps[0].body.groups == funders && funders.len() > 1 => {
-            let sides = Side::all_of(&[scenario]);
-            sides.iter().find(|it| it.role == SideRole::Funders).map_or_else(String::new, Side::who)
-        }
+        [_] if steps[0].body.groups == funders && funders.len() > 1 => describe_funders(scenario),
         [only] => format!("the {}", scenario.called(only)),
         _ => "the teams".to_owned(),
     }
+}
+
+/// Names the funders as reports do: `the funders`, `the paying members` or `the city`.
+pub(super) fn describe_funders(scenario: &Scenario) -> String {
+    let sides = Side::all_of(&[scenario]);
+    let funders = sides.iter().find(|it| it.role == SideRole::Funders);
+    funders.map_or_else(|| "the funders".to_owned(), Side::who)
 }
 
 pub(super) fn days(n_days: f64) -> Value {

@@ -2,16 +2,17 @@
 //! veto.
 
 use super::draft::{Draft, shown, toml_string};
-use super::rules::{amount, days, describe_deciders, percentage};
+use super::rules::{amount, days, describe_deciders, describe_funders, percentage};
+use super::turnout::PARTS_OF_THE_TURNOUT;
 use crate::amendments::steps::{
-    MoneyStep, NewStep, add_step, money_kinds, money_steps, named_stage, veto_steps,
+    MoneyStep, NewStep, add_step, money_kinds, money_steps, n_taking_part, named_stage, veto_steps,
 };
 use crate::amendments::values::{Unit, surrounding};
 use crate::command_line::Edit;
 use crate::plan::{group_path, path_of};
-use folkmoot_base::format::distinct;
+use folkmoot_base::format::{count_of, distinct};
 use folkmoot_base::rules::route;
-use folkmoot_base::units::Money;
+use folkmoot_base::units::{GroupId, Money};
 use folkmoot_model::control::by_body::funding_groups;
 use folkmoot_model::control::{CostBand, bands};
 use folkmoot_model::scenario::{Body, Kind, NONE, Problems, Scenario, UNCHANGED, number};
@@ -20,6 +21,10 @@ use toml::{Table, Value};
 /// The times to object that a sweep tries.
 pub const WINDOW_DAYS: [u32; 4] = [1, 3, 7, 14];
 const OBJECTIONS: [f64; 3] = [1.0, 2.0, 4.0];
+
+/// The time to object and the most objections needed in a veto that a sweep adds.
+const ADDED_WINDOW_DAYS: u32 = 7;
+const ADDED_OBJECTIONS: u32 = 2;
 
 /// A right to object, which the scenario has or the experiment adds.
 pub(super) struct Veto {
@@ -32,7 +37,9 @@ pub(super) struct Veto {
     /// units.
     pub threshold: Option<f64>,
     /// Who may object, such as `the funders`.
-    holders: String,
+    pub holders: String,
+    /// Whether the holders are elected or drawn, and so are no side in a dispute.
+    has_changing_holders: bool,
     /// Whether the scenario lacks the veto, and the experiment adds it.
     pub is_added: bool,
 }
@@ -44,24 +51,37 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
     };
     draft.question = if veto.is_added {
         format!("What could {} stop with a right to object, and at what cost?", veto.holders)
+    } else if veto.has_changing_holders {
+        format!("What does it cost that {} may object?", veto.holders)
     } else {
         format!("What can {} stop by objecting, and at what cost?", veto.holders)
     };
+    veto.try_switch(draft, [NONE, UNCHANGED], veto.name());
 
-    let usual = WINDOW_DAYS.map(f64::from);
-    let present = veto.windows.iter().sum::<f64>() / veto.windows.len() as f64;
-    let windows = surrounding(&usual, present, Unit::Whole, f64::INFINITY);
+    let with_veto = draft.scenario.clone();
+    let mut steps = money_steps(&with_veto);
+    steps.retain(|step| veto.paths.contains(&step.path()));
 
-    veto.try_switch(draft, [NONE, UNCHANGED]);
-    draft.try_lever(&veto.keys("window"), &windows.into_iter().map(days).collect::<Vec<_>>());
-    vary_objections(draft, &veto);
+    // A stated turnout holds for a window of any length, so the window cannot act.
+    if let Some(n_usual) = n_taking_part(&with_veto, &steps) {
+        vary_objections(draft, &veto, &PARTS_OF_THE_TURNOUT.map(|part| (part * n_usual).round()));
+    } else {
+        let present = veto.windows.iter().sum::<f64>() / veto.windows.len() as f64;
+        let windows = surrounding(&WINDOW_DAYS.map(f64::from), present, Unit::Whole, f64::INFINITY);
+        draft.try_lever(&veto.keys("window"), &windows.into_iter().map(days).collect::<Vec<_>>());
+        vary_objections(draft, &veto, &[]);
+    }
     Ok(())
 }
 
 /// Varies the objections that stop a request, in the unit in which the steps count them. If they
-/// count in different units, or by group, seats take their place.
-fn vary_objections(draft: &mut Draft, veto: &Veto) {
+/// count in different units, or by group, seats take their place. `for_crowd` has further numbers of
+/// seats, which count if they are above the usual ones.
+fn vary_objections(draft: &mut Draft, veto: &Veto, for_crowd: &[f64]) {
     let n_seats = f64::from(veto.n_seats);
+    let mut usual = OBJECTIONS.to_vec();
+    usual.extend(for_crowd.iter().filter(|n| **n > OBJECTIONS[2]));
+
     for key in ["seats", "weight", "weight_above", "votes"] {
         let paths = veto.keys(&format!("objections.{key}"));
         let stated = paths.iter().map(|path| number(&shown(&draft.present_value(path)?)));
@@ -69,10 +89,9 @@ fn vary_objections(draft: &mut Draft, veto: &Veto) {
 
         let present = stated.iter().sum::<f64>() / stated.len() as f64;
         let values: Vec<Value> = match key {
-            "seats" => surrounding(&OBJECTIONS, present, Unit::Whole, n_seats)
-                .into_iter()
-                .map(amount)
-                .collect(),
+            "seats" => {
+                surrounding(&usual, present, Unit::Whole, n_seats).into_iter().map(amount).collect()
+            }
             "votes" => surrounding(&[], present, Unit::Fine, f64::INFINITY)
                 .into_iter()
                 .map(amount)
@@ -87,7 +106,7 @@ fn vary_objections(draft: &mut Draft, veto: &Veto) {
     }
 
     let by_seats = |n: f64| Value::Table(Table::from_iter([("seats".to_owned(), amount(n))]));
-    let counts = OBJECTIONS.into_iter().filter(|n| *n <= n_seats);
+    let counts = usual.into_iter().filter(|n| *n <= n_seats);
     draft.try_lever(&veto.keys("objections"), &counts.map(by_seats).collect::<Vec<_>>());
 }
 
@@ -102,6 +121,9 @@ impl Veto {
             windows: steps.iter().map(|step| scenario.clock.days(window(step))).collect(),
             threshold: threshold(&steps).map(Money::major),
             holders: describe_deciders(scenario, &steps),
+            has_changing_holders: steps
+                .iter()
+                .all(|step| step.body.elected.is_some() || step.body.drawn.is_some()),
             is_added: false,
         })
     }
@@ -115,13 +137,11 @@ impl Veto {
         scenario: &Scenario,
         kinds: &[&Kind],
     ) -> Result<Veto, Problems> {
-        const WINDOW: u32 = 7;
-
-        let funders = funding_groups(scenario);
+        let funders = funders_outside_cells(scenario);
         let n_seats: u32 = funders.iter().map(|id| scenario.groups[id.idx()].count).sum();
         if n_seats == 0 {
             return Err(draft.refusal(
-                "expected a right to object for `--vary veto`, or funders to give one, found neither",
+                "expected a step with `optimistic` for `--vary veto`, or funders to give one to, found neither",
                 "add a step with `optimistic` to a route, or give the funders a `pledge` or `dues`",
             ));
         }
@@ -130,9 +150,9 @@ impl Veto {
         let stages = || kinds.iter().flat_map(|kind| &kind.route);
         let name = unused_name("veto", &|name| stages().any(|it| it.name == name));
         let keys = format!(
-            "optimistic = {{ body = {}, window = \"{WINDOW} days\", objections = {{ seats = {} }} }}",
+            "optimistic = {{ body = {}, window = \"{ADDED_WINDOW_DAYS} days\", objections = {{ seats = {} }} }}",
             toml_string(&body),
-            n_seats.min(2)
+            n_seats.min(ADDED_OBJECTIONS)
         );
         for kind in kinds {
             edits.extend(add_step(scenario, kind, &[named_stage(&name, &keys)], NewStep::LetsPass));
@@ -152,18 +172,34 @@ impl Veto {
                 .map(|kind| path_of(&["decisions", &kind.name, "route", &name]))
                 .collect(),
             n_seats,
-            windows: vec![WINDOW.into()],
+            windows: vec![ADDED_WINDOW_DAYS.into()],
             threshold: None,
-            holders: "the funders".to_owned(),
+            holders: describe_funders(scenario),
+            has_changing_holders: false,
             is_added: true,
         })
     }
 
+    /// Returns what a report calls the veto. The rules may have a veto in another form beside an
+    /// added one.
+    fn name(&self) -> String {
+        if self.is_added { "the added veto" } else { "the veto" }.to_owned()
+    }
+
+    /// Returns the name, with the terms of an added veto, for a sweep that does not vary them.
+    pub(super) fn name_with_terms(&self) -> String {
+        if !self.is_added {
+            return self.name();
+        }
+        let objections = count_of(self.n_seats.min(ADDED_OBJECTIONS), "objection");
+        format!("{} ({objections} in {ADDED_WINDOW_DAYS} days)", self.name())
+    }
+
     /// Adds the lever that takes all steps of the veto out. Returns false if the rules need them.
-    pub(super) fn try_switch(&self, draft: &mut Draft, values: [&str; 2]) -> bool {
+    pub(super) fn try_switch(&self, draft: &mut Draft, values: [&str; 2], name: String) -> bool {
         let is_added = draft.try_lever(&self.paths, &values.map(Value::from));
         if is_added {
-            draft.names.push((self.paths[0].clone(), "the veto"));
+            draft.names.push((self.paths[0].clone(), name));
         }
         is_added
     }
@@ -174,9 +210,16 @@ impl Veto {
     }
 }
 
+/// Returns the funders who can be given a seat. The members of a cell sit only in that cell.
+fn funders_outside_cells(scenario: &Scenario) -> Vec<GroupId> {
+    let mut funders = funding_groups(scenario);
+    funders.retain(|id| scenario.cells.iter().all(|cell| cell.group != *id));
+    funders
+}
+
 /// Returns the name of a body that seats all funders and nobody else, and any edits that create it.
 fn body_of_funders(draft: &Draft, scenario: &Scenario, n_funders: u32) -> (String, Vec<Edit>) {
-    let funders = funding_groups(scenario);
+    let funders = funders_outside_cells(scenario);
     let fits = |body: &&Body| body.groups == funders && body.seats(&scenario.groups) == n_funders;
     if let Some(body) = scenario.bodies.iter().find(fits) {
         return (body.name.clone(), Vec::new());

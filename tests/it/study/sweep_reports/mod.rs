@@ -5,6 +5,7 @@ mod axes;
 mod curves;
 mod disputes;
 mod findings;
+mod fitting_drafts;
 mod habits;
 #[cfg(feature = "plots")]
 mod shipped;

@@ -2,7 +2,7 @@
 
 use super::{axis_unit_suffix, notation_and_suffix};
 use crate::plots::draw::axis::{AxisRange, Scale};
-use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
+use crate::plots::draw::canvas::{Anchor, Canvas, width_of, wrap_text};
 use crate::plots::draw::frame::Frame;
 use crate::plots::draw::labels::{self, Label, shortened};
 use crate::plots::draw::style::{
@@ -12,17 +12,21 @@ use crate::plots::draw::{number, trend};
 use crate::plots::survey::{Curve, Curves, Panel, Response, Subject, Survey};
 use folkmoot_base::format::trimmed;
 use folkmoot_base::math::{ln, pow};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::Method;
 use folkmoot_base::text::capital;
+use std::ops::Range;
 
 type Point = (f64, f64);
 
 /// The room for the heading above a panel, and for the numbers below it and to its left.
 const HEADING_HEIGHT: f64 = 26.0;
+const HEADING_LINE_HEIGHT: f64 = 15.0;
+const MAX_HEADING_LINES: usize = 3;
 const NUMBERS_HEIGHT: f64 = 16.0;
 const NUMBERS_WIDTH: f64 = 46.0;
 /// The most room for the labels of level lines, and the least to the right of a panel.
-const MAX_LABEL_WIDTH: f64 = 170.0;
+const MAX_LABEL_WIDTH: f64 = 190.0;
 const MIN_RIGHT_MARGIN: f64 = 6.0;
 /// The least gap between two numbers on the axis.
 const TICK_GAP: f64 = 8.0;
@@ -34,8 +38,8 @@ const RING_RADIUS: f64 = 6.5;
 const BAND_OPACITY: f64 = 0.14;
 const LEVEL_STYLE: LineStyle = LineStyle { ink: GREY, dash: &[] };
 
-/// The wait has a logarithmic axis if one line is so many times as high as all others.
-const MIN_RATIO_OF_LINES: f64 = 5.0;
+/// The wait has a logarithmic axis if the longest is so many times the median of the settings.
+const MIN_RATIO_TO_MEDIAN: f64 = 5.0;
 /// The lever has a logarithmic axis if its largest value is so many times its smallest.
 const MIN_RATIO_OF_VALUES: f64 = 100.0;
 
@@ -73,12 +77,14 @@ pub(super) struct Across {
     axis: Axis,
     title: String,
     has_dots: bool,
+    /// The value of the present rules, if they have one.
+    present: Option<f64>,
     /// The room to the right of the panels.
     margin: f64,
 }
 
 impl Across {
-    pub(super) fn of(curves: &Curves) -> Across {
+    pub(super) fn of(curves: &Curves, present: Option<usize>) -> Across {
         let values = curves.across.distinct();
         let [first, last] = [values[0], values[values.len() - 1]];
         let is_logarithmic = first > 0.0 && last >= MIN_RATIO_OF_VALUES * first;
@@ -113,7 +119,8 @@ impl Across {
             0 => MIN_RIGHT_MARGIN,
             _ => labels::width(curves.levels.iter().map(|it| it.label.as_str()), MAX_LABEL_WIDTH),
         };
-        Across { axis: Axis { range, is_logarithmic, ticks }, title, has_dots, margin }
+        let present = present.and_then(|at| curves.across.numbers[at]);
+        Across { axis: Axis { range, is_logarithmic, ticks }, title, has_dots, present, margin }
     }
 
     /// Returns the part of a panel's room in which the lines are drawn.
@@ -134,19 +141,23 @@ impl Across {
         canvas.text(&title, (middle, room.bottom + 7.0), Anchor::Middle, NAME);
     }
 
-    /// Draws the axis below a frame. A number that would touch the one before it is left out.
+    /// Draws the axis below a frame. A number that would touch another is left out, unless it is
+    /// the present value.
     fn draw(&self, canvas: &mut Canvas, frame: Frame) {
         canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.bottom)], THIN, GREY);
 
-        let mut taken_until = f64::NEG_INFINITY;
-        for (value, label) in &self.axis.ticks {
+        let mut ticks: Vec<&(f64, String)> = self.axis.ticks.iter().collect();
+        ticks.stable_sort_by_key(|(value, _)| Some(*value) != self.present);
+
+        let mut taken: Vec<Range<f64>> = Vec::new();
+        for (value, label) in ticks {
             let x = self.axis.at(*value, frame.left, frame.right);
             canvas.line(&[(x, frame.bottom), (x, frame.bottom + 3.0)], THIN, GREY);
 
-            let half = width_of(label, NOTE) / 2.0;
-            if x - half >= taken_until + TICK_GAP {
+            let half = (width_of(label, NOTE) + TICK_GAP) / 2.0;
+            if taken.iter().all(|it| x + half <= it.start || it.end <= x - half) {
                 canvas.text(label, (x, frame.bottom + 8.0), Anchor::Middle, NOTE);
-                taken_until = x + half;
+                taken.push(x - half..x + half);
             }
         }
     }
@@ -170,32 +181,50 @@ pub(super) fn draw(
     panel: &Panel,
     across: &Across,
 ) {
-    let up = vertical_axis(curves, panel);
-    let heading = shortened(&[&heading(panel, &up)], room.right - room.left, PANEL).remove(0);
-    canvas.text(&heading, (room.left, room.top), Anchor::Left, PANEL);
+    let up = vertical_axis(panel);
+    let room = draw_heading(canvas, room, &heading(panel, &up));
 
     let ground = Ground { frame: across.frame(room), across, up, curves, seen: panel.seen };
     ground.draw_axes(canvas);
     for (line, look) in curves.lines.iter().zip(LINE_STYLES) {
-        ground.draw_band(canvas, line, look);
+        ground.stretches(line).for_each(|stretch| ground.draw_band(canvas, stretch, look));
     }
 
     let mut paths = ground.draw_levels(canvas);
     for (line, look) in curves.lines.iter().zip(LINE_STYLES) {
-        let points: Vec<Point> = line.settings.iter().filter_map(|at| ground.point(*at)).collect();
-        canvas.dashed(&points, THICK, look);
-        for point in points.iter().filter(|_| across.has_dots || points.len() == 1) {
-            canvas.dot(*point, DOT_RADIUS, look.ink);
+        for stretch in ground.stretches(line) {
+            let points: Vec<Point> = stretch.iter().filter_map(|at| ground.point(*at)).collect();
+            canvas.dashed(&points, THICK, look);
+            for point in points.iter().filter(|_| across.has_dots || points.len() == 1) {
+                canvas.dot(*point, DOT_RADIUS, look.ink);
+            }
+            paths.push(points);
         }
-        paths.push(points);
     }
 
     if let Some(present) = survey.present
         && let Some((centre, mean)) = ground.point(present).zip(panel.seen.mean(present))
     {
         let value = number::typeset(&survey.level(panel.seen, mean));
-        draw_ring(canvas, ground.frame, centre, &value, &paths);
+        let frame = Frame { right: ground.frame.right.max(centre.0 + RING_RADIUS), ..ground.frame };
+        draw_ring(canvas, frame, centre, &value, &paths);
     }
+}
+
+/// Writes a panel's heading, and returns the room of the panel below its last line but one.
+fn draw_heading(canvas: &mut Canvas, mut room: Frame, heading: &str) -> Frame {
+    let width = room.right - room.left;
+    let mut lines = wrap_text(heading, width, PANEL);
+    if lines.len() > MAX_HEADING_LINES {
+        lines = shortened(&[heading], width, PANEL);
+    }
+
+    room.top -= HEADING_LINE_HEIGHT;
+    for line in lines {
+        room.top += HEADING_LINE_HEIGHT;
+        canvas.text(&line, (room.left, room.top), Anchor::Left, PANEL);
+    }
+    room
 }
 
 fn heading(panel: &Panel, up: &Axis) -> String {
@@ -220,10 +249,10 @@ fn heading(panel: &Panel, up: &Axis) -> String {
 }
 
 /// Returns the vertical axis, in the metric's own unit. It includes 0, unless it is logarithmic.
-fn vertical_axis(curves: &Curves, panel: &Panel) -> Axis {
+fn vertical_axis(panel: &Panel) -> Axis {
     let seen = panel.seen;
     let [lowest, highest] = seen.range().unwrap_or_default();
-    if panel.subject == Subject::Wait && lowest > 0.0 && has_towering_line(curves, seen) {
+    if panel.subject == Subject::Wait && lowest > 0.0 && has_towering_means(seen) {
         return Axis::logarithmic(lowest, highest);
     }
 
@@ -250,13 +279,11 @@ fn vertical_axis(curves: &Curves, panel: &Panel) -> Axis {
     }
 }
 
-/// Returns whether one line is so high that a linear axis would flatten all others.
-fn has_towering_line(curves: &Curves, seen: &Response) -> bool {
-    let top =
-        |line: &Curve| line.settings.iter().filter_map(|at| seen.mean(*at)).fold(0.0, f64::max);
-    let mut tops: Vec<f64> = curves.lines.iter().map(top).collect();
-    folkmoot_base::sort::sort_numbers(&mut tops);
-    matches!(tops[..], [.., second, first] if first > MIN_RATIO_OF_LINES * second)
+/// Returns whether some means are so high that a linear axis would flatten most others.
+fn has_towering_means(seen: &Response) -> bool {
+    let mut means: Vec<f64> = (0..seen.sights.len()).filter_map(|at| seen.mean(at)).collect();
+    folkmoot_base::sort::sort_numbers(&mut means);
+    means.last().is_some_and(|most| *most > MIN_RATIO_TO_MEDIAN * means[means.len() / 2])
 }
 
 impl Ground<'_> {
@@ -270,7 +297,7 @@ impl Ground<'_> {
         let Frame { left, right, .. } = self.frame;
         let x = match self.curves.across.numbers[setting] {
             Some(value) => self.across.axis.at(value, left, right),
-            None => right,
+            None => right + labels::SAMPLE_MIDDLE,
         };
         Some((x, self.y(self.seen.mean(setting)?)))
     }
@@ -285,11 +312,16 @@ impl Ground<'_> {
         self.across.draw(canvas, self.frame);
     }
 
-    /// Draws the intervals of a line; nothing if none of its settings has one.
-    fn draw_band(&self, canvas: &mut Canvas, line: &Curve, look: LineStyle) {
+    /// Cuts a line at the settings whose figure is left out.
+    fn stretches<'l>(&self, line: &'l Curve) -> impl Iterator<Item = &'l [usize]> {
+        line.settings.split(|at| self.seen.omitted.contains(at)).filter(|it| !it.is_empty())
+    }
+
+    /// Draws the intervals of some settings of a line; nothing if none of them has one.
+    fn draw_band(&self, canvas: &mut Canvas, settings: &[usize], look: LineStyle) {
         let mut upper = Vec::new();
         let mut lower = Vec::new();
-        for &setting in &line.settings {
+        for &setting in settings {
             let Some((x, y)) = self.point(setting) else { continue };
             // Where all runs agree, an interval is only the bound on an event that none has seen.
             let interval = self.seen.sights[setting].summary.and_then(|it| it.interval);

@@ -7,9 +7,7 @@ use crate::plots::draw::canvas::{Anchor, Canvas, width_of, wrap_text};
 use crate::plots::draw::frame::Frame;
 use crate::plots::draw::labels::shortened;
 use crate::plots::draw::scenario_page::{self, Page};
-use crate::plots::draw::style::{
-    LINE_STYLES, MARGIN, NOTE, QUESTION, SMALL, STRONG, THICK, WIDTH, WORD,
-};
+use crate::plots::draw::style::{LINE_STYLES, MARGIN, NOTE, SMALL, STRONG, THICK, WIDTH, WORD};
 use crate::plots::survey::{Curves, Response, Subject, Survey};
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
@@ -34,7 +32,7 @@ const MAX_NAMED_METRICS: usize = 3;
 pub(super) fn draw(survey: &Survey) -> Option<Result<String, Error>> {
     let curves = &Curves::of(survey)?;
     let legend = Legend::of(curves);
-    let across = Across::of(curves);
+    let across = Across::of(curves, survey.present);
 
     let mut rows = vec![PANEL_HEIGHT; curves.panels.len()];
     *rows.last_mut()? += AXIS_TITLE_HEIGHT;
@@ -46,11 +44,7 @@ pub(super) fn draw(survey: &Survey) -> Option<Result<String, Error>> {
         "" => format!("What changes with the {}?", survey.names()),
         question => question.to_owned(),
     };
-    let head = Head {
-        question: describe_ranges(survey, curves),
-        basis: foot(survey, curves),
-        ..survey.head.clone()
-    };
+    let head = Head { question: String::new(), basis: foot(survey, curves), ..survey.head.clone() };
 
     let page = Page::with_title(&title, Vec::new(), String::new(), rows, |canvas, rows| {
         legend.draw(canvas, rows[0]);
@@ -65,31 +59,6 @@ pub(super) fn draw(survey: &Survey) -> Option<Result<String, Error>> {
         }
     });
     Some(scenario_page::draw(&head, page))
-}
-
-/// Says in one line how far each outcome moves; empty if that takes more.
-fn describe_ranges(survey: &Survey, curves: &Curves) -> String {
-    let mut sentences = Vec::new();
-    for panels in curves
-        .panels
-        .chunk_by(|one, next| one.subject == next.subject && one.subject != Subject::Other)
-    {
-        let name = match panels[0].subject {
-            Subject::Stopping => "can be stopped",
-            Subject::Absentees => "absentees",
-            Subject::Withdrawing => "can be withdrawn",
-            Subject::Theft => "stolen",
-            Subject::Loss => "value lost",
-            Subject::Wait => "wait",
-            Subject::Work => "work",
-            Subject::Other => &panels[0].seen.measure.shown(),
-        };
-        let spans = panels.iter().filter_map(|it| Some(survey.span(it.seen, it.seen.range()?)));
-        sentences.push(format!("{}: {}.", capital(name), spans.collect::<Vec<_>>().join(", and ")));
-    }
-
-    let line = sentences.join(" ");
-    if width_of(&line, QUESTION) <= TEXT_WIDTH { line } else { String::new() }
 }
 
 /// Returns the foot: the attack and the runs, and before them what else a reader needs, as far as
@@ -118,7 +87,7 @@ fn foot(survey: &Survey, curves: &Curves) -> String {
         Subject::Stopping => {
             Some("Stop: a share of the money requested, by refusing every request.")
         }
-        Subject::Withdrawing => Some(context.describe_withdrawing()),
+        Subject::Withdrawing => Some(context.withdrawing.as_str()),
         Subject::Theft => Some("Stolen: a share of the money paid in."),
         Subject::Loss => Some("Value lost: a share of the value for money with shared aims."),
         Subject::Absentees | Subject::Wait | Subject::Work | Subject::Other => None,
@@ -128,8 +97,15 @@ fn foot(survey: &Survey, curves: &Curves) -> String {
     let has_still_work = !has_work && survey.metrics.iter().any(is_still_work);
     let shares = has_still_work.then_some("Useful work hardly changes.").into_iter().chain(shares);
 
+    let has_gaps = curves.panels.iter().any(|panel| !panel.seen.omitted.is_empty());
+    let shares = has_gaps
+        .then_some("No point: failing requests would distort it.")
+        .into_iter()
+        .chain(shares);
+
     let has_loss = curves.panels.iter().any(|panel| panel.subject == Subject::Loss);
     let further = context.caveats.iter().chain(has_loss.then_some(&context.concessions));
+    let further = further.chain(survey.lacks_holders().then_some(&context.unmeasured));
     let further = further.chain([&context.assumption, &context.money_alert]);
 
     let mut text = String::new();
