@@ -102,7 +102,7 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
     usual.short_label = format!("{} can stop{}", capital(&side.name), side.equal_blockers);
     usual.is_detail = results.sets.iter().all(|set| holds_every_vote(set, side));
     if !matches!(side.role, SideRole::Funders | SideRole::Objectors) {
-        return [usual].into_iter().chain(if_split(power)).collect();
+        return [usual].into_iter().chain(if_split(power, results.sets)).collect();
     }
 
     let label = if side.members > 1 {
@@ -121,13 +121,15 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
         }
     }
     present.is_detail = usual.is_detail;
-    [usual, present].into_iter().chain(if_split(power)).collect()
+    [usual, present].into_iter().chain(if_split(power, results.sets)).collect()
 }
 
 /// Returns the line on what a side can stop if requests are split; `None` unless a right of the
 /// side begins at an amount under some rule set.
-fn if_split(power: &SidePower) -> Option<FormLine> {
-    power.by_rule_set.iter().find_map(|it| it.stop_share_if_split)?;
+fn if_split(power: &SidePower, sets: &[&Scenario]) -> Option<FormLine> {
+    if !sets.iter().any(|set| power.side.can_be_avoided(set)) {
+        return None;
+    }
 
     let label = "\u{2013} if requests are split".to_owned();
     let line = share_line("stop_share_if_split", label, power, |it| {

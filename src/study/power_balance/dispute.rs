@@ -153,8 +153,8 @@ impl Dispute {
         })
     }
 
-    /// Prepares a refusal that meets requests which are split to avoid it; `None` if no right of the
-    /// side begins at an amount, or its refusal cannot be staged.
+    /// Prepares a refusal that meets requests which are split to avoid it; `None` if no right of
+    /// the side begins at an amount, or its refusal cannot be staged.
     pub(super) fn against_splitting(scenario: &Scenario, side: Side) -> Option<Dispute> {
         let split = splitting_edits(scenario, &side);
         let mut dispute = Dispute::new(scenario, side, Action::Refuse)?;

@@ -100,7 +100,8 @@ impl Loss {
     }
 
     /// Returns the pseudo-value of one pair. The mean of these is the loss, and their variance is
-    /// that of the ratio by the delta method. So losses are summarised and compared like any metric.
+    /// that of the ratio by the delta method. So losses are summarised and compared like any
+    /// metric.
     pub(crate) fn pseudo_value(self, [shared, other]: [f64; 2]) -> f64 {
         1.0 - self.kept - (other - self.kept * shared) / self.shared
     }

@@ -14,6 +14,11 @@ use folkmoot_model::scenario::{Pays, Scenario, Source};
 const MAX_REQUESTS: f64 = 1_000.0;
 
 impl Side {
+    /// Returns whether a report has a figure for the side if the requests of a scenario are split.
+    pub(crate) fn can_be_avoided(&self, scenario: &Scenario) -> bool {
+        self.shows_splitting() && !splitting_edits(scenario, self).is_empty()
+    }
+
     /// Returns whether a report says what the side can stop if requests are split. Those who decide
     /// from day to day have no such line: the requests are often their own.
     pub(crate) fn shows_splitting(&self) -> bool {

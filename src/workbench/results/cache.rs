@@ -204,8 +204,8 @@ impl Cache {
         self.rights.get(&format!("{key} {n_watched} {n_disputes}"), stop, &stage)
     }
 
-    /// Returns what the funders lose if aims differ, from at most `n` runs, and with its verdict once
-    /// `check` has given one. Returns `None` unless `depth` includes the disputes.
+    /// Returns what the funders lose if aims differ, from at most `n` runs, and with its verdict
+    /// once `check` has given one. Returns `None` unless `depth` includes the disputes.
     pub(super) fn value_lost(
         &self,
         sets: &[&Scenario],

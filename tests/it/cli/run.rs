@@ -546,7 +546,7 @@ fn every_metric_is_listed_and_has_its_column() {
     let optional = metrics::optional()
         .map(|metric| metric.id)
         .chain(metrics::optional_families().map(|family| family.id))
-        .chain(metrics::DISPUTE_METRICS.iter().map(|metric| metric.id));
+        .chain(metrics::staged_metrics().map(|metric| metric.id));
     assert_eq!(
         listed(&["metrics", "--json"]),
         [all, optional.map(str::to_owned).collect()].concat()

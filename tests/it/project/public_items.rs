@@ -108,10 +108,10 @@ fn no_public_item_is_added_by_accident() {
     });
     expect![[r#"
         base 1780
-        parser 1330
-        engine 1371
+        parser 1332
+        engine 1375
         model 206
-        study 2052
+        study 2059
         records 209
         validate 59
         folkmoot 432

@@ -262,7 +262,7 @@ fn a_comparison_reads_in_plain_words() {
          turn the other way.
 
         Assumptions
-         All groups have the same aims.
+         All groups have the same aims, unless a line says that they differ.
          Check against your records: The simulation decides about 52 operational requests a year, of which 1
          in 27 fail. The funders object to 1 in 26 of those that reach them. If your minutes differ, give
          their figures under [facts.operational].

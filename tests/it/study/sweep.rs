@@ -602,7 +602,7 @@ fn levers_make_a_picture_however_many_they_are() {
     swept(&place, "three", &["--replicates", "2"]);
     assert_eq!(drawn("three"), drawn("two"));
     let svg = String::from_utf8_lossy(&place.results("two")["plots/levers.svg"]).into_owned();
-    assert!(svg.contains("Harmful or dishonest requests passed: ") && !svg.contains("NaN"));
+    assert!(svg.contains("Harmful or dishonest requests passed") && !svg.contains("NaN"));
 }
 
 #[test]

@@ -140,9 +140,7 @@ impl Survey {
         if parts.is_empty() {
             return String::new();
         }
-        let is_whole = metrics.iter().all(|seen| seen.omitted.is_empty());
-        let scope = if is_whole { "under every setting" } else { "wherever requests pass" };
-        format!("About the same {scope}: {}.", parts.join("; "))
+        format!("About the same {}: {}.", describe_scope(metrics), parts.join("; "))
     }
 
     /// Says how far a metric moves, without a full stop.
@@ -166,7 +164,7 @@ impl Survey {
                 return format!("{label}: {span} under every setting");
             }
             _ if seen.size() <= 0.5 => {
-                return format!("{label}: about the same under every setting, {span}");
+                return format!("{label}: about the same {}, {span}", describe_scope(&[seen]));
             }
             _ if seen.size() <= 1.0 => {
                 return format!("{label}: {span}, little or no change");
@@ -261,6 +259,12 @@ impl Survey {
             Some(scale) => scale.level(mean, None, 0),
         }
     }
+}
+
+/// Names the settings at which some metrics are shown.
+fn describe_scope(metrics: &[&Response]) -> &'static str {
+    let is_whole = metrics.iter().all(|seen| seen.omitted.is_empty());
+    if is_whole { "under every setting" } else { "wherever requests pass" }
 }
 
 #[cfg(test)]

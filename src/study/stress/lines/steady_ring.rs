@@ -1,5 +1,5 @@
-//! The attack that a sweep of capture drafts: a ring from "Who can pay themselves" overcharges, month
-//! after month, with requests that it can approve.
+//! The attack that a sweep of capture drafts: a ring from "Who can pay themselves" overcharges,
+//! month after month, with requests that it can approve.
 
 use super::casts::Casting;
 use super::rings::{Ring, Rings};

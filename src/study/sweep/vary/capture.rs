@@ -16,7 +16,8 @@ use folkmoot_model::scenario::{
 };
 use toml::Value;
 
-/// The attack where seats do not tell who can pay: every month, work that costs twice what it should.
+/// The attack where seats do not tell who can pay: every month, work that costs twice what it
+/// should.
 const OVERCHARGING: &str =
     r#"[{ self_deal = { share_of_pool = "5%", diverted = "50%", every = "30 days" } }]"#;
 

@@ -22,7 +22,8 @@ const ATTENDANCE_STEP: f64 = 20.0;
 const N_OCCASIONS: usize = 40;
 const MAX_PILOT_RUNS: u64 = 4;
 
-/// Simulates the percentages that count towards the quorum of some steps, at some meetings or votes.
+/// Simulates the percentages that count towards the quorum of some steps, at some meetings or
+/// votes.
 pub(super) fn simulate_turnouts(
     rules: &Scenario,
     steps: &[MoneyStep],

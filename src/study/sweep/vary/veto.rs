@@ -75,8 +75,8 @@ pub(super) fn vary(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problem
 }
 
 /// Varies the objections that stop a request, in the unit in which the steps count them. If they
-/// count in different units, or by group, seats take their place. `for_crowd` has further numbers of
-/// seats, which count if they are above the usual ones.
+/// count in different units, or by group, seats take their place. `for_crowd` has further numbers
+/// of seats, which count if they are above the usual ones.
 fn vary_objections(draft: &mut Draft, veto: &Veto, for_crowd: &[f64]) {
     let n_seats = f64::from(veto.n_seats);
     let mut usual = OBJECTIONS.to_vec();

@@ -15,11 +15,11 @@ fn quorums() -> Place {
 }
 
 #[test]
-fn sweep_and_summarize_both_say_where_nothing_is_spent() {
+fn sweep_and_summarize_both_leave_out_the_power_where_nothing_passes() {
     let place = quorums();
     for line in ["sweep e.toml --out out", "summarize out"] {
         let text = report(&place, line);
-        assert_has(&text, "Under 2 of 4 settings hardly anything is spent");
+        assert_has(&text, "the same wherever requests pass");
     }
 }
 
@@ -35,7 +35,7 @@ fn plot_draws_what_the_sweep_drew() {
     let [levers, curves] = ["levers", "curves"].map(|stem| super::plot_lines(&place, stem));
     assert_eq!(levers, curves);
     assert_eq!(place.read("out/plots/front.svg"), front);
-    for part in ["The dot marks", "hardly anything is spent", "Useful work (100 now)"] {
+    for part in ["The dot marks", "Useful work (100 now)"] {
         assert_has(&super::plot_lines(&place, "map").join(" "), part);
     }
 }

@@ -140,7 +140,7 @@ fn a_quorum_of_more_than_half_takes_the_place_of_half() {
     let plan = drafted(&place_with(&with_manager(2_000, 5)), "quorum");
     let mut quorums: Vec<&str> = plan.points.iter().map(|it| it.values[0].as_str()).collect();
     quorums.dedup();
-    assert_eq!(quorums, ["0%", "> 50%", "75%", "100%"]);
+    assert_eq!(quorums, ["0%", "25%", "> 50%", "75%", "100%"]);
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn the_time_to_object_is_not_varied_where_a_stated_turnout_overrides_it() {
 
 #[test]
 fn a_veto_that_an_emergency_skips_still_has_its_control() {
-    let veto = "{ name = 'veto', optimistic = { body = 'board', window = '3 days' } },\n]";
+    let veto = "{ name = 'veto', optimistic = { body = 'board', window = '3 days', objections.seats = 2 } },\n]";
     let urgent = "\ndecisions.bill.urgent = { share = '10%', skips = ['veto'] }";
     let text =
         with_manager(2_000, 5).strip_suffix(']').expect("it ends so").to_owned() + veto + urgent;

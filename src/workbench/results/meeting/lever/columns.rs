@@ -52,7 +52,7 @@ impl LeverColumn {
     }
 
     /// Chooses the columns of a lever's table, whose rows have the rule sets `sets`: one for each
-    /// side whose rights differ between them, and then the price.
+    /// side whose rights differ between them, the wait, and the value lost if aims differ.
     pub(super) fn all_of(lever: &Lever, draft: &Scenario, sets: &[&Scenario]) -> Vec<LeverColumn> {
         let mut columns = Vec::from_iter(LeverColumn::of_body(lever, draft));
 
@@ -83,10 +83,10 @@ impl LeverColumn {
 
         // The terms of exit move no request.
         if !lever.rule.is_exit_term() {
+            columns.push(LeverColumn::new("Mean wait for a yes or no, by amount", Measure::Wait));
             if let Some(aims) = OtherAims::shown(sets) {
                 columns.push(LeverColumn::new(capital(&aims.label()), Measure::ValueLost(aims)));
             }
-            columns.push(LeverColumn::new("Mean wait for a yes or no, by amount", Measure::Wait));
         }
         columns
     }

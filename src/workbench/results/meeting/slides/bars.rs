@@ -218,8 +218,8 @@ fn main_lines(form: &ComparisonForm) -> Vec<FormLine> {
     lines
 }
 
-/// Leaves out the outcomes that a slide has no use for. The value lost if aims differ takes the place
-/// of a useful work that does not differ, and otherwise stays only if it differs itself.
+/// Leaves out the outcomes that a slide has no use for. The value lost if aims differ takes the
+/// place of a useful work that does not differ, and otherwise stays only if it differs itself.
 fn choose_outcomes(lines: &mut Vec<FormLine>) {
     let has_loss = lines.iter().any(|line| line.id == VALUE_LOST);
     let does_work_differ = lines.iter().any(|line| line.id == WORK && line.differs);
