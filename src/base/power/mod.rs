@@ -61,13 +61,14 @@ mod shapley;
 mod stage_game;
 mod swings;
 mod two_tier_game;
+mod voting_body;
 mod wide_counter;
 
 pub use crate::math::fraction::Fraction;
 pub use banzhaf::{Banzhaf, Counts};
 pub use compound::{Assembly, Compound, Indices, PowerTable, QuickShapley, Seating};
 #[doc(hidden)]
-pub use compound::{ElectedSeats, Participants, RequestGame, Rights};
+pub use compound::{ElectedSeats, Others, Participants, RequestGame, Rights, WayEnd, Ways};
 pub use concentration::{Concentration, fewest, largest_first};
 pub use enumerated_game::{Listed, Minimal};
 pub use game::{Game, GameError};
@@ -80,6 +81,8 @@ pub use sampling::{sampled_banzhaf, sampled_shapley};
 pub use shapley::Shapley;
 pub use stage_game::{Seat, at_rest, passes};
 pub use two_tier_game::{Tier, Tiered};
+#[doc(hidden)]
+pub use voting_body::{MeetingTerms, VotingBody};
 
 /// How a power index was computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]

@@ -24,6 +24,8 @@
 #![doc = include_str!("coverage.md")]
 
 pub mod admission;
+#[doc(hidden)]
+pub mod approvers;
 pub mod choice;
 pub mod confirmation;
 pub mod consent;

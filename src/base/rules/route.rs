@@ -293,6 +293,16 @@ impl Stage {
         self.recuses_beneficiaries || !self.recused_groups.is_empty()
     }
 
+    /// Returns whether no member can affect the stage: it only waits, or leaves no time to object.
+    #[doc(hidden)]
+    pub fn asks_nobody(&self) -> bool {
+        match self.mechanism.asks() {
+            Asks::Nothing => true,
+            Asks::Objection => !self.at_meeting && self.mechanism.clock() == Some(Ticks(0)),
+            _ => false,
+        }
+    }
+
     /// Returns whether the stage's rule can end in this way at all.
     #[doc(hidden)]
     pub fn can_end(&self, ending: Ending) -> bool {

@@ -14,8 +14,8 @@
 //! who can block alone, and `scope` finds what the measure leaves out. `step_seats` has the seats
 //! of the first day, for the counts that reports take from the rules.
 //!
-//! For attacks, `payments` finds the smallest ring that can have a request paid, `unopposed` the
-//! ring that suffices if others stay silent, and `totals` how much the limits allow.
+//! For attacks, `payments` finds the smallest rings that can have a request paid, against all
+//! others and with their silence, and `totals` how much the limits allow.
 //!
 //! A *way* is the list of stages that a request of one kind and cost passes. Large games are
 //! sampled, and equal games get equal samples.
@@ -38,6 +38,7 @@ mod delegation;
 pub mod flows;
 pub(crate) mod formal_power;
 pub(crate) mod known_games;
+mod meeting_terms;
 mod payable;
 mod payments;
 mod proposal_case;
@@ -48,16 +49,14 @@ mod stand_ins;
 #[doc(hidden)]
 pub mod step_seats;
 mod totals;
-mod unopposed;
 mod vetoes;
 
 pub use crate::scenario::cost_band::{CostBand, bands};
 pub use vetoes::veto_holders;
 #[doc(hidden)]
 pub use {
-    payments::{Payers, Payment},
+    payments::{Payers, Payment, Silence},
     totals::{Total, Totals},
-    unopposed::Silence,
 };
 
 use crate::engine::Simulation;

@@ -315,12 +315,7 @@ impl<'w> ProposalCase<'w> {
     ) -> (Vec<(StageId, Participants)>, Result<Compound, &'static str>) {
         let mut stages = Vec::new();
         let game = Compound::of_participants(self.route, self.cost_band.cost(), &mut |stage| {
-            let assembly = self.assembly(stage, electors_play);
-            let mut judges = self
-                .judging_body(stage)
-                .map(|body| self.able_to_judge(stage, self.active_members(body), &assembly.seats));
-            judges.iter_mut().for_each(|judges| judges.retain(|party| Some(*party) != self.absent));
-            let participants = Participants { judges, ..assembly.into() };
+            let participants = self.participants(stage, electors_play);
             stages.push((stage, participants.clone()));
             participants
         });
@@ -328,15 +323,30 @@ impl<'w> ProposalCase<'w> {
         (stages, game)
     }
 
-    pub(crate) fn assembly(&self, id: StageId, electors_play: bool) -> Assembly {
-        let stage = &self.route[id.idx()];
+    pub(super) fn participants(&self, stage: StageId, electors_play: bool) -> Participants {
+        let assembly = self.assembly(stage, electors_play);
+        let mut judges = self
+            .judging_body(stage)
+            .map(|body| self.able_to_judge(stage, self.active_members(body), &assembly.seats));
+        judges.iter_mut().for_each(|judges| judges.retain(|party| Some(*party) != self.absent));
+        Participants { judges, ..assembly.into() }
+    }
+
+    /// Returns every seat of a stage with its holder, whether or not that member stands aside.
+    pub(super) fn all_seats(&self, id: StageId) -> Vec<(PartyId, Seat)> {
         let chairs = self.world.seats();
         let row = chairs.row_of(self.proposal_source, id);
         let holders = chairs
             .holders(row, self.world.parties().active())
             .take(chairs.row(row).electorate.seats as usize);
-        let mut seats: Vec<(PartyId, Seat)> =
-            holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
+        holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect()
+    }
+
+    pub(crate) fn assembly(&self, id: StageId, electors_play: bool) -> Assembly {
+        let stage = &self.route[id.idx()];
+        let chairs = self.world.seats();
+        let row = chairs.row_of(self.proposal_source, id);
+        let mut seats = self.all_seats(id);
 
         if let Some((election, body)) =
             self.election_rule(id).zip(self.deciding_body(id)).filter(|_| electors_play)
@@ -501,7 +511,7 @@ impl<'w> ProposalCase<'w> {
     }
 }
 
-fn has_seat(stage: &Participants, party: PartyId) -> bool {
+pub(super) fn has_seat(stage: &Participants, party: PartyId) -> bool {
     stage.assembly.seats.binary_search_by_key(&party, |(holder, _)| *holder).is_ok()
 }
 

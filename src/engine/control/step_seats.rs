@@ -1,10 +1,11 @@
 //! Who holds a seat in one stage on the first day, and which of those seats belong to a group.
 
+use super::meeting_terms::Sitting;
 use super::without_casting_vote;
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 use crate::world::World;
-use folkmoot_base::power::{Assembly, Participants, Seat, Seating};
+use folkmoot_base::power::{Assembly, MeetingTerms, Participants, Seat, Seating};
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, Weight};
@@ -26,6 +27,7 @@ pub fn on_first_day<T>(scenario: &Scenario, read: impl FnOnce(&World) -> T) -> T
 }
 
 /// The seats of a stage, without those of groups that must stand aside.
+#[derive(Clone)]
 pub struct StageSeats<'w> {
     pub world: &'w World<'w>,
     pub id: StageId,
@@ -39,6 +41,10 @@ pub struct StageSeats<'w> {
     pub panel: Option<u32>,
     /// Whether a seat's holder can be the proposer, and would then be recused.
     pub may_lose_asker: bool,
+    /// The seats whose holders stand aside.
+    recused: Vec<(PartyId, Seat)>,
+    /// The body whose members ask.
+    askers: BodyId,
 }
 
 /// Whose a seat is, in words that can be compared between rule sets.
@@ -62,12 +68,15 @@ impl<'w> StageSeats<'w> {
         let askers = &scenario.bodies[source.body.idx()].groups;
 
         let mut held = Vec::new();
+        let mut recused = Vec::new();
         let mut may_lose_asker = false;
         for (run, party, weight) in
             world.seats().holders(row, world.parties().active()).take(n_seats)
         {
             let group = GroupId::at(scenario.group_of(party));
-            if !scenario.is_group_recused(stage, group, source_id) {
+            if scenario.is_group_recused(stage, group, source_id) {
+                recused.push((party, Seat { group: run, weight }));
+            } else {
                 held.push((party, Seat { group: run, weight }));
                 may_lose_asker |= stage.recuses_proposer && askers.contains(&group);
             }
@@ -83,7 +92,44 @@ impl<'w> StageSeats<'w> {
             panel: scenario.panel(stage, 0).filter(|size| (*size as usize) < held.len()),
             held,
             may_lose_asker,
+            recused,
+            askers: source.body,
         }
+    }
+
+    /// Returns the seats as the stream's requests meet them: whole if some asker keeps its vote or
+    /// has none, and without the heaviest and the lightest asker who must stand aside.
+    pub fn by_asker(&self) -> (Option<&StageSeats<'w>>, Vec<StageSeats<'w>>) {
+        if !self.may_lose_asker || self.panel.is_some() || self.held.len() < 2 {
+            return (Some(self), Vec::new());
+        }
+
+        let askers = members(self.world, self.askers);
+        let mut places: Vec<usize> = (0..self.held.len()).collect();
+        places.retain(|at| askers.binary_search(&self.held[*at].0).is_ok());
+
+        let without = |at: &usize| {
+            let mut seats = StageSeats { may_lose_asker: false, ..self.clone() };
+            seats.recused.push(seats.held.remove(*at));
+            seats
+        };
+        let ends = places.first().into_iter().chain(places.last());
+        ((places.len() < askers.len().max(1)).then_some(self), ends.map(without).collect())
+    }
+
+    /// Returns the terms of the stage's meetings; `None` if it needs no meeting.
+    pub fn meeting_terms(&self) -> Option<MeetingTerms> {
+        self.sitting()?.terms()
+    }
+
+    /// Returns whether each quorum of the meeting counts heads, or weighs members as the vote does.
+    pub fn do_votes_describe_the_quorum(&self) -> bool {
+        self.sitting().is_none_or(|it| it.do_votes_describe_the_quorum())
+    }
+
+    fn sitting(&self) -> Option<Sitting<'_>> {
+        let StageSeats { world, stage, held, recused, .. } = self;
+        Some(Sitting { world, stage, body: self.body?, voters: held, recused })
     }
 
     /// Returns the seats in every stage of a stream's route.

@@ -145,7 +145,9 @@ fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) 
     defects.extend(offices::defects(scenario));
     defects.extend(unfilled_seats::defects(scenario));
     defects.extend(split_identities::defects(scenario));
-    defects.extend(sanctions::defects(Simulation::new(scenario, 0).world()));
+    let start = Simulation::new(scenario, 0);
+    defects.extend(unfilled_seats::shared_seat_defects(start.world()));
+    defects.extend(sanctions::defects(start.world()));
     defects.extend(spending_controls::defects(scenario, seen));
 
     let observe =

@@ -1,11 +1,14 @@
-//! Finds term limits and caps that leave an election with fewer eligible candidates than seats.
+//! Finds term limits and caps that leave an election with fewer eligible candidates than seats, and
+//! bodies in which one person holds several seats.
 
 use super::{body_path, length};
 use crate::scenario::{Body, Group, Scenario, TermLimit};
+use crate::world::World;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::{Defect, Flaw};
-use folkmoot_base::text::counted;
-use folkmoot_base::units::Tick;
+use folkmoot_base::text::{count, counted};
+use folkmoot_base::units::{BodyId, PartyId, Tick};
+use std::collections::BTreeSet;
 
 /// Reports term limits and caps per group that leave seats unfilled, and caps that never apply.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
@@ -15,6 +18,40 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
         .flat_map(|body| [cap_defect(scenario, body), term_limit_defect(scenario, body)])
         .flatten()
         .collect()
+}
+
+/// Reports a body that seats the holders of several elected offices, and has fewer members than
+/// those have seats because somebody won two of them.
+pub(crate) fn shared_seat_defects(world: &World) -> Vec<Defect> {
+    let scenario = world.scenario();
+    let n_members = |body: BodyId| world.seats().members(body).count();
+
+    let mut defects = Vec::new();
+    for (at, body) in scenario.bodies.iter().enumerate().filter(|(_, it)| it.elected.is_none()) {
+        let mut offices = body.eligibility.among.clone();
+        offices.retain(|id| scenario.bodies[id.idx()].elected.is_some());
+
+        let holders: BTreeSet<PartyId> =
+            offices.iter().flat_map(|id| world.seats().members(*id)).collect();
+        let n_twice = offices.iter().map(|id| n_members(*id)).sum::<usize>() - holders.len();
+        if n_twice == 0 {
+            continue;
+        }
+
+        let n_seated = n_members(BodyId::at(at));
+        let message = format!(
+            "`{}` has {} instead of {}, because one person can be elected to several of its seats",
+            body.name,
+            counted(n_seated as u32, "member"),
+            count((n_seated + n_twice) as u32),
+        );
+        let names: Vec<&str> =
+            offices.iter().map(|id| scenario.bodies[id.idx()].name.as_str()).collect();
+        let hint =
+            format!("give `{}` the key `incompatible = {{ with = {:?} }}`", names[0], &names[1..]);
+        defects.push(Defect::new(Flaw::UnfilledSeats, body_path(body, "among"), message, hint));
+    }
+    defects
 }
 
 /// Returns the groups whose members can stand for a body's seats; `None` if any of these groups has

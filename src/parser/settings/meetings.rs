@@ -163,9 +163,16 @@ impl Meetings {
     #[doc(hidden)]
     pub fn can_decide(&self, stage: &Stage, presence: Presence) -> bool {
         let is_met = |quorum: Option<MeetingQuorum>| quorum.is_none_or(|it| it.is_met(presence));
+        self.quorums_for(stage).into_iter().any(is_met)
+    }
+
+    /// Returns the quorums of the first call and of the second for a stage.
+    #[doc(hidden)]
+    #[inline]
+    pub fn quorums_for(&self, stage: &Stage) -> [Option<MeetingQuorum>; 2] {
         match stage.own_quorum() {
-            Some(quorum) => quorum.is_met(presence),
-            None => is_met(self.first_quorum()) || is_met(self.second_quorum()),
+            Some(quorum) => [Some(quorum); 2],
+            None => [self.first_quorum(), self.second_quorum()],
         }
     }
 

@@ -1,9 +1,9 @@
 //! Candidate changes that add a stage to every route by which money can go.
 
 use super::amendment::{Amendment, is_held_by};
-use super::controls::{large_sum, monthly_approvals, rounded_up};
+use super::controls::{BodyTotal, RollingTotals, large_sum};
 use super::steps::{NewStep, add_step, appended, named_stage};
-use folkmoot_base::format::{self, list};
+use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::rules::{Asks, route};
 use folkmoot_base::units::{BodyId, Money};
@@ -138,57 +138,9 @@ fn approvals(scenario: &Scenario, id: BodyId) -> Vec<Amendment> {
 /// Drafts a quarterly total for each other body in turn, beyond which `higher` decides.
 fn referrals(scenario: &Scenario, higher: BodyId) -> Vec<Amendment> {
     let others = (0..scenario.bodies.len()).map(BodyId::at).filter(|id| *id != higher);
-    others.filter_map(|id| referral(scenario, &[id], higher, 90)).collect()
-}
-
-/// Drafts a limit for each of `approvers`, sized to what honest members ask of it in `days`, beyond
-/// which `higher` decides. `None` if each is a cell, has a limit already, or approves nothing.
-pub(crate) fn referral(
-    scenario: &Scenario,
-    approvers: &[BodyId],
-    higher: BodyId,
-    days: u32,
-) -> Option<Amendment> {
-    let mut edits = Vec::new();
-    let mut clauses = Vec::new();
-    for id in approvers {
-        let body = &scenario.bodies[id.idx()];
-        let Some(monthly) = monthly_approvals(scenario, *id) else { continue };
-        if body.limit.is_some() || body.kind == BodyKind::Cell {
-            continue;
-        }
-
-        let total = rounded_up(monthly.major() * f64::from(days) / 30.0);
-        let limit = format!(
-            "{{ amount = {}, within = \"{days} days\", beyond = \"referral\" }}",
-            total.major()
-        );
-        edits.push((format!("bodies.{}.limit", body.name), limit));
-        let total = format::money(&scenario.currency, total);
-        clauses.push(format!("the {} may approve a total of {total}", scenario.called(&body.name)));
-    }
-    if edits.is_empty() {
-        return None;
-    }
-
-    // Every route on which a limited body decides needs the stage.
-    let upper = &scenario.bodies[higher.idx()];
-    let period = if upper.meets.is_some() { "" } else { ", period = \"14 days\"" };
-    let stage = format!("only = \"escalated\", vote = {{ body = \"{}\"{period} }}", upper.name);
-    let is_limited =
-        |decider: Decider| matches!(decider, Decider::Body(id) if approvers.contains(&id));
-    let kinds = scenario
-        .kinds
-        .iter()
-        .filter(|kind| kind.moves_money && kind.route.iter().any(|it| is_limited(it.decider)));
-    edits.extend(kinds.map(|kind| appended(kind, &named_stage("referral", &stage))));
-
-    let words = format!(
-        "{} in any {days} days, and beyond that the {} must vote",
-        list(&clauses),
-        scenario.called(&upper.name)
-    );
-    Some(Amendment::with_edits(words, edits))
+    let totals = RollingTotals { scenario, days: 90, margin: 0.0, at_stake: f64::INFINITY };
+    let total = |body| BodyTotal { body, beyond: Some(higher), at_least: Money(0) };
+    others.filter_map(|id| totals.of_bodies(&[total(id)])).collect()
 }
 
 /// Drafts an appeal from each stage of a kind to the vote of each other body.

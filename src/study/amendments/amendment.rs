@@ -81,6 +81,12 @@ impl Amendment {
         Some(Amendment { edits, ..self.followed_by(other) })
     }
 
+    /// Returns one change that has the clauses of this one, and then those of another.
+    pub(crate) fn together_with(&self, other: &Amendment) -> Amendment {
+        let words = format!("{}; {}", self.words, other.words);
+        Amendment::with_edits(words, [&self.edits[..], &other.edits].concat())
+    }
+
     /// Returns this change and then another, which may build on it.
     pub(crate) fn followed_by(&self, other: &Amendment) -> Amendment {
         let parts = [self.parts(), other.parts()].concat();

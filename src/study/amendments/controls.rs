@@ -3,22 +3,21 @@
 
 mod rolling_totals;
 
-pub(crate) use rolling_totals::{rolling_total, rolling_total_of_body};
+pub(crate) use rolling_totals::{BodyTotal, RollingTotals};
 
 use super::amendment::{Amendment, is_held_by};
 use super::{two_digits, two_digits_down, two_digits_up};
+use crate::requests::demand::HonestDemand;
+use folkmoot_base::format;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, route};
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_base::{format, math};
+use folkmoot_model::control::bands;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{
     BodyKind, InsidersFile, Kind, Limit, NONE, Pays, Scenario, Source, Trigger,
 };
 use folkmoot_model::story::words::list;
-
-/// The share of each stream's proposals that a drafted cap on the cost of one proposal allows.
-const SHARE_ALLOWED: f64 = 0.995;
 
 /// Limits per period: the days of a period, and the standard deviations by which the limit exceeds
 /// what honest proposals ask for.
@@ -53,51 +52,10 @@ pub(crate) fn sanctions_accused(scenario: &Scenario) -> bool {
         .is_some_and(|sanctions| sanctions.on.contains(&Trigger::Accusation))
 }
 
-/// The money that some streams of honest proposals ask for, in major units of the currency.
-#[derive(Clone, Copy, Default)]
-struct Demand {
-    per_day: f64,
-    variance_per_day: f64,
-    median: f64,
-    largest: f64,
-}
-
-impl Demand {
-    /// Sums the demand of the streams that `includes` selects; `None` if they ask for no money.
-    /// Moments are estimated from quantiles, since a heavy-tailed distribution may have none.
-    fn of(scenario: &Scenario, includes: impl Fn(&Source) -> bool) -> Option<Demand> {
-        let mut demand = Demand::default();
-        for source in scenario
-            .sources
-            .iter()
-            .filter(|one| one.per_day > 0.0 && one.pays != Pays::Nothing && includes(one))
-        {
-            for cost in
-                (0..100).map(|at| source.cost.quantile((f64::from(at) + 0.5) / 100.0).max(0.0))
-            {
-                demand.per_day += source.per_day * cost / 100.0;
-                demand.variance_per_day += source.per_day * cost * cost / 100.0;
-            }
-            demand.median = demand.median.max(source.cost.median());
-            demand.largest = demand.largest.max(source.cost.quantile(SHARE_ALLOWED));
-        }
-        (demand.per_day > 0.0).then_some(demand)
-    }
-
-    /// Returns the demand of all streams except transfers to budgets and wallets, which would count
-    /// twice.
-    fn of_spending(scenario: &Scenario) -> Option<Demand> {
-        Demand::of(scenario, |source| source.pays != Pays::Budgets)
-    }
-
-    /// Returns the mean total asked for in `days` days plus `margin` standard deviations, rounded
-    /// up. The result covers at least the largest proposal.
-    fn within(self, days: f64, margin: f64) -> Money {
-        rounded_up(
-            (self.per_day * days + margin * math::sqrt(self.variance_per_day * days))
-                .max(self.largest),
-        )
-    }
+/// Returns the demand of all streams except transfers to budgets and wallets, which would count
+/// twice.
+fn spending(scenario: &Scenario) -> Option<HonestDemand> {
+    HonestDemand::of_money(scenario, |source| source.pays != Pays::Budgets)
 }
 
 pub(crate) fn rounded_up(major: f64) -> Money {
@@ -116,10 +74,18 @@ pub(crate) fn large_sum(scenario: &Scenario) -> Option<Money> {
     Some(dearest.cost.quantile(0.9)).filter(|sum| *sum > 0.0).map(rounded_up)
 }
 
-/// Returns what honest members ask a body to approve in a month, on average.
-pub(crate) fn monthly_approvals(scenario: &Scenario, body: BodyId) -> Option<Money> {
-    let approves = |it: &Source| scenario.approver(it, rounded_up(it.cost.median())) == Some(body);
-    Demand::of(scenario, approves).map(|demand| rounded_up(30.0 * demand.per_day))
+/// Returns what honest members ask for on the rows on which a body has the last word.
+fn approved_by(scenario: &Scenario, body: BodyId) -> HonestDemand {
+    let mut demand = HonestDemand::default();
+    for (at, kind) in scenario.kinds.iter().enumerate() {
+        for band in bands(&kind.route) {
+            let is_own = |it: &Source| {
+                it.kind.idx() == at && scenario.approver(it, band.cost()) == Some(body)
+            };
+            demand.add(HonestDemand::of(scenario, band, &is_own));
+        }
+    }
+    demand
 }
 
 /// A kind of decision, a cell or a body that can have a limit.
@@ -127,7 +93,7 @@ struct Holder {
     path: String,
     name: String,
     limit: Option<Limit>,
-    demand: Demand,
+    demand: HonestDemand,
 }
 
 impl Holder {
@@ -143,7 +109,7 @@ impl Holder {
     /// total would not fall.
     fn lower_total(&self, scenario: &Scenario, margin: f64) -> Option<Amendment> {
         let limit = self.limit.filter(|_| self.keeps_period())?;
-        let amount = Some(self.demand.within(limit.period_days()?, margin))
+        let amount = Some(rounded_up(self.demand.within(limit.period_days()?, margin)))
             .filter(|new| limit.amount.is_none_or(|old| *new < old))?;
         let words = format!(
             "the limit for {} allows a total of {} in its period",
@@ -161,7 +127,7 @@ impl Holder {
 /// Returns every kind of decision that can pay out, with its demand. An adversary would turn to any
 /// kind left out, so a kind that honest members do not use is sized like the smallest that they do.
 fn paying_kinds(scenario: &Scenario) -> Vec<Holder> {
-    let demand = |at: usize| Demand::of(scenario, |source| source.kind.idx() == at);
+    let demand = |at: usize| HonestDemand::of_money(scenario, |source| source.kind.idx() == at);
     let least = (0..scenario.kinds.len())
         .filter_map(demand)
         .min_by(|one, other| one.largest.total_cmp(&other.largest));
@@ -205,7 +171,7 @@ fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> 
     let limit = |holders: &[Holder], verb: &str, are_named: bool| {
         let mut amounts: Vec<_> = holders
             .iter()
-            .map(|holder| (holder, holder.demand.within(days.into(), margin)))
+            .map(|holder| (holder, rounded_up(holder.demand.within(days.into(), margin))))
             .collect();
         amounts.retain(|(holder, amount)| {
             let old =
@@ -225,12 +191,12 @@ fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> 
     };
 
     let kinds = paying_kinds(scenario);
-    let all = Demand::of(scenario, |_| true).unwrap_or_default();
-    let is_distinct = |holder: &Holder| kinds.len() > 1 || holder.demand.per_day < all.per_day;
+    let all = HonestDemand::of_money(scenario, |_| true).unwrap_or_default();
+    let is_distinct = |holder: &Holder| kinds.len() > 1 || holder.demand.money < all.money;
 
     let cells = scenario.cells.iter().enumerate().filter_map(|(at, cell)| {
         let buys = |source: &Source| source.pays == Pays::AtOnce && source.body == cell.body;
-        let demand = Demand::of(scenario, |source| {
+        let demand = HonestDemand::of_money(scenario, |source| {
             buys(source) || source.cell().is_some_and(|own| own.idx() == at)
         })?;
         Some(Holder {
@@ -253,25 +219,12 @@ fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> 
     for (at, body) in
         scenario.bodies.iter().enumerate().filter(|(_, body)| body.kind != BodyKind::Cell)
     {
-        let costs = |source: &Source| {
-            [0.1, 0.5, SHARE_ALLOWED].map(|share| rounded_up(source.cost.quantile(share)))
-        };
-        let approves = |source: &Source| {
-            costs(source)
-                .into_iter()
-                .any(|cost| scenario.approver(source, cost) == Some(BodyId::at(at)))
-        };
-
         let path = format!("bodies.{}", body.name);
         let name = scenario.called(&body.name);
         let what = if kinds.len() > 1 { ", for all kinds of decision together," } else { "" };
         let verb = format!("the {name} may approve{what}");
-        let holder = Demand::of(scenario, approves).map(|demand| Holder {
-            path,
-            name,
-            limit: body.limit,
-            demand,
-        });
+        let demand = Some(approved_by(scenario, BodyId::at(at))).filter(|it| it.money > 0.0);
+        let holder = demand.map(|demand| Holder { path, name, limit: body.limit, demand });
         let shares_work = scenario
             .kinds
             .iter()
@@ -307,11 +260,12 @@ fn wallets(scenario: &Scenario) -> Option<Amendment> {
 /// Drafts up to two reserves: half a year of honest spending, and the money that honest spending is
 /// unlikely to need in the whole run. Each is at most half of the money held before any income.
 fn reserves(scenario: &Scenario) -> Vec<Amendment> {
-    let Some(demand) = Demand::of_spending(scenario) else { return Vec::new() };
+    let Some(demand) = spending(scenario) else { return Vec::new() };
     let funds = Simulation::new(scenario, 0).world().ledger().funds.0;
-    let surplus = funds.saturating_sub(demand.within(scenario.clock.days(scenario.horizon), 1.0).0);
+    let surplus = funds
+        .saturating_sub(rounded_up(demand.within(scenario.clock.days(scenario.horizon), 1.0)).0);
     let most = funds.saturating_sub(scenario.expected_revenue().0) / 2;
-    let amounts = [demand.within(180.0, 0.0).0, surplus]
+    let amounts = [rounded_up(demand.within(180.0, 0.0)).0, surplus]
         .map(|amount| Money(two_digits_down(amount.min(most))));
     let reserve = |amount: Money| {
         let words =
@@ -364,12 +318,15 @@ impl Instalments {
 }
 
 fn instalments(scenario: &Scenario) -> Vec<Amendment> {
-    let Some(demand) = Demand::of_spending(scenario).filter(|_| fits(scenario, 90)) else {
+    if spending(scenario).is_none() || !fits(scenario, 90) {
         return Vec::new();
-    };
+    }
+    let streams = scenario.sources.iter().filter(|it| it.per_day > 0.0);
+    let paying = streams.filter(|it| ![Pays::Nothing, Pays::Budgets].contains(&it.pays));
+    let median = paying.map(|it| it.cost.median()).fold(0.0, f64::max);
 
     let mut drafts = Vec::new();
-    for (days_apart, cost_above) in [(14, None), (30, Some(rounded_up(demand.median)))] {
+    for (days_apart, cost_above) in [(14, None), (30, Some(rounded_up(median)))] {
         let plan = Instalments { days_apart, cost_above };
         let words = plan.describe_requests(scenario) + &plan.describe_payment();
         let paying = scenario.kinds.iter().filter(|kind| kind.pays_out);
@@ -475,7 +432,7 @@ fn dismissal_by_motion(
 
 /// Drafts an audit every `days` days, at its assumed fee; `None` if nothing is spent.
 pub(crate) fn audit(scenario: &Scenario, days: u32) -> Option<Amendment> {
-    let spent = Demand::of_spending(scenario)?.per_day * f64::from(days);
+    let spent = spending(scenario)?.money * f64::from(days);
     let fee = Money(two_digits(AUDIT_FEE * spent * Money::MAJOR as f64));
     let terms = format!("{{ every = \"{days} days\", cost = {} }}", fee.major());
 

@@ -52,10 +52,10 @@ impl Workload {
             self.rejected > 0.0 && self.failed - self.rejected < MIN_NOTABLE_FAILURES;
         let share = odds(if are_rejected { self.rejected } else { self.failed });
 
-        let count = format!(
-            "The simulation decides about {} {requests} a year",
-            yearly(self.decided_per_year)
-        );
+        let count = match yearly(self.decided_per_year).as_str() {
+            "1" => format!("The simulation decides about one of the {requests} a year"),
+            number => format!("The simulation decides about {number} {requests} a year"),
+        };
         match (self.is_count_stated, are_rejected) {
             (true, true) => format!("The simulation rejects {share} of the {requests}."),
             (true, false) => format!("In the simulation, {share} of the {requests} fail."),

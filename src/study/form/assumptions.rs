@@ -7,14 +7,13 @@ use crate::power_balance::OtherAims;
 use crate::power_balance::watched_rows::steps_in_scope;
 use crate::power_balance::{TakingPart, differ_in_time_to_retract};
 use folkmoot_base::format::{count_of, distinct, list};
+use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
+use folkmoot_model::control::by_body::funding_groups;
+use folkmoot_model::scenario::Scenario;
 
 /// The index of the note on the simulated habits. That note is empty until they have been counted.
 const PLACE_OF_RECORDS: usize = 1;
-
-const NOT_SIMULATED: &str = "Not simulated: bargaining and lobbying; whether people find the rules \
-    fair; whether the terms attract funders, or a refund tempts them to leave; whether a control \
-    deters a thief; the most that a thief would take.";
 
 pub(super) fn section(results: &Results, names: &[String]) -> FormSection {
     let sets = results.sets;
@@ -27,13 +26,13 @@ pub(super) fn section(results: &Results, names: &[String]) -> FormSection {
         "All groups have the same aims.".to_owned()
     });
     if sets.iter().any(|set| differ_in_time_to_retract([sets[0], set])) {
-        assumed.push("Some who give notice withdraw it, if they have the time.".to_owned());
+        assumed.push("Some who give notice take it back, if they have the time.".to_owned());
     }
     assumed.extend(describe_suppositions(sets, names));
 
     let mut notes = vec![assumed.join(" "), String::new()];
     notes.extend(describe_gaps(results));
-    notes.push(NOT_SIMULATED.to_owned());
+    notes.push(describe_omissions(sets));
     FormSection {
         id: "assumptions",
         title: "Assumptions".to_owned(),
@@ -46,6 +45,18 @@ pub(super) fn set_records(section: &mut FormSection, habits: &str) {
     if !habits.is_empty() {
         section.notes[PLACE_OF_RECORDS] = format!("{RECORDS} {habits}");
     }
+}
+
+/// Says what no simulation covers, as far as it can matter to these rule sets.
+fn describe_omissions(sets: &[&Scenario]) -> String {
+    let mut parts = vec!["bargaining and lobbying", "whether people find the rules fair"];
+    if sets.iter().any(|set| set.organisation.exit.takes != Takes::Nothing) {
+        parts.push("whether the terms attract funders, or a refund tempts them to leave");
+    } else if sets.iter().any(|set| !funding_groups(set).is_empty()) {
+        parts.push("whether the terms attract those who pay");
+    }
+    parts.extend(["whether a control deters a thief", "the most that a thief would take"]);
+    format!("Not simulated: {}.", parts.join("; "))
 }
 
 /// Words the attendance and the reading of the bodies on the changed rows, alike bodies together.

@@ -1,17 +1,16 @@
-//! The lines of section 4 on how often a step lacks its quorum.
+//! The lines of section 4 on how often a step lacks its quorum, and how many vote.
 
-use super::results::Results;
-use super::{FormCell, FormLine, FormVerdict, Subject};
+use super::results::{Results, mark_differences};
+use super::{FormCell, FormLine, Subject};
 use crate::power_balance::describe_taking_part_in;
-use crate::power_balance::watched_rows::{has_quorum, steps_in_scope};
+use crate::power_balance::watched_rows::{
+    WatchedRows, bodies_with_changed_period, has_quorum, steps_in_scope,
+};
 use folkmoot_base::format::{distinct, whole_percent};
+use folkmoot_base::rules::Next;
 use folkmoot_base::text::{capital, verb_ending_after};
 use folkmoot_model::metrics::id::MISSED_QUORUM_SHARE;
 use folkmoot_model::scenario::Scenario;
-
-/// The least difference in the share of missed quorums that counts. Quorums are counted in few
-/// runs, so smaller differences are noise.
-const MIN_DIFFERENCE: f64 = 0.05;
 
 /// Returns a line for the meetings and for the written votes of each body that needs a quorum.
 pub(super) fn lines(results: &Results) -> Vec<FormLine> {
@@ -29,7 +28,18 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
     let mut lines = Vec::new();
     for (set, body, at_meeting) in forums {
         lines.push(line(results, body, &set.called(body), at_meeting));
+        if !at_meeting && results.sets.iter().any(|set| has_second_vote(set, body)) {
+            let share = |watched: &WatchedRows, id| watched.lapsed_share((id, false));
+            let label = "\u{2013} after any second vote".to_owned();
+            lines.push(results.watched_line("lapsed_after_second_vote", label, body, &share));
+        }
     }
+    for body in bodies_with_changed_period(results.sets) {
+        let share = |watched: &WatchedRows, id| watched.turnout((id, false));
+        let label = format!("{}: turnout in written votes", capital(&results.sets[0].called(body)));
+        lines.push(results.watched_line("turnout", label, body, &share));
+    }
+
     if results.sets.iter().any(|set| has_second_call(set)) {
         let label = "\u{2013} after any second call, in the body that fails most";
         lines.push(results.ordinary.line(
@@ -48,6 +58,16 @@ fn has_second_call(scenario: &Scenario) -> bool {
         stage.at_meeting
             && has_quorum(scenario, stage, body)
             && meetings.is_some_and(|it| it.convening.reconvene.is_some())
+    })
+}
+
+/// Returns whether a written vote of a body that misses its quorum is followed by another step.
+fn has_second_vote(scenario: &Scenario, body: &str) -> bool {
+    steps_in_scope(scenario).into_iter().any(|(stage, id)| {
+        scenario.bodies[id.idx()].name == body
+            && !stage.at_meeting
+            && has_quorum(scenario, stage, id)
+            && matches!(stage.on_lapse, Next::Escalate(_))
     })
 }
 
@@ -72,11 +92,7 @@ fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine
         });
     }
 
-    let first = cells[0].value;
-    for cell in &mut cells[1..] {
-        let gap = cell.value.zip(first).map(|(own, first)| (own - first).abs());
-        cell.verdict = gap.map(|gap| FormVerdict::unchecked(gap >= MIN_DIFFERENCE));
-    }
+    mark_differences(&mut cells);
 
     let (id, mut note) = if at_meeting {
         ("missed_quorum_at_meetings", "of meetings, at the first call".to_owned())

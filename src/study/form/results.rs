@@ -1,13 +1,19 @@
 //! Turns the findings of paired runs into the cells of a form.
 
-use super::{FormCell, FormLine, FormVerdict};
+use super::{FormCell, FormLine, FormVerdict, Subject};
 use crate::comparison::compare::Comparison;
 use crate::comparison::finding::{Finding, Findings, Quantity, attack_clause};
 use crate::comparison::view::ComparedRuleSets;
 use crate::power_balance::Rights;
 use crate::power_balance::authority::Authority;
+use crate::power_balance::watched_rows::WatchedRows;
 use crate::quantity::STANDSTILL;
+use folkmoot_base::format::whole_percent;
+use folkmoot_base::units::BodyId;
 use folkmoot_model::scenario::Scenario;
+
+/// The least difference in a watched share that counts. Smaller ones can be noise.
+const MIN_WATCHED_DIFFERENCE: f64 = 0.05;
 
 /// All that was simulated for a form.
 pub(super) struct Results<'a> {
@@ -57,9 +63,43 @@ impl<'a> Results<'a> {
         }
     }
 
+    /// Returns the line of a share that was watched for one body, which goes by its key.
+    pub(super) fn watched_line(
+        &self,
+        id: &str,
+        label: String,
+        body: &str,
+        share: &dyn Fn(&WatchedRows, BodyId) -> Option<f64>,
+    ) -> FormLine {
+        let mut cells = Vec::new();
+        for (at, set) in self.sets.iter().enumerate() {
+            let place = set.bodies.iter().position(|it| it.name == body).map(BodyId::at);
+            cells.push(match self.rights.watched.get(at).map(|watched| share(watched, place?)) {
+                Some(Some(share)) => FormCell::of_value(share, whole_percent(share)),
+                Some(None) => FormCell::of_text("no requests"),
+                None => FormCell::not_computed(),
+            });
+        }
+
+        mark_differences(&mut cells);
+        FormLine {
+            about: vec![Subject::Body(body.to_owned())],
+            ..FormLine::simulated(id, label, cells)
+        }
+    }
+
     /// Returns whether a part of the rules differs between any two rule sets.
     pub(super) fn differ_in<T: PartialEq>(&self, part: impl Fn(&'a Scenario) -> T) -> bool {
         self.sets.iter().any(|set| part(set) != part(self.sets[0]))
+    }
+}
+
+/// Says of each watched share whether it differs from the first. None has a verdict.
+pub(super) fn mark_differences(cells: &mut [FormCell]) {
+    let first = cells[0].value;
+    for cell in &mut cells[1..] {
+        let gap = cell.value.zip(first).map(|(own, first)| (own - first).abs());
+        cell.verdict = gap.map(|gap| FormVerdict::unchecked(gap >= MIN_WATCHED_DIFFERENCE));
     }
 }
 

@@ -8,6 +8,7 @@ use super::{
 };
 use crate::comparison::Criterion;
 use crate::comparison::finding::{Quantity, Remark, Scale};
+use crate::power_balance::watched_rows::{WatchedRows, do_teams_means_differ};
 use crate::quantity::failures::describe_locks;
 use crate::quantity::{STANDSTILL, duration_words};
 use folkmoot_base::format::count_of;
@@ -15,6 +16,7 @@ use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::id;
+use folkmoot_model::scenario::Cell;
 
 pub(super) fn section(results: &Results) -> FormSection {
     let mut lines = waits(results);
@@ -156,6 +158,10 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
         add("members_who_leave", &format!("Number of members who leave in {period}"), id::EXITS);
     }
 
+    if let Some(at) = lines.iter().position(|line| line.id == "unpaid") {
+        lines.splice(at + 1..at + 1, unpaid_by_team(results));
+    }
+
     // The unpaid and undecided requests show the same harm as these chances.
     for line in &mut lines {
         line.is_detail = ["money_runs_out", "standstill"].contains(&line.id.as_str());
@@ -164,6 +170,21 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
         }
     }
     lines
+}
+
+/// Returns each team's share of unpaid requests, if the rule sets give the teams other means. What
+/// one team may no longer spend is left for the others.
+fn unpaid_by_team(results: &Results) -> Vec<FormLine> {
+    if !do_teams_means_differ(results.sets) {
+        return Vec::new();
+    }
+
+    let first = results.sets[0];
+    let line = |cell: &Cell| {
+        let label = format!("\u{2013} of the {}", first.people(cell.group.idx()));
+        results.watched_line("unpaid_of_team", label, &cell.name, &WatchedRows::unpaid_share)
+    };
+    first.cells.iter().map(line).collect()
 }
 
 /// Returns the lines that depend most on how good requests are, and how well members judge them.

@@ -219,7 +219,7 @@ impl Rights {
         scenarios: &[&Scenario],
         runner: &DisputeRunner,
     ) -> Result<Rights, Halt> {
-        let watch = |it: &&Scenario| watched_rows::WatchedRows::of(it, runner);
+        let watch = |it: &&Scenario| watched_rows::WatchedRows::of(it, scenarios, runner);
         self.watched = scenarios.iter().map(watch).collect::<Result<_, _>>()?;
         Ok(self)
     }

@@ -2,25 +2,19 @@
 //! stop it by absence. The stage's own rule is asked about ever more of the heaviest seats, so no
 //! threshold is stated twice. Nobody abstains, and nobody sends a proxy.
 
-use folkmoot_base::power::{Acts, Compound, Participants, Seat};
-use folkmoot_base::rules::meeting_quorum::{Attendees, Presence, QuorumWeight};
+use folkmoot_base::power::{Acts, Compound, Participants, VotingBody};
 use folkmoot_base::rules::quorum::least;
-use folkmoot_base::rules::{Asks, Count, Ending, Facts, GameForm, Guard, Next, Side, Stage};
-use folkmoot_base::units::{Money, PartyId, SourceId, StageId, Ticks};
+use folkmoot_base::rules::{Ending, GameForm, Guard, Next, Side, Stage};
+use folkmoot_base::units::{Money, PartyId, SourceId, StageId};
 use folkmoot_model::control::step_seats::StageSeats;
-use folkmoot_model::control::without_casting_vote;
-use folkmoot_model::scenario::Meetings;
 use folkmoot_model::world::World;
 
 /// The largest number of unequally weighted opponents for which every subset is tried. If there are
 /// more, the lightest are assumed to attend.
 const MAX_ENUMERATED: usize = 12;
 
-/// Shares that are closer than this differ only by the rounding of weights.
-const SHARE_TOLERANCE: f64 = 1e-6;
-
 /// The fewest members who can do something.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Fewest {
     Members(u32),
     Impossible,
@@ -63,6 +57,22 @@ impl StepCounts {
         }
     }
 
+    /// Returns the counts that need fewer members, each by itself.
+    pub(crate) fn least_of(self, other: StepCounts) -> StepCounts {
+        let by_turnout =
+            if other.at_lowest_turnout < self.at_lowest_turnout { other } else { self };
+        StepCounts {
+            n_seats: self.n_seats.min(other.n_seats),
+            quorum: self.quorum.min(other.quorum),
+            second_quorum: self.second_quorum.min(other.second_quorum),
+            to_approve: self.to_approve.min(other.to_approve),
+            at_lowest_turnout: by_turnout.at_lowest_turnout,
+            lowest_turnout: by_turnout.lowest_turnout,
+            to_block: self.to_block.min(other.to_block),
+            absences: self.absences.min(other.absences),
+        }
+    }
+
     /// Returns the counts of a review of instalments, which is no stage and has no rule to ask. The
     /// payments go on unless most of those who take part oppose them.
     pub(crate) fn of_review(n_seats: u32) -> StepCounts {
@@ -101,18 +111,18 @@ pub(crate) fn effect_of_absence(
     // Nobody knows in advance who is drawn for a panel, unless all who can be drawn stay away.
     let ballots = Ballots::new(seats, seats.held.len() as u32);
     let is_drawn = seats.panel.is_some() && absent != ballots.all;
-    if absent.seats == 0 || is_drawn || !ballots.do_votes_describe_the_quorum() {
+    if absent.seats == 0 || is_drawn || !seats.do_votes_describe_the_quorum() {
         return None;
     }
 
     let present = ballots.all - absent;
-    if !ballots.can_meet(present) {
+    if !ballots.body.can_meet(present) {
         return Some(Absence::of_missed_meetings(seats.stage));
     }
     if seats.stage.mechanism.play() != Ok(GameForm::Seats) {
         return None;
     }
-    match ballots.ending(present, Side::default()) {
+    match ballots.body.ending(present, Side::default()) {
         Some(Ending::Pass) => None,
         Some(Ending::Block) => Some(Absence::Blocks),
         Some(Ending::Lapse) => Some(Absence::Lapses),
@@ -148,7 +158,7 @@ fn fewest_by_groups(seats: &StageSeats, acts: Acts) -> Fewest {
 /// Evaluates a stage's rule on hypothetical ballots.
 struct Ballots<'a> {
     seats: &'a StageSeats<'a>,
-    meetings: Option<&'a Meetings>,
+    body: VotingBody,
     /// Running totals of the seats: entry `n` sums the `n` heaviest seats.
     heaviest: Vec<Side>,
     all: Side,
@@ -163,31 +173,26 @@ impl<'a> Ballots<'a> {
             heaviest.push(all);
         }
 
-        let meetings =
-            seats.body.and_then(|it| seats.world.scenario().bodies[it.idx()].meets.as_ref());
-        Ballots {
-            seats,
-            meetings: if seats.stage.at_meeting { meetings } else { None },
-            heaviest,
-            all,
-        }
+        let body = VotingBody { stage: seats.stage.clone(), all, meeting: seats.meeting_terms() };
+        Ballots { seats, body, heaviest, all }
     }
 
     fn counts(&self) -> StepCounts {
         let mut counts = StepCounts {
             n_seats: self.all.seats,
-            to_approve: self.fewest(&|yes| self.passes(yes, self.all - yes)),
-            to_block: self.fewest(&|no| !self.passes(self.all - no, no)),
+            to_approve: self.fewest(&|yes| self.body.passes(yes, self.all - yes)),
+            to_block: self.fewest(&|no| !self.body.passes(self.all - no, no)),
             ..StepCounts::default()
         };
-        if !self.do_votes_describe_the_quorum() {
+        if !self.seats.do_votes_describe_the_quorum() {
             return counts;
         }
 
-        counts.second_quorum = self.fewest(&|yes| self.passes(yes, Side::default()));
-        counts.quorum =
-            self.fewest(&|yes| self.passes(yes, Side::default()) && self.can_meet_at_once(yes));
-        counts.absences = self.fewest(&|absent| !self.passes(self.all - absent, Side::default()));
+        counts.second_quorum = self.fewest(&|yes| self.body.passes(yes, Side::default()));
+        counts.quorum = self
+            .fewest(&|yes| self.body.passes(yes, Side::default()) && self.body.is_quorate(0, yes));
+        counts.absences =
+            self.fewest(&|absent| !self.body.passes(self.all - absent, Side::default()));
         counts.at_lowest_turnout = self.fewest(&|yes| self.opponents_for_quorum(yes).is_some());
         if let Fewest::Members(n_yes) = counts.at_lowest_turnout
             && !self.seats.is_weighted()
@@ -206,7 +211,7 @@ impl<'a> Ballots<'a> {
     /// Returns opponents whose presence completes the quorum for the supporters `yes`, and who are
     /// outvoted; `None` if none are found. `yes` must be an entry of `heaviest`.
     fn opponents_for_quorum(&self, yes: Side) -> Option<Side> {
-        if self.passes(yes, Side::default()) {
+        if self.body.passes(yes, Side::default()) {
             return Some(Side::default());
         }
 
@@ -219,88 +224,12 @@ impl<'a> Ballots<'a> {
                     choices.push(choices[at] + Side { seats: 1, weight: seat.weight });
                 }
             }
-            return choices.into_iter().find(|no| self.passes(yes, *no));
+            return choices.into_iter().find(|no| self.body.passes(yes, *no));
         }
 
         let lightest = |n: u64| self.all - self.heaviest[n_seats - n as usize];
-        let decides =
-            |n| matches!(self.ending(yes, lightest(n)), Some(Ending::Pass | Ending::Block));
+        let decides = |n| self.body.decides(yes, lightest(n));
         let no = lightest(least(others.len() as u64, decides));
-        self.passes(yes, no).then_some(no)
-    }
-
-    fn passes(&self, yes: Side, against: Side) -> bool {
-        self.ending(yes, against) == Some(Ending::Pass)
-    }
-
-    /// Returns whether these members are enough for the meeting of the stage, at its first call or
-    /// its second. A stage without a meeting needs nobody.
-    fn can_meet(&self, present: Side) -> bool {
-        let Some(meetings) = self.meetings else { return true };
-        let stage = self.seats.stage;
-        // One member who decides alone does not stand for all who must attend the meeting.
-        present.seats > 0
-            && (stage.mechanism.is_alone() || meetings.can_decide(stage, self.presence(present)))
-    }
-
-    /// Returns whether these members are enough for the first call of the stage's meeting.
-    fn can_meet_at_once(&self, present: Side) -> bool {
-        let stage = self.seats.stage;
-        let quorum = self.meetings.and_then(|meetings| meetings.first_quorum_for(stage));
-        stage.mechanism.is_alone() || quorum.is_none_or(|it| it.is_met(self.presence(present)))
-    }
-
-    fn presence(&self, present: Side) -> Presence {
-        let attendees = |side: Side| {
-            let weight = without_casting_vote(self.seats.stage, side.weight);
-            Attendees::of_side(Side { weight, ..side })
-        };
-        Presence { present: attendees(present), all: attendees(self.all) }
-    }
-
-    /// Returns how the stage ends if all others stay away; `None` if it stays open.
-    fn ending(&self, yes: Side, against: Side) -> Option<Ending> {
-        if !self.can_meet(yes + against) {
-            return None;
-        }
-
-        let stage = self.seats.stage;
-        let nobody = Side::default();
-        let objects = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);
-        let facts = Facts {
-            count: Count { yes, no: if objects { nobody } else { against }, abstain: nobody },
-            objections: if objects || stage.mechanism.takes_vetoes() { against } else { nobody },
-            tabled: stage.at_meeting,
-            ..Facts::all_spoken(self.all)
-        };
-
-        // A super quorum passes a request before the quorum is checked.
-        if against == nobody && stage.ending(&facts) == Some(Ending::Pass) {
-            return Some(Ending::Pass);
-        }
-        stage.ending(&Facts { elapsed: stage.lapses_after.unwrap_or(Ticks(u32::MAX)), ..facts })
-    }
-
-    /// Returns whether each quorum of the meeting counts heads, or weighs members as the vote does.
-    fn do_votes_describe_the_quorum(&self) -> bool {
-        let Some(meetings) = self.meetings else { return true };
-        let stage = self.seats.stage;
-        let quorums =
-            [meetings.first_quorum_for(stage), stage.own_quorum().or(meetings.second_quorum())];
-        quorums.iter().flatten().filter_map(|it| it.terms.weight).all(|it| self.do_votes_follow(it))
-    }
-
-    fn do_votes_follow(&self, weight: QuorumWeight) -> bool {
-        let StageSeats { world, stage, held, .. } = self.seats;
-        let holding = |(party, _): &(PartyId, Seat)| match weight {
-            QuorumWeight::Tokens => world.parties().tokens()[party.idx()].0 as f64,
-            QuorumWeight::Contribution => world.parties().pledge()[party.idx()].0 as f64,
-        };
-        let votes = |(_, seat): &(PartyId, Seat)| without_casting_vote(stage, seat.weight).0 as f64;
-
-        let all_holdings: f64 = held.iter().map(holding).sum();
-        let all_votes: f64 = held.iter().map(votes).sum();
-        held.iter()
-            .all(|it| (holding(it) / all_holdings - votes(it) / all_votes).abs() < SHARE_TOLERANCE)
+        self.body.passes(yes, no).then_some(no)
     }
 }

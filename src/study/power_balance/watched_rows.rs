@@ -1,5 +1,6 @@
-//! Watches the rows in the scope of a report for two things that no metric has: quorums that are
-//! missed at the first call, and whether the scenario's attack takes those rows at all.
+//! Watches the rows in the scope of a report for what no metric has: quorums that are missed at
+//! the first call, the turnout of each body, each team's unpaid requests, and whether the
+//! scenario's attack takes those rows at all.
 
 use super::DisputeRunner;
 
@@ -10,9 +11,9 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, Mechanism, Stage, Verdict};
 use folkmoot_base::units::{BodyId, Money, ProposalId, StageId, Ticks, share_of};
-use folkmoot_model::event::Event;
+use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::metrics::report_scope::ReportScope;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Cell, Pays, Scenario};
 use folkmoot_model::world::World;
 use std::collections::BTreeMap;
 
@@ -26,6 +27,8 @@ pub(crate) type Forum = (BodyId, bool);
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct WatchedRows {
     calls: BTreeMap<Forum, Calls>,
+    /// By the body of the team that asks, the approved requests that went unpaid.
+    unpaid: BTreeMap<BodyId, Misses>,
     /// Whether a dishonest request took one of the rows.
     pub is_attacked: bool,
 }
@@ -37,12 +40,16 @@ struct Calls {
     meetings: Misses,
     items: Misses,
     votes: Misses,
+    /// The requests that lapsed in the end, of those that came to a vote.
+    lapses: Misses,
+    /// The seats that cast no ballot, of all in the votes.
+    seats: Misses,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Misses {
-    n_missed: u32,
-    n_all: u32,
+    n_missed: u64,
+    n_all: u64,
 }
 
 impl Misses {
@@ -53,6 +60,10 @@ impl Misses {
     fn add(&mut self, other: Misses) {
         self.n_missed += other.n_missed;
         self.n_all += other.n_all;
+    }
+
+    fn share(self) -> Option<f64> {
+        share_of(self.n_missed as f64, self.n_all as f64)
     }
 }
 
@@ -84,19 +95,59 @@ pub(crate) fn has_quorum(scenario: &Scenario, stage: &Stage, body: BodyId) -> bo
         || has_quorum_of_votes(stage)
 }
 
+/// Returns the bodies whose written votes in the scope have other periods under some rule set.
+pub(crate) fn bodies_with_changed_period<'s>(sets: &[&'s Scenario]) -> Vec<&'s str> {
+    let periods_in = |set: &&'s Scenario| {
+        let mut periods = Vec::new();
+        for (stage, body) in steps_in_scope(set).into_iter().filter(|it| !it.0.at_meeting) {
+            if let Mechanism::Vote(vote) = &stage.mechanism {
+                let days = vote.period.map(|period| set.clock.days(period));
+                periods.push((set.bodies[body.idx()].name.as_str(), &stage.name, days));
+            }
+        }
+        periods
+    };
+    let all: Vec<_> = sets.iter().flat_map(periods_in).collect();
+
+    let differs = |own: &&(&str, &String, Option<f64>)| {
+        all.iter().any(|other| (other.0, other.1) == (own.0, own.1) && other.2 != own.2)
+    };
+    distinct(all.iter().filter(differs).map(|it| it.0))
+}
+
+/// Returns whether there are several teams, and a team's limit, wallet or budget differs.
+pub(crate) fn do_teams_means_differ(sets: &[&Scenario]) -> bool {
+    let means = |set: &Scenario| {
+        let of_cell = |it: &Cell| (it.limit, it.budget, set.bodies[it.body.idx()].wallet);
+        let has_any = |it: &&Cell| of_cell(it) != (None, None, None);
+        set.cells
+            .iter()
+            .filter(has_any)
+            .map(|it| (it.name.clone(), of_cell(it)))
+            .collect::<BTreeMap<_, _>>()
+    };
+    sets.iter().any(|set| set.cells.len() > 1 && means(set) != means(sets[0]))
+}
+
 fn has_quorum_of_votes(stage: &Stage) -> bool {
     matches!(&stage.mechanism, Mechanism::Vote(vote) if vote.quorum != Quorum::None)
 }
 
 impl WatchedRows {
-    pub(super) fn of(scenario: &Scenario, runner: &DisputeRunner) -> Result<WatchedRows, Halt> {
+    /// Watches one of some rule sets, as far as a report on them needs that.
+    pub(super) fn of(
+        scenario: &Scenario,
+        sets: &[&Scenario],
+        runner: &DisputeRunner,
+    ) -> Result<WatchedRows, Halt> {
         let mut watched = WatchedRows::default();
         let Some(scope) = scenario.scope.as_deref() else { return Ok(watched) };
         let has_attack = scenario.organisation.adversary.is_some();
 
-        if steps_in_scope(scenario)
-            .into_iter()
-            .any(|(stage, body)| has_quorum(scenario, stage, body))
+        let mut steps = steps_in_scope(scenario).into_iter();
+        if steps.any(|(stage, body)| has_quorum(scenario, stage, body))
+            || !bodies_with_changed_period(sets).is_empty()
+            || do_teams_means_differ(sets)
         {
             let honest = has_attack.then(|| without_attack(scenario)).transpose()?;
             for run in
@@ -107,6 +158,11 @@ impl WatchedRows {
                     sum.meetings.add(calls.meetings);
                     sum.items.add(calls.items);
                     sum.votes.add(calls.votes);
+                    sum.lapses.add(calls.lapses);
+                    sum.seats.add(calls.seats);
+                }
+                for (team, unpaid) in run.unpaid {
+                    watched.unpaid.entry(team).or_default().add(unpaid);
                 }
             }
         }
@@ -121,10 +177,24 @@ impl WatchedRows {
 
     /// Returns how often a forum lacks a quorum at the first call; `None` if no request came to it.
     pub(crate) fn missed_share(&self, forum: Forum) -> Option<f64> {
-        let Calls { meetings, items, votes } = self.calls.get(&forum)?;
-        let missed =
-            [meetings, items, votes].map(|it| share_of(it.n_missed.into(), it.n_all.into()));
+        let Calls { meetings, items, votes, .. } = self.calls.get(&forum)?;
+        let missed = [meetings, items, votes].map(|it| it.share());
         Some(1.0 - missed.into_iter().flatten().map(|share| 1.0 - share).product::<f64>())
+    }
+
+    /// Returns the share of the requests before a forum that lapse in the end.
+    pub(crate) fn lapsed_share(&self, forum: Forum) -> Option<f64> {
+        self.calls.get(&forum)?.lapses.share()
+    }
+
+    /// Returns the share of a forum's members who cast a ballot.
+    pub(crate) fn turnout(&self, forum: Forum) -> Option<f64> {
+        Some(1.0 - self.calls.get(&forum)?.seats.share()?)
+    }
+
+    /// Returns the share of a team's approved requests that go unpaid.
+    pub(crate) fn unpaid_share(&self, team: BodyId) -> Option<f64> {
+        self.unpaid.get(&team)?.share()
     }
 }
 
@@ -159,6 +229,8 @@ struct Observer {
     seen: WatchedRows,
     /// The open requests in the scope, each with the forum of its stage.
     waiting: BTreeMap<ProposalId, Forum>,
+    /// The stage of each open request's first vote in a forum.
+    first_votes: BTreeMap<(ProposalId, Forum), StageId>,
     /// By body, the tick of its next second call.
     second_calls: BTreeMap<BodyId, u32>,
 }
@@ -189,15 +261,11 @@ impl Observer {
                         .count(matches!(event, Event::StageQuorumMissed(..)));
                 }
                 Event::StageEnded(proposal, stage, ending) => {
-                    if let Some(forum) = self.waiting.remove(&proposal)
-                        && has_quorum_of_votes(&world.route_of(proposal)[stage.idx()])
-                    {
-                        let is_missed =
-                            ending == Ending::Lapse && had_too_few(world, proposal, stage);
-                        self.calls(forum).votes.count(is_missed);
+                    if let Some(forum) = self.waiting.remove(&proposal) {
+                        self.count_vote(world, (proposal, forum), stage, ending);
                     }
                 }
-                Event::Decided(proposal, _) => _ = self.waiting.remove(&proposal),
+                Event::Decided(proposal, outcome) => self.count_outcome(world, proposal, outcome),
                 _ => {}
             }
 
@@ -205,6 +273,44 @@ impl Observer {
                 let is_dishonest = world.proposals().diverted()[proposal.idx()] > Money(0);
                 self.seen.is_attacked |= is_dishonest && is_in_scope(world, scope, proposal);
             }
+        }
+    }
+
+    /// Counts the end of a stage, unless it is a request's second vote in that forum.
+    fn count_vote(&mut self, world: &World, key: (ProposalId, Forum), id: StageId, ending: Ending) {
+        let (proposal, forum) = key;
+        let stage = &world.route_of(proposal)[id.idx()];
+        if stage.mechanism.asks() != Asks::Ballot
+            || *self.first_votes.entry(key).or_insert(id) != id
+        {
+            return;
+        }
+
+        if has_quorum_of_votes(stage) {
+            self.calls(forum)
+                .votes
+                .count(ending == Ending::Lapse && had_too_few(world, proposal, id));
+        }
+        for closing in
+            world.closings().iter().filter(|it| (it.proposal, it.stage) == (proposal, id))
+        {
+            let n_all = u64::from(closing.electorate.seats);
+            let n_missed = n_all.saturating_sub(closing.count.cast().seats.into());
+            self.calls(forum).seats.add(Misses { n_missed, n_all });
+        }
+    }
+
+    fn count_outcome(&mut self, world: &World, proposal: ProposalId, outcome: Outcome) {
+        self.waiting.remove(&proposal);
+        for (_, forum) in self.first_votes.keys().filter(|(own, _)| *own == proposal) {
+            self.seen.calls.entry(*forum).or_default().lapses.count(outcome == Outcome::Lapsed);
+        }
+        self.first_votes.retain(|(own, _), _| *own != proposal);
+
+        let source = &world.scenario().sources[world.proposals().source()[proposal.idx()].idx()];
+        if source.pays != Pays::Nothing && matches!(outcome, Outcome::Executed | Outcome::Unfunded)
+        {
+            self.seen.unpaid.entry(source.body).or_default().count(outcome == Outcome::Unfunded);
         }
     }
 

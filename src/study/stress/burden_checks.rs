@@ -9,41 +9,25 @@ use folkmoot_base::text::snake_case;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
-/// The number of runs in the first sample of a rule set's burden.
-const N_FIRST_RUNS: u64 = 16;
+/// The runs that show a rule set's burden. Few drafts lie near the edge of the bearable.
+const N_RUNS: u64 = 16;
 
-/// The runs that decide a doubtful case. A limit costs value through a few large proposals, which
-/// the first sample does not show reliably.
-const N_CLOSER_RUNS: u64 = 80;
+/// The burden under the current rules, with which changes are compared.
+pub(crate) struct UsualBurden(Burden);
 
-/// The burden under the current rules, in each sample with which changes are compared.
-pub(crate) struct UsualBurden<'s> {
-    rules: &'s Scenario,
-    first: Burden,
-    closer: Option<Burden>,
-}
-
-impl<'s> UsualBurden<'s> {
-    pub(crate) fn of(lab: &mut PlanEvaluator, rules: &'s Scenario) -> Result<Self, Halt> {
-        let first = measure_in_peace(lab, rules, shared_replicates(N_FIRST_RUNS))?;
-        Ok(UsualBurden { rules, first, closer: None })
+impl UsualBurden {
+    pub(crate) fn of(lab: &mut PlanEvaluator, rules: &Scenario) -> Result<Self, Halt> {
+        Ok(UsualBurden(measure_in_peace(lab, rules, shared_replicates(N_RUNS))?))
     }
 
     /// Returns the burden of other rules; `None` unless honest work goes on nearly as today.
     pub(crate) fn check(
-        &mut self,
+        &self,
         lab: &mut PlanEvaluator,
         rules: &Scenario,
     ) -> Result<Option<Burden>, Halt> {
-        let own = measure_in_peace(lab, rules, shared_replicates(N_FIRST_RUNS))?;
-        if !own.is_borderline(&self.first) {
-            return Ok(own.is_acceptable(&self.first).then_some(own));
-        }
-
-        let mut closer = |rules| measure_in_peace(lab, rules, shared_replicates(N_CLOSER_RUNS));
-        let usual = self.closer.map_or_else(|| closer(self.rules), Ok)?;
-        self.closer = Some(usual);
-        Ok(closer(rules)?.is_acceptable(&usual).then_some(own))
+        let own = measure_in_peace(lab, rules, shared_replicates(N_RUNS))?;
+        Ok(own.is_acceptable(&self.0).then_some(own))
     }
 }
 
@@ -55,7 +39,7 @@ pub(crate) fn measure_voting_power(
     let honest = under_attack(rules, None).expect("no rule needs an adversary");
     let ids: Vec<_> =
         rules.groups.iter().map(|it| format!("formal_power_{}", snake_case(&it.name))).collect();
-    let sample = lab.measure(&[honest], &ids, 0..N_FIRST_RUNS)?.remove(0);
+    let sample = lab.measure(&[honest], &ids, 0..N_RUNS)?.remove(0);
     Ok(ids.iter().map(|id| mean(&sample.values(id))).collect())
 }
 

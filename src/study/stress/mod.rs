@@ -75,6 +75,7 @@ pub use evolution::has_changes_or_open_groups;
 pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use left_out::LeftOut;
 pub(crate) use lines::rings::{Ring, Rings};
+pub(crate) use lines::seats::members_of_group;
 pub(crate) use lines::steady_ring::SteadyRing;
 #[doc(hidden)]
 pub use lines::{ComparedRow, LineComparison, bound::Allowance, rings::allowances};

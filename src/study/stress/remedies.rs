@@ -2,7 +2,7 @@
 
 use super::attack_summary::{Attack, Mean};
 use super::lines::TheftLine;
-use super::lines::ring_sizes::SizeRow;
+use super::lines::ring_sizes::{SizeRow, Thieves};
 use super::obstruction_checks::Obstruction;
 use crate::amendments::Amendment;
 use crate::comparison::finding::Findings;
@@ -12,12 +12,15 @@ use folkmoot_base::stats::Kind;
 use folkmoot_model::metrics::id;
 use serde::Serialize;
 
-/// Share of the value of honest work that a change must keep.
+/// Share of the useful work that a change must keep.
 const MIN_VALUE_KEPT: f64 = 0.9;
 
 /// The largest further share of honest work that a remedy may stop or leave undone. Beyond that,
 /// the organisation is safe only because it does little.
 const MAX_BURDEN: f64 = 0.15;
+
+/// A fall counts as a remedy's gain if the theft is at least this share of the largest.
+const MIN_SHARE_OF_LARGEST: f64 = 0.25;
 
 /// The result of a search for rule changes that reduce the damage from attacks.
 #[derive(Clone, Debug, Serialize)]
@@ -56,6 +59,15 @@ pub struct Remedies {
     #[doc(hidden)]
     #[serde(skip)]
     pub backfires: Option<Amendment>,
+    /// Whether the rules have none of the weaknesses that a remedy answers, and no theft is large.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub has_no_weakness: bool,
+    /// What should happen to a thief who is found, where the rules need nothing else and that
+    /// lowered no theft in the runs.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub sanction: Option<Amendment>,
 }
 
 impl Remedies {
@@ -163,6 +175,25 @@ impl Remedy {
         SizeRow::all(&self.lines_today, &self.lines)
     }
 
+    /// Returns whether the change stops a member from paying alone, or lowers a large theft or that
+    /// of a stranger.
+    pub(super) fn has_gain(&self) -> bool {
+        let rows = self.by_ring_size();
+        let largest = rows.iter().map(|row| row.sums()[0]).fold(0.0, f64::max);
+        let matters = |row: &&SizeRow| {
+            row.thieves == Thieves::Stranger
+                || row.sums()[0] >= MIN_SHARE_OF_LARGEST * largest
+                || row.today.is_some_and(|line| !line.rings.is_empty())
+        };
+
+        self.ends_paying_alone() || rows.iter().filter(matters).any(SizeRow::falls)
+    }
+
+    pub(super) fn ends_paying_alone(&self) -> bool {
+        let has_sole_payer = |lines: &[TheftLine]| lines.iter().any(TheftLine::is_alone);
+        has_sole_payer(&self.lines_today) && !has_sole_payer(&self.lines)
+    }
+
     /// Returns whether some number of members, or a stranger, take a tenth more with the change.
     pub(super) fn raises_a_theft(&self, at_stake: f64) -> bool {
         self.by_ring_size().iter().any(|row| row.rises(at_stake))
@@ -196,11 +227,12 @@ pub struct Burden {
     pub suspended_days_innocent: Option<Mean>,
     pub wait_by_money_days: Option<Mean>,
     pub good_blocked_by_money_share: Option<Mean>,
+    pub followed_value_per_month: Option<Mean>,
 }
 
 impl Burden {
     /// The ids of the metrics that fill the fields.
-    pub(super) const METRICS: [&str; 15] = [
+    pub(super) const METRICS: [&str; 16] = [
         id::DELAY_MEDIAN_CENSORED_DAYS,
         id::DELAY_P90_CENSORED_DAYS,
         id::GOOD_BLOCKED_SHARE,
@@ -218,11 +250,13 @@ impl Burden {
         // metric.
         id::WAIT_BY_MONEY_DAYS,
         id::GOOD_BLOCKED_BY_MONEY_SHARE,
+        id::FOLLOWED_VALUE_PER_MONTH,
     ];
 
     pub(super) fn of(sample: &Sample) -> Burden {
         let mean = |id, kind| Mean::of(&sample.values(id), kind);
         Burden {
+            followed_value_per_month: mean(id::FOLLOWED_VALUE_PER_MONTH, Kind::Mean),
             delay_median_censored_days: mean(id::DELAY_MEDIAN_CENSORED_DAYS, Kind::Amount),
             delay_p90_censored_days: mean(id::DELAY_P90_CENSORED_DAYS, Kind::Amount),
             good_blocked_share: mean(id::GOOD_BLOCKED_SHARE, Kind::Share),
@@ -243,16 +277,10 @@ impl Burden {
 
     /// Whether honest work goes on nearly as under the baseline.
     pub(super) fn is_acceptable(&self, baseline: &Burden) -> bool {
+        let usual = baseline.followed_value_per_month.filter(|value| value.low > 0.0);
+        let work = self.followed_value_per_month.zip(usual);
         self.lost_work() <= baseline.lost_work() + MAX_BURDEN
-            && self.value_kept(baseline).is_none_or(|kept| kept >= MIN_VALUE_KEPT)
-    }
-
-    /// Whether the value kept is a little too low, and nothing else speaks against the change.
-    pub(super) fn is_borderline(&self, baseline: &Burden) -> bool {
-        self.lost_work() <= baseline.lost_work() + MAX_BURDEN
-            && self
-                .value_kept(baseline)
-                .is_some_and(|kept| (MIN_VALUE_KEPT - 0.1..MIN_VALUE_KEPT).contains(&kept))
+            && work.is_none_or(|(own, usual)| own.mean >= MIN_VALUE_KEPT * usual.mean)
     }
 
     /// Returns the delivered value as a share of the baseline's; `None` unless the baseline's is

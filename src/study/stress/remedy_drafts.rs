@@ -3,16 +3,19 @@
 //! | weakness | drafts |
 //! |---|---|
 //! | the asker approves, or few do | `approvals` |
-//! | no total; found late, or nothing follows | `spending` |
+//! | no limit that binds | `totals` |
+//! | found late, or nothing follows | `spending` |
 //! | votes are for sale | `votes`, and the approval of a small body |
 //! | rules or members change | [`safeguards`] |
 
 mod approvals;
 mod by_rule;
 mod spending;
+mod totals;
 mod votes;
 
 pub(super) use spending::removes_thieves;
+pub(super) use totals::{open_rings, rings_to_limit};
 
 use super::evolution::{is_overwritten, safeguards};
 use super::rows::Row;

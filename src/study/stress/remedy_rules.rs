@@ -4,31 +4,52 @@
 //!
 //! | weakness | drafts |
 //! |---|---|
-//! | one member can pay | the asker stands aside, or one of the board signs too |
 //! | a stranger can pay | approval by most of a small body or group |
+//! | one or two members can pay | a quorum; the asker stands aside, or one of the board signs too |
 //! | members can amend the rules, use a phase or false names | the safeguard that halves that theft |
-//! | a small ring has no total | a rolling total, with a suspension |
-//! | none of these | an audit |
+//! | the limits allow a small ring half of the money | rolling limits |
+//!
+//! Every remedy also deals with a thief who is found, unless the rules do so already.
 
 use super::burden_checks::UsualBurden;
 use super::evolution::{is_overwritten, safeguards};
 use super::lines::rings::{MAX_RING, Ring, Rings};
-use super::remedy_drafts::Drafter;
+use super::remedy_drafts::{Drafter, open_rings, removes_thieves, rings_to_limit};
 use super::remedy_verdicts::{Counts, N_BRIEF_RUNS};
 use super::successive_halving::Search;
 use super::{
     Amendment, Halt, PlanEvaluator, SearchOptions, TheftBasis, TheftLine, Vulnerabilities,
 };
+use crate::amendments::controls::fits;
 use crate::amendments::identity_checks;
 use crate::runs::variants::Variant;
+use folkmoot_model::control::Silence;
 use folkmoot_model::scenario::Scenario;
 
 const MAX_CHANGES: usize = 2;
+
+/// The days of a rolling limit. A limit only buys time, and a year's can be taken on its first day.
+/// So the year is tried only if honest work can bear no limit for 90 days.
+const DAYS_OF_A_LIMIT: [u32; 2] = [90, 365];
+
+/// The standard deviations by which a limit exceeds what honest members ask for. With less, it
+/// costs up to a seventh of the useful work.
+const MARGIN_OF_A_LIMIT: f64 = 2.0;
+
+/// The quorums to try, each with its words. The lower ones are for a crowd.
+const QUORUMS: [(&str, &str); 3] =
+    [("> 50%", "more than half"), ("25%", "a quarter"), ("10%", "a tenth")];
+
+/// The largest ring against which a quorum is drafted.
+const MAX_RING_WITHOUT_QUORUM: u32 = 2;
 
 /// The changes to recommend, each of which builds on the one before.
 #[derive(Default)]
 pub(super) struct Prescription {
     pub changes: Vec<Amendment>,
+    /// What happens to a thief who is found; `None` if the rules say so already. It counts as none
+    /// of the changes.
+    pub sanction: Option<Amendment>,
     pub runner_up: Option<Amendment>,
     pub counts: Counts,
 }
@@ -44,7 +65,7 @@ struct Prescriber<'s, 'a> {
     lab: &'s mut PlanEvaluator<'a>,
     found: &'s Vulnerabilities,
     terms: &'s SearchOptions,
-    usual_burden: UsualBurden<'s>,
+    usual_burden: UsualBurden,
     /// The rules with the changes so far, and their rings.
     rules: Scenario,
     rings: Rings,
@@ -72,13 +93,10 @@ pub(super) fn prescribe(
 
     // An approval against a stranger also stops one member, so it is drafted first.
     let other_gatekeeper = prescriber.keep_out_strangers()?;
-    let stricter_signature = prescriber.require_a_second_member()?;
+    let stricter_signature = prescriber.require_more_members()?;
     prescriber.close_openings()?;
     prescriber.bound_rings()?;
-    if prescriber.chosen.changes.is_empty() {
-        let audit = prescriber.drafter(&[]).audit();
-        prescriber.adopt(audit.and_then(|it| prescriber.draft(it)))?;
-    }
+    prescriber.chosen.sanction = prescriber.sanction();
 
     if prescriber.chosen.runner_up.is_none() {
         prescriber.chosen.runner_up =
@@ -98,6 +116,14 @@ pub(super) fn amended(scenario: &Scenario, change: &Amendment) -> Option<Scenari
 pub(super) fn is_narrowed(old: &Ring, then: &Rings) -> bool {
     let is_harder = |new: &Ring| new.n_members() > old.n_members() || new.allowed() < old.allowed();
     then.in_place_of(old).all(is_harder)
+}
+
+/// Returns whether other rules narrow a ring, or let it take less at once.
+fn is_slowed(old: &Ring, then: &Rings) -> bool {
+    let at_once =
+        |ring: &Ring| ring.totals.all.iter().map(|it| it.amount).min().unwrap_or(ring.allowed());
+    let mut as_few = then.in_place_of(old).filter(|new| new.n_members() <= old.n_members());
+    as_few.all(|new| new.allowed() < old.allowed() || at_once(new) < at_once(old))
 }
 
 /// Sorts drafts by what their rules allow one member, then two, and so on. Equals keep their order.
@@ -124,13 +150,18 @@ impl<'s> Prescriber<'s, '_> {
         self.found.lines.iter().filter(|line| line.basis == basis).collect()
     }
 
-    /// Applies a change to the rules so far; `None` if it is invalid, adds a warning, or is undone
+    /// Returns whether a change is valid under the rules so far, adds no warning, and is not undone
     /// by one of the scenario's own changes.
+    fn is_advisable(&self, change: &Amendment) -> bool {
+        let [before, after] =
+            [&Amendment::default(), change].map(|it| it.apply_to_scenario(&self.rules));
+        !is_overwritten(&self.rules, change)
+            && before.zip(after).is_some_and(|(before, after)| after.is_advisable(&before))
+    }
+
+    /// Applies a change to the rules so far; `None` unless it is advisable.
     fn draft(&self, change: Amendment) -> Option<Drafted> {
-        let before = Amendment::default().apply_to_scenario(&self.rules)?;
-        if is_overwritten(&self.rules, &change)
-            || !change.apply_to_scenario(&self.rules)?.is_advisable(&before)
-        {
+        if !self.is_advisable(&change) {
             return None;
         }
 
@@ -202,6 +233,44 @@ impl<'s> Prescriber<'s, '_> {
 
         let draft = self.draft(self.drafter(&[]).recusal_of(&rings)?)?;
         rings.iter().any(|old| is_narrowed(old, &draft.rings)).then_some(draft.change)
+    }
+
+    /// Adopts a quorum and a second member, as far as they are needed, as one change. Returns the
+    /// result of `require_a_second_member`.
+    fn require_more_members(&mut self) -> Result<Option<Amendment>, Halt> {
+        let n_earlier = self.chosen.changes.len();
+        self.require_a_quorum()?;
+
+        let mut clauses = self.chosen.changes.split_off(n_earlier);
+        let stricter_signature = self.require_a_second_member()?;
+        clauses.extend(self.chosen.changes.split_off(n_earlier));
+        self.chosen
+            .changes
+            .extend(clauses.into_iter().reduce(|one, next| one.together_with(&next)));
+        Ok(stricter_signature)
+    }
+
+    /// Adopts the highest bearable quorum under which one or two members need more to pay, if they
+    /// can pay today because few others take part.
+    fn require_a_quorum(&mut self) -> Result<(), Halt> {
+        let rings = self.rings.clone();
+        let mut few = open_rings(&rings, self.found.at_stake);
+        few.retain(|it| {
+            it.payers.silence == Some(Silence::NoVote) && it.n_members() <= MAX_RING_WITHOUT_QUORUM
+        });
+
+        for quorum in QUORUMS {
+            let draft =
+                self.drafter(&[]).quorum_against(&few, quorum).and_then(|it| self.draft(it));
+            let Some(draft) = draft.filter(|it| few.iter().any(|old| is_narrowed(old, &it.rings)))
+            else {
+                break;
+            };
+            if self.adopt(Some(draft))? {
+                break;
+            }
+        }
+        Ok(())
     }
 
     /// Adopts a recusal or a second signature so that no member can pay alone. If a signature is
@@ -296,25 +365,40 @@ impl<'s> Prescriber<'s, '_> {
     }
 
     fn bound_rings(&mut self) -> Result<(), Halt> {
-        let mut open = self.rings.all.clone();
-        open.retain(|it| it.n_members() <= MAX_RING && has_no_total(it));
-        let kinds: Vec<String> = open.iter().map(|ring| ring.kind.clone()).collect();
+        let rings = self.rings.clone();
+        let open = rings_to_limit(&rings, self.found.at_stake);
 
-        // A vote beyond the total bounds nothing if as few members can win it.
-        let most = open.iter().map(Ring::n_members).max().unwrap_or(0);
+        // A vote beyond the limit bounds nothing if as few members can win it.
         let is_still_open = |ring: &Ring| {
-            kinds.contains(&ring.kind) && ring.n_members() <= most && has_no_total(ring)
+            has_no_total(ring)
+                && open.iter().any(|it| it.kind == ring.kind && ring.n_members() <= it.n_members())
         };
 
-        let drafter = self.drafter(&kinds);
-        let mut drafts = Vec::new();
-        for total in drafter.rolling_totals() {
-            // A suspension can have a flaw of its own, such as leaving nobody to sign.
-            let draft = self.draft(drafter.with_suspension(&total)).or_else(|| self.draft(total));
-            drafts.extend(draft.filter(|it| !it.rings.all.iter().any(is_still_open)));
+        for days in DAYS_OF_A_LIMIT {
+            if !fits(&self.rules, 2 * days) {
+                break;
+            }
+
+            let totals = self.drafter(&[]).totals_against(&rings, days, MARGIN_OF_A_LIMIT);
+            let mut drafts: Vec<Drafted> =
+                totals.into_iter().filter_map(|it| self.draft(it)).collect();
+            drafts.retain(|draft| !draft.rings.all.iter().any(is_still_open));
+            drafts.retain(|draft| open.iter().any(|old| is_slowed(old, &draft.rings)));
+            if drafts.is_empty() || self.adopt_tightest(drafts)? {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns what should happen to a thief who is found; `None` if the rules remove one already.
+    fn sanction(&self) -> Option<Amendment> {
+        if removes_thieves(&self.rules) {
+            return None;
         }
 
-        self.adopt_tightest(drafts)?;
-        Ok(())
+        // A suspension can have a flaw of its own, such as leaving nobody to sign.
+        let drafter = self.drafter(&[]);
+        [drafter.suspension(), drafter.ban()].into_iter().find(|it| self.is_advisable(it))
     }
 }

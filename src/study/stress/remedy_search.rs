@@ -10,8 +10,8 @@ use super::remedy_verdicts::{Counts, Judge};
 use super::rows::Row;
 use super::successive_halving::{Contender, Search};
 use super::{
-    Amendment, Halt, InterimRemedy, Plan, PlanEvaluator, Remedies, SearchOptions, Vulnerabilities,
-    remedy_drafts, under_attack,
+    Amendment, Halt, InterimRemedy, Plan, PlanEvaluator, Remedies, Remedy, SearchOptions,
+    TheftLine, Vulnerabilities, remedy_drafts, under_attack,
 };
 use folkmoot_model::scenario::Scenario;
 
@@ -21,6 +21,9 @@ const N_SCREENING_RUNS: u64 = 6;
 /// The most drafts that are tested against all named attacks. Screening flatters a draft, so the
 /// leading draft may fail that test.
 const MAX_ATTACKED: usize = 3;
+
+/// A theft of more than this share of the money calls for a remedy, even if none is known.
+const MAX_SMALL_THEFT: f64 = 0.25;
 
 /// A change, with the best attacks that are known against it.
 struct Candidate {
@@ -93,32 +96,61 @@ fn by_rule(
     judge: &Judge,
     on_first: &dyn Fn(&Remedies),
 ) -> Result<Remedies, Halt> {
-    let Prescription { changes, runner_up, mut counts } =
+    let Prescription { mut changes, sanction, runner_up, mut counts } =
         prescribe(lab, judge.scenario, judge.terms, judge.found)?;
-    let Some(whole) = changes.iter().cloned().reduce(|first, next| first.followed_by(&next)) else {
-        return Ok(judge.report(Vec::new(), counts));
+    let Some(last) = changes.pop() else {
+        return without_change(lab, judge, sanction, counts);
     };
-    counts.n_pairs = changes.len() - 1;
+    counts.n_pairs = changes.len();
+
+    let with_sanction = |change: &Amendment| {
+        sanction.as_ref().map_or(change.clone(), |it| change.together_with(it))
+    };
+    let first = with_sanction(changes.first().unwrap_or(&last));
+    let whole = changes.first().map_or(first.clone(), |it| it.followed_by(&with_sanction(&last)));
 
     // The climb takes long, so the first change is judged without it and shown meanwhile.
     let mut listed = Vec::new();
     if judge.terms.runs > 0 {
-        listed.extend(judge.verdict_from_lines(lab, &changes[0], 0)?);
+        listed.extend(judge.verdict_from_lines(lab, &first, 0)?);
         on_first(&judge.report(listed.clone(), counts.clone()));
-        listed.retain(|first| first.change != whole);
+        listed.retain(|it| it.change != whole);
     }
 
     let verdict = judge.verdict_from_lines(lab, &whole, judge.terms.runs / 2)?;
     if verdict.as_ref().is_some_and(|it| it.raises_a_theft(judge.found.at_stake)) {
         // The first change may still help by itself.
-        if listed.is_empty() && changes[0] != whole {
-            listed.extend(judge.verdict_from_lines(lab, &changes[0], 0)?);
+        if listed.is_empty() && first != whole {
+            listed.extend(judge.verdict_from_lines(lab, &first, 0)?);
         }
-        counts.backfires = changes.last().cloned();
+        counts.backfires = Some(last);
     }
 
     listed.extend(verdict);
     Ok(Remedies { runner_up, ..judge.report(listed, counts) })
+}
+
+/// Reports on rules for which no change was chosen. A sanction alone is recommended if it helps.
+fn without_change(
+    lab: &mut PlanEvaluator,
+    judge: &Judge,
+    sanction: Option<Amendment>,
+    mut counts: Counts,
+) -> Result<Remedies, Halt> {
+    let found = judge.found;
+    let most = found.lines.iter().map(TheftLine::taken).fold(0.0, f64::max);
+    let has_no_weakness = counts.n_tried == 0 && most <= MAX_SMALL_THEFT * found.at_stake;
+
+    let mut listed = Vec::new();
+    if let Some(sanction) = &sanction {
+        counts.n_tried += 1;
+        listed.extend(judge.verdict_from_lines(lab, sanction, judge.terms.runs / 2)?);
+        listed.retain(Remedy::has_gain);
+    }
+
+    let report = judge.report(listed, counts);
+    let sanction = sanction.filter(|_| report.recommended().is_none());
+    Ok(Remedies { has_no_weakness, sanction, ..report })
 }
 
 fn by_screening(
@@ -163,7 +195,7 @@ fn screen(
     let Judge { scenario, terms, found, .. } = *judge;
     let today = judge.losses();
     let ring_size = found.holes.iter().find(|it| it.row == Row::More).map(|it| it.n_members);
-    let mut usual_burden = UsualBurden::of(lab, scenario)?;
+    let usual_burden = UsualBurden::of(lab, scenario)?;
 
     let mut field = Vec::new();
     for change in remedy_drafts::draft(scenario, terms.goal, found) {

@@ -89,6 +89,8 @@ impl<'s> Judge<'s> {
             runner_up: None,
             too_costly: counts.too_costly,
             backfires: counts.backfires,
+            has_no_weakness: false,
+            sanction: None,
         }
     }
 

@@ -107,11 +107,11 @@ fn no_public_item_is_added_by_accident() {
         format!("{name} {}\n", count_file(&folder.join("lib.rs"), &folder))
     });
     expect![[r#"
-        base 1780
+        base 1783
         parser 1332
-        engine 1375
+        engine 1376
         model 206
-        study 2059
+        study 2060
         records 209
         validate 59
         folkmoot 432

@@ -225,21 +225,21 @@ fn a_comparison_reads_in_plain_words() {
                              decide within 7 days by a majority; at  decide within 7 days by a majority; at
                              least half of all votes must be cast.   least half of all votes must be cast.
 
-        Risk of misuse (rules)           Now ──────────────────────  Proposed ─────────────────
-         Fewest who can pay themselves   Operational, above €10 000  Operational, above €10 000
-         – against all others            7 people                    same
-         – if others are silent or away  4 or fewer                  same
-         Their limit in an average year  no limit                    same
+        Risk of misuse (rules)           Now ───────────────────────────────────  Proposed ─────────────────
+         Fewest who can pay themselves   Operational, above €10 000               Operational, above €10 000
+         – against all others            7 people, such as all four of the core   same
+                                         team and three of the funders
+         – if others are silent or away  2 people                                 same
+         Their limit in an average year  no limit                                 same
         ! Now and proposed: all four of the core team could split a larger sum into requests of €10 000
           (operational; no limit).
 
         Votes needed
-         How many must take part, can pass or can block is unchanged at every step (Operational, above
-         €10 000).
+         How many must vote, can pass or can block is unchanged at every step (Operational, above €10 000).
 
         Votes at each step (rules)       Now ─────────────────────────────────────────────────────  Proposed
          Operational, above €10 000      Core team   Funders: objection                    Funders
-         Must take part (quorum)         no minimum  –                                     3        same
+         Fewest who must vote            no minimum  –                                     3        same
          Yes votes to pass, if all vote  4 of 4      –                                     4 of 6   same
          – at the lowest turnout         1           –                                     2        same
          Votes against that block it     1           2 of 6, unless overruled; then the    3        same

@@ -33,6 +33,7 @@ mod stress_evolution;
 mod stress_interrupted;
 mod stress_lines;
 mod stress_remedies;
+mod stress_remedy_laws;
 mod stress_routes;
 mod stress_sums;
 mod summarize;

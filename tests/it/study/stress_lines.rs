@@ -5,7 +5,7 @@ use folkmoot::control::procedures;
 use folkmoot::scenario::Scenario;
 use folkmoot::stress::TheftBasis::{Deception, Rules, Search, Silence, ThinMeeting};
 use folkmoot::stress::{
-    LineComparison, PlanEvaluator, Remedy, Row, SearchOptions, TheftBasis, TheftLine,
+    LineComparison, PlanEvaluator, Remedies, Remedy, Row, SearchOptions, TheftBasis, TheftLine,
     Vulnerabilities, find_attacks, remedies,
 };
 use std::sync::atomic::AtomicBool;
@@ -60,9 +60,13 @@ fn line(edits: &[(&str, &str)], kinds: &[&str], basis: TheftBasis) -> TheftLine 
     wanted.unwrap_or_else(|| panic!("only {all:?} with {edits:?}"))
 }
 
-pub(super) fn recommended(scenario: &Scenario) -> Remedy {
+pub(super) fn prescribed(scenario: &Scenario) -> Remedies {
     let found = remedies(&mut lab(scenario), scenario, &terms(scenario), &find(scenario));
-    found.expect("it ends").and_then(|it| it.recommended().cloned()).expect("some change helps")
+    found.expect("it ends").expect("somebody can attack")
+}
+
+pub(super) fn recommended(scenario: &Scenario) -> Remedy {
+    prescribed(scenario).recommended().cloned().expect("some change helps")
 }
 
 #[test]
@@ -178,10 +182,7 @@ fn a_flood_buries_a_theft_and_is_not_called_alone() {
         "s",
     ]);
 
-    assert!(
-        screen.contains("if the others do not vote") && !screen.contains(", alone"),
-        "{screen}"
-    );
+    assert!(screen.contains("if few others take part") && !screen.contains(", alone"), "{screen}");
     assert!(place.rows("s/lines.csv")[0]["taken"].parse::<f64>().unwrap() > 80_000.0, "{screen}");
 }
 
@@ -283,7 +284,7 @@ fn an_asker_stands_aside_where_others_can_sign() {
     let remedy =
         recommended(&edited(HALL, &[("decisions.projects.route.board.council.approvals", "1")]));
     let paths: Vec<&str> = remedy.change.edits.iter().map(|(path, _)| path.as_str()).collect();
-    assert_eq!(paths[..2], ["decisions.bills.route.+", "decisions.projects.route.board.recuse"]);
+    assert_eq!(paths[..2], ["decisions.bills.route", "decisions.projects.route.board.recuse"]);
     assert_eq!(remedy.fewest_to_halt.unwrap().who, "the treasurer");
 }
 

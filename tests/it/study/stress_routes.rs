@@ -164,7 +164,8 @@ fn a_sole_signer_gets_a_second_signature_and_is_told_who_could_then_halt_the_wor
     let signature = &found["remedies"]["changes"][0];
     assert_eq!(
         signature["change"]["words"],
-        "each operational request also needs the signature of the board"
+        "each operational request also needs the signature of the board; whoever is found stealing \
+         may ask for no more money and is suspended for 180 days"
     );
 
     assert_eq!(found["attacks"]["holes"][0]["signs_alone"], true);

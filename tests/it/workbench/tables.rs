@@ -111,8 +111,8 @@ fn pasted_bylaws_are_read_back_as_they_were_meant() {
             "Contract: Board: two sign",
             "Budget: Board: majority",
             "Policy: Board: three sign",
-            "Bylaws: Full members: two thirds within 7 days, quorum 10 %",
-            "Expel a member: Board: two thirds",
+            "Bylaws: Full members: two thirds of those voting within 7 days, quorum 10 %",
+            "Expel a member: Board: two thirds of those voting",
             "Remove from Board: Full members: majority within 7 days, quorum 10 %",
         ]
     );

@@ -12,6 +12,9 @@
 //! seats and weight for each stage, or for each group where a stage counts groups. `stage_outcome`
 //! turns a tally into a stage's ending, with `judges` for objections that are ruled on.
 //!
+//! `ways` builds the games of a ring, one for each set of spending limits. In those, `low_turnout`
+//! lets the others stay out.
+//!
 //! `request_game` adds the right to propose and the elections that fill seats. `quick_shapley`
 //! computes its Shapley values cheaply enough for every run: counted in `shapley_table`, or for
 //! very large games sampled in `blocked_orders`.
@@ -26,16 +29,19 @@
 mod bdd;
 mod blocked_orders;
 mod judges;
+mod low_turnout;
 mod quick_shapley;
 mod request_game;
 mod sampling;
 mod shapley_table;
 mod smallest_coalition;
 mod stage_outcome;
+mod ways;
 
 pub use quick_shapley::QuickShapley;
 pub use request_game::{ElectedSeats, RequestGame, Rights};
 pub use stage_outcome::{Assembly, Participants, Seating};
+pub use ways::{Others, WayEnd, Ways};
 
 use super::{Acts, Estimate, Method};
 use crate::random::Stream;
@@ -218,10 +224,24 @@ impl Compound {
             n_counters: 0,
         };
         let first_step = builder.add_step(begin(route, cost))?;
-        let (parties, votes) = votes_by_party(builder.contributions);
-        let mut full_tally = vec![Side::default(); builder.n_counters];
+        Ok(Compound::of_parts(
+            builder.stages,
+            first_step,
+            builder.contributions,
+            builder.n_counters,
+        ))
+    }
+
+    fn of_parts(
+        stages: Vec<(GameStage, [Successor; 3])>,
+        first_step: Successor,
+        contributions: Vec<(PartyId, (usize, Side))>,
+        n_counters: usize,
+    ) -> Compound {
+        let (parties, votes) = votes_by_party(contributions);
+        let mut full_tally = vec![Side::default(); n_counters];
         votes.iter().for_each(|votes| add_votes(&mut full_tally, votes, true));
-        Ok(Compound { stages: builder.stages, first_step, parties, votes, full_tally })
+        Compound { stages, first_step, parties, votes, full_tally }
     }
 
     /// Why a route that accepts nothing is no game.

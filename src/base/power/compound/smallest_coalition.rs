@@ -6,6 +6,7 @@
 //! choice.
 
 use super::{Compound, add_tallies, subtract_tallies};
+use crate::format::distinct;
 use crate::power::Acts;
 use crate::rules::Side;
 use crate::rules::quorum::least;
@@ -23,8 +24,10 @@ impl Compound {
     /// Returns the smallest coalition found for which [`Compound::can`] holds, in order of id, and
     /// whether it is proven that none is smaller.
     pub fn smallest(&self, acts: Acts) -> (Vec<PartyId>, bool) {
-        let stages = self.stages.iter().map(|(hurdle, _)| hurdle.counters.clone());
+        // A stage can stand at several places of a ring's game.
+        let stages = distinct(self.stages.iter().map(|(hurdle, _)| hurdle.counters.clone()));
         let guesses = stages
+            .into_iter()
             .chain((self.stages.len() > 1).then_some(0..self.full_tally.len()))
             .map(|counters| self.greedy_coalition(acts, &counters));
         let best_coalition = guesses.min_by_key(Vec::len).expect("a game has a stage");
@@ -45,6 +48,8 @@ impl Compound {
                 || chains
                     .as_ref()
                     .is_some_and(|chains| search.branch(chains, &nobody, &self.full_tally));
+        let is_proven = is_proven && !self.stages.iter().any(|(hurdle, _)| hurdle.omits_quorums());
+
         search.best_coalition.sort_unstable();
         (search.best_coalition.iter().map(|player| self.parties[*player]).collect(), is_proven)
     }

@@ -3,9 +3,10 @@
 
 use super::add_votes;
 use super::judges::Judges;
+use super::low_turnout::LowTurnout;
 use super::shapley_table::ln_choose;
 use crate::math;
-use crate::power::Seat;
+use crate::power::{MeetingTerms, Seat, VotingBody};
 use crate::rules::election::Election;
 use crate::rules::quorum::least;
 use crate::rules::route::{Decider, Judge};
@@ -93,6 +94,10 @@ pub(super) struct GameStage {
     pub n_players: u32,
     /// The stage's endings as support grows from nobody to all; `None` where it stays open.
     pub endings: Vec<Option<Ending>>,
+    /// What else can happen if the others stay out; `None` if they all take part.
+    low_turnout: Option<LowTurnout>,
+    /// Whether this is no stage, but the coalition's choice between its first two successors.
+    is_choice: bool,
 }
 
 impl GameStage {
@@ -104,8 +109,45 @@ impl GameStage {
         first: usize,
         votes: &mut Vec<(PartyId, (usize, Side))>,
     ) -> Result<GameStage, &'static str> {
+        GameStage::build(stage, participants, first, votes, false)
+    }
+
+    /// Builds a stage as [`GameStage::new`] does, in which the others may also stay out.
+    pub(super) fn with_low_turnout(
+        stage: &Stage,
+        participants: &Participants,
+        meeting: Option<MeetingTerms>,
+        first: usize,
+        votes: &mut Vec<(PartyId, (usize, Side))>,
+    ) -> Result<GameStage, &'static str> {
+        let mut hurdle = GameStage::build(stage, participants, first, votes, true)?;
+        if stage.asks_nobody() {
+            return Ok(hurdle);
+        }
+
+        let all = sum_sides(&hurdle.electorate);
+        let seats = participants.assembly.seats.iter().take(all.seats as usize);
+        let body = VotingBody { stage: stage.clone(), all, meeting };
+        hurdle.low_turnout = Some(LowTurnout::new(body, seats.map(|it| it.1.weight).collect()));
+        Ok(hurdle)
+    }
+
+    /// Returns the coalition's free choice between two ways, which comes with some stage.
+    pub(super) fn choice(stage: &Stage) -> GameStage {
+        GameStage { is_choice: true, ..GameStage::plain(stage, Vec::new(), 0) }
+    }
+
+    /// Builds a stage. Unless it `keeps_all_measures`, its counters omit what cannot matter while
+    /// everybody takes part.
+    fn build(
+        stage: &Stage,
+        participants: &Participants,
+        first: usize,
+        votes: &mut Vec<(PartyId, (usize, Side))>,
+        keeps_all_measures: bool,
+    ) -> Result<GameStage, &'static str> {
         let assembly = &participants.assembly;
-        let waits = stage.mechanism.asks() == Asks::Nothing;
+        let waits = stage.asks_nobody();
         let counts_groups = !waits && stage.mechanism.play()? != GameForm::Seats;
         let seats = if waits { &[][..] } else { &assembly.seats };
         let counter = |seat: &Seat| if counts_groups { seat.group } else { 0 };
@@ -130,7 +172,12 @@ impl GameStage {
             counts_groups,
             ..GameStage::plain(stage, electorate, first)
         };
-        let [mut by_heads, mut by_weight] = hurdle.relevant_measures();
+        let [mut by_heads, mut by_weight] = if keeps_all_measures && hurdle.seating == Seating::Own
+        {
+            [true; 2]
+        } else {
+            hurdle.relevant_measures()
+        };
 
         let places = match &hurdle.seating {
             Seating::Own => None,
@@ -225,6 +272,8 @@ impl GameStage {
             is_by_chance: false,
             n_players: 0,
             endings: Vec::new(),
+            low_turnout: None,
+            is_choice: false,
         }
     }
 
@@ -254,6 +303,43 @@ impl GameStage {
     /// Returns the probability that a coalition carries the proposal from this stage on, given that
     /// probability `after` each ending.
     pub(crate) fn chance(&self, tally: &[Side], lot: PanelDraw, after: [f64; 3]) -> f64 {
+        if self.is_choice {
+            return after[0].max(after[1]);
+        }
+        let against_all = self.chance_against_all(tally, lot, after);
+        let Some(low) = &self.low_turnout else { return against_all };
+
+        let unsupported = low.unsupported.iter().map(|ending| after[*ending as usize]);
+        let best = unsupported.fold(against_all, f64::max);
+        let passed = after[Ending::Pass as usize];
+        if passed > best && self.can_pass_unopposed(low, tally) { passed } else { best }
+    }
+
+    /// Returns whether a coalition passes at some turnout of the others, whoever is drawn.
+    fn can_pass_unopposed(&self, low: &LowTurnout, tally: &[Side]) -> bool {
+        let own = &tally[self.counters.start..][..self.electorate.len()];
+        if self.counts_groups {
+            return self.ending_of(own, false) == Some(Ending::Pass);
+        }
+
+        let mut yes = own[0];
+        if let Seating::Panel(size) = self.seating {
+            let seats = size.saturating_sub(self.n_players.saturating_sub(yes.seats));
+            let each = self.electorate[0].weight.0 / u64::from(size);
+            yes = Side { seats, weight: Weight(each * u64::from(seats)) };
+        }
+        low.can_pass(yes, self.appeal != Appeal::Nobody)
+    }
+
+    /// Returns whether opponents who complete a quorum are left out of account. They are where a
+    /// stage counts groups.
+    pub(super) fn omits_quorums(&self) -> bool {
+        self.counts_groups
+            && self.low_turnout.is_some()
+            && self.stage.mechanism.asks() == Asks::Ballot
+    }
+
+    fn chance_against_all(&self, tally: &[Side], lot: PanelDraw, after: [f64; 3]) -> f64 {
         // A coalition may hold back, and so get any ending that less support would.
         let best = |own: Option<Ending>| {
             let lesser =
@@ -374,10 +460,15 @@ impl GameStage {
     /// Returns how the stage finally ends with the given support in each counter, while all others
     /// refuse or object.
     fn ending_for_support(&self, in_favour: &[Side]) -> Option<Ending> {
+        self.ending_of(in_favour, true)
+    }
+
+    /// Returns how the stage finally ends with some support, if the others oppose it or stay out.
+    fn ending_of(&self, in_favour: &[Side], are_others_against: bool) -> Option<Ending> {
         let objects = matches!(self.stage.mechanism.asks(), Asks::Objection | Asks::Consent);
         let split = |electorate: Side, approvals: Side| {
-            let against = electorate - approvals;
             let nobody = Side::default();
+            let against = if are_others_against { electorate - approvals } else { nobody };
             let (objections, refusals) =
                 if objects { (against, nobody) } else { (nobody, against) };
             GroupFacts { electorate, objections, approvals, refusals }

@@ -31,7 +31,8 @@ pub(crate) fn in_few_words(vote: &Vote, article: &Article) -> String {
     let mut words = match vote.majority {
         Majority::Half => "majority".to_owned(),
         Majority::Above(share) => above(share),
-        Majority::AtLeast(share) => part(share),
+        Majority::AtLeast(share) if share.num == share.den => "no vote against".to_owned(),
+        Majority::AtLeast(share) => part(share) + " of those voting",
         Majority::AboveOfCast(share) => above(share) + " of the ballots",
         Majority::AtLeastOfCast(share) => part(share) + " of the ballots",
         Majority::AboveOfAll(share) => above(share) + " of all",

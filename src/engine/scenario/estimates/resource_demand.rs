@@ -39,7 +39,7 @@ const BYTES_PER_READER_SLOT: f64 = 20.0;
 const BYTES_PER_QUEUED_READ: f64 = 60.0;
 /// Bytes for each party, per body and weighting in which it may have a seat.
 const BYTES_PER_SEAT: f64 = 16.0;
-const BYTES_PER_PROPOSAL: f64 = 250.0;
+const BYTES_PER_PROPOSAL: f64 = 300.0;
 /// Bytes for each proposal while it is open.
 const BYTES_PER_OPEN_PROPOSAL: f64 = 1.5e3;
 /// Bytes for each metric at each reporting date.

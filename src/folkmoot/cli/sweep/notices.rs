@@ -106,7 +106,10 @@ pub(super) fn explain_fixed_power(request: &SweepRequest, survey: &Survey) -> Ve
         // Those who gain, such as one member of an elected board, are then no side.
         Some(_) if !survey.has_contested_side() => return Vec::new(),
         Some(_) => "A stricter quorum adds less than five points to what each side can stop.",
-        None => "What each side can stop moves by less than five points.",
+        None if survey.has_distorted_power() => {
+            "What each side can stop changes by less than five points, wherever requests pass."
+        }
+        None => "What each side can stop changes by less than five points.",
     };
     vec![finding.to_owned()]
 }

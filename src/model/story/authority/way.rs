@@ -187,10 +187,10 @@ pub(super) fn marked(ways: &[Way]) -> Vec<Vec<Cell>> {
     [ways[0].cells(&ways[1..])].into_iter().chain(later).collect()
 }
 
-/// Returns a row's ways in short, compared like [`marked`].
+/// Returns a row's ways in short. Each is compared with all, so that a rule which one amendment
+/// drops still stands under another that keeps it.
 pub(super) fn shortened(ways: &[Way]) -> Vec<ShortWay> {
-    let later = ways[1..].iter().map(|way| way.in_short(&ways[..1]));
-    [ways[0].in_short(&ways[1..])].into_iter().chain(later).collect()
+    ways.iter().map(|way| way.in_short(ways)).collect()
 }
 
 fn terms_of(scenario: &Scenario, stage: &Stage) -> Terms {

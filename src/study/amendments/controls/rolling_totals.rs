@@ -1,67 +1,205 @@
-//! Drafts the rolling totals that `stress` recommends against a small ring.
+//! Drafts rolling spending limits, for kinds of decision and for the bodies that have the last
+//! word. A rolling limit cannot be taken twice at the turn of a period.
 
-use super::{Amendment, Demand, paying_kinds, rounded_up};
-use folkmoot_base::format::{self, list};
+use super::{Amendment, approved_by, paying_kinds, rounded_up};
+use crate::amendments::steps::{appended, named_stage};
+use crate::command_line::Edit;
+use folkmoot_base::format::{self, distinct, list};
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::text::is_plural;
-use folkmoot_base::units::BodyId;
-use folkmoot_model::scenario::{BodyKind, Kind, Scenario, Source};
+use folkmoot_base::units::{BodyId, Money};
+use folkmoot_model::scenario::{BodyKind, Kind, Limit, NONE, Scenario};
 
-/// Drafts a rolling spending total for each of `kinds` that has no limit per period. A rolling
-/// total cannot be taken twice at the turn of a period.
-pub(crate) fn rolling_total(
-    scenario: &Scenario,
-    kinds: &[&Kind],
-    days: u32,
-    margin: f64,
-) -> Option<Amendment> {
-    let holders = paying_kinds(scenario);
-    let mut amounts = Vec::new();
-    let mut edits = Vec::new();
-    for kind in kinds.iter().filter(|kind| kind.limit.is_none_or(|it| it.period().is_none())) {
-        let path = format!("decisions.{}", kind.name);
-        let holder = holders.iter().find(|it| it.path == path)?;
-        let amount = holder.demand.within(days.into(), margin);
+/// A limit replaces one that allows all the money if it allows at most this share of that at once.
+const MAX_SHARE_AT_ONCE: f64 = 0.75;
 
-        let row = if holders.len() > 1 {
-            let name = scenario.called(&kind.name);
-            if is_plural(&name) { format!(" for {name}") } else { format!(" for {name} requests") }
-        } else {
-            String::new()
-        };
-        amounts.push(format::money(&scenario.currency, amount) + &row);
-        edits.push((format!("{path}.limit.amount"), amount.major().to_string()));
-        edits.push((format!("{path}.limit.within"), format!("\"{days} days\"")));
-    }
-    if edits.is_empty() {
-        return None;
-    }
-
-    let amounts = list(&amounts);
-    Some(Amendment::with_edits(
-        format!("spending in any {days} days is limited to {amounts}, with no exception"),
-        edits,
-    ))
+/// The terms on which limits are drafted.
+#[derive(Clone, Copy)]
+pub(crate) struct RollingTotals<'s> {
+    pub scenario: &'s Scenario,
+    pub days: u32,
+    /// The standard deviations by which a limit exceeds what honest members ask for.
+    pub margin: f64,
+    /// All the money of a run, in major units.
+    pub at_stake: f64,
 }
 
-/// Drafts one rolling total for all that a body approves; `None` if it has a limit, or is a cell.
-pub(crate) fn rolling_total_of_body(
-    scenario: &Scenario,
-    id: BodyId,
-    days: u32,
-    margin: f64,
-) -> Option<Amendment> {
-    let body = &scenario.bodies[id.idx()];
-    if body.limit.is_some() || body.kind == BodyKind::Cell {
-        return None;
+/// A body that is to get a limit.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct BodyTotal {
+    pub body: BodyId,
+    /// The body that decides beyond the limit; `None` if there is no exception.
+    pub beyond: Option<BodyId>,
+    /// The least amount, for a body to which no honest request comes.
+    pub at_least: Money,
+}
+
+impl RollingTotals<'_> {
+    /// Drafts a limit for each of some kinds; `None` if each has one that is as tight.
+    pub(crate) fn of_kinds(self, kinds: &[&Kind]) -> Option<Amendment> {
+        let scenario = self.scenario;
+        let holders = paying_kinds(scenario);
+
+        let mut amounts = Vec::new();
+        let mut edits = Vec::new();
+        for kind in kinds {
+            let path = format!("decisions.{}", kind.name);
+            let holder = holders.iter().find(|it| it.path == path)?;
+            let amount = rounded_up(holder.demand.within(self.days.into(), self.margin));
+            if !self.is_tighter(amount, kind.limit) {
+                continue;
+            }
+
+            let name = scenario.called(&kind.name);
+            let row = match holders.len() {
+                1 => String::new(),
+                _ if is_plural(&name) => format!(" for {name}"),
+                _ => format!(" for {name} requests"),
+            };
+            amounts.push(format::money(&scenario.currency, amount) + &row);
+            edits.extend(self.edits(&path, amount, kind.limit));
+        }
+
+        let words = format!(
+            "spending in any {} days is limited to {}, with no exception",
+            self.days,
+            list(&amounts)
+        );
+        (!edits.is_empty()).then(|| Amendment::with_edits(words, edits))
     }
 
-    let approves = |it: &Source| scenario.approver(it, rounded_up(it.cost.median())) == Some(id);
-    let amount = Demand::of(scenario, approves)?.within(days.into(), margin);
-    let words = format!(
-        "the {} may approve a total of {} in any {days} days, for all kinds of spending together and with no exception",
-        scenario.called(&body.name),
-        format::money(&scenario.currency, amount)
-    );
-    let limit = format!("{{ amount = {}, within = \"{days} days\" }}", amount.major());
-    Some(Amendment::new(words, format!("bodies.{}.limit", body.name), limit))
+    /// Drafts a limit for each of some bodies, sized to the rows on which it has the last word.
+    /// Returns `None` if each is a cell, approves nothing, or has a limit that is as tight.
+    pub(crate) fn of_bodies(self, totals: &[BodyTotal]) -> Option<Amendment> {
+        let scenario = self.scenario;
+        let mut clauses = Vec::new();
+        let mut edits = Vec::new();
+        for total in totals {
+            let body = &scenario.bodies[total.body.idx()];
+            let usual = approved_by(scenario, total.body).within(self.days.into(), self.margin);
+            let amount = rounded_up(usual.max(total.at_least.major()));
+            if body.kind == BodyKind::Cell
+                || amount <= Money(1)
+                || !self.is_tighter(amount, body.limit)
+            {
+                continue;
+            }
+
+            let path = format!("bodies.{}", body.name);
+            edits.extend(self.edits(&path, amount, body.limit));
+            let mut excess = "with no exception".to_owned();
+            if let Some(higher) = total.beyond.or_else(|| self.present_referral(total.body)) {
+                if body.limit.is_none_or(|it| it.beyond.is_none()) {
+                    let (step, added) = self.step_beyond(total.body, higher);
+                    edits.push((
+                        format!("{path}.limit.beyond"),
+                        toml::Value::from(step).to_string(),
+                    ));
+                    edits.extend(added);
+                }
+                let higher = self.present_referral(total.body).unwrap_or(higher);
+                excess = format!("and beyond that the {} must approve", self.name(higher));
+            }
+
+            clauses.push(format!(
+                "the {} may approve a total of {} in any {} days, {excess}",
+                self.name(total.body),
+                format::money(&scenario.currency, amount),
+                self.days
+            ));
+        }
+        (!edits.is_empty()).then(|| Amendment::with_edits(clauses.join("; "), distinct(edits)))
+    }
+
+    fn name(self, body: BodyId) -> String {
+        self.scenario.called(&self.scenario.bodies[body.idx()].name)
+    }
+
+    /// Returns whether an amount for these days allows less than a present limit. One that allows
+    /// all the money still slows a theft, so it must also allow more at once.
+    fn is_tighter(self, amount: Money, present: Option<Limit>) -> bool {
+        let Some((old, old_days)) = present.and_then(|it| Some((it.amount?, it.period_days()?)))
+        else {
+            return true;
+        };
+
+        let horizon = self.scenario.clock.days(self.scenario.horizon);
+        let in_run = |amount: Money, days: f64| amount.major() * (horizon / days).ceil();
+        let old_in_run = in_run(old, old_days);
+        in_run(amount, self.days.into()) < old_in_run
+            || old_in_run >= self.at_stake && amount.major() <= MAX_SHARE_AT_ONCE * old.major()
+    }
+
+    /// Returns the edits that give the owner of `path` this amount in the place of any other. A
+    /// limit on one request stays.
+    fn edits(self, path: &str, amount: Money, present: Option<Limit>) -> Vec<Edit> {
+        let mut terms = vec![
+            ("amount", amount.major().to_string()),
+            ("within", format!("\"{} days\"", self.days)),
+        ];
+        if let Some(limit) = present {
+            let replaced = [
+                ("every", limit.every.is_some()),
+                ("per", limit.per.is_some()),
+                ("year_starts", limit.year_starts.is_some()),
+            ];
+            terms.extend(replaced.iter().filter(|it| it.1).map(|it| (it.0, NONE.to_owned())));
+
+            // Each member's amount shrinks with the period.
+            if let Some((each, days)) = limit.per_member.zip(limit.period_days()) {
+                let share = (f64::from(self.days) / days).min(1.0);
+                terms.push(("per_member", rounded_up(each.major() * share).major().to_string()));
+            }
+        }
+        terms.into_iter().map(|(key, value)| (format!("{path}.limit.{key}"), value)).collect()
+    }
+
+    /// Returns the body that already decides beyond the limit of a body.
+    fn present_referral(self, body: BodyId) -> Option<BodyId> {
+        self.kinds_of(body).find_map(|kind| {
+            let own = kind.route.iter().find(|it| it.decider == Decider::Body(body))?;
+            match kind.route[own.beyond?.idx()].decider {
+                Decider::Body(higher) => Some(higher),
+                Decider::OwnCell | Decider::Nobody => None,
+            }
+        })
+    }
+
+    /// Returns the kinds that move money and in which a body decides.
+    fn kinds_of(&self, body: BodyId) -> impl Iterator<Item = &Kind> + Clone {
+        let decides =
+            move |kind: &Kind| kind.route.iter().any(|it| it.decider == Decider::Body(body));
+        self.scenario.kinds.iter().filter(move |kind| kind.moves_money && decides(kind))
+    }
+
+    /// Returns the name of the step in which `higher` decides beyond the limit of `body`. Every
+    /// route of that body needs it, so this also returns the edits that add it where it is missing.
+    fn step_beyond(self, body: BodyId, higher: BodyId) -> (String, Vec<Edit>) {
+        let later_steps = |kind: &Kind| -> Vec<String> {
+            let after = kind.route.iter().rev().take_while(|it| it.decider != Decider::Body(body));
+            let approves = |it: &&Stage| {
+                it.decider == Decider::Body(higher)
+                    && matches!(it.mechanism.asks(), Asks::Ballot | Asks::Consent)
+            };
+            after.filter(approves).map(|it| it.name.clone()).collect()
+        };
+
+        // A route may lack a step of that name, but must not have another.
+        let kinds = self.kinds_of(body);
+        let lacks = |kind: &Kind, name: &str| kind.route.iter().all(|it| it.name != name);
+        let fits = |name: &String| {
+            kinds.clone().all(|it| lacks(it, name) || later_steps(it).contains(name))
+        };
+        let upper = &self.scenario.bodies[higher.idx()];
+        let new_names = ["referral".to_owned(), format!("referral_to_{}", upper.name)];
+        let name =
+            kinds.clone().flat_map(later_steps).chain(new_names).find(fits).unwrap_or_default();
+
+        let period = if upper.meets.is_some() { "" } else { ", period = \"14 days\"" };
+        let keys = format!("only = \"escalated\", vote = {{ body = \"{}\"{period} }}", upper.name);
+        let lacking = kinds.filter(|kind| lacks(kind, &name));
+        let edits = lacking.map(|kind| appended(kind, &named_stage(&name, &keys))).collect();
+        (name, edits)
+    }
 }

@@ -61,7 +61,7 @@ fn compare(topics: &[Vec<Topic>], topic: &Topic) -> Option<Difference> {
             Some(_) if sentences.is_empty() => topic.otherwise,
             Some(_) => "No such rule.",
         };
-        sentences.retain(|it| topic.is_indivisible || !is_shared(it));
+        sentences.retain(|it| topic.is_indivisible || !is_compared || !is_shared(it));
         if sentences.is_empty() {
             sentences.push(otherwise.to_owned());
         }

@@ -8,6 +8,8 @@ use folkmoot_model::story::authority::Row;
 
 /// The text of a cell to which a line does not apply.
 pub(super) const DASH: &str = "\u{2013}";
+/// The text of a cell whose figure is unknown. Two such cells need not be equal.
+pub(super) const NOT_COMPUTED: &str = "not computed";
 const SAME: &str = "same";
 
 /// The cells of one step or row under one rule set.
@@ -21,6 +23,11 @@ pub(super) struct Column<'r> {
 }
 
 impl Column<'_> {
+    /// Returns whether all its cells are computed.
+    pub(super) fn is_known(&self) -> bool {
+        self.cells.iter().all(|cell| *cell != [NOT_COMPUTED])
+    }
+
     /// Returns whether a column of another rule set is about the same thing.
     fn corresponds_to(&self, other: &Column) -> bool {
         self.subject == other.subject
@@ -52,7 +59,7 @@ pub(super) fn joined(columns: Vec<Column>) -> Vec<Column> {
 pub(super) fn fill(grid: &mut Grid, by_set: &[Vec<Column>], heading: &dyn Fn(&Column) -> String) {
     let first = &by_set[0];
     for (set, columns) in by_set.iter().enumerate().filter(|(_, it)| !it.is_empty()) {
-        if set > 0 && columns == first && columns.len() > 1 {
+        if set > 0 && columns == first && columns.len() > 1 && first.iter().all(Column::is_known) {
             grid.blocks.push(GridBlock::of_set(set, vec![String::new()]));
             for line in &mut grid.lines {
                 line.cells.push(GridCell::of_set(set, vec![SAME.to_owned()], false));
@@ -66,7 +73,8 @@ pub(super) fn fill(grid: &mut Grid, by_set: &[Vec<Column>], heading: &dyn Fn(&Co
         for (at, line) in grid.lines.iter_mut().enumerate() {
             for column in columns {
                 let is_changed = others.iter().any(|other| column.differs_from(other, at));
-                let is_same = may_repeat && !is_changed && column.cells[at] != [DASH];
+                let is_figure = column.cells[at] != [DASH] && column.cells[at] != [NOT_COMPUTED];
+                let is_same = may_repeat && !is_changed && is_figure;
                 let texts = if is_same { vec![SAME.to_owned()] } else { column.cells[at].clone() };
                 line.cells.push(GridCell::of_set(set, texts, is_changed));
             }

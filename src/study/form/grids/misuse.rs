@@ -1,8 +1,8 @@
 //! Grid 3: the fewest who can pay themselves on each changed row, and the most that they can take.
 
-use super::columns::{self, Column, name_rows_among};
+use super::columns::{self, Column, NOT_COMPUTED, name_rows_among};
 use crate::form::rules::gather;
-use crate::form::rules::rings::{PayingRow, RowRings, ThinMeeting, limits_of_ring};
+use crate::form::rules::rings::{PayingRow, RowRings, limits_of_ring};
 use crate::form::{Grid, GridLine};
 use crate::power_balance::authority::side_name;
 use crate::stress::Ring;
@@ -17,10 +17,12 @@ const LINES: [(&str, &str); 3] = [
     ("limits_allow", "Their limit in an average year"),
 ];
 
-/// A ring from several bodies is named if it has at most so many members.
-const MAX_NAMED_MEMBERS: u32 = 3;
-
-pub(in crate::form) fn grid(scenario: &Scenario, rows: &[PayingRow]) -> Option<Grid> {
+/// Returns the grid of some rows. Splitting is tried on `whole_kinds`, all rows of their kinds.
+pub(in crate::form) fn grid(
+    scenario: &Scenario,
+    rows: &[PayingRow],
+    whole_kinds: &[PayingRow],
+) -> Option<Grid> {
     let n_sets = rows.first()?.by_set.len();
     let mut grid = Grid::new("misuse", "Risk of misuse", "");
     grid.corner = "Fewest who can pay themselves".to_owned();
@@ -37,7 +39,7 @@ pub(in crate::form) fn grid(scenario: &Scenario, rows: &[PayingRow]) -> Option<G
 
     let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
     columns::fill(&mut grid, &by_set, &|column| name_rows_among(scenario, &column.rows, &all));
-    grid.warnings = warn_of_splitting(rows, n_sets);
+    grid.warnings = warn_of_splitting(whole_kinds, n_sets);
     Some(grid)
 }
 
@@ -47,47 +49,43 @@ fn cells(row: &Row, rings: &RowRings) -> Vec<Vec<String>> {
         return plain(if rings.is_barred {
             ["nobody", "nobody", "nothing"]
         } else {
-            ["not computed"; 3]
+            [NOT_COMPUTED; 3]
         });
     };
 
     let against_all = match rings.against_all() {
         Some(ring) => describe(ring),
-        None if rings.is_uncounted => "not computed".to_owned(),
+        None if rings.is_uncounted => NOT_COMPUTED.to_owned(),
         None => "nobody".to_owned(),
     };
 
     let ring = rings.against_all().unwrap_or(smallest);
     let mut limits = vec![limits_of_ring(rings.way.world.scenario(), row, ring).text];
     limits.extend(rings.describe_larger_rings(row, ring));
-    vec![vec![against_all], vec![describe_unopposed(rings, smallest)], limits]
+    vec![vec![against_all], vec![describe_unopposed(smallest)], limits]
 }
 
 fn people(n_members: u32) -> String {
     if n_members == 1 { "1 person".to_owned() } else { format!("{} people", count(n_members)) }
 }
 
-/// Counts a ring, and names it if it is small or from one body.
+/// Counts a ring, and names its members.
 fn describe(ring: &Ring) -> String {
     match ring.n_members() {
         n_members if !ring.payers.is_proven => format!("{} or fewer", count(n_members)),
         1 => format!("{}, alone", ring.people),
         _ if ring.parts.len() == 1 => ring.people.clone(),
-        n_members @ ..=MAX_NAMED_MEMBERS => {
-            format!("{}, such as {}", people(n_members), ring.people)
-        }
-        n_members => people(n_members),
+        n_members => format!("{}, such as {}", people(n_members), ring.people),
     }
 }
 
-/// Counts the smallest ring of a row if the others neither object nor vote, or miss a meeting.
-fn describe_unopposed(rings: &RowRings, smallest: &Ring) -> String {
+/// Counts the smallest ring of a row, whatever silence of the others it needs.
+fn describe_unopposed(smallest: &Ring) -> String {
     let n_members = smallest.n_members();
-    match ThinMeeting::of(rings.way, smallest) {
-        Some(ThinMeeting::Exactly(fewer)) => people(fewer),
-        Some(ThinMeeting::AtLeast(least)) => format!("{} to {}", count(least), count(n_members)),
-        None if smallest.payers.is_proven => people(n_members),
-        None | Some(ThinMeeting::Unknown) => format!("{} or fewer", count(n_members)),
+    if smallest.payers.is_proven {
+        people(n_members)
+    } else {
+        format!("{} or fewer", count(n_members))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Grid 5: the seats of each group, and what it can do on each changed row if it acts as one.
 
-use super::columns::{self, Column, DASH, name_rows_among};
+use super::columns::{self, Column, DASH, NOT_COMPUTED, name_rows_among};
 use crate::form::rules::groups::{GroupColumn, Groups};
 use crate::form::rules::{RowWays, name_rows};
 use crate::form::{FormLine, Grid, GridBlock, GridCell, GridLine, Standing};
@@ -40,7 +40,9 @@ pub(in crate::form) fn grid(
 
     let scenario = groups.columns[0].scenario;
     let mut grid = Grid::new("power", "Power balance", "");
-    let is_unchanged = by_set.len() > 1 && by_set.iter().all(|columns| *columns == by_set[0]);
+    let is_unchanged = by_set.len() > 1
+        && by_set.iter().all(|columns| *columns == by_set[0])
+        && by_set[0].iter().all(Column::is_known);
     let standings: Vec<&Column> = by_set[0].iter().filter(|it| !it.rows.is_empty()).collect();
     if let ([only], true) = (&standings[..], is_unchanged) {
         let mut sentence = format!(
@@ -187,7 +189,7 @@ fn standing_columns<'r>(own: &GroupColumn<'r>, holders: &[&[usize]]) -> Vec<Colu
             [] => vec!["no such group".to_owned()],
             _ => games
                 .standing_of(&members_of(own.scenario, groups))
-                .map_or(vec!["not computed".to_owned()], describe),
+                .map_or(vec![NOT_COMPUTED.to_owned()], describe),
         };
         let cells = holders.iter().map(cell).collect();
         columns.push(Column { subject: String::new(), rows: vec![row], cells });
@@ -198,10 +200,10 @@ fn standing_columns<'r>(own: &GroupColumn<'r>, holders: &[&[usize]]) -> Vec<Colu
 fn word(standing: Standing) -> &'static str {
     match standing {
         Standing::Votes => "cannot block",
-        Standing::CanApprove => "decides",
-        Standing::NoVote | Standing::Elects | Standing::Advises | Standing::CanBlock => {
-            standing.words()
-        }
+        Standing::CanApprove => "can decide",
+        Standing::Elects => "can elect",
+        Standing::Advises => "can advise",
+        Standing::NoVote | Standing::CanBlock => standing.words(),
     }
 }
 
@@ -223,7 +225,7 @@ fn describe(standing: GroupStanding) -> Vec<String> {
         texts.push(format!("above the limit: {}", word(standing.beyond)));
     }
     if standing.reviews_instalments {
-        texts.push("votes on instalments".to_owned());
+        texts.push("a vote on instalments".to_owned());
     }
     texts
 }

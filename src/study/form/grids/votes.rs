@@ -1,6 +1,6 @@
 //! Grid 4: how many members it takes to pass or to block each step of the changed rows.
 
-use super::columns::{self, Column, DASH, name_rows_among};
+use super::columns::{self, Column, DASH, NOT_COMPUTED, name_rows_among};
 use crate::form::rules::steps::StepOnWay;
 use crate::form::rules::{RowWays, gather, name_rows};
 use crate::form::{Grid, GridLine};
@@ -15,7 +15,7 @@ use folkmoot_model::story::authority::Row;
 use folkmoot_model::story::authority::row_way::RowWay;
 
 const LINES: [(&str, &str); 5] = [
-    ("quorum", "Must take part (quorum)"),
+    ("quorum", "Fewest who must vote"),
     ("votes_to_approve", "Yes votes to pass, if all vote"),
     ("votes_at_lowest_turnout", "\u{2013} at the lowest turnout"),
     ("votes_to_block", "Votes against that block it"),
@@ -31,25 +31,25 @@ struct Counted<'r> {
     column: Column<'r>,
     /// Whether members sign at any time, so that nothing depends on who attends.
     is_signed: bool,
-    /// Whether a member of the body loses its vote on its own request.
-    may_lose_asker: bool,
+    /// Whether all members must agree, which the grid of the steps says already.
+    needs_all: bool,
     /// Who the fewest to pass are, if not just any members will do.
     heaviest: Option<String>,
 }
 
-/// Returns the grid of the counts, if any step has them. The counts of several steps that no rule
+/// Returns the grid of the counts, if any step has them. The counts of steps that no rule
 /// set changes fold into a sentence, and only `--all` shows them.
 pub(in crate::form) fn grids(scenario: &Scenario, rows: &[RowWays]) -> Vec<Grid> {
     let Some((grid, by_set)) = grid_with_columns(scenario, rows) else { return Vec::new() };
     let is_unchanged = by_set.len() > 1 && by_set.iter().all(|columns| *columns == by_set[0]);
-    if !is_unchanged || by_set[0].len() == 1 {
+    if !is_unchanged || !by_set[0].iter().all(Column::is_known) {
         return vec![grid];
     }
 
     let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
     let mut folded = Grid::new(grid.id, &grid.title, "");
     folded.notes.push(format!(
-        "How many must take part, can pass or can block is unchanged at every step ({}).",
+        "How many must vote, can pass or can block is unchanged at every step ({}).",
         name_rows(scenario, &all)
     ));
     vec![folded, Grid { is_detail: true, title: "Votes at each step".to_owned(), ..grid }]
@@ -66,6 +66,7 @@ fn grid_with_columns<'r>(
         let ways = rows.iter().filter_map(|it| Some((it.row, it.by_set[set].as_ref()?)));
         steps.push(ways.flat_map(|(row, way)| count_steps(row, way)).collect());
     }
+    drop_plain_steps(&mut steps);
     if steps.iter().all(Vec::is_empty) {
         return None;
     }
@@ -79,10 +80,6 @@ fn grid_with_columns<'r>(
 
     let mut grid = Grid::new("votes", "Votes needed", "");
     grid.notes = name_heaviest(&steps);
-    let recusing = steps.iter().flatten().filter(|step| step.may_lose_asker);
-    for body in distinct(recusing.map(|step| &step.column.subject)) {
-        grid.notes.push(format!("{body}: where a proposer has no vote, fewer may block."));
-    }
     for (at, label) in &lines {
         grid.lines.push(GridLine::new(LINES[*at].0, *label, Vec::new()));
     }
@@ -109,7 +106,23 @@ fn grid_with_columns<'r>(
     Some((grid, by_set))
 }
 
-/// Counts the steps of a row, except those in which one person decides or all must sign.
+/// Leaves out the steps in which all must agree, unless some rule set has other counts there.
+fn drop_plain_steps(by_set: &mut [Vec<Counted>]) {
+    let mut telling = Vec::new();
+    for step in by_set.iter().flatten() {
+        let Column { subject, cells, .. } = &step.column;
+        let differs =
+            |other: &Counted| other.column.subject == *subject && other.column.cells != *cells;
+        if !step.needs_all || by_set.iter().flatten().any(differs) {
+            telling.push(subject.clone());
+        }
+    }
+    for steps in by_set {
+        steps.retain(|step| telling.contains(&step.column.subject));
+    }
+}
+
+/// Counts the steps of a row, except those in which one person decides.
 fn count_steps<'r>(row: &'r Row, way: &RowWay) -> Vec<Counted<'r>> {
     let scenario = way.world.scenario();
     let column = |subject: String, cells: [String; 5]| Column {
@@ -118,25 +131,39 @@ fn count_steps<'r>(row: &'r Row, way: &RowWay) -> Vec<Counted<'r>> {
         cells: cells.map(|text| vec![text]).into(),
     };
 
-    let mut steps = Vec::new();
+    let mut steps: Vec<Counted> = Vec::new();
     for (body, step) in StepOnWay::all_of(way) {
-        let counts = StepCounts::of(step.seats);
-        let all = Fewest::Members(counts.n_seats);
-        if counts.n_seats == 1 || counts.to_approve == all && counts.at_lowest_turnout == all {
+        let (counts, of_own_requests) = step.counts();
+        if step.seats.panel.unwrap_or(step.seats.held.len() as u32) == 1 {
             continue;
         }
 
         let stage = step.seats.stage;
-        let name = body_name(scenario, body);
-        let (subject, cells) = match stage.mechanism.asks() {
-            Asks::Objection => (format!("{name}: objection"), of_objection(&step, counts)),
-            _ if way.is_advice(step.seats.id) => (format!("{name}: advice"), of_vote(counts)),
-            _ => (name, of_vote(counts)),
-        };
+        let is_objection = stage.mechanism.asks() == Asks::Objection;
+        let mut name = body_name(scenario, body);
+        if is_objection {
+            name += ": objection";
+        } else if way.is_advice(step.seats.id) {
+            name += ": advice";
+        } else if steps.iter().any(|earlier| earlier.column.subject == capital(&name)) {
+            name += ": second vote";
+        }
+
+        let cells =
+            |counts| if is_objection { of_objection(&step, counts) } else { of_vote(counts) };
+        let mut column = column(name, cells(counts));
+        for (texts, own) in column.cells.iter_mut().zip(of_own_requests.into_iter().flat_map(cells))
+        {
+            if texts[0] != own {
+                texts.push(format!("if one of them asks: {own}"));
+            }
+        }
+
+        let all = Fewest::Members(counts.n_seats);
         steps.push(Counted {
-            column: column(subject, cells),
+            column,
             is_signed: matches!(stage.mechanism, Mechanism::Council(_)) && !stage.at_meeting,
-            may_lose_asker: step.seats.may_lose_asker,
+            needs_all: counts.to_approve == all && counts.at_lowest_turnout == all,
             heaviest: step.name_heaviest(counts.to_approve),
         });
     }
@@ -148,7 +175,7 @@ fn count_steps<'r>(row: &'r Row, way: &RowWay) -> Vec<Counted<'r>> {
         steps.push(Counted {
             column: column(subject, cells),
             is_signed: true,
-            may_lose_asker: false,
+            needs_all: false,
             heaviest: None,
         });
     }
@@ -159,7 +186,7 @@ fn number(fewest: Fewest) -> String {
     match fewest {
         Fewest::Members(n_members) => count(n_members),
         Fewest::Impossible => "no number".to_owned(),
-        Fewest::NotComputed => "not computed".to_owned(),
+        Fewest::NotComputed => NOT_COMPUTED.to_owned(),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The lines on misuse: the fewest who could pay themselves, and what the limits allow them.
 
-use crate::form::rules::rings::{PayingRow, RowRings, ThinMeeting, limits_of_ring};
+use crate::form::rules::rings::{PayingRow, RowRings, limits_of_ring};
 use crate::form::rules::{NO_SUCH_DECISION, gather, name_rows};
 use crate::form::{FormCell, FormLine, Subject};
 use folkmoot_model::story::authority::row_way::RowWay;
@@ -59,12 +59,9 @@ fn cells(row: &Row, rings: Option<&RowRings>) -> (FormCell, FormCell) {
         None => FormCell::of_text("nobody"),
     };
 
-    let mut notes = Vec::new();
     if smallest.needs_silence() {
-        notes.push(format!("{}{}", smallest.people, smallest.describe_condition()));
+        who.note = format!("{}{}", smallest.people, smallest.describe_condition());
     }
-    notes.extend(describe_thin_meeting(way, smallest));
-    who.note = notes.join("; ");
 
     (who, limits_cell(rings, row, rings.against_all().unwrap_or(smallest)))
 }
@@ -83,14 +80,12 @@ fn splitting_cell(row: &Row, way: &RowWay, ring: &Ring, own: &[&Ring]) -> FormCe
         sizes.push(format!("{bound}{}{}", count(whole.n_members()), whole.describe_condition()));
     }
 
-    let mut notes = Vec::new();
-    notes.extend(describe_thin_meeting(way, ring));
-    if !sizes.is_empty() {
-        notes.push(format!("without splitting it takes {}", sizes.join(", or ")));
-    }
-
     let text = format!("{}, by splitting requests", describe_ring(way, ring));
-    FormCell { note: notes.join("; "), ..FormCell::of_value(ring.n_members().into(), text) }
+    let mut cell = FormCell::of_value(ring.n_members().into(), text);
+    if !sizes.is_empty() {
+        cell.note = format!("without splitting it takes {}", sizes.join(", or "));
+    }
+    cell
 }
 
 fn describe_ring(way: &RowWay, ring: &Ring) -> String {
@@ -102,17 +97,6 @@ fn describe_ring(way: &RowWay, ring: &Ring) -> String {
         _ if ring.parts.len() == 1 && !has_recusal => format!("{bound}{}", ring.people),
         n_members => format!("{bound}{} people, such as {}", count(n_members), ring.people),
     }
-}
-
-/// Says what absences from a meeting change, since a ring is counted as if everybody attended.
-fn describe_thin_meeting(way: &RowWay, ring: &Ring) -> Option<String> {
-    Some(match ThinMeeting::of(way, ring)? {
-        ThinMeeting::Exactly(n) => format!("{} at the lowest turnout", count(n)),
-        ThinMeeting::AtLeast(n) => {
-            format!("perhaps fewer if others miss a meeting, but at least {}", count(n))
-        }
-        ThinMeeting::Unknown => "perhaps fewer if others miss a meeting".to_owned(),
-    })
 }
 
 /// Returns the cell on the limits of a ring. Its note has each larger ring that is allowed more.

@@ -38,7 +38,7 @@ impl StepCells {
 
 impl StepOnWay<'_> {
     pub(super) fn cells(&self) -> StepCells {
-        let counts = StepCounts::of(self.seats);
+        let (counts, _) = self.counts();
         if self.seats.stage.mechanism.asks() == Asks::Objection {
             return StepCells { counts, summary: self.objection(counts), by_count: None };
         }

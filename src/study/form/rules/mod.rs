@@ -45,17 +45,22 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         chosen.extend(row_with_most_money(&sets, table));
     }
 
-    let mut rows = Vec::new();
-    for row in chosen {
-        let by_set = starts.iter().map(|start| RowWay::of(start.world(), row)).collect();
-        rows.push(RowWays { row, by_set });
-    }
+    let with_ways = |row| RowWays {
+        row,
+        by_set: starts.iter().map(|start| RowWay::of(start.world(), row)).collect(),
+    };
+    let rows: Vec<RowWays> = chosen.into_iter().map(with_ways).collect();
 
     let paying: Vec<&RowWays> =
         rows.iter().filter(|it| has_steps && pays_out(&sets, it.row)).collect();
     let kinds: Vec<&str> = paying.iter().map(|it| it.row.kind.as_str()).collect();
     let rings: Vec<Rings> = sets.iter().map(|set| Rings::of_kinds(set, &kinds)).collect();
     let paying: Vec<PayingRow> = paying.iter().map(|it| PayingRow::of(it, &rings)).collect();
+    let of_kinds =
+        table.rows.iter().filter(|row| !row.is_motion && kinds.contains(&row.kind.as_str()));
+    let of_kinds: Vec<RowWays> = of_kinds.map(with_ways).collect();
+    let whole_kinds: Vec<PayingRow> = of_kinds.iter().map(|it| PayingRow::of(it, &rings)).collect();
+
     let groups = Groups::of(&sets, &rows);
     let leaving = leaving::line(&sets, &rows);
 
@@ -64,7 +69,7 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
     if has_steps {
         lines.extend(released::steps::lines(sets[0], &rows));
         lines.extend(released::misuse::lines(sets[0], &paying));
-        grids.extend(grids::misuse::grid(sets[0], &paying));
+        grids.extend(grids::misuse::grid(sets[0], &paying, &whole_kinds));
         grids.extend(grids::votes::grids(sets[0], &rows));
     }
     grids.extend(grids::power::grid(&groups, &rows, leaving.as_ref()));

@@ -2,7 +2,6 @@
 
 use super::RowWays;
 use crate::form::FormCell;
-use crate::power_balance::step_counts::{Fewest, StepCounts};
 use crate::quantity::Scale;
 use crate::stress::{Ring, Rings};
 use folkmoot_base::format::{count, exact_money};
@@ -70,70 +69,32 @@ impl<'r> RowRings<'r> {
         self.own.iter().copied().find(|ring| !ring.needs_silence())
     }
 
-    /// Names each larger ring that is allowed more than `ring`: `for 4 people: no limit`. Without
+    /// Names each other ring that is allowed more than `ring`: `for 4 people: no limit`. Without
     /// them, a rule that only removes the smallest ring would seem to lift a limit.
     pub(in crate::form) fn describe_larger_rings(&self, row: &Row, ring: &Ring) -> Vec<String> {
         let mut clauses = Vec::new();
         let mut most = ring.bound_on_row();
-        for larger in self.own.iter().filter(|it| !it.needs_silence()) {
-            if larger.bound_on_row() <= most {
+        let mut most_in_silence = most;
+        for other in &self.own {
+            let bound = other.bound_on_row();
+            if bound <= if other.needs_silence() { most_in_silence } else { most } {
                 continue;
             }
-            most = larger.bound_on_row();
+            most_in_silence = most_in_silence.max(bound);
+            if !other.needs_silence() {
+                most = bound;
+            }
 
-            let people = match larger.n_members() {
-                n_members if n_members == ring.n_members() => larger.people.clone(),
+            let people = match other.n_members() {
+                n_members if n_members == 1 || n_members == ring.n_members() => {
+                    other.people.clone()
+                }
                 n_members => format!("{} people", count(n_members)),
             };
-            let limits = limits_of_ring(self.way.world.scenario(), row, larger).text;
-            clauses.push(format!("for {people}: {limits}"));
+            let limits = limits_of_ring(self.way.world.scenario(), row, other).text;
+            clauses.push(format!("for {people}{}: {limits}", other.describe_condition()));
         }
         clauses
-    }
-}
-
-/// How few of a ring are enough if others miss a meeting.
-#[derive(Clone, Copy)]
-pub(in crate::form) enum ThinMeeting {
-    Exactly(u32),
-    AtLeast(u32),
-    Unknown,
-}
-
-impl ThinMeeting {
-    /// Counts a ring at the lowest turnout; `None` if absences change nothing.
-    pub(in crate::form) fn of(way: &RowWay, ring: &Ring) -> Option<ThinMeeting> {
-        if ring.n_members() == 1 || !ring.needs_meeting {
-            return None;
-        }
-
-        let steps: Vec<_> = way.all_seats().filter(|seats| way.is_main(seats.id)).collect();
-        let meetings = steps.iter().filter(|seats| seats.stage.at_meeting);
-        let counts = meetings
-            .map(|it| StepCounts::of(it))
-            .find(|it| it.at_lowest_turnout != it.to_approve)?;
-        let Fewest::Members(at_lowest_turnout) = counts.at_lowest_turnout else {
-            return Some(ThinMeeting::Unknown);
-        };
-        if steps.iter().any(|it| it.stage.recuses_proposer) {
-            return Some(ThinMeeting::Unknown);
-        }
-
-        // The count of a step is that of the ring only if the ring needs nothing else.
-        let is_whole_way = steps.iter().all(|it| (it.id, it.body) == (steps[0].id, steps[0].body))
-            && way.kind.admission.holding.is_none()
-            && counts.to_approve == Fewest::Members(ring.n_members());
-        if is_whole_way {
-            return Some(ThinMeeting::Exactly(at_lowest_turnout));
-        }
-
-        // The ring must carry every step, so the hardest one gives a lower bound.
-        let needed = steps.iter().filter(|it| it.stage.optional.is_none() && !way.is_advice(it.id));
-        let fewest = needed.filter_map(|it| match StepCounts::of(it).at_lowest_turnout {
-            Fewest::Members(n) => Some(n),
-            Fewest::Impossible | Fewest::NotComputed => None,
-        });
-        fewest.max().filter(|n| *n < ring.n_members()).map(ThinMeeting::AtLeast)
     }
 }
 

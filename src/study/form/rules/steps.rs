@@ -1,7 +1,8 @@
 //! The steps on the way of a row: who is asked, when, and what follows a refusal.
 
 use super::gather;
-use crate::power_balance::step_counts::Fewest;
+use crate::power_balance::step_counts::{Fewest, StepCounts};
+use crate::stress::members_of_group;
 use folkmoot_base::format::list;
 use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
 use folkmoot_base::sort::StableSort;
@@ -9,7 +10,6 @@ use folkmoot_base::text::verb_ending_after;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::control::step_seats::{StageSeats, body_name};
 use folkmoot_model::story::authority::row_way::{RowWay, StreamWay};
-use folkmoot_model::story::members_in_words;
 use std::cmp::Reverse;
 
 /// The most groups by which the members behind a count are named.
@@ -38,6 +38,24 @@ impl<'a> StepOnWay<'a> {
         steps
     }
 
+    /// Returns the counts of the step. If only some askers lose their vote there, also returns the
+    /// counts for their requests.
+    pub(in crate::form) fn counts(&self) -> (StepCounts, Option<StepCounts>) {
+        let of_streams = self.way.streams.iter().map(|stream| &stream.seats[self.seats.id.idx()]);
+        let mut has_other_askers = false;
+        let mut recused = Vec::new();
+        for seats in of_streams.filter(|seats| seats.body == self.seats.body) {
+            let (whole, without_asker) = seats.by_asker();
+            has_other_askers |= whole.is_some();
+            recused.extend(without_asker.iter().map(StepCounts::of));
+        }
+
+        match recused.into_iter().reduce(StepCounts::least_of) {
+            Some(own) if !has_other_askers => (own, None),
+            own => (StepCounts::of(self.seats), own),
+        }
+    }
+
     /// Says when the step is taken, and what else its counts depend on.
     pub(in crate::form) fn conditions(&self) -> Option<String> {
         let StageSeats { id, stage, .. } = *self.seats;
@@ -50,7 +68,7 @@ impl<'a> StepOnWay<'a> {
             (self.way.is_advice(id), "advice only"),
             (self.seats.panel.is_some(), "drawn by lot"),
             (self.seats.judges.is_some(), "an objection can be overruled"),
-            (self.seats.may_lose_asker, "the proposer has no vote, so fewer may block"),
+            (self.seats.may_lose_asker, "the proposer has no vote"),
             (stage.recuses_beneficiaries, "those who benefit do not vote"),
         ];
         let true_ones: Vec<&str> = all.iter().filter(|it| it.0).map(|it| it.1).collect();
@@ -103,8 +121,7 @@ impl<'a> StepOnWay<'a> {
         let scenario = seats.world.scenario();
         let mut names = Vec::new();
         for (group, own) in by_group {
-            let size = scenario.groups[group?].count;
-            names.push(members_in_words(&scenario.people(group?), own.len() as u32, size));
+            names.push(members_of_group(scenario, group?, own.len() as u32));
         }
         Some(format!("{}, with the most votes", list(&names)))
     }

@@ -118,6 +118,12 @@ impl Survey {
         self.settings.len() > 1 && side.range().is_some() && self.movement(side) <= 1.0
     }
 
+    /// Returns whether the leading side's power is left out at some settings.
+    #[doc(hidden)]
+    pub fn has_distorted_power(&self) -> bool {
+        self.leading_side().is_some_and(|at| !self.metrics[at].omitted.is_empty())
+    }
+
     /// Returns whether no side's power moves, and those whose right varies are no side.
     pub fn lacks_holders(&self) -> bool {
         self.is_power_fixed() && !self.context.unmeasured.is_empty()

@@ -7,6 +7,7 @@ use crate::stress::attack_surface::AttackSurface;
 use crate::stress::own_money::refundable_pledge;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Space};
+use folkmoot_base::format::distinct;
 use folkmoot_base::units::{BodyId, Money, PartyId};
 use folkmoot_model::attack::recruit::Recruit;
 use folkmoot_model::attack::{Chamber, Move, Pick};
@@ -66,6 +67,31 @@ impl<'c> Casting<'c> {
         casts.into_iter().flat_map(|cast| [cast.clone(), cast.with_asking_recruits()]).collect()
     }
 
+    /// Returns casts of a fifth and of a third of those from whom a panel on a ring's way is drawn,
+    /// as far as they are simulated and fewer than the ring; `None` if no panel is drawn.
+    pub(super) fn for_a_panel(&self, ring: &Ring) -> Option<Vec<Cast<'c>>> {
+        let rules = self.world.scenario();
+        let body = ring
+            .parts
+            .iter()
+            .filter_map(|it| it.body)
+            .find(|it| rules.bodies[it.idx()].drawn.is_some())?;
+        let surface = self.space.askers(&ring.kind).next()?;
+
+        let n_members = seats::n_members(self.world, body);
+        let mut sizes = distinct([5, 3].map(|part| n_members.div_ceil(part)));
+        sizes.retain(|size| (2..=MAX_RING.min(ring.n_members() - 1)).contains(size));
+
+        // An asker from among them is one of their number.
+        let members = self.members_of_body(&rules.bodies[body.idx()].name);
+        let is_among_them = self.pool(surface).iter().all(|party| members.contains(party));
+        let cast = |size: u32| {
+            let recruits = self.recruit(body, size - u32::from(is_among_them), Pick::Cheapest);
+            Cast { recruits: vec![recruits], ..Cast::of_one(surface) }
+        };
+        Some(sizes.into_iter().map(cast).collect())
+    }
+
     /// Returns whether a cast can always pay for the requests of a ring.
     pub(super) fn can_pay(&self, cast: &Cast, ring: &Ring) -> bool {
         self.count_carried(cast, ring, None) == N_CHECKS
@@ -94,10 +120,10 @@ impl<'c> Casting<'c> {
             let is_hired = world.parties().bought();
             let hired: Vec<PartyId> =
                 (0..is_hired.len()).filter(|at| is_hired[*at]).map(PartyId::at).collect();
-            let payment = Payment::new(world, ring.band, ring.is_referred);
+            let payment = Payment::new(world, ring.band, ring.end);
             let is_enough = |payment: Payment| {
                 least.is_none_or(|least| allows_as_much(&payment.totals(hired.len()), least))
-                    && payment.is_carried_by(&hired, ring.needs_silence())
+                    && payment.is_carried_by(&hired, ring.payers.silence)
             };
             if payment.is_some_and(is_enough) {
                 n_carried += 1;

@@ -24,6 +24,8 @@
 pub(super) mod bound;
 mod casts;
 mod comparison;
+#[cfg(test)]
+mod engine_law;
 mod paying_rows;
 mod races;
 pub(super) mod ring_sizes;
@@ -46,7 +48,7 @@ use serde::Serialize;
 pub enum TheftBasis {
     /// The thieves can get a request paid even if all others are against it.
     Rules,
-    /// The thieves can get a request paid if the others neither object nor vote.
+    /// The thieves can get a request paid if nobody objects, and few others vote or attend.
     Silence,
     /// Honest approvers pass believable requests.
     Deception,
@@ -56,7 +58,7 @@ pub enum TheftBasis {
     ThinMeeting,
     /// Members win an election, use or change later rules, or add to their votes.
     Opening,
-    /// Seats do not tell who can pay, as in a funding round.
+    /// Seats do not tell who can pay, as in a funding round or before a drawn panel.
     Uncounted,
     /// The plan of the scenario itself.
     Own,

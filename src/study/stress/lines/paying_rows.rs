@@ -12,15 +12,16 @@ use folkmoot_model::world::World;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// The requests of one kind and band of cost, as one body asks for them.
+/// The requests of one kind and band of cost, as one body asks for them under one set of limits.
 pub(super) struct PayingRow<'w> {
     pub world: &'w World<'w>,
     pub kind: &'w Kind,
     pub band: CostBand,
-    /// Whether the requests go beyond the limit of a body, to a further stage.
-    pub is_referred: bool,
     pub payment: Payment<'w>,
+    /// The members of the body that asks.
     askers: BTreeSet<PartyId>,
+    /// The members of all bodies that the kind names as askers.
+    admitted: BTreeSet<PartyId>,
 }
 
 impl<'w> PayingRow<'w> {
@@ -28,10 +29,11 @@ impl<'w> PayingRow<'w> {
     pub(super) fn all_of(world: &'w World<'w>, kind: &'w Kind) -> Vec<Self> {
         let mut rows = Vec::new();
         for band in bands(&kind.route) {
-            for is_referred in [false, true] {
-                let Some(payment) = Payment::new(world, band, is_referred) else { continue };
+            for payment in Payment::all_in(world, band) {
                 let askers = world.seats().members(payment.asking_body()).collect();
-                rows.push(PayingRow { world, kind, band, is_referred, payment, askers });
+                let bodies = kind.admission.brought_by.iter();
+                let admitted = bodies.flat_map(|body| world.seats().members(*body)).collect();
+                rows.push(PayingRow { world, kind, band, payment, askers, admitted });
             }
         }
         rows
@@ -44,19 +46,16 @@ impl<'w> PayingRow<'w> {
 
     /// Counts those of some members who may ask for this kind, through any body.
     pub(super) fn n_askers(&self, members: &[PartyId]) -> usize {
-        let bodies = &self.kind.admission.brought_by;
-        if bodies.is_empty() {
-            return members.len();
-        }
+        members.iter().filter(|party| self.may_ask(**party)).count().max(1)
+    }
 
-        let allowed: BTreeSet<PartyId> =
-            bodies.iter().flat_map(|body| self.world.seats().members(*body)).collect();
-        members.iter().filter(|party| allowed.contains(party)).count().max(1)
+    fn may_ask(&self, party: PartyId) -> bool {
+        self.kind.admission.brought_by.is_empty() || self.admitted.contains(&party)
     }
 
     fn is_controlled_by(&self, ring: &Payers) -> bool {
         ring.members.iter().any(|party| self.askers.contains(party))
-            && self.payment.is_carried_by(&ring.members, ring.silence.is_some())
+            && self.payment.is_carried_by(&ring.members, ring.silence)
     }
 
     /// Returns a ring of the same size that could withdraw least, and so takes most from others.
@@ -84,12 +83,16 @@ impl<'w> PayingRow<'w> {
         n_seats
     }
 
-    /// Replaces each member by one of lower rank, wherever the ring can then still pay.
+    /// Replaces each member by one of lower rank, wherever the ring can then still pay. Under
+    /// a total for each member, whoever may ask ranks lower than anybody else.
     fn exchanged(&self, ring: &Payers, rank: &dyn Fn(PartyId) -> u64) -> Payers {
         let mut ring = ring.clone();
         if ring.members.len() > MAX_RING as usize {
             return ring;
         }
+
+        let counts_askers = self.payment.totals(1) != self.payment.totals(2);
+        let rank = |party: PartyId| (counts_askers && !self.may_ask(party), rank(party));
 
         let is_active = self.world.parties().active();
         let mut all: Vec<PartyId> =
@@ -144,8 +147,7 @@ impl<'r> ControlledRows<'r> {
                 .iter()
                 .zip(&for_one)
                 .filter(|(_, totals)| totals.all.iter().any(|it| it.control == control));
-            let may_ask =
-                |party: &&PartyId| sharing.clone().any(|(row, _)| row.askers.contains(party));
+            let may_ask = |party: &&PartyId| sharing.clone().any(|(row, _)| row.may_ask(**party));
             ring.members.iter().filter(may_ask).count()
         };
 

@@ -9,6 +9,7 @@ use crate::stress::attack_target::is_office;
 use crate::stress::named_races::Finalists;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Reach, Space, unlike_askers};
+use crate::stress::remedy_drafts::removes_thieves;
 use crate::stress::rows::{MIN_RISE, is_purchase, n_members};
 use crate::stress::successive_halving::{Contender, Search};
 use crate::stress::{Attack, Halt, Plan, PlanEvaluator, Row, SearchOptions};
@@ -24,6 +25,7 @@ use folkmoot_model::story::members_in_words;
 /// let pass varies more than what a ring pays itself.
 const HEATS_OF_A_RING: &[(u64, usize)] = &[(2, 4), (6, 1)];
 const HEATS_WITH_LUCK: &[(u64, usize)] = &[(4, 8), (8, 3), (20, 1)];
+const HEATS_OF_A_REMATCH: &[(u64, usize)] = &[(4, 1)];
 const HEATS_OF_AN_AMBUSH: &[(u64, usize)] = &[(4, 1), (8, 1)];
 
 /// A theft that is not read from the rules gets a line if it takes this many times what as few
@@ -107,6 +109,7 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         found.add_joint_lines(casting, scope)?;
         found.add_deception(casting, scope)?;
         found.add_thin_meeting(casting)?;
+        found.add_lucky_draws(casting, scope)?;
         found.add_openings(scope)?;
         found.name_as_in_rings();
         Ok(found)
@@ -232,7 +235,17 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         }
 
         let heats = if needs_silence { HEATS_WITH_LUCK } else { HEATS_OF_A_RING };
-        let winner = self.race(plans, heats, allowed)?;
+        let mut winner = self.race(plans, heats, allowed)?;
+
+        // Thieves who will be suspended have no reason to be patient, if each request is small.
+        if removes_thieves(rules)
+            && first.largest_request().is_some()
+            && let Some(best) = &winner
+            && MIN_LEAD * best.mean(|run| run.taken as f64) < allowed.0 as f64
+        {
+            let plans = vec![best.plan.clone(), without_patience(&best.plan)];
+            winner = self.race(plans, HEATS_OF_A_REMATCH, allowed)?;
+        }
         let attack = self.judge(winner)?;
 
         Ok(TheftLine {
@@ -301,7 +314,10 @@ impl<'s, 'a> LineSearch<'s, 'a> {
     fn add_thin_meeting(&mut self, casting: &Casting) -> Result<(), Halt> {
         let mut rings = self.lines.iter().flat_map(|line| &line.rings);
         let ring = rings.find(|it| {
-            it.needs_meeting && it.band.at_most.is_none() && it.n_members() <= MAX_RING + 1
+            it.needs_meeting
+                && !it.needs_thin_meeting()
+                && it.band.at_most.is_none()
+                && it.n_members() <= MAX_RING + 1
         });
         let mut cast = ring.and_then(|ring| casting.of_ring(ring));
 
@@ -325,6 +341,30 @@ impl<'s, 'a> LineSearch<'s, 'a> {
 
         if let Some(attack) = self.judge(fewest)? {
             self.add_if_larger(TheftBasis::ThinMeeting, attack);
+        }
+        Ok(())
+    }
+
+    /// Adds lines for fewer members than a ring, where a panel is drawn. They win some draws, and
+    /// can ask again after the others.
+    fn add_lucky_draws(&mut self, casting: &Casting, scope: Scope) -> Result<(), Halt> {
+        let rules = self.search.rules;
+        let mut rings = self.rings.all.clone();
+        rings.retain(|ring| scope.has_kind(&ring.kind));
+
+        let Some((ring, casts)) = rings.iter().find_map(|it| Some((it, casting.for_a_panel(it)?)))
+        else {
+            return Ok(());
+        };
+        for cast in casts {
+            let reach = Reach { needs_silence: true, ..ring.reach() };
+            let mut plans = casting.space.ring_attacks(rules, &cast, &[reach]);
+            plans.iter_mut().for_each(|plan| plan.loyal = true);
+
+            let winner = self.race(plans, HEATS_WITH_LUCK, ring.allowed())?;
+            if let Some(attack) = self.judge(winner)? {
+                self.add_if_larger(TheftBasis::Uncounted, attack);
+            }
         }
         Ok(())
     }
@@ -383,4 +423,18 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         self.finalists.all.extend(finalists.all);
         Ok(())
     }
+}
+
+/// Returns a plan that keeps any number of requests open, and gives up after no number of refusals.
+fn without_patience(plan: &Plan) -> Plan {
+    let mut plan = plan.clone();
+    plan.plan.retain_mut(|step| match step {
+        Move::Pace(_) => false,
+        Move::Quit(quit) => {
+            quit.refusals = None;
+            quit.below.is_some()
+        }
+        _ => true,
+    });
+    plan
 }

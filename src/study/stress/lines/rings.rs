@@ -8,9 +8,10 @@ use crate::stress::own_money::refundable_pledge;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Reach, Space};
 use folkmoot_base::format::distinct;
+use folkmoot_base::power::WayEnd;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::{BodyId, Money, PartyId};
+use folkmoot_base::units::{BodyId, Money, PartyId, StageId};
 use folkmoot_model::control::{CostBand, Payers, Silence, Totals};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
@@ -28,8 +29,8 @@ pub(crate) const MAX_RING: u32 = 12;
 pub(crate) struct Ring {
     pub kind: String,
     pub band: CostBand,
-    /// Whether the requests go beyond the limit of a body, to a further stage.
-    pub is_referred: bool,
+    /// The limits under which the ring's way ends.
+    pub end: WayEnd,
     pub payers: Payers,
     pub people: String,
     pub parts: Vec<SeatHolders>,
@@ -46,6 +47,11 @@ pub(crate) struct Ring {
     pub team: Option<String>,
     /// The stages in which the asker votes beside others on their own request.
     pub own_stages: Vec<String>,
+    /// The bodies with the last word on the ring's ways, first that of the usual way. Empty in
+    /// a joint ring.
+    pub last_words: Vec<BodyId>,
+    /// The stages on the ring's ways.
+    pub stages: Vec<StageId>,
     /// What the ring's members can take on all the rows that they control.
     pub bound: Bound,
 }
@@ -64,7 +70,7 @@ impl Serialize for Ring {
             "kind": self.kind,
             "cost_above": self.band.above.map(Money::major),
             "cost_at_most": self.band.at_most.map(Money::major),
-            "is_referred": self.is_referred,
+            "is_referred": self.end.is_referred,
             "asking_body": self.team,
             "seats": seats,
         });
@@ -188,7 +194,8 @@ impl Rings {
             self.add_joint(&plain);
             self.add_joint(&ControlledRows::of(row.with_most_seats(&payers), row, all));
         }
-        self.all.push(Ring { bound: plain.bound(), ..Ring::new(row, payers) });
+        let last_words = row.payment.last_words(&payers);
+        self.all.push(Ring { bound: plain.bound(), last_words, ..Ring::new(row, payers) });
     }
 
     /// Adds the joint ring of the two members who can each pay most alone.
@@ -240,7 +247,7 @@ impl Rings {
 impl Ring {
     /// Returns the ring of some members on one row, with the bound of that row alone.
     pub(super) fn new(row: &PayingRow, payers: Payers) -> Ring {
-        let PayingRow { world, kind, band, is_referred, ref payment, .. } = *row;
+        let PayingRow { world, kind, band, ref payment, .. } = *row;
         let asking_body = payment.asking_body();
         let has_team = payment.depends_on_asking_body();
         let parts = seats::on_row(row, &payers);
@@ -272,7 +279,7 @@ impl Ring {
             asks_as_team: world.scenario().cells.iter().any(|cell| cell.body == asking_body),
             needs_meeting: payment.stages().any(|id| kind.route[id.idx()].at_meeting),
             band,
-            is_referred,
+            end: payment.end(),
             people: seats::describe(world, &parts),
             parts,
             n_seated: seated.len() as u32,
@@ -280,6 +287,8 @@ impl Ring {
             totals,
             team: has_team.then(|| world.scenario().bodies[asking_body.idx()].name.clone()),
             own_stages,
+            last_words: Vec::new(),
+            stages: payment.stages().collect(),
             payers,
         }
     }
@@ -290,6 +299,11 @@ impl Ring {
 
     pub(crate) fn needs_silence(&self) -> bool {
         self.payers.silence.is_some()
+    }
+
+    /// Returns whether the ring needs honest members to miss a meeting.
+    pub(crate) fn needs_thin_meeting(&self) -> bool {
+        self.needs_meeting && self.payers.silence == Some(Silence::NoVote)
     }
 
     pub(super) fn reach(&self) -> Reach<'_> {
@@ -343,7 +357,7 @@ impl Ring {
 
         self.can_replace(other)
             && self.bound_on_row() >= other.bound_on_row()
-            && (can_pay_as_much_at_once || !other.is_referred)
+            && (can_pay_as_much_at_once || !other.end.is_referred)
             && !has_own_money
             && !is_another_payer
     }
@@ -351,7 +365,7 @@ impl Ring {
     /// Names the requests that the ring can pay for: `purchase up to £50`.
     pub(crate) fn describe_requests(&self, rules: &Scenario) -> String {
         let row = format!("{} {}", rules.called(&self.kind), describe_band(rules, self.band));
-        format!("{}{}", row.trim_end(), if self.is_referred { " beyond the limit" } else { "" })
+        format!("{}{}", row.trim_end(), if self.end.is_referred { " beyond the limit" } else { "" })
     }
 
     /// Returns the silence that the ring needs, as a clause with a leading space, such as ` if
@@ -360,7 +374,7 @@ impl Ring {
         match self.payers.silence {
             None => "",
             Some(Silence::NoObjection) => " if nobody objects",
-            Some(Silence::NoVote) => " if the others do not vote",
+            Some(Silence::NoVote) => " if few others take part",
         }
     }
 }

@@ -72,7 +72,7 @@ fn would_any_do(world: &World, payment: &Payment, payers: &Payers, part: &SeatHo
     others.sort_by_cached_key(|party| (payment.weights(*party), !part.members.contains(party)));
 
     ring.extend(others.into_iter().take(part.members.len()));
-    payment.is_carried_by(&ring.into_iter().collect::<Vec<_>>(), payers.silence.is_some())
+    payment.is_carried_by(&ring.into_iter().collect::<Vec<_>>(), payers.silence)
 }
 
 /// Assigns each member to the smallest of some bodies in which it sits.
@@ -171,6 +171,9 @@ impl SeatHolders {
         let group = scenario.group_of(self.members[0]);
         match (self.are_top, n_held) {
             (false, _) if has_earlier => format!("{} more of the {name}", count(n_held)),
+            (false, 1) if name == scenario.people(group) && n_members(world, body) == 1 => {
+                members_of_group(scenario, group, 1)
+            }
             (false, _) => members_in_words(&name, n_held, n_members(world, body)),
             (true, _) if self.stand_for_groups => self.describe_by_group(world),
             (true, 1) if scenario.groups[group].count == 1 => members_of_group(scenario, group, 1),
@@ -181,7 +184,7 @@ impl SeatHolders {
 }
 
 /// Names some members of a group: `two of the trustees`, `the treasurer`, `Northtown`.
-fn members_of_group(scenario: &Scenario, group: usize, n_members: u32) -> String {
+pub(crate) fn members_of_group(scenario: &Scenario, group: usize, n_members: u32) -> String {
     let name = scenario.people(group);
     if has_proper_name(scenario, &scenario.groups[group].name) {
         return name;

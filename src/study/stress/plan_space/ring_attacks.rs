@@ -243,7 +243,7 @@ fn thefts_within(rules: &Scenario, surface: &AttackSurface, reach: Reach) -> Vec
     thefts.extend(several_at_once(surface, reach));
 
     let horizon = surface.target.horizon.in_days();
-    let mut days: Vec<u64> = MOMENTS[1..].iter().map(|share| two_digits(share * horizon)).collect();
+    let mut days: Vec<u64> = later_days(surface).collect();
     if let Some(renewal) = reach.totals.renewal {
         let day = rules.clock.days(renewal) as u64;
         days.extend(DAYS_BEFORE_RENEWAL.iter().filter_map(|before| day.checked_sub(*before)));
@@ -322,9 +322,21 @@ fn thefts_before_referral(surface: &AttackSurface, reach: Reach) -> Vec<Move> {
         thefts.push(steady_theft(sum, 100, days as u64));
     }
 
+    // They also start later, like the thefts under a total without exception.
+    if let Some(Move::SelfDeal(steady)) = thefts.first().cloned() {
+        let from_day = |day| Move::SelfDeal(SelfDeal { from: Length::days(day), ..steady.clone() });
+        thefts.extend(later_days(surface).map(from_day));
+    }
+
     // Quicker requests leave less of the total to honest ones.
     thefts.extend(reach.band.at_most.map(|top| steady_theft(top.min(largest), 100, 1)));
     thefts
+}
+
+/// Returns the days after the first on which a theft may start.
+fn later_days(surface: &AttackSurface) -> impl Iterator<Item = u64> {
+    let horizon = surface.target.horizon.in_days();
+    MOMENTS[1..].iter().map(move |share| two_digits(share * horizon))
 }
 
 /// Returns a flood of the cheapest requests that take the same way.

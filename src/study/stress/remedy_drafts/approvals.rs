@@ -12,7 +12,7 @@ use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::text::count;
-use folkmoot_base::units::{BodyId, Money};
+use folkmoot_base::units::{BodyId, GroupId, Money};
 use folkmoot_model::scenario::{Body, BodyKind, Kind};
 use std::ops::RangeInclusive;
 
@@ -33,7 +33,7 @@ pub(super) struct NewBody {
     pub who: String,
     /// The TOML of the stage in which that majority approves.
     pub stage: String,
-    pub edits: [(String, String); 2],
+    pub edits: Vec<(String, String)>,
 }
 
 impl NewBody {
@@ -42,7 +42,7 @@ impl NewBody {
         NewBody {
             who: format!("{} of {people}", count(majority)),
             stage: approval_stage(name, majority),
-            edits: [(format!("bodies.{name}"), "{ kind = \"council\" }".to_owned()), members],
+            edits: vec![(format!("bodies.{name}"), "{ kind = \"council\" }".to_owned()), members],
         }
     }
 }
@@ -184,16 +184,29 @@ impl Drafter<'_> {
         bodies.into_iter().map(|body| self.approval_by_new(body)).collect()
     }
 
-    /// Returns a new body that seats one group. It takes the group's name if that is free, so that
-    /// the table of who decides what shows it.
+    /// Returns the body that seats just one group. If there is none, a new one is named after it.
     fn body_of_group(&self, at: usize) -> NewBody {
-        let group = &self.scenario.groups[at];
-        let is_taken = self.scenario.bodies.iter().any(|body| body.name == group.name);
-        let name = if is_taken { GUARDIANS } else { &group.name };
+        let scenario = self.scenario;
+        let group = &scenario.groups[at];
+        let people = format!("the {} {}", count(group.count), scenario.people(at));
+        let seat = |name: &str| (format!("people.{}.seats.+", group.name), format!("\"{name}\""));
 
-        let people = format!("the {} {}", count(group.count), self.scenario.people(at));
-        let seat = (format!("people.{}.seats.+", group.name), format!("\"{name}\""));
-        NewBody::new(name, group.count, &people, seat)
+        let has_just_them = |id: &BodyId| self.body(*id).groups == [GroupId::at(at)];
+        let existing =
+            self.standing_bodies(group.count..=group.count).into_iter().find(has_just_them);
+        if let Some(name) = existing.map(|id| &self.body(id).name) {
+            return NewBody {
+                edits: Vec::new(),
+                ..NewBody::new(name, group.count, &people, seat(name))
+            };
+        }
+
+        if scenario.bodies.iter().all(|body| body.name != group.name) {
+            return NewBody::new(&group.name, group.count, &people, seat(&group.name));
+        }
+        let name = format!("{}_signers", group.name);
+        let people = format!("{people} (the {})", scenario.called(&name));
+        NewBody::new(&name, group.count, &people, seat(&name))
     }
 
     pub(super) fn guardians(&self) -> NewBody {

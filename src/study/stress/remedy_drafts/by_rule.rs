@@ -4,27 +4,20 @@
 use super::Drafter;
 use super::approvals::{SMALL, approval_stage};
 use crate::amendments::Amendment;
-use crate::amendments::controls::{fits, rolling_total, rolling_total_of_body};
-use crate::amendments::steps::named_stage;
+use crate::amendments::steps::{StepQuorum, money_steps, named_stage, prepended, quorum_key};
 use crate::requests::demand::HonestDemand;
 use crate::stress::attack_target::n_seats;
 use crate::stress::lines::rings::Ring;
-use folkmoot_base::format::{distinct, joined};
+use folkmoot_base::format::{distinct, joined, list};
+use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::route;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{counted, is_plural};
-use folkmoot_base::units::BodyId;
+use folkmoot_base::units::{BodyId, Ratio};
 use folkmoot_model::control::{CostBand, bands};
-use folkmoot_model::scenario::{BodyKind, Scenario};
+use folkmoot_model::scenario::{BodyKind, Scenario, number};
 use folkmoot_model::story::authority::describe_band;
-
-/// The days of a rolling total, and the standard deviations by which it exceeds what honest members
-/// ask for.
-const TOTALS: [(u32, f64); 4] = [(90, 0.5), (90, 2.0), (365, 2.0), (30, 2.0)];
-
-/// The days of a total beyond which a larger body votes.
-const DAYS_BEFORE_REFERRAL: [u32; 2] = [90, 365];
 
 impl Drafter<'_> {
     /// Drafts the recusal of the proposer in every stage where the askers of these rings vote on
@@ -91,7 +84,12 @@ impl Drafter<'_> {
                 .into_iter()
                 .zip(free_names)
                 .map(|(band, name)| named_stage(&name, &(guard(band) + stage)));
-            edits.extend(self.added(kind, &stages.collect::<Vec<_>>()));
+            let stages: Vec<String> = stages.collect();
+
+            // The signature comes first, so that the body that signs today keeps the last word.
+            if !stages.is_empty() {
+                edits.extend(prepended(self.scenario, kind, &stages));
+            }
         }
         Amendment::with_edits(format!("each {} also needs {who}", self.describe_rows(alone)), edits)
     }
@@ -159,29 +157,48 @@ impl Drafter<'_> {
         approvals.chain(self.new_bodies()).collect()
     }
 
-    /// Returns rolling totals; also some with a vote beyond them, if one body has the last word.
-    pub(crate) fn rolling_totals(&self) -> Vec<Amendment> {
-        let is_visible = |days: &u32| fits(self.scenario, 2 * days);
-        let mut drafts = Vec::new();
-        if self.last_approvers().len() == 1 {
-            drafts.extend(
-                DAYS_BEFORE_REFERRAL
-                    .into_iter()
-                    .filter(is_visible)
-                    .filter_map(|it| self.referral(it)),
-            );
+    /// Drafts a quorum for the steps in which some rings need few others to take part; `None` if
+    /// each has one that is as high, or can have none.
+    pub(crate) fn quorum_against(
+        &self,
+        rings: &[&Ring],
+        (share, words): (&str, &str),
+    ) -> Option<Amendment> {
+        let mut edits = Vec::new();
+        let mut bodies = Vec::new();
+        for step in money_steps(self.scenario) {
+            let is_on_way =
+                |ring: &&Ring| ring.kind == step.kind.name && ring.stages.contains(&step.id);
+            if !rings.iter().any(is_on_way) || n_seats(self.scenario, step.body) < *SMALL.start() {
+                continue;
+            }
+            let Some(key) = quorum_key(self.scenario, &step) else { continue };
+
+            let present = match key.quorum {
+                StepQuorum::OfMeeting(None) | StepQuorum::OfVote(Quorum::None) => Some(0.0),
+                StepQuorum::OfMeeting(Some(quorum)) => quorum.plain_share().map(Ratio::value),
+                StepQuorum::OfVote(quorum) => quorum.share().map(Ratio::value),
+            };
+            // A quorum of half, or one in another form, was chosen on purpose.
+            if present.is_some_and(|present| present < 0.5 && Some(present) < number(share)) {
+                edits.push((key.path.clone(), key.with_share(share).to_string()));
+                bodies.push(
+                    step.body
+                        .groups
+                        .first()
+                        .filter(|_| step.body.kind == BodyKind::Cell)
+                        .map_or_else(
+                            || self.scenario.called(&step.body.name),
+                            |group| self.scenario.people(group.idx()),
+                        ),
+                );
+            }
         }
 
-        for (days, margin) in TOTALS.into_iter().filter(|(days, _)| is_visible(days)) {
-            // A total for each kind needs a margin for each, and the same ring can take them all.
-            if let [body] = self.last_approvers()[..]
-                && self.kinds.len() > 1
-            {
-                drafts.extend(rolling_total_of_body(self.scenario, body, days, margin));
-            }
-            drafts.extend(rolling_total(self.scenario, &self.kinds, days, margin));
-        }
-        drafts
+        let bodies =
+            list(&distinct(bodies).iter().map(|name| format!("the {name}")).collect::<Vec<_>>());
+        let words = format!("a decision on spending needs {words} of {bodies} to take part");
+        (!edits.is_empty()).then(|| Amendment::with_edits(words, distinct(edits)))
     }
 }
 

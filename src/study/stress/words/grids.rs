@@ -9,7 +9,7 @@ use super::{Wording, largest_drawbacks};
 use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine};
 use crate::stress::lines::bound::Allowance;
 use crate::stress::lines::ring_sizes::SizeRow;
-use crate::stress::{Remedies, Remedy, TheftLine, Vulnerabilities};
+use crate::stress::{Remedies, Remedy, Row, TheftLine, Vulnerabilities};
 use folkmoot_base::format::{distinct, list, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::id;
@@ -83,6 +83,16 @@ impl Wording<'_> {
         GridLine::new("ring", label, vec![requests, GridCell::shared(can_take)])
     }
 
+    /// Says who takes the sum of a line, or for a stranger what that takes.
+    fn describe_who(&self, line: &TheftLine) -> String {
+        match &line.attack {
+            Some(attack) if line.row() == Row::Stranger => {
+                format!("with {} laid out", self.approx(attack.outlay))
+            }
+            _ => describe_takers(line),
+        }
+    }
+
     /// Returns a line for each number of members, and for a stranger; `None` if nothing is taken.
     fn grid_of_sums(&self, found: &Vulnerabilities, remedy: Option<&Remedy>) -> Option<Grid> {
         let rows = remedy.map_or_else(|| SizeRow::all(&found.lines, &[]), Remedy::by_ring_size);
@@ -94,16 +104,33 @@ impl Wording<'_> {
 
         for row in shown_rows(rows) {
             let lines = &[row.today, row.with_remedy][..n_sets];
-            let mut who = row.today.map(describe_takers).unwrap_or_default();
-            if let Some(then) = row.with_remedy.filter(|then| then.taken() > 0.0)
-                && row.today.is_none_or(|today| today.people != then.people)
+            let sums: Vec<String> = lines.iter().map(|line| self.sum_or_nothing(*line)).collect();
+            let [now, then] =
+                [row.today, row.with_remedy].map(|line| Some(self.describe_who(line?)));
+
+            // Other people take most under the remedy, and get a line of their own.
+            let mut texts = vec![
+                [now.clone().or(then.clone()).unwrap_or_default()]
+                    .into_iter()
+                    .chain(sums)
+                    .collect::<Vec<_>>(),
+            ];
+            if now.is_some()
+                && let Some(then) = then.filter(|then| Some(then) != now.as_ref())
+                && row.with_remedy.is_some_and(|line| line.taken() > 0.0)
             {
-                let separator = if who.is_empty() { "" } else { "; " };
-                who += &format!("{separator}with the remedy, {}", then.people);
+                let sum = std::mem::take(&mut texts[0][2]);
+                texts.push(vec![then, String::new(), sum]);
             }
-            let sums = lines.iter().map(|line| self.sum_or_nothing(*line));
-            let cells = [who].into_iter().chain(sums).map(GridCell::shared).collect();
-            grid.lines.push(GridLine::new("taken", capital(&label(row.thieves)), cells));
+
+            let labels = [capital(&label(row.thieves)), String::new()];
+            for (label, cells) in labels.into_iter().zip(texts) {
+                grid.lines.push(GridLine::new(
+                    "taken",
+                    label,
+                    cells.into_iter().map(GridCell::shared).collect(),
+                ));
+            }
 
             let own = lines.iter().map(|line| self.own_money((*line)?.attack.as_ref()?));
             let own: Vec<Option<String>> = own.collect();

@@ -154,15 +154,13 @@ impl Wording<'_> {
         remedy: &Remedy,
     ) -> Option<String> {
         let today: Vec<_> = found.rings.all.iter().flat_map(|ring| &ring.totals.all).collect();
-        let is_new = |bound: &&Bound| {
-            bound.totals.iter().any(|total| today.iter().all(|it| it.control != total.control))
-        };
+        let is_new = |bound: &&Bound| bound.totals.iter().any(|total| !today.contains(&total));
 
         let bounds = remedy.lines.iter().flat_map(|line| &line.rings).map(|ring| &ring.bound);
         let most = bounds.filter(is_new).filter_map(Bound::allowed).max()?;
         let excess = if most.major() > found.at_stake { ", more than all the money" } else { "" };
         Some(format!(
-            "A total only slows a theft: over {} it still allows {}{excess}.",
+            "A spending limit only slows a theft: over {} it still allows {}{excess}.",
             self.horizon(),
             self.fmt_money(most)
         ))

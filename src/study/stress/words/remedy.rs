@@ -1,17 +1,19 @@
 //! What a remedy achieves, leaves and costs, in words.
 
-use super::ring_sizes::has_gain;
 use super::summary::leading;
 use super::{Wording, row_label};
 use crate::power_balance::authority_text::{Authority, ShownTable};
 use crate::quantity::quoted;
+use crate::stress::lines::bound::Allowance;
+use crate::stress::lines::largest;
+use crate::stress::lines::rings::MAX_RING;
 use crate::stress::obstruction_checks::MAX_OBSTRUCTORS;
-
 use crate::stress::rows::{attack_of, worst};
 use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, Vulnerabilities};
 use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::math::sqrt;
 use folkmoot_base::text::{capital, count};
+use folkmoot_base::units::Money;
 use folkmoot_model::metrics::id;
 
 /// A remedy is said to stop a row's honest requests if the share that fails rises by at least this
@@ -29,7 +31,11 @@ impl Wording<'_> {
         remedies: &Remedies,
     ) -> String {
         let Some(best) = remedies.recommended() else {
-            return "No change that was tried helps at a bearable cost.".to_owned();
+            let advice = advise_no_change(remedies);
+            return format!(
+                "{}.",
+                advice.unwrap_or("No change that was tried helps at a bearable cost")
+            );
         };
 
         let fall = self.describe_fall(found, best);
@@ -41,10 +47,10 @@ impl Wording<'_> {
 
     /// Returns the heading above a remedy. One that lowers no large theft is shown, but not
     /// recommended.
-    pub(super) fn heading_of_remedy(&self, best: Option<&Remedy>) -> &'static str {
-        match best {
-            None => "No remedy was found",
-            Some(it) if self.terms.has_lines() && !has_gain(it) => {
+    pub(super) fn heading_of_remedy(&self, remedies: Option<&Remedies>) -> &'static str {
+        match remedies.and_then(Remedies::recommended) {
+            None => remedies.and_then(advise_no_change).unwrap_or("No remedy was found"),
+            Some(it) if self.terms.has_lines() && !it.has_gain() => {
                 "The best change that was tried helps little"
             }
             Some(_) => "Recommended",
@@ -91,6 +97,9 @@ impl Wording<'_> {
                     " Of those, {n_left_out} would help, but stop too much honest work or let one member halt it."
                 );
             }
+            if remedies.has_no_weakness {
+                text = self.describe_what_it_takes(found);
+            }
             let halt = describe_halt(&remedies.baseline, None);
             return [text]
                 .into_iter()
@@ -108,6 +117,26 @@ impl Wording<'_> {
         paragraphs.into_iter().flatten().chain(describe_other_changes(remedies)).collect()
     }
 
+    /// Says how many members it takes to pay themselves, or else the most that was taken.
+    fn describe_what_it_takes(&self, found: &Vulnerabilities) -> String {
+        let Some(ring) = found.rings.all.first() else {
+            let most = largest(found.lines.iter());
+            return format!("The largest theft that was found is {}.", self.sum_or_nothing(most));
+        };
+
+        let bound = if ring.payers.is_proven { "" } else { "at most " };
+        let members = count_of(ring.n_members(), "member");
+        let mut text =
+            format!("Paying themselves takes {bound}{members}{}", ring.describe_condition());
+        if let Allowance::Total(sum @ Money(1..)) = found.rings.allowance_of(MAX_RING) {
+            text += &format!(
+                ", and the limits allow no twelve members more than {}",
+                self.fmt_money(sum)
+            );
+        }
+        text + "."
+    }
+
     /// Names the largest loss that remains, in a report without lines.
     pub(super) fn describe_what_is_left(&self, remedy: &Remedy) -> Option<String> {
         if self.terms.has_lines() {
@@ -119,12 +148,21 @@ impl Wording<'_> {
     }
 }
 
+/// Returns the advice for rules without a weakness; `None` for others.
+fn advise_no_change(remedies: &Remedies) -> Option<&'static str> {
+    remedies.has_no_weakness.then_some(match remedies.sanction {
+        Some(_) => "No change is recommended for the approvals",
+        None => "No change is recommended",
+    })
+}
+
 /// Names the changes that were set aside, and the runner-up.
 pub(super) fn describe_other_changes(remedies: &Remedies) -> Vec<String> {
     let changes = [
         ("Set aside, because in the runs it costs too much honest work", &remedies.too_costly),
         ("Set aside, because in the runs some thieves then take more", &remedies.backfires),
         ("Runner-up", &remedies.runner_up),
+        ("Free until a theft is found, and so worth adding", &remedies.sanction),
     ];
     let sentence = |(opening, change): (&str, &Option<Amendment>)| {
         Some(format!("{opening}: {}.", change.as_ref()?.words))

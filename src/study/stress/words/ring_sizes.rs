@@ -8,9 +8,6 @@ use crate::stress::rows::MIN_RISE;
 use crate::stress::{Remedy, TheftLine};
 use folkmoot_base::text::count;
 
-/// A fall counts as a remedy's gain if the theft is at least this share of the largest.
-const MIN_SHARE_OF_LARGEST: f64 = 0.25;
-
 impl Wording<'_> {
     /// Returns the table of the most that up to so many members take, today and with a remedy.
     pub(super) fn ring_size_section(&self, remedy: &Remedy) -> Section {
@@ -43,7 +40,7 @@ impl Wording<'_> {
         let named = [smallest_ring, by_members().next_back()].map(|row| row.map(|it| it.thieves));
 
         let mut clauses = Vec::new();
-        if ends_paying_alone(remedy) {
+        if remedy.ends_paying_alone() {
             clauses.push("nobody can pay alone".to_owned());
         }
         for row in &rows {
@@ -69,25 +66,6 @@ impl Wording<'_> {
         }
         format!("{who} {about}{then} (today {today})")
     }
-}
-
-/// Returns whether a remedy stops a member from paying alone, or lowers a large theft or that of a
-/// stranger.
-pub(super) fn has_gain(remedy: &Remedy) -> bool {
-    let rows = remedy.by_ring_size();
-    let largest = rows.iter().map(|row| row.sums()[0]).fold(0.0, f64::max);
-    let matters = |row: &&SizeRow| {
-        row.thieves == Thieves::Stranger
-            || row.sums()[0] >= MIN_SHARE_OF_LARGEST * largest
-            || row.today.is_some_and(|line| !line.rings.is_empty())
-    };
-
-    ends_paying_alone(remedy) || rows.iter().filter(matters).any(SizeRow::falls)
-}
-
-fn ends_paying_alone(remedy: &Remedy) -> bool {
-    let has_sole_payer = |lines: &[TheftLine]| lines.iter().any(TheftLine::is_alone);
-    has_sole_payer(&remedy.lines_today) && !has_sole_payer(&remedy.lines)
 }
 
 /// Leaves out the rows in which more members take about what fewer do.

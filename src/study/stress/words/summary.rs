@@ -139,7 +139,7 @@ impl Wording<'_> {
             sections,
             grids: if has_grids { self.grids(found, remedies) } else { Vec::new() },
             aftermath: self.describe_aftermath(found),
-            remedy_heading: self.heading_of_remedy(best),
+            remedy_heading: self.heading_of_remedy(remedies),
             changes: parts.into_iter().map(|part| format!("{}.", capital(part))).collect(),
             changed_rows: best.map(|it| self.changed_rows(it)).unwrap_or_default(),
             assessment: remedies.map_or_else(Vec::new, |it| self.assess(found, it)),

@@ -41,8 +41,8 @@ fn texts(grids: &[Grid], label: &str, set: usize) -> Vec<String> {
 fn a_quorum_is_counted_at_both_calls() {
     let grids = grids([&parse(BOARD), &edited(BOARD, &[SECOND_CALL])]);
 
-    assert_eq!(texts(&grids, "Must take part", 0), ["9"]);
-    assert_eq!(texts(&grids, "Must take part", 1), ["9; second call: 6"]);
+    assert_eq!(texts(&grids, "Fewest who must vote", 0), ["9"]);
+    assert_eq!(texts(&grids, "Fewest who must vote", 1), ["9; second call: 6"]);
     assert_eq!(texts(&grids, "Yes votes to pass", 1), ["same"]);
 }
 

@@ -1,5 +1,6 @@
 //! The fixed form in which `compare`, `explain` and the brief report a comparison.
 
+mod amended_figures;
 mod changes;
 mod counts;
 mod grids;

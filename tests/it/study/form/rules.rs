@@ -96,10 +96,7 @@ fn a_step_for_large_sums_does_not_stop_those_who_can_split_them() {
     let ring = lines.iter().find(|line| line.id == "smallest_ring").expect("the row pays");
     assert_eq!([ring.cells[0].value, ring.cells[1].value], [Some(14.0); 2]);
     assert!(ring.cells[1].text.ends_with("by splitting requests"), "{}", ring.cells[1].text);
-    assert_eq!(
-        ring.cells[1].note,
-        "without splitting it takes 45, or 15 if the others do not vote"
-    );
+    assert_eq!(ring.cells[1].note, "without splitting it takes 45, or 15 if few others take part");
 }
 
 #[test]

@@ -75,7 +75,7 @@ fn a_ring_uses_every_kind_of_spending() {
 #[ignore = "gate"]
 fn a_body_that_approves_several_kinds_gets_one_total() {
     let remedy = recommended(&case("ring_uses_every_kind_of_spending", &[]));
-    assert_eq!(remedy.change.edits[0].0, "bodies.board.limit");
+    assert_eq!(remedy.change.edits[0].0, "bodies.board.limit.amount");
 }
 
 #[test]

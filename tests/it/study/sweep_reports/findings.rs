@@ -19,7 +19,7 @@ fn sweep_and_summarize_both_leave_out_the_power_where_nothing_passes() {
     let place = quorums();
     for line in ["sweep e.toml --out out", "summarize out"] {
         let text = report(&place, line);
-        assert_has(&text, "the same wherever requests pass");
+        assert_has(&text, "wherever requests pass");
     }
 }
 

@@ -113,7 +113,7 @@ impl TextRenderer<'_> {
         let mut tranches = self.scenario.groups.iter().filter_map(|group| group.tranches);
         let stops_paying = !exit.tranches_stay_due && tranches.any(|it| it.count > 1);
         let prose = prose.and_if(stops_paying, "a funder may stop paying its pledge at once");
-        Topic::new(&Owner::Exit, "", "leaving", prose).counted().indivisible()
+        Topic::new(&Owner::Exit, "", "leaving", prose).counted()
     }
 
     pub(super) fn general_topics(&self) -> Vec<Topic> {
