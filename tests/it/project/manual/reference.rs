@@ -4,7 +4,7 @@
 use super::files;
 use crate::cli::shipped::subcommands;
 use crate::project::library::published::{self, Figure, Results};
-use crate::project::library::{self, Basis, Entry};
+use crate::project::library::{self, Entry};
 use crate::support::{Place, printed, stdout};
 use expect_test::expect_file;
 use folkmoot::plan::{Overrides, Plan};
@@ -44,11 +44,23 @@ pub fn table<const N: usize>(
     format!("\n| {} |\n|{}\n{}", header.join(" | "), "---|".repeat(N), rows.collect::<String>())
 }
 
-/// The path at which a page first lists a table of keys, by the text of those keys.
+/// The path at which the reference first lists a table of keys, by the text of those keys.
 type FirstPaths = BTreeMap<String, String>;
 
 /// A cell's members have the traits of any group, so only `people` lists those.
 const TRAITS_OF_A_CELL: &str = "cells.*.people";
+
+/// The pages that list the keys of a scenario. A shared table is on the first page that has it.
+const PAGES_OF_KEYS: [&str; 3] = ["scenario-keys", "rules", "attacks"];
+
+/// Returns the name of the page that has the section for a path.
+fn page_of(path: &str) -> &'static str {
+    match path.split('.').next() {
+        Some("decisions" | "exit" | "protest") => "rules",
+        Some("adversary" | "prices" | "captured") => "attacks",
+        _ => "scenario-keys",
+    }
+}
 
 fn has_table(term: &Term) -> bool {
     term.parts().next().is_some() && !term.is_random()
@@ -69,13 +81,31 @@ fn note_first_paths(term: &Term, first_paths: &mut FirstPaths) {
     }
 }
 
+/// Returns the heading of a term's section, and its meaning unless its row on the same page says it
+/// all. A meaning of several sentences stays whole, because the later ones refer to the first.
+fn opening(term: &Term) -> String {
+    let heading = format!("\n## `{}`\n", term.path);
+    let has_row_on_page = term.path.contains('.') || page_of(&term.path) == "scenario-keys";
+    if has_row_on_page && first_sentence(&term.meaning) == term.meaning {
+        return heading;
+    }
+    format!("{heading}\n{}\n", term.meaning)
+}
+
+fn first_sentence(text: &str) -> &str {
+    match text.find(". ") {
+        Some(stop) => &text[..=stop],
+        None => text,
+    }
+}
+
 /// Returns a section for a term and for each table below it, but none for a repeated table.
 fn sections(term: &Term, first_paths: &FirstPaths) -> String {
-    let heading = format!("\n## `{}`\n\n{}\n", term.path, term.meaning);
     if term.path == TRAITS_OF_A_CELL {
         let names: Vec<String> = term.parts().map(|part| format!("`{}`", part.name)).collect();
         return format!(
-            "{heading}\nIt has these keys of [`people`](#people): {}.\n",
+            "{}\nIt has these keys of [`people`](#people): {}.\n",
+            opening(term),
             names.join(", ")
         );
     }
@@ -84,35 +114,48 @@ fn sections(term: &Term, first_paths: &FirstPaths) -> String {
     }
 
     let below: String = term.parts().map(|part| sections(part, first_paths)).collect();
-    heading + &keys(term, first_paths) + &below
+    opening(term) + &keys(term, first_paths) + &below
 }
 
-/// Returns the meaning of a key for its row. A key with a section has the details there.
-fn meaning_in_row(term: &Term, first_paths: &FirstPaths) -> String {
-    match first_paths.get(&text_of_keys(term)).filter(|_| has_table(term)) {
-        Some(first) if *first == term.path => match term.meaning.split_once(". ") {
-            Some((sentence, _)) => format!("{sentence}."),
-            None => term.meaning.clone(),
-        },
-        Some(first) => format!("{} See `{first}`.", term.meaning),
-        None => term.meaning.clone(),
+/// Returns a link to the section for the path `target`, from the page of the path `origin`.
+fn link_to_section(target: &str, origin: &str) -> String {
+    let anchor = target.replace(['.', '*'], "");
+    if page_of(target) == page_of(origin) {
+        return format!("[`{target}`](#{anchor})");
     }
+    format!("[`{target}`]({}.md#{anchor})", page_of(target))
 }
 
+/// Returns the meaning and default for a key's row. A key with a section has the details there.
+fn meaning_in_row(term: &Term, first_paths: &FirstPaths) -> String {
+    let meaning = match first_paths.get(&text_of_keys(term)).filter(|_| has_table(term)) {
+        Some(first) if *first == term.path => first_sentence(&term.meaning).to_owned(),
+        Some(first) => format!("{} See {}.", term.meaning, link_to_section(first, &term.path)),
+        None => term.meaning.clone(),
+    };
+    format!("{meaning} {}", term.default)
+}
+
+/// Returns the ways to write a term's value, or nothing if a table of options lists them.
+fn forms(term: &Term) -> String {
+    if !term.options.is_empty() && !term.is_random() {
+        return String::new();
+    }
+    let forms: Vec<String> = term.forms.iter().map(|form| format!("`{form}`")).collect();
+    forms.join(", ")
+}
+
+/// Returns the table of a term's keys or options. An option is named by its form, if it has one.
 fn keys(term: &Term, first_paths: &FirstPaths) -> String {
+    let is_named_by_form = |option: &Term| forms(option).contains(&option.name);
+    if term.settings.is_empty() && term.options.iter().all(is_named_by_form) {
+        let row = |option: &Term| [forms(option), meaning_in_row(option, first_paths)];
+        return table(["Option", "Meaning"], term.options.iter().map(row));
+    }
+
     let row = |part: &Term| {
-        let forms: Vec<String> = part
-            .forms
-            .iter()
-            .filter(|_| part.options.is_empty() || part.is_random())
-            .map(|form| format!("`{form}`"))
-            .collect();
         let required = if part.required { " (required)" } else { "" };
-        [
-            format!("`{}`{required}", part.name),
-            forms.join(", "),
-            format!("{} {}", meaning_in_row(part, first_paths), part.default),
-        ]
+        [format!("`{}`{required}", part.name), forms(part), meaning_in_row(part, first_paths)]
     };
     table(
         [if term.options.is_empty() { "Key" } else { "Option" }, "Value", "Meaning"],
@@ -122,19 +165,13 @@ fn keys(term: &Term, first_paths: &FirstPaths) -> String {
 
 #[test]
 fn the_reference_lists_every_key_rule_and_attack() {
-    let page_of = |term: &Term| match term.name.as_str() {
-        "decisions" | "exit" | "protest" => "rules",
-        "adversary" | "prices" | "captured" => "attacks",
-        _ => "scenario-keys",
-    };
-    let terms_of = |name: &'static str| CATALOGUE.parts().filter(move |term| page_of(term) == name);
-    let first_paths_of = |name: &'static str| {
-        let mut first_paths = FirstPaths::new();
-        terms_of(name).for_each(|term| note_first_paths(term, &mut first_paths));
-        first_paths
-    };
+    let terms_of =
+        |name: &'static str| CATALOGUE.parts().filter(move |term| page_of(&term.path) == name);
+    let mut first_paths = FirstPaths::new();
+    for term in PAGES_OF_KEYS.into_iter().flat_map(terms_of) {
+        note_first_paths(term, &mut first_paths);
+    }
     let body = |name: &'static str| {
-        let first_paths = first_paths_of(name);
         terms_of(name).map(|term| sections(term, &first_paths)).collect::<String>()
     };
     let notation = "A `*` in a path stands for a name that you choose, or for a position in a list. `folkmoot rules KEY` prints the same \
@@ -145,7 +182,7 @@ fn the_reference_lists_every_key_rule_and_attack() {
     let top = format!(
         "\n## Values\n{}\n## Top level\n{}",
         table(["Placeholder", "Example", "Note"], values),
-        keys(&CATALOGUE, &first_paths_of("scenario-keys"))
+        keys(&CATALOGUE, &first_paths)
     );
     let introduction = format!(
         "Every key of a scenario file, except those of [rules](rules.md) and [attacks](attacks.md). {notation}"
@@ -174,16 +211,21 @@ fn the_reference_lists_every_metric() {
     let row = |metric: &Value| {
         let [id, unit, better, when, definition] = ["id", "unit", "better", "when", "definition"]
             .map(|key| metric[key].as_str().expect("a text").to_owned());
-        [format!("`{id}`"), unit, better, when, definition]
+        let series = match when.as_str() {
+            "run" => "",
+            "run and series" => "yes",
+            other => panic!("the page cannot say that `{id}` is reported for {other}"),
+        };
+        [format!("`{id}`"), unit, better, series.to_owned(), definition]
     };
-    let introduction = "Each metric is a column of `runs.csv`; those with a time series are in `series.csv` too. An id with `<group>`, \
+    let introduction = "Each metric is a column of `runs.csv`; those marked under Series are in `series.csv` too. An id with `<group>`, \
                         `<kind>` or `<change>` has one column for each group, kind of decision or change. The metrics from \
                         `amendments` on are columns only of scenarios in which rules or members change. An empty cell means that there is no value.";
     page(
         "metrics",
         "Metrics",
         introduction,
-        &table(["Id", "Unit", "Better", "Reported for", "Definition"], metrics.iter().map(row)),
+        &table(["Id", "Unit", "Better", "Series", "Definition"], metrics.iter().map(row)),
     );
 }
 
@@ -289,30 +331,7 @@ fn published_figures_legend() -> String {
 fn the_gallery_describes_every_scenario_of_the_library() {
     let section = |entry: &Entry| {
         let Scenario { title, question, .. } = entry.scenario();
-        let path = entry.path.to_string_lossy().replace('\\', "/");
-        let counts = [
-            (Basis::Sourced, "from a source"),
-            (Basis::PartlySourced, "partly from a source"),
-            (Basis::Assumed, "assumed"),
-        ]
-        .map(|(basis, words)| {
-            (entry.numbers().iter().filter(|(_, own)| *own == basis).count(), words)
-        });
-        let counts: Vec<String> = counts
-            .iter()
-            .filter(|(n, _)| *n > 0)
-            .map(|(n, words)| format!("{n} {words}"))
-            .collect();
-        let notes = ["Source: ", "Left out: "]
-            .iter()
-            .filter_map(|start| Some(format!("- {start}{}\n", entry.paragraph(start)?)));
-        format!(
-            "\n### {title}\n\n*{question}*\n\n{}\n\n- File: `{path}`\n{}- Lines with numbers: {}.\n{}",
-            entry.paragraph("").unwrap_or_default(),
-            notes.collect::<String>(),
-            counts.join(", "),
-            published_figures(entry)
-        )
+        format!("\n### {title}\n\n`{}`: *{question}*\n{}", entry.name, published_figures(entry))
     };
     let folder = |(folder, heading): (&str, &str)| {
         let legend =
@@ -322,10 +341,10 @@ fn the_gallery_describes_every_scenario_of_the_library() {
             library::entries(folder).iter().map(section).collect::<String>()
         )
     };
-    let introduction = "The rule sets that come with Folkmoot. `folkmoot new NAME` writes the file `NAME.toml`, with its comments, to run or \
-                        to edit.\n\nThe general models have the people, work, money and adversary of `partnership`, so that \
+    let introduction = "The rule sets that come with Folkmoot. `folkmoot new NAME` writes the file `NAME.toml`, to run or to edit. Its \
+                        opening comment describes the rules, their source and what is left out.\n\nThe general models have the people, work, money and adversary of `partnership`, so that \
                         [one experiment](../guides/sweeps.md#compare-scenario-files) compares them. The others have members of their own.\n\n\
-                        Each line of a file that has a number cites a source or is marked as assumed; the entries below count these \
-                        lines. Members' behaviour is assumed throughout, so results are not findings about the real organisations.";
+                        Each line of a file that has a number cites a source or is marked as assumed. \
+                        Members' behaviour is assumed throughout, so results are not findings about the real organisations.";
     page("gallery", "Gallery", introduction, &library::FOLDERS.map(folder).concat());
 }

@@ -114,6 +114,39 @@ fn from_entries(entries: &toml::Table, column: &str, used: &mut BTreeSet<String>
     Some([format!("`{column}`"), unit, definition])
 }
 
+/// Follows the name of a column `X` if the table also has `X_low` and `X_high`.
+const INTERVAL_MARK: &str = "±";
+
+/// Replaces the rows of `X_low` and `X_high` by a mark on `X`, if all three have one definition.
+fn with_intervals_marked(rows: &[Row]) -> Vec<Row> {
+    let mut interval_ends = Vec::new();
+    let mut marked = rows.to_vec();
+    for [name, unit, definition] in &mut marked {
+        let column = name.trim_matches('`');
+        let ends = ["low", "high"]
+            .map(|end| [format!("`{column}_{end}`"), unit.clone(), definition.clone()]);
+        if ends.iter().all(|end| rows.contains(end)) {
+            interval_ends.extend(ends);
+            *name = format!("{name} {INTERVAL_MARK}");
+        }
+    }
+    marked.retain(|row| !interval_ends.contains(row));
+    marked
+}
+
+/// Joins the rows of neighbouring columns that have one unit and definition.
+fn with_neighbours_joined(rows: Vec<Row>) -> Vec<Row> {
+    let mut joined = Vec::<Row>::new();
+    for row in rows {
+        match joined.last_mut().filter(|last| last[1..] == row[1..]) {
+            Some(last) if last[0].ends_with(&row[0]) => {}
+            Some(last) => last[0] += &format!(", {}", row[0]),
+            None => joined.push(row),
+        }
+    }
+    joined
+}
+
 /// Returns the rows for a table. Neighbouring columns with one definition share a row.
 fn describe(path: &Path, file: &str, entries: &toml::Table) -> Vec<Row> {
     let dictionary = records(&path.with_file_name("columns.csv"));
@@ -125,16 +158,12 @@ fn describe(path: &Path, file: &str, entries: &toml::Table) -> Vec<Row> {
         let row = row.unwrap_or_else(|| {
             panic!("define the column `{column}` of {} in tables.toml", path.display())
         });
-        match rows.last_mut().filter(|last| last[1..] == row[1..]) {
-            Some(last) if last[0].ends_with(&row[0]) => {}
-            Some(last) => last[0] += &format!(", {}", row[0]),
-            None => rows.push(row),
-        }
+        rows.push(row);
     }
     let unused: Vec<_> =
         entries.keys().filter(|names| *names != "_about" && !used.contains(*names)).collect();
     assert!(unused.is_empty(), "{file} has no columns {unused:?}");
-    rows
+    with_neighbours_joined(with_intervals_marked(&rows))
 }
 
 fn place_with_inputs() -> Place {
@@ -150,23 +179,28 @@ fn place_with_inputs() -> Place {
     place
 }
 
-/// A definition of at most this many words is repeated, because a reference is hardly shorter.
+/// Definitions of at most this many words are repeated, because a reference is hardly shorter.
 const MAX_REPEATED_WORDS: usize = 10;
 
-/// Replaces each long definition that an earlier table has by a reference to that table. `defined`
-/// holds the first table of each row.
-fn without_repeats(
-    mut rows: Vec<Row>,
-    table: &str,
-    defined: &mut BTreeMap<Row, String>,
-) -> Vec<Row> {
-    for row in &mut rows {
-        let first = defined.entry(row.clone()).or_insert_with(|| table.to_owned());
-        if first != table && row[2].split(' ').count() > MAX_REPEATED_WORDS {
-            row[2] = format!("As in {first}.");
+/// Replaces neighbouring rows that one earlier table defines by one row that refers to that table.
+/// `defined` holds the table that defines each row, and gains the rows that are new.
+fn without_repeats(rows: &[Row], table: &str, defined: &mut BTreeMap<Row, String>) -> Vec<Row> {
+    let mut shown = Vec::new();
+    for neighbours in rows.chunk_by(|one, next| defined.get(one) == defined.get(next)) {
+        let n_words: usize = neighbours.iter().map(|row| row[2].split(' ').count()).sum();
+        match defined.get(&neighbours[0]) {
+            Some(first) if n_words > MAX_REPEATED_WORDS => {
+                let names: Vec<&str> = neighbours.iter().map(|row| row[0].as_str()).collect();
+                shown.push([names.join(", "), String::new(), format!("As in {first}.")]);
+            }
+            _ => shown.extend_from_slice(neighbours),
         }
     }
-    rows
+
+    for row in rows {
+        defined.entry(row.clone()).or_insert_with(|| table.to_owned());
+    }
+    shown
 }
 
 #[test]
@@ -213,7 +247,7 @@ fn the_reference_lists_every_table_with_every_column() {
                 let columns = if *first == own {
                     table(
                         ["Column", "Unit", "Definition"],
-                        without_repeats(rows, &own, &mut defined),
+                        without_repeats(&rows, &own, &mut defined),
                     )
                 } else {
                     format!("\nIt has the columns of {first}.\n")
@@ -230,11 +264,13 @@ fn the_reference_lists_every_table_with_every_column() {
             tables.keys().collect::<Vec<_>>()
         );
     }
-    let introduction = "Every table that a command writes, with its columns. Columns that end in `_low` and `_high` are the ends of a \
-                        95 % interval, and an empty cell has no value. Read columns by name, because \
-                        [new ones can appear](../compatibility.md#what-is-promised). \
-                        [Analyse a sweep](../guides/analyse-results.md#the-result-folder) describes the other files of a result folder.";
-    page("result-files", "Result files", introduction, &body);
+    let introduction = format!(
+        "Every table that a command writes, with its columns. A column `X` that is marked {INTERVAL_MARK} also has `X_low` and \
+         `X_high`, the ends of its 95 % interval. An empty cell has no value. Read columns by name, because \
+         [new ones can appear](../compatibility.md#what-is-promised). \
+         [Analyse a sweep](../guides/analyse-results.md#the-result-folder) describes the other files of a result folder."
+    );
+    page("result-files", "Result files", &introduction, &body);
 }
 
 /// A table that the commands above miss would be missing from the page.
