@@ -119,6 +119,13 @@ pub struct Register {
     faults: Faults,
 }
 
+/// Returns a heading in lower case, and `currency` for the usual abbreviations of that word.
+fn column_name(heading: &str) -> String {
+    let name = heading.to_lowercase();
+    let is_currency = ["cur", "curr", "ccy"].contains(&name.trim_end_matches('.'));
+    if is_currency { "currency".to_owned() } else { name }
+}
+
 impl Register {
     /// Reads a CSV file or a workbook.
     ///
@@ -182,7 +189,7 @@ impl Register {
 
     fn new(layout: Layout) -> Register {
         let Layout { source, grid, header, rows, separator, is_workbook, notes, .. } = layout;
-        let names = grid.texts(&header).take(grid.filled(&header)).map(str::to_lowercase).collect();
+        let names = grid.texts(&header).take(grid.filled(&header)).map(column_name).collect();
 
         Register {
             source,

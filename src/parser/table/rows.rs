@@ -1,6 +1,7 @@
 //! Finds the row that names the columns, and reads the rows below it.
 
 use super::{Cells, HEADER_SEARCH_ROWS, Scanner, Score, Unreadable};
+use std::collections::BTreeSet;
 
 /// A header and the rows below it that have not been read.
 #[derive(Clone)]
@@ -15,30 +16,41 @@ pub struct Rows<'t> {
 
 impl<'t> Rows<'t> {
     /// Takes the first of the leading rows with the best score as the header, and skips the titles
-    /// above it.
+    /// above it. A row that heads a table is no title, so a cell such as `Member` below it is data.
     ///
     /// # Errors
     /// When a row cannot be read before a known header is found. An unreadable row below the header
     /// is reported when it is reached.
     pub fn find(mut scanner: Scanner<'t>, score: Score) -> Result<Rows<'t>, Unreadable> {
-        let mut best =
+        let empty =
             Rows { header: Cells::default(), is_recognised: false, scanner: scanner.clone() };
-        let mut cells = Cells::default();
-        let mut best_score = None;
-        for _ in 0..HEADER_SEARCH_ROWS {
-            match scanner.read_row(&mut cells) {
+
+        let mut leading: Vec<Rows> = Vec::new();
+        let mut header = Cells::default();
+        while leading.len() < HEADER_SEARCH_ROWS {
+            match scanner.read_row(&mut header) {
                 Ok(true) => {}
-                Err(unreadable) if !best.is_recognised => return Err(unreadable),
+                Err(unreadable) if !leading.iter().any(|it| it.is_recognised) => {
+                    return Err(unreadable);
+                }
                 _ => break,
             }
-            let sum: usize = cells.filled().iter().map(|cell| score(cell)).sum();
-            if Some(sum) > best_score {
-                best_score = Some(sum);
-                best = Rows {
-                    header: cells.clone(),
-                    is_recognised: sum > 0,
-                    scanner: scanner.clone(),
-                };
+            let is_recognised = sum_of_scores(&header, score) > 0;
+            leading.push(Rows { header: header.clone(), is_recognised, scanner: scanner.clone() });
+        }
+
+        let first_data = (0..leading.len()).find(|at| heads_a_table(&leading[*at..]));
+        let first_data = first_data.map_or(leading.len(), |at| at + 1);
+        let mut best = empty;
+        let mut best_score = None;
+        for (at, candidate) in leading.into_iter().enumerate() {
+            // Above a table of two columns, `Exported by,Ash` looks like a header too.
+            if at >= first_data && !has_only_known_names(&candidate.header, score) {
+                continue;
+            }
+            let sum = Some(sum_of_scores(&candidate.header, score));
+            if sum > best_score {
+                (best, best_score) = (candidate, sum);
             }
         }
         Ok(best)
@@ -59,6 +71,30 @@ impl<'t> Rows<'t> {
     }
 }
 
+fn sum_of_scores(cells: &Cells, score: Score) -> usize {
+    cells.filled().iter().map(|cell| score(cell)).sum()
+}
+
+fn has_only_known_names(cells: &Cells, score: Score) -> bool {
+    cells.filled().len() > 1 && cells.filled().iter().all(|cell| score(cell) > 0)
+}
+
+/// Returns whether the first of some rows has a different word in each of two or more columns, and
+/// stands directly above rows that are no wider.
+fn heads_a_table(rows: &[Rows]) -> bool {
+    let [first, next, ..] = rows else { return false };
+    let cells = first.header.filled();
+    let is_widest = rows.iter().all(|row| row.header.filled().len() <= cells.len());
+    let n_lines = 1 + cells.iter().map(|cell| cell.matches('\n').count()).sum::<usize>();
+    let is_adjacent = next.header.line() == first.header.line() + n_lines;
+
+    // An index has no heading.
+    let names = &cells[usize::from(cells[0].is_empty())..];
+    let is_word = |name: &String| name.starts_with(char::is_alphabetic) && !name.ends_with(':');
+    let are_distinct = names.iter().collect::<BTreeSet<_>>().len() == names.len();
+    is_widest && is_adjacent && names.len() > 1 && names.iter().all(is_word) && are_distinct
+}
+
 /// Returns the fix for a row that has more cells than the header, or else fewer.
 pub fn width_hint(has_more: bool, separator: u8, is_workbook: bool) -> &'static str {
     match separator {
@@ -66,5 +102,30 @@ pub fn width_hint(has_more: bool, separator: u8, is_workbook: bool) -> &'static 
         _ if is_workbook => "name every column that has a value",
         b',' => "use a decimal point (`30.5`), and put quotes around a cell that contains a comma",
         _ => "put quotes around a cell that contains the separator",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_header_comes_after_titles_and_before_data() {
+        let score = |cell: &str| usize::from(["Name", "Member", "Shares"].contains(&cell));
+        for (text, first_cell) in [
+            ("Person,Role\nAsh,Chair\nCedar,Member\n", "Person"),
+            ("Role,Person\nMember,Cedar\n", "Role"),
+            (",Person,Role\n0,Cedar,Member\n", ""),
+            ("Our club\nName,Role\nAsh,Chair\n", "Name"),
+            ("Club,Garden\nName,Role,Town\nAsh,Chair,Hull\n", "Name"),
+            ("Club,Garden\n\nName,Role\nAsh,Chair\n", "Name"),
+            ("Club,Garden\nName,Shares\nAsh,3\n", "Name"),
+            ("Club:,Garden\nName,Role\nAsh,Chair\n", "Name"),
+            ("Exported,2026-01-01\nName,Role\nAsh,Chair\n", "Name"),
+            ("People,People\nName,Role\nAsh,Chair\n", "Name"),
+        ] {
+            let rows = Rows::find(Scanner::new(text, b',', 10), &score).ok();
+            assert_eq!(rows.expect("it can be read").header.texts()[0], first_cell, "{text}");
+        }
     }
 }
