@@ -153,11 +153,21 @@ fn render_sides(rights: &Rights, scenario: &Scenario, detail: Detail) -> String 
     let headings = [HEADING, "pays", "voting power", "spending it can stop", &leaving];
     let mut rows = vec![headings.map(str::to_owned).to_vec()];
 
-    for power in rights.disputing() {
+    // The lead funder is indented below the funders.
+    let mut sides: Vec<_> = rights.disputing().collect();
+    let place_of = |role| sides.iter().position(|it| it.side.role == role);
+    if let (Some(funders), Some(lead)) = (place_of(SideRole::Funders), place_of(SideRole::Lead))
+        && funders < lead
+    {
+        sides[funders + 1..=lead].rotate_right(1);
+    }
+
+    for power in sides {
         let side = &power.side;
         let figures = &power.by_rule_set[0];
         let has_gap = !figures.gaps.is_empty();
-        let who = label(&side.name, side.members, MAX_SIDE_WIDTH);
+        let n_named = if side.is_named_after_bodies { 1 } else { side.members };
+        let who = label(&side.name, n_named, MAX_SIDE_WIDTH);
         rows.push(vec![
             if side.role == SideRole::Lead { format!("  {who} alone") } else { who },
             whole_percent(side.money_share(scenario)),

@@ -8,6 +8,44 @@ use folkmoot_model::scenario::{Body, Scenario};
 /// The most groups or bodies that the name of a side lists.
 const MAX_LISTED_NAMES: usize = 3;
 
+/// Names a side that pays nothing, if some of its groups decide only through elected bodies. Those
+/// groups go by the names of their bodies. Returns `None` for any other side, or too many names.
+pub(super) fn name_by_elected_bodies(sets: &[&Scenario], groups: &[String]) -> Option<String> {
+    let mut versions = groups.iter().flat_map(|group| versions(sets, group));
+    if versions.any(|group| group.is_funder() || group.dues.is_some()) {
+        return None;
+    }
+
+    let mut names = Vec::new();
+    let mut has_body = false;
+    for group in groups {
+        let bodies = elected_bodies(sets, group, groups);
+        has_body |= !bodies.is_empty();
+        names.extend(if bodies.is_empty() { vec![group_name(sets, group)] } else { bodies });
+    }
+
+    let names = distinct(names);
+    (has_body && names.len() <= MAX_LISTED_NAMES).then(|| list(&names))
+}
+
+/// Returns the names of the deciding bodies of a group, if all are elected from among `groups`.
+fn elected_bodies(sets: &[&Scenario], group: &String, groups: &[String]) -> Vec<String> {
+    let mut names = Vec::new();
+    for set in sets {
+        for body in deciding_body_ids(set).map(|id| &set.bodies[id.idx()]) {
+            let candidates = names_where(set, &|id, _| body.groups.contains(&id));
+            if !candidates.contains(group) {
+                continue;
+            }
+            if body.elected.is_none() || candidates.iter().any(|it| !groups.contains(it)) {
+                return Vec::new();
+            }
+            names.push(set.called(&body.name));
+        }
+    }
+    names
+}
+
 /// Returns the name of all members of some groups, without an article.
 pub(super) fn name_of(sets: &[&Scenario], role: SideRole, groups: &[String]) -> String {
     if let [only] = groups {

@@ -1,7 +1,7 @@
 //! A side of a dispute: who is on it, its id and its name.
 
 use super::lone_member::{TableRow, lone_member};
-use super::names::name_of;
+use super::names::{name_by_elected_bodies, name_of};
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::{GroupId, PartyId};
 use folkmoot_model::control::by_body::{money_by_group, payment_per_member};
@@ -43,6 +43,10 @@ pub struct Side {
     /// Whether the side is one member of a larger group.
     #[serde(skip)]
     pub(crate) is_part_of_group: bool,
+    /// Whether the name is that of elected bodies, for which the `members` may stand.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub is_named_after_bodies: bool,
     /// Whether the side's name takes no article.
     #[serde(skip)]
     pub(crate) has_proper_name: bool,
@@ -109,15 +113,24 @@ impl Side {
             SideRole::Staff | SideRole::Funders | SideRole::Lead => role.key().to_owned(),
             SideRole::Objectors | SideRole::Groups | SideRole::Member => id_of_groups(&groups),
         };
+        let bodies = match role {
+            SideRole::Staff | SideRole::Objectors | SideRole::Groups => {
+                name_by_elected_bodies(sets, &groups)
+            }
+            SideRole::Funders | SideRole::Lead | SideRole::Member => None,
+        };
+        let is_named_after_bodies = bodies.is_some();
         Side {
             role,
-            name: name_of(sets, role, &groups),
+            name: bodies.unwrap_or_else(|| name_of(sets, role, &groups)),
+            is_named_after_bodies,
             members: groups
                 .iter()
                 .filter_map(|name| versions(sets, name).next())
                 .map(|it| it.count)
                 .sum(),
-            has_proper_name: matches!(&groups[..], [only] if sets.iter().any(|set| has_proper_name(set, only))),
+            has_proper_name: !is_named_after_bodies
+                && matches!(&groups[..], [only] if sets.iter().any(|set| has_proper_name(set, only))),
             groups,
             id,
             is_part_of_group: false,
