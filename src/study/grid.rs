@@ -25,6 +25,9 @@ pub struct Grid {
     /// Whether only `--all` shows the grid.
     #[serde(skip)]
     pub is_detail: bool,
+    /// The changed cells of two rule sets in a few sentences, for a slide.
+    #[serde(skip)]
+    pub changes: Vec<String>,
 }
 
 /// The columns of one rule set, or some that all rule sets share.

@@ -93,10 +93,8 @@ impl<H: Host> App<H> {
         match action {
             "open" => self.open(parse(body)?),
             "edit" => self.change(|session, selection| {
-                let operation: Operation = parse(body)?;
-                let notice = operation.notice(session);
-                operation.apply(session, selection)?;
-                Ok(notice.map_or_else(|| json!({}), |notice| json!({ "notice": notice })))
+                let notice = parse::<Operation>(body)?.apply_with_notice(session, selection)?;
+                Ok(if notice.is_empty() { json!({}) } else { json!({ "notice": notice }) })
             }),
             "fact" => self.change(|session, _| {
                 let Fact { kind, path, value } = parse(body)?;
@@ -143,10 +141,15 @@ impl<H: Host> App<H> {
                 Ok(session)
             }),
             Source::Tables(tables) => {
-                let notice = editor::describe_left_out(&tables).unwrap_or_default();
-                self.start(&notice, |revision| {
+                let mut answer = self.start("", |revision| {
                     self.host.create("our-rules", &editor::text_of_tables(&tables)?, revision)
-                })
+                })?;
+                let mut sentences = Vec::from_iter(editor::describe_left_out(&tables));
+                sentences.extend(self.read(|session| {
+                    Ok(Selection::default().describe_other_readings(session, &tables, false))
+                })?);
+                answer["notice"] = sentences.join(" ").into();
+                Ok(answer)
             }
             Source::Meeting { stem, setup } => {
                 // No file is written for a meeting that cannot be opened.

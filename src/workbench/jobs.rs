@@ -69,7 +69,7 @@ pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection
     let [mut now, proposed] = brief_titles(pair);
 
     let named = session.named.iter().zip(1..).filter_map(|(proposal, n)| {
-        let [_, side] = session.named_sides(proposal)?;
+        let [_, side] = session.named_sides(proposal).ok()?;
         Some((format!("proposal-{n}.toml"), side, proposal.name.clone()))
     });
     let mut sides: Vec<_> = named.collect();

@@ -205,8 +205,14 @@ pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
 pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
     let table = AuthorityTable::of(&scenarios);
     let rows = table.rows.iter().filter(|row| row.ways[0] != row.ways[1]);
-    let mut lines: Vec<String> =
-        rows.map(|row| format!("{}: {}.", row.label(), describe_changed_steps(row))).collect();
+    let changes: Vec<_> = rows.map(|row| (row.label(), describe_changed_steps(row))).collect();
+
+    let mut lines = Vec::new();
+    for change in format::distinct(changes.iter().map(|(_, change)| change)) {
+        let own = changes.iter().filter(|(_, own)| own == change);
+        let labels: Vec<&str> = own.map(|(label, _)| label.as_str()).collect();
+        lines.push(format!("{}: {change}.", labels.join("; ")));
+    }
 
     for body in table.bodies.iter().filter(|body| body.is_changed[1]) {
         let parts =

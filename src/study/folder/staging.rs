@@ -39,12 +39,11 @@ impl Staging {
         self.path().join(format!("old-{index}"))
     }
 
-    /// Writes the new file of a change, with the permissions of the file at `place` that it will
-    /// replace.
-    pub(crate) fn add(&self, index: usize, place: &Path, bytes: &[u8]) -> io::Result<()> {
+    /// Writes the new file of a change, with the permissions of the file `model`, if that exists.
+    pub(crate) fn add(&self, index: usize, model: &Path, bytes: &[u8]) -> io::Result<()> {
         fs::create_dir_all(self.path())?;
         let mut file = File::create_new(self.new_file(index))?;
-        if let Some(old) = fs::symlink_metadata(place).ok().filter(fs::Metadata::is_file)
+        if let Some(old) = fs::symlink_metadata(model).ok().filter(fs::Metadata::is_file)
             && old.permissions() != file.metadata()?.permissions()
         {
             // Memory sticks and shared drives may have one set of permissions for all files.

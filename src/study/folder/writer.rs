@@ -85,9 +85,33 @@ impl Writer {
         existing: Existing,
     ) -> Result<String, Error> {
         let name = name.as_ref();
+        self.stage(name, bytes, existing, &self.staging.folder.join(name))
+    }
+
+    /// Stages a file that overwrites any of its name, with the permissions of the file `model`.
+    ///
+    /// # Errors
+    /// As [`Writer::put`].
+    #[doc(hidden)]
+    pub fn put_like(&mut self, name: &str, bytes: &[u8], model: &Path) -> Result<String, Error> {
+        // On Windows the only permission is "read-only", and such a file cannot be overwritten.
+        let model = match fs::canonicalize(model) {
+            Ok(model) if cfg!(unix) => model,
+            _ => self.staging.folder.join(name),
+        };
+        self.stage(Path::new(name), bytes, Existing::Overwrite, &model)
+    }
+
+    fn stage(
+        &mut self,
+        name: &Path,
+        bytes: &[u8],
+        existing: Existing,
+        model: &Path,
+    ) -> Result<String, Error> {
         let place = self.staging.folder.join(name);
         let old = self.old_file(name, existing)?;
-        self.staging.add(self.changes.len(), &place, bytes).map_err(Error::io("write", &place))?;
+        self.staging.add(self.changes.len(), model, bytes).map_err(Error::io("write", &place))?;
         let hash = sha256(bytes);
         self.changes.push(Change { name: name.to_owned(), hash: Some(hash.clone()), old });
         Ok(hash)

@@ -87,6 +87,7 @@ fn share_line(
     };
     FormLine {
         about: vec![subject_of(side)],
+        side_name: side.who(),
         differs: line.differs && line.cells.iter().any(is_far),
         ..line
     }
@@ -99,7 +100,6 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
     for (cell, figures) in usual.cells.iter_mut().zip(&power.by_rule_set) {
         cell.note = describe_parts(figures);
     }
-    usual.short_label = format!("{} can stop{}", capital(&side.name), side.equal_blockers);
     usual.is_detail = results.sets.iter().all(|set| holds_every_vote(set, side));
     if !matches!(side.role, SideRole::Funders | SideRole::Objectors) {
         return [usual].into_iter().chain(if_split(power, results.sets)).collect();
@@ -202,7 +202,6 @@ fn withdrawal(results: &Results, power: &SidePower) -> FormLine {
     let when = describe_time_to_decide(results.sets[0]);
     line.note = format!("of all that would be paid in, if {who} to leave {when}");
     let equals = &power.side.equal_payers;
-    line.short_label = format!("{} can withdraw{equals}", capital(&power.side.name));
     line.grid_label = format!("{} {when}{equals}", line.label);
     line.label += equals;
 

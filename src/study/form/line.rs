@@ -46,6 +46,9 @@ pub struct FormLine {
     /// A label of few words for a slide; empty if `label` is short enough.
     #[serde(skip)]
     pub short_label: String,
+    /// The name of the side whose share the line has; empty for any other line.
+    #[serde(skip)]
+    pub side_name: String,
     /// Whether only `--all` shows the line.
     #[serde(skip)]
     pub is_detail: bool,

@@ -85,7 +85,10 @@ fn waits(results: &Results) -> Vec<FormLine> {
             let which = if results.authority.is_whole() { "all" } else { "the affected" };
             mean.note = format!("of {which} requests for money, weighted by amount");
             let rows = if results.authority.is_whole() { "" } else { " of changed rows" };
-            mean.short_label = format!("Mean wait{rows}");
+            let is_all_money = (0..results.authority.table.rows.len())
+                .all(|at| places.contains(&at) || !results.authority.table.rows[at].pays);
+            let of_some = if is_all_money { "" } else { " of the affected requests" };
+            mean.short_label = format!("Mean wait{of_some}");
             mean.grid_label = format!("Mean wait{rows} (large sums count more)");
         }
         lines.push(mean);

@@ -9,6 +9,7 @@
 mod amounts;
 mod comments;
 mod preview;
+mod rebase;
 mod restructure;
 mod routes;
 mod text_file;
@@ -17,6 +18,7 @@ mod tree;
 pub use amounts::{amount_as_toml, read_amount};
 pub(crate) use comments::without_comments;
 pub use preview::Preview;
+pub(crate) use rebase::rebase;
 pub(crate) use routes::{adjoining_limit, kind_path, route_path, stage_path};
 pub use text_file::{TextFile, is_page, refuse_page};
 pub(crate) use tree::key_of;
@@ -60,7 +62,7 @@ pub fn apply(name: &str, text: &str, edits: &[Edit]) -> Result<String, Problems>
 /// # Errors
 /// When the text is not TOML, or a path leads nowhere in it.
 pub fn transfer(text: &str, from: &Tree, to: &Tree) -> Result<String, Problems> {
-    let edits = differences(from, to);
+    let edits = tree::replayable_differences(from, to);
     let set = edits.iter().filter_map(|edit| Some((edit.path(), edit.new?.inline())));
     let text = apply("", text, &set.collect::<Vec<_>>())?;
     let mut tree = Tree::parse("", &text)?;
@@ -166,6 +168,26 @@ mod tests {
                 Ok(after),
                 "{edit}"
             );
+        }
+    }
+
+    #[test]
+    fn the_differences_between_two_routes_turn_the_first_into_the_second() {
+        let texts = [
+            "{ name = 'board', vote.body = 'board' }",
+            "{ name = 'funders', vote = { body = 'funders', period = '7 days' } }",
+            "{ optimistic = { body = 'funders', window = '3 days' } }",
+            "{ name = 'board', vote.body = 'board' }, { name = 'funders', vote.body = 'funders' }",
+            "{ name = 'funders', vote.body = 'funders' }, { name = 'chair', executive.body = 'a' }",
+        ]
+        .map(|steps| format!("decisions.grant.route = [{steps}]\n"));
+
+        for first in &texts {
+            for second in &texts {
+                let [from, to] = [first, second].map(|text| Tree::parse("", text).expect("TOML"));
+                let found = transfer(first, &from, &to).and_then(|text| Tree::parse("", &text));
+                assert_eq!(found, Ok(to), "{first}{second}");
+            }
         }
     }
 

@@ -235,14 +235,33 @@ impl Difference<'_> {
 /// Lists the places where two trees differ. Within each table, removed keys come last.
 pub fn differences<'t>(old: &'t Tree, new: &'t Tree) -> Vec<Difference<'t>> {
     let mut found = Vec::new();
-    collect_differences(
-        Difference { steps: Vec::new(), old: Some(old), new: Some(new) },
-        &mut found,
-    );
+    let root = Difference { steps: Vec::new(), old: Some(old), new: Some(new) };
+    collect_differences(root, Renamed::IsEdited, &mut found);
     found
 }
 
-fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>) {
+/// Lists differences whose paths stay valid while they are applied one after another.
+pub(super) fn replayable_differences<'t>(old: &'t Tree, new: &'t Tree) -> Vec<Difference<'t>> {
+    let mut found = Vec::new();
+    let root = Difference { steps: Vec::new(), old: Some(old), new: Some(new) };
+    collect_differences(root, Renamed::IsReplaced, &mut found);
+    found
+}
+
+/// How a list element differs whose name has changed.
+#[derive(Clone, Copy, PartialEq)]
+enum Renamed {
+    /// Key by key, so that a text keeps its comments.
+    IsEdited,
+    /// As a whole, because a path finds an element by its name.
+    IsReplaced,
+}
+
+fn collect_differences<'t>(
+    here: Difference<'t>,
+    renamed: Renamed,
+    found: &mut Vec<Difference<'t>>,
+) {
     let below = |word: &str, index, old, new| Difference {
         steps: [&here.steps[..], &[(word.to_owned(), index)]].concat(),
         old,
@@ -255,17 +274,24 @@ fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>
             let keys =
                 after.iter().chain(before.iter().filter(|(key, _)| new.child(key).is_none()));
             keys.for_each(|(key, _)| {
-                collect_differences(below(key, None, old.child(key), new.child(key)), found)
+                collect_differences(
+                    below(key, None, old.child(key), new.child(key)),
+                    renamed,
+                    found,
+                )
             });
         }
         (Some(Tree::List(old)), Some(Tree::List(new)))
             if origins(old, new).into_iter().eq((0..old.len()).map(Some)) =>
         {
             for (at, (old, new)) in old.iter().zip(new).enumerate() {
-                collect_differences(
-                    below(old.name().unwrap_or(&at.to_string()), Some(at), Some(old), Some(new)),
-                    found,
-                );
+                let element =
+                    below(old.name().unwrap_or(&at.to_string()), Some(at), Some(old), Some(new));
+                if renamed == Renamed::IsReplaced && old.name() != new.name() {
+                    found.push(element);
+                } else {
+                    collect_differences(element, renamed, found);
+                }
             }
         }
         _ => found.push(here),

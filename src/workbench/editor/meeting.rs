@@ -33,6 +33,8 @@ pub struct Meeting {
     pub proposal: String,
     /// The name of each saved amendment, and whether that amendment equals the current draft.
     named: Vec<(String, bool)>,
+    /// A sentence on each saved amendment that no longer applies to the present rules.
+    misfits: Vec<String>,
 }
 
 impl Meeting {
@@ -65,8 +67,19 @@ impl Meeting {
             settings,
             changes,
             named: session.named.iter().map(|it| (it.name.clone(), is_draft(it))).collect(),
+            misfits: describe_misfits(session),
         }
     }
+}
+
+fn describe_misfits(session: &Session) -> Vec<String> {
+    let describe = |(name, reason): &(String, String)| {
+        format!(
+            "\u{2018}{}\u{2019} no longer fits the present rules, so slides and saved meetings leave it out. {reason}",
+            visible(name)
+        )
+    };
+    session.staged().map_or_else(|_| Vec::new(), |it| it.misfits.iter().map(describe).collect())
 }
 
 fn describe_proposal(pair: &Pair, changes: &[String]) -> String {

@@ -103,6 +103,16 @@ struct Section {
 }
 
 impl Selection {
+    /// Names the cells that read other than in the tables that have just been pasted.
+    pub(crate) fn describe_other_readings(
+        &self,
+        session: &Session,
+        pasted: &str,
+        is_proposed: bool,
+    ) -> Vec<String> {
+        authority::describe_other_readings(session, &self.unwritten, pasted, is_proposed)
+    }
+
     pub fn update(&mut self, new: Selection) {
         self.section = new.section.or(self.section.take());
         self.is_presenting = new.is_presenting.or(self.is_presenting);

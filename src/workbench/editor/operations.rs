@@ -149,12 +149,40 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// Returns a notice for the user about this operation, if it needs one: which parts of pasted
-    /// tables are ignored, or that the what-if "Funders only object" needs more objections than it
-    /// did in version 0.2.0.
-    pub(crate) fn notice(&self, session: &Session) -> Option<String> {
+    /// Applies the operation, and returns what the user should know of its effect; may be empty.
+    pub(crate) fn apply_with_notice(
+        self,
+        session: &mut Session,
+        selection: &mut Selection,
+    ) -> Result<String, Rejection> {
+        let mut sentences = Vec::from_iter(self.notice(session));
+        let paste = match &self {
+            Operation::Tables { is_proposed, edit: authority::TableEdit::PasteTables { text } } => {
+                Some((text.clone(), *is_proposed))
+            }
+            _ => None,
+        };
+
+        self.apply(session, selection)?;
+        if let Some((text, is_proposed)) = paste {
+            sentences.extend(selection.describe_other_readings(session, &text, is_proposed));
+        }
+        Ok(sentences.join(" "))
+    }
+
+    /// Returns a notice that pasted remarks are ignored, that a kept amendment is replaced, or that
+    /// the what-if "Funders only object" needs more objections than it did in version 0.2.0.
+    fn notice(&self, session: &Session) -> Option<String> {
         if let Operation::Tables { edit: authority::TableEdit::PasteTables { text }, .. } = self {
             return authority::describe_left_out(text);
+        }
+
+        if let Operation::KeepProposal { name, .. } = self {
+            let earlier = session.named.iter().find(|it| it.name == name.trim())?;
+            return Some(format!(
+                "This replaces the earlier amendment \u{2018}{}\u{2019}. Undo restores it.",
+                folkmoot_base::text::visible(&earlier.name)
+            ));
         }
 
         let Operation::Settings { settings } = self else { return None };

@@ -2,7 +2,7 @@
 
 use super::what_ifs::{ASSUMED_ATTACK, ATTACK, OVERCHARGING};
 use super::{Pair, Session, Settings, Side, what_ifs};
-use crate::edit::{Tree, apply, differences, join, rewrite, transfer};
+use crate::edit::{apply, rebase};
 use crate::rejection::Rejection;
 use folkmoot_model::scenario::{Problems, Scenario};
 use folkmoot_model::story::authority::AuthorityTable;
@@ -25,42 +25,8 @@ pub struct NamedProposal {
 impl NamedProposal {
     /// Returns the scenario text `baseline` with this amendment's changes applied.
     pub fn applied_to(&self, baseline: &str) -> Result<String, Problems> {
-        let mut from = Tree::parse("", &self.texts[0])?;
-        let to = Tree::parse("", &self.texts[1])?;
-
-        // Routes of unequal length differ as a whole, which would undo corrections of other steps.
-        let mut corrected = Tree::parse("", baseline)?;
-        for path in removed_steps(&from, &to, &corrected) {
-            from.put(&path, None);
-            corrected.put(&path, None);
-        }
-        transfer(&rewrite("", baseline, corrected)?, &from, &to)
+        rebase(&self.texts[0], &self.texts[1], baseline)
     }
-}
-
-/// Returns the paths of the steps that the amendment from `from` to `to` removes. Covers only
-/// routes where it adds no step and keeps at least one, and where the `corrected` baseline has the
-/// same steps as `from`.
-fn removed_steps(from: &Tree, to: &Tree, corrected: &Tree) -> Vec<String> {
-    fn names(route: Option<&Tree>) -> Option<Vec<&str>> {
-        route?.elements()?.iter().map(Tree::name).collect()
-    }
-
-    let mut paths = Vec::new();
-    for difference in differences(from, to) {
-        let route = difference.path();
-        if let (Some(old), Some(new)) = (names(difference.old), names(difference.new))
-            && route.starts_with("decisions.")
-            && !new.is_empty()
-            && new.iter().all(|name| old.contains(name))
-            && names(corrected.at(&route)).as_ref() == Some(&old)
-        {
-            paths.extend(
-                old.iter().filter(|name| !new.contains(name)).map(|name| join(&route, name)),
-            );
-        }
-    }
-    paths
 }
 
 /// The rule sets to run, with the chosen events applied. A scenario's own adversary is left out
@@ -78,6 +44,8 @@ pub struct Staged {
     pub(crate) calm: Option<[Arc<Side>; 2]>,
     /// The named amendments that still give a valid scenario, with the events applied.
     pub(crate) named: Vec<StagedProposal>,
+    /// The name of each kept amendment that no longer applies to the baseline, and the reason.
+    pub(crate) misfits: Vec<(String, String)>,
     /// The id of the rule whose values the lever table compares; `None` for the default.
     pub(crate) lever: Option<String>,
 }
@@ -168,10 +136,10 @@ impl Session {
     }
 
     /// Returns the current baseline, and that baseline with a named amendment applied, both without
-    /// events. Returns `None` if the amendment no longer applies.
-    pub fn named_sides(&self, proposal: &NamedProposal) -> Option<[Arc<Side>; 2]> {
-        let draft = proposal.applied_to(&self.texts[0]).ok()?;
-        self.load_sides(&[self.texts[0].clone(), draft]).ok()
+    /// events. Fails if the amendment no longer applies.
+    pub fn named_sides(&self, proposal: &NamedProposal) -> Result<[Arc<Side>; 2], Problems> {
+        let draft = proposal.applied_to(&self.texts[0])?;
+        self.load_sides(&[self.texts[0].clone(), draft])
     }
 
     /// Rebuilds `staged` by applying the chosen events to the rule sets. Drops the events that no
@@ -194,7 +162,7 @@ impl Session {
             Some(what_ifs::find(id)?.clause?(&pair.sides[0], values))
         };
         let named = |proposal: &NamedProposal| {
-            let texts = self.named_sides(proposal)?.map(|side| side.text.clone());
+            let texts = self.named_sides(proposal).ok()?.map(|side| side.text.clone());
             let [_, side] = self.with_events(&texts, &self.events).ok()?;
             Some(StagedProposal {
                 name: proposal.name.clone(),
@@ -207,12 +175,22 @@ impl Session {
             self.with_events(&self.texts, &Settings::new()).unwrap_or_else(|_| pair.sides.clone())
         });
 
+        // Only an amendment that is not staged is loaded again, for its reason.
+        let named: Vec<StagedProposal> = self.named.iter().filter_map(named).collect();
+        let mut misfits = Vec::new();
+        for proposal in self.named.iter().filter(|it| named.iter().all(|own| own.name != it.name)) {
+            if let Err(problems) = self.named_sides(proposal) {
+                misfits.push((proposal.name.clone(), Rejection::from(problems).1));
+            }
+        }
+
         self.staged = Some(Staged {
+            misfits,
             lever: self.lever.clone(),
             reference: calm.as_ref().map(|[baseline, _]| baseline.clone()),
             calm: calm.as_ref().map(with_scope),
             events: self.events.iter().filter_map(clause).collect(),
-            named: self.named.iter().filter_map(named).collect(),
+            named,
             pair: Pair { sides: with_scope(&sides.unwrap_or_else(|_| pair.sides.clone())), ..pair },
         });
     }

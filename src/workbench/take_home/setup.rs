@@ -130,7 +130,7 @@ impl Setup {
         let named = session
             .named
             .iter()
-            .filter_map(|it| Some((it.name.clone(), text(&session.named_sides(it)?[1]))));
+            .filter_map(|it| Some((it.name.clone(), text(&session.named_sides(it).ok()?[1]))));
         let still_hold = |answers: &Answers| {
             let described =
                 scenario_text(answers).ok().and_then(|text| Tree::parse("", &text).ok());

@@ -2,6 +2,8 @@
 
 use crate::support::Place;
 use crate::support::server::Server;
+use rand::{RngExt, SeedableRng};
+use rand_chacha::ChaCha8Rng;
 use serde_json::{Value, json};
 use std::fs;
 
@@ -107,6 +109,9 @@ fn a_meeting_that_holds_only_its_scenario_has_no_file() {
     assert_eq!(autosave(&server)["path"], FILE);
     let preview = post(&server, "save", &json!({}));
     post(&server, "save", &json!({ "receipt": preview["receipt"] }));
+    assert_eq!(autosave(&server)["path"], FILE, "no other file has the present rules");
+
+    post(&server, "pin", &json!({}));
     assert!(!server.place.path(FILE).exists() && autosave(&server)["path"].is_null());
 }
 
@@ -143,8 +148,62 @@ fn a_scenario_that_is_gone_is_written_again() {
     keep(&server, "A");
     fs::remove_file(server.place.path("small.toml")).expect("it can be removed");
 
-    post(&beside(&server), "open", &json!({ "autosave": NAME }));
+    let reply = post(&beside(&server), "open", &json!({ "autosave": NAME }));
     assert_eq!(server.place.read("small.toml"), scenario);
+    assert!(reply["notice"].to_string().contains("was not found"), "{reply}");
+}
+
+#[test]
+#[ignore = "gate"]
+fn a_restart_after_any_edit_or_save_gives_the_same_rule_sets() {
+    for seed in 0..3 {
+        let mut random = ChaCha8Rng::seed_from_u64(seed);
+        let server = start();
+        for step in 0..8 {
+            let value = random.random_range(3..9).to_string();
+            let edit = |operation: Value| server.post("edit", &operation).0;
+            match random.random_range(0..7) {
+                0 | 1 => edit(json!({ "op": "set", "path": COUNT, "value": value })),
+                2 => edit(json!({ "op": "set_fact", "path": COUNT, "value": value })),
+                3 => edit(json!({ "op": "keep_proposal", "name": value })),
+                4 => edit(json!({ "op": "undo" })),
+                _ => server.post("save", &post(&server, "save", &json!({}))).0,
+            };
+
+            let path = autosave(&server)["path"].take();
+            let opened = match path.as_str().and_then(|it| it.rsplit('/').next()) {
+                Some(name) => json!({ "autosave": name }),
+                None => json!({ "file": "small.toml" }),
+            };
+            let second = beside(&server);
+            post(&second, "open", &opened);
+            let [before, after] = [&server, &second].map(|it| post(it, "meeting", &json!({})));
+            assert_eq!(after, before, "seed {seed}, step {step}");
+        }
+    }
+}
+
+#[test]
+fn an_autosave_is_as_private_as_its_scenario() {
+    use std::os::unix::fs::PermissionsExt;
+
+    let server = start();
+    let private = fs::Permissions::from_mode(0o600);
+    fs::set_permissions(server.place.path("small.toml"), private).unwrap();
+    server.set(COUNT, "5");
+
+    let mode = fs::metadata(server.place.path(FILE)).unwrap().permissions().mode();
+    assert_eq!(mode & 0o777, 0o600);
+}
+
+#[test]
+fn an_amendment_that_replaces_another_says_so() {
+    let server = start();
+    keep(&server, "A");
+    server.set(COUNT, "6");
+
+    let reply = post(&server, "edit", &json!({ "op": "keep_proposal", "name": "A" }));
+    assert!(reply["notice"].to_string().contains("replaces the earlier amendment"), "{reply}");
 }
 
 #[test]

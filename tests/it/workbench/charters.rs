@@ -309,7 +309,8 @@ fn remarks_and_totals_are_left_out_with_a_notice() {
     assert_eq!(text_of(&tables).unwrap(), text_of(FUND).unwrap());
 
     let reply = post(&mut Worker::new(|_, _| ()), "open", json!({ "tables": tables })).unwrap();
-    assert_eq!(reply["notice"], "Left out: the column ‘Remarks’ and the row ‘Total’.");
+    let notice = reply["notice"].as_str().unwrap();
+    assert!(notice.starts_with("Left out: the column ‘Remarks’ and the row ‘Total’."), "{notice}");
 }
 
 #[test]

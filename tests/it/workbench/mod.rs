@@ -5,6 +5,7 @@ mod autosave;
 mod charters;
 mod levers;
 mod map;
+mod nothing_lost;
 mod partnerships;
 mod requests;
 mod saved_meetings;

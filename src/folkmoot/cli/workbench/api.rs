@@ -192,9 +192,14 @@ impl Workbench {
             .map_err(|rejection| take_home::failure(&path.display().to_string(), rejection))
     }
 
-    /// Returns the path of the file that holds the open meeting, if there is one.
-    pub(crate) fn autosave_path(&self) -> Option<String> {
-        lock(&self.app.host.autosave).path()
+    /// Repeats a write of the autosave that has failed, and says where the open meeting is.
+    pub(crate) fn finish_autosave(&self) -> Option<String> {
+        let finish = |session: &Session| {
+            let mut autosave = lock(&self.app.host.autosave);
+            autosave.update(session);
+            Ok(autosave.describe_state())
+        };
+        self.app.read(finish).ok().flatten()
     }
 
     fn continue_autosave(&self, name: &str) -> Result<Value, Rejection> {

@@ -18,6 +18,7 @@ use serde_json::{Value, json};
 use std::cmp::Reverse;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::UNIX_EPOCH;
 
 /// The end of the name of every autosave.
 const SUFFIX: &str = ".meeting.json";
@@ -74,6 +75,7 @@ impl StoredMeeting {
 
     fn holds_more_than_its_scenario(&self) -> bool {
         self.has_unsaved_rules()
+            || self.content.texts[0] != self.content.texts[1]
             || !self.content.named.is_empty()
             || !self.content.events.is_empty()
     }
@@ -94,7 +96,7 @@ impl Autosave {
     }
 
     /// Returns the path of the file that holds the open meeting, if there is one.
-    pub(super) fn path(&self) -> Option<String> {
+    fn path(&self) -> Option<String> {
         self.own.as_ref().map(|own| format!("{}/{}", folder::OUTPUT, own.name))
     }
 
@@ -110,6 +112,19 @@ impl Autosave {
             messages::say(&format!("warning: the meeting is only in memory. {}", visible(why)));
         }
         (self.latest, self.error) = (Some(meeting), error);
+    }
+
+    /// Says where the meeting is when the server stops; `None` if its scenario holds all of it.
+    pub(super) fn describe_state(&self) -> Option<String> {
+        let sentence = match (&self.error, self.path()) {
+            (None, None) => return None,
+            (None, Some(path)) => {
+                format!("The meeting is in {path}. The workbench will offer to continue it.")
+            }
+            (Some(why), Some(path)) => format!("warning: {path} lacks the latest edits. {why}"),
+            (Some(why), None) => format!("warning: the meeting could not be written. {why}"),
+        };
+        Some(visible(&sentence).into_owned())
     }
 
     /// Deletes one of the other autosaves.
@@ -140,8 +155,9 @@ impl Autosave {
         let mut written = None;
         if is_needed {
             let name = self.own.as_ref().map_or_else(|| free_name(meeting), |own| own.name.clone());
-            let hash =
-                writer.put(&name, json!(meeting).to_string().as_bytes(), Existing::Overwrite)?;
+            // The autosave has the scenario's whole text, so it must be as private.
+            let text = json!(meeting).to_string();
+            let hash = writer.put_like(&name, text.as_bytes(), Path::new(&meeting.scenario))?;
             written = Some(OwnFile { name, hash });
         } else if let Some(own) = &self.own {
             writer.take_away(&own.name, Existing::Remove)?;
@@ -168,9 +184,15 @@ impl Autosave {
 
             let amendments: Vec<&String> =
                 meeting.content.named.iter().map(|it| &it.name).collect();
-            self.others.push(
-                json!({ "name": name, "scenario": meeting.scenario, "amendments": amendments }),
-            );
+            let modified = entry.metadata().and_then(|it| it.modified()).ok();
+            let seconds =
+                modified.and_then(|it| Some(it.duration_since(UNIX_EPOCH).ok()?.as_secs()));
+            self.others.push(json!({
+                "name": name,
+                "scenario": meeting.scenario,
+                "amendments": amendments,
+                "modified": seconds,
+            }));
         }
     }
 }
@@ -183,19 +205,27 @@ pub(super) struct Continued {
     pub notice: String,
 }
 
-/// Opens the autosave `name`. If its scenario is gone, writes the present rules into a new one.
+/// Opens the autosave `name`. If its scenario is gone, writes a new one: with the rules as they
+/// were last saved if the meeting still has those, and otherwise with the present rules.
 pub(super) fn open(name: &str, revision: u64) -> Result<Continued, Rejection> {
     let (meeting, file) = read(name)?;
+    let has_unsaved_rules = meeting.has_unsaved_rules();
+    let mut notice = String::new();
+
     let mut path = PathBuf::from(&meeting.scenario);
     if folder::contains(&path) && !path.exists() {
-        path = folder::create(&stem_of(&meeting), &meeting.content.texts[0])?;
+        let rules = &meeting.content.texts[usize::from(!has_unsaved_rules)];
+        path = folder::create(&stem_of(&meeting), rules)?;
+        notice = format!(
+            "{} was not found, so its rules were written to {} again.",
+            meeting.scenario,
+            path.display()
+        );
     } else {
         folder::scenario_path(&meeting.scenario)?;
     }
     let mut session = Session::open(&path, revision)?;
 
-    let mut notice = String::new();
-    let has_unsaved_rules = meeting.has_unsaved_rules();
     let StoredMeeting { scenario_hash, lever, mut content, .. } = meeting;
     if !has_unsaved_rules {
         // The rules follow their file, as they do while the workbench runs.
@@ -203,7 +233,7 @@ pub(super) fn open(name: &str, revision: u64) -> Result<Continued, Rejection> {
             content.texts[0].clone_from(&session.file.text);
         }
         content.texts[1].clone_from(&session.file.text);
-    } else if sha256(session.file.text.as_bytes()) != scenario_hash {
+    } else if notice.is_empty() && sha256(session.file.text.as_bytes()) != scenario_hash {
         notice = format!(
             "{} has changed since this meeting. Saving the rules would replace those changes.",
             session.name()

@@ -77,11 +77,8 @@ pub(crate) fn run(
         workbench.app.check_file();
     }
     workbench.jobs.stop_and_wait();
-    if let Some(path) = workbench.autosave_path() {
-        let path = folkmoot_base::text::visible(&path);
-        messages::say(&format!(
-            "The meeting is in {path}. The workbench will offer to continue it."
-        ));
+    if let Some(last_words) = workbench.finish_autosave() {
+        messages::say(&last_words);
     }
     Ok(())
 }

@@ -85,6 +85,7 @@ mod tests {
                 notes: vec![evil()],
                 grids: vec![Grid {
                     id: "power",
+                    changes: vec![evil()],
                     title: evil(),
                     basis: evil(),
                     corner: evil(),

@@ -17,10 +17,14 @@ const LINES: [(&str, &str); 3] = [
     ("limits_allow", "Their limit in an average year"),
 ];
 
+/// The labels of the first two lines where they stand alone.
+const SENTENCE_LABELS: [&str; 2] =
+    ["Fewest who can pay themselves", "Fewest who can pay themselves if others are silent"];
+
 /// Returns the grid of some rows. Splitting is tried on `whole_kinds`, all rows of their kinds.
-pub(in crate::form) fn grid(
+pub(in crate::form) fn grid<'r>(
     scenario: &Scenario,
-    rows: &[PayingRow],
+    rows: &'r [PayingRow],
     whole_kinds: &[PayingRow],
 ) -> Option<Grid> {
     let n_sets = rows.first()?.by_set.len();
@@ -28,13 +32,28 @@ pub(in crate::form) fn grid(
     grid.corner = "Fewest who can pay themselves".to_owned();
     grid.lines = LINES.map(|(id, label)| GridLine::new(id, label, Vec::new())).into();
 
-    let mut by_set = Vec::new();
-    for set in 0..n_sets {
-        let column = |it: &PayingRow<'_>| Some(cells(it.row, it.by_set[set].as_ref()?));
-        let all = rows.iter().filter_map(|it| {
-            Some(Column { subject: String::new(), rows: vec![it.row], cells: column(it)? })
-        });
-        by_set.push(columns::joined(all.collect()));
+    let columns_of = |describe: fn(&Ring) -> String| -> Vec<Vec<Column>> {
+        let of_set = |set: usize| {
+            let all = rows.iter().filter_map(|it| {
+                let cells = cells(it.row, it.by_set[set].as_ref()?, describe);
+                Some(Column { subject: String::new(), rows: vec![it.row], cells })
+            });
+            columns::joined(all.collect())
+        };
+        (0..n_sets).map(of_set).collect()
+    };
+    let by_set = columns_of(describe);
+
+    // A sentence has no room for the members of a ring, or for its limit.
+    let counts = columns_of(count_members);
+    for (line, label) in SENTENCE_LABELS.iter().enumerate() {
+        let only_line = |column: &Column<'r>| Column {
+            cells: vec![column.cells[line].clone()],
+            ..column.clone()
+        };
+        let own: Vec<Vec<Column>> =
+            counts.iter().map(|columns| columns.iter().map(only_line).collect()).collect();
+        grid.changes.extend(columns::describe_changes(scenario, &[label], &own));
     }
 
     let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
@@ -43,7 +62,7 @@ pub(in crate::form) fn grid(
     Some(grid)
 }
 
-fn cells(row: &Row, rings: &RowRings) -> Vec<Vec<String>> {
+fn cells(row: &Row, rings: &RowRings, describe: fn(&Ring) -> String) -> Vec<Vec<String>> {
     let plain = |texts: [&str; 3]| texts.map(|text| vec![text.to_owned()]).into();
     let Some(smallest) = rings.own.first() else {
         return plain(if rings.is_barred {
@@ -62,7 +81,7 @@ fn cells(row: &Row, rings: &RowRings) -> Vec<Vec<String>> {
     let ring = rings.against_all().unwrap_or(smallest);
     let mut limits = vec![limits_of_ring(rings.way.world.scenario(), row, ring).text];
     limits.extend(rings.describe_larger_rings(row, ring));
-    vec![vec![against_all], vec![describe_unopposed(smallest)], limits]
+    vec![vec![against_all], vec![count_members(smallest)], limits]
 }
 
 fn people(n_members: u32) -> String {
@@ -79,14 +98,9 @@ fn describe(ring: &Ring) -> String {
     }
 }
 
-/// Counts the smallest ring of a row, whatever silence of the others it needs.
-fn describe_unopposed(smallest: &Ring) -> String {
-    let n_members = smallest.n_members();
-    if smallest.payers.is_proven {
-        people(n_members)
-    } else {
-        format!("{} or fewer", count(n_members))
-    }
+fn count_members(ring: &Ring) -> String {
+    let n_members = ring.n_members();
+    if ring.payers.is_proven { people(n_members) } else { format!("{} or fewer", count(n_members)) }
 }
 
 /// Names, for each kind of decision and rule set, the fewest who can avoid the steps of a dearer

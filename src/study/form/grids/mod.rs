@@ -62,6 +62,21 @@ impl ComparisonForm {
         grids
     }
 
+    /// Lists the changed standings and rings of two rule sets. Says that these are unchanged only
+    /// if every cell of the grids from the rules is known, and none differs.
+    pub fn describe_changed_rights(&self) -> Vec<String> {
+        let grids = self.section("rules").map_or(&[][..], |section| &section.grids);
+        let mut cells = grids.iter().flat_map(|grid| &grid.lines).flat_map(|line| &line.cells);
+        if !grids.is_empty()
+            && cells.all(|it| !it.is_changed && it.texts != [columns::NOT_COMPUTED])
+        {
+            return vec!["Unchanged: who can approve, block or pay themselves.".to_owned()];
+        }
+
+        // Standings come first.
+        grids.iter().rev().flat_map(|grid| grid.changes.clone()).collect()
+    }
+
     /// Returns the grids for a page, with the blocks of a wide one stacked.
     pub fn grids_of_page(&self) -> Vec<Grid> {
         let fitted = |grid: Grid| {

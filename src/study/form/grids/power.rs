@@ -59,6 +59,8 @@ pub(in crate::form) fn grid(
         grid.corner = "Each group, acting as one".to_owned();
         grid.lines =
             holders.iter().map(|it| GridLine::new("standing", &it.label, Vec::new())).collect();
+        let labels: Vec<&str> = holders.iter().map(|it| it.label.as_str()).collect();
+        grid.changes = columns::describe_changes(scenario, &labels, &by_set);
         add_shared_columns(&mut grid, &holders, &mut by_set);
         columns::fill(&mut grid, &by_set, &|column| match &column.rows[..] {
             [] => column.subject.clone(),

@@ -30,6 +30,7 @@ mod faults;
 mod margins;
 mod payments;
 mod read;
+mod readback;
 mod seats;
 mod shares;
 mod stages;
@@ -42,6 +43,7 @@ mod write;
 
 pub(super) use edits::TableEdit;
 pub(super) use read::requests_a_year;
+pub(super) use readback::describe_other_readings;
 pub(crate) use text::describe_left_out;
 pub(super) use view::view;
 
@@ -148,7 +150,7 @@ pub(super) fn apply(
 /// Builds one table of who decides what for the baseline, the draft and the kept proposals that
 /// still load, so that all of them share the same cost bands.
 fn common_table(session: &Session, sides: &[Arc<Side>; 2]) -> AuthorityTable {
-    let kept = session.named.iter().filter_map(|proposal| session.named_sides(proposal));
+    let kept = session.named.iter().filter_map(|proposal| session.named_sides(proposal).ok());
     let all: Vec<Arc<Side>> = sides.iter().cloned().chain(kept.map(|[_, side]| side)).collect();
     AuthorityTable::of(&all.iter().map(|side| &side.scenario).collect::<Vec<_>>())
 }
@@ -209,7 +211,7 @@ impl Editor<'_> {
     fn kept_proposals(&self, baseline: &str) -> Result<Vec<NamedProposal>, Rejection> {
         let mut all = self.session.named.clone();
         for proposal in &mut all {
-            let Some([present, kept]) = self.session.named_sides(proposal) else { continue };
+            let Ok([present, kept]) = self.session.named_sides(proposal) else { continue };
             let text =
                 self.follow(&self.tables(&present), &kept).map_err(|Rejection(_, why)| {
                     let name = visible(&proposal.name);

@@ -103,9 +103,12 @@ pub(super) struct EarlierForm {
 }
 
 impl EarlierForm {
-    /// Recognises the form, which has neither the column "aims" nor a pledge in parts.
+    /// Recognises the form, which has no terms of exit, no column "aims" and no pledge in parts.
     pub(super) fn of(text: &str) -> Option<EarlierForm> {
-        let people = Sheet::read(text).ok()?.people;
+        let Sheet { general, people, .. } = Sheet::read(text).ok()?;
+        if general.iter().any(|(field, _)| Field::OF_EXIT.contains(field)) {
+            return None;
+        }
         let columns = people.columns(&Field::OF_PEOPLE, &[]).ok()?;
 
         let mut names = Vec::new();

@@ -11,14 +11,19 @@ export function mayLeaveMeeting() {
 }
 
 /** @param {Autosaved} meeting */
-async function resume({ name }) {
+async function resume({ name, scenario }) {
   const answer = mayLeaveMeeting() && await send('open', { autosave: name })
-  if (answer) change({ isAtStart: false, notice: answer.notice })
+  if (answer) change({ isAtStart: false, notice: answer.notice, answeredOffer: scenario })
 }
 
 /** @param {Autosaved} meeting */
 function describeAmendments({ amendments }) {
   return amendments.length > 0 ? `, with ${amendments.map((name) => `\u2018${name}\u2019`).join(', ')}` : ''
+}
+
+/** @param {Autosaved} meeting */
+function describeDate({ modified }) {
+  return modified ? new Date(1000 * modified).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' }) : ''
 }
 
 /** The list on the start page. */
@@ -27,20 +32,24 @@ export function autosavesView() {
   const forget = (/** @type {string} */ name) => confirm(`Delete ${name}?`) && send('autosave/forget', { name })
   const entry = (/** @type {Autosaved} */ meeting) => h('div.entry', { key: meeting.name },
     link(`Continue ${meeting.scenario}${describeAmendments(meeting)}`, () => resume(meeting)),
-    h('small', {}, meeting.name),
+    h('small', {}, `${describeDate(meeting)} ${meeting.name}`),
     link('Forget it', () => forget(meeting.name), { 'aria-label': `Forget it: ${meeting.name}` }))
   return meetings.length > 0 && h('div.autosaves', {}, h('h2', {}, 'Continue a meeting'), meetings.map(entry))
 }
 
-/** Offers the latest meeting on the open scenario, until the user declines it or begins another. */
+/** The most meetings in the offer. The start page has all. */
+const MAX_OFFERED = 3
+
+/** Offers the latest meetings on the open scenario, until the user continues one or declines. */
 export function offerView() {
   const { autosave, editor } = state.topics
-  const meeting = autosave?.others.find(({ scenario }) => scenario === editor?.file)
-  const hasBegun = autosave?.path || editor?.can_undo
-  if (!meeting || hasBegun || state.declinedMeeting === meeting.name || state.isAtStart || state.isPresenting) return null
+  const meetings = autosave?.others.filter(({ scenario }) => scenario === editor?.file).slice(0, MAX_OFFERED) ?? []
+  if (meetings.length === 0 || state.answeredOffer === editor?.file || state.isAtStart || state.isPresenting) return null
 
-  return h('p.notice.offer', {},
-    `There is an earlier meeting on these rules${describeAmendments(meeting)}.`,
+  const offer = (/** @type {Autosaved} */ meeting) => [
+    `There is an earlier meeting on these rules${describeAmendments(meeting)} (${describeDate(meeting)}).`,
     link('Continue it', () => resume(meeting)),
-    link('Not now', () => change({ declinedMeeting: meeting.name })))
+    ' ',
+  ]
+  return h('p.notice.offer', {}, meetings.map(offer), link('Not now', () => change({ answeredOffer: meetings[0].scenario })))
 }

@@ -3,9 +3,6 @@
 /** @import { Bars } from './types' */
 import { h } from './dom.js'
 
-/** A heading of more letters gets a wider column. */
-const LONG_HEADING = 28
-
 /**
  * Returns the bars with their waits on the scale of the longest wait among all bars.
  * @param {Bars} bars
@@ -29,11 +26,10 @@ export function onCommonScale(bars, all) {
 export function barsView({ columns, rows, note }, title) {
   const rowView = (/** @type {Bars['rows'][0]} */ { label, colour, cells }) =>
     h('tr', { class: colour !== null && `set${colour}` }, h('th', { scope: 'row' }, label), cells.map(cellView))
-  return h('section.lever.bars.outcome', { class: title && 'first' },
+  return h('section.lever.bars.outcome', { class: title && 'first', vars: { columns: columns.length } },
     title && h('h2', {}, title),
     h('table', {},
-      h('thead', {}, h('tr', {}, h('td'),
-        columns.map((heading) => h('th', { scope: 'col', class: heading.length > LONG_HEADING && 'long' }, heading)))),
+      h('thead', {}, h('tr', {}, h('td'), columns.map((heading) => h('th', { scope: 'col' }, heading)))),
       h('tbody', {}, rows.map(rowView))),
     note && h('p.small', {}, note))
 }

@@ -40,9 +40,9 @@ export function homeContent(stem, { site: builtFor, has_engine: hasEngine, hidde
   }
   const body = [
     h('p', {}, h('b', {}, 'Download'), ' saves the rules, the amendments and the events at once. ',
-      hasEngine ? 'The file computes its results in any browser, also offline.' : 'This build has no engine for browsers, so only the workbench opens it.'),
+      hasEngine ? 'The file computes its results in any browser, also offline.' : 'Only Folkmoot can open that file; a browser alone cannot.'),
     h('p', {}, h('b', {}, 'With slides'), ', the file has all results too, so that no room or reader waits. Preparing them can take some minutes.',
-      !hasEngine && ' Any browser can then present the meeting, and try one further what-if at a time.'),
+      !hasEngine && ' Any browser can show this file.'),
     h('p', {},
       h('b', {}, `${site ? 'The file and the link contain' : 'It contains'} all names and amounts`), ', and the text of the rules without its comments. ',
       'That text still has the first name of anything that you have renamed.'),
@@ -64,8 +64,8 @@ export function homeContent(stem, { site: builtFor, has_engine: hasEngine, hidde
   const actions = [
     button('Print', printView),
     site && button('Copy link', () => attempt(copy())),
-    state.isExporting ? button('Cancel the slides', cancelSlides) : button('Download with slides', saveWithSlides),
-    button('Download', saveAtOnce, { class: 'primary' }),
+    state.isExporting ? button('Cancel the slides', cancelSlides) : button('Download with slides', saveWithSlides, { class: !hasEngine && 'primary' }),
+    button('Download', saveAtOnce, { class: hasEngine && 'primary' }),
   ]
   return ['Save the meeting', body, actions]
 }

@@ -16,6 +16,9 @@ import { whatIfsView } from './what_ifs.js'
 /** The slides that have arrived, the revision that they are about, and the titles of all. */
 const deck = { revision: -1, slides: /** @type {(Slide | undefined)[]} */ ([]), outline: ['Who decides what'], isLoading: false, hasFailed: false }
 
+/** On paper above all, a figure could pass for a measurement. */
+const SIMULATED = 'Simulated'
+
 /** The place of the slide "One rule", which a deck has whenever the rules have a lever. */
 const LEVER_SLIDE = 2
 
@@ -72,7 +75,7 @@ function showOrPlay() {
   else if (deck.slides[state.slide]?.requests) change({ showsRequests: true, hidesResults: false })
 }
 
-/** What the picture of the requests gives up until it fits the screen, in this order. */
+/** What a slide gives up until it fits the screen, in this order. */
 const SAVINGS = ['spacing', 'notes', 'names', 'piles', 'lines']
 
 /** The number of pages of the slide on screen. */
@@ -88,7 +91,7 @@ function fitSlide() {
     nPages = n
     change({ pageOfSlide: Math.min(state.pageOfSlide, n - 1) })
   }
-  if (shownRequests()) tighten(slide)
+  tighten(slide)
 }
 
 /** @param {Element} slide */
@@ -98,7 +101,7 @@ function tighten(slide) {
     const savings = SAVINGS.slice(0, n).join(' ')
     if (state.day && isPlaying() && savings.length < (slide.getAttribute('data-tight') ?? '').length) continue
     slide.setAttribute('data-tight', savings)
-    if (slide.scrollHeight <= slide.clientHeight) break
+    if (slide.scrollHeight <= slide.clientHeight && slide.scrollWidth <= slide.clientWidth) break
   }
 }
 addEventListener('resize', fitSlide)
@@ -142,7 +145,7 @@ export function presentationView(meeting) {
   return h('main.meeting.present', { class: state.showsWhatIfs && 'with-choices' },
     state.showsWhatIfs && h('div.choices', {}, whatIfsView(meeting, null, undefined)),
     h('div.slide', { tabindex: -1, 'data-slide': title, 'aria-busy': !slide },
-      h('p.topic', {}, h('b', { class: isTitleShown && 'for-readers' }, title), page, h('span.spacer'),
+      h('p.topic', {}, h('b', { class: isTitleShown && 'for-readers' }, title), page, slide?.bars && !isHidden() && h('span', {}, SIMULATED), h('span.spacer'),
         h('span', {}, state.topics.editor?.title), `${state.slide + 1} of ${deck.outline.length}`),
       lever ? leverView(lever) : slide ? slideView(slide) : h('h1', {}, deck.hasFailed ? 'This slide could not be made.' : 'Preparing this slide\u2026'),
       keysView()))
@@ -152,8 +155,10 @@ export function presentationView(meeting) {
 function printedDeckView() {
   const sheet = (/** @type {string} */ title, /** @type {number} */ at) => {
     const slide = deck.slides[at]
-    if (at === LEVER_SLIDE && state.lever) return h('div.slide', {}, leverView(state.lever))
-    return h('div.slide', {}, slide ? resultView(slide) : h('h1', {}, `${title}: not ready yet`))
+    const topic = h('p.topic', {}, slide?.bars && h('span', {}, SIMULATED), h('span.spacer'),
+      h('span', {}, state.topics.editor?.title), `${at + 1} of ${deck.outline.length}`)
+    if (at === LEVER_SLIDE && state.lever) return h('div.slide', {}, topic, leverView(state.lever))
+    return h('div.slide', {}, topic, slide ? resultView(slide) : h('h1', {}, `${title}: not ready yet`))
   }
   return h('main.meeting.present', { key: 'printed' }, deck.outline.map(sheet))
 }

@@ -48,8 +48,8 @@ export const state = {
   /** Why the page has no server, if it has none. */
   disconnected: '',
   isAtStart: false,
-  /** The autosave that the user has chosen not to continue. */
-  declinedMeeting: '',
+  /** The scenario whose earlier meetings the user has continued or declined. */
+  answeredOffer: '',
   showsDetails: false,
   /** Whether the map cannot be changed. */
   isLocked: HOST === 'stored',

@@ -85,7 +85,7 @@ export function headerView(editor) {
 }
 
 /** @param {Meeting} meeting */
-export function proposalTools({ changes, named, proposal: words }) {
+export function proposalTools({ changes, named, misfits, proposal: words }) {
   const edit = (/** @type {string} */ op, /** @type {string} */ name) => () => send('edit', { op, name })
   const kept = named.map(([name, isDraft]) => h('span.kept', { key: name },
     button(name, edit('recall_proposal', name), { 'aria-pressed': isDraft }),
@@ -101,6 +101,7 @@ export function proposalTools({ changes, named, proposal: words }) {
       changes.length > 0 && link('Keep this amendment', () => change({ dialog: { kind: 'keep' } })),
       changes.length > 0 && link('Take all back', () => send('edit', { op: 'try', edits: [] }))),
     kept.length > 0 && h('p.links', {}, kept),
+    misfits.map((sentence) => h('p.problem.warning', {}, sentence)),
   ]
 }
 

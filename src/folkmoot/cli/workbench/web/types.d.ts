@@ -62,7 +62,7 @@ export interface WhatIf {
 export type Settings = Record<string, string[]>
 export interface Meeting {
   map: PartMap, what_ifs: WhatIf[], settings: Settings, changes: string[], has_other_changes: boolean, named: [name: string, isDraft: boolean][],
-  ticked: string[], proposal: string,
+  ticked: string[], proposal: string, misfits: string[],
 }
 
 // Without an amendment, a grid has the block of one rule set.
@@ -133,7 +133,7 @@ export interface JobCard { title: string, text: string, plan?: string, edits?: [
 export type JobKind = 'stress' | 'brief' | 'suggest' | 'tactics'
 
 /** The latest message on each topic of the event stream. */
-export interface Autosaved { name: string, scenario: string, amendments: string[] }
+export interface Autosaved { name: string, scenario: string, amendments: string[], modified: number | null }
 
 export interface Topics {
   editor?: Editor | null,

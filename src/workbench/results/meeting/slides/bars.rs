@@ -8,9 +8,6 @@ use folkmoot_study::form::{ComparisonForm, FormCell, FormLine, SimulatedForm, VA
 use folkmoot_study::power_balance::{Rights, SideRole, leaving_verb};
 use serde::Serialize;
 
-/// The most columns that a room can read. Beyond that, sides whose figures do not differ go.
-const MAX_COLUMNS: usize = 6;
-
 /// The index of useful work at which its bar is full, on every slide.
 const FULL_WORK: f64 = 150.0;
 
@@ -18,7 +15,6 @@ const FULL_WORK: f64 = 150.0;
 const N_COLOURS: usize = 4;
 
 const WORK: &str = "followed_work";
-const UNCHANGED: &str = "Unchanged: who can approve, block or pay themselves.";
 
 #[derive(Clone, Default, Serialize)]
 pub struct Bars {
@@ -110,9 +106,7 @@ impl Bars {
             row.colour = Some(number.min(N_COLOURS - 1));
         }
 
-        let rights = describe_changed_rights(form);
-        let rights = if rights.is_empty() { vec![UNCHANGED.to_owned()] } else { rights };
-        Bars { lines: [changes, rights].concat(), ..bars }
+        Bars { lines: [changes, form.describe_changed_rights()].concat(), ..bars }
     }
 
     /// Returns the bars of all rule sets in a form that has only its section "Overall".
@@ -126,7 +120,7 @@ impl Bars {
     /// Returns the bars of all rule sets under an event, below the present rules without it.
     pub(crate) fn of_event(with: &SimulatedForm, without: &SimulatedForm) -> Bars {
         let mut lines = Vec::new();
-        for id in ["money_runs_out", WORK, "mean_wait", "money_stolen"] {
+        for id in ["unpaid", WORK, "mean_wait", "money_stolen"] {
             let calm = lines_of(&without.form).find(|line| line.id == id);
             if id == WORK {
                 lines.extend(work_line(with, without));
@@ -168,18 +162,14 @@ impl Bars {
     }
 
     fn of_rule_sets(form: &ComparisonForm, lines: &[FormLine]) -> Bars {
-        let is_idle =
-            |line: &FormLine| line.id == "stop_share" && (line.is_detail || !line.differs);
-        let (idle, shown): (Vec<FormLine>, Vec<FormLine>) = if lines.len() > MAX_COLUMNS {
-            lines.iter().cloned().partition(is_idle)
-        } else {
-            (Vec::new(), lines.to_vec())
-        };
+        let is_idle = |line: &FormLine| line.id == "stop_share" && !line.differs;
+        let (idle, shown): (Vec<FormLine>, Vec<FormLine>) =
+            lines.iter().cloned().partition(is_idle);
 
         let mut bars = Bars::of_lines(&shown, labels(form));
-        if !idle.is_empty() {
-            let names: Vec<String> = idle.iter().map(|line| line.short_label.clone()).collect();
-            bars.note = format!("About the same: {}.", list(&names).to_lowercase());
+        let same: Vec<String> = idle.into_iter().map(|it| it.side_name).collect();
+        if !same.is_empty() && form.columns.len() > 1 {
+            bars.note = format!("What {} can stop is about the same.", list(&same));
         }
         bars
     }
@@ -277,28 +267,6 @@ fn work_line(with: &SimulatedForm, without: &SimulatedForm) -> Option<FormLine> 
         cells,
         ..FormLine::default()
     })
-}
-
-/// Lists each standing and each count of the fewest who could pay themselves that differs.
-fn describe_changed_rights(form: &ComparisonForm) -> Vec<String> {
-    let mut sentences = Vec::new();
-    for line in lines_of(form) {
-        let [now, then] = &line.cells[..] else { continue };
-        let label = match line.id.as_str() {
-            "standing" if now.text != then.text => line.short_label.clone(),
-            "smallest_ring" if now.value != then.value => {
-                format!("Fewest who can pay themselves ({})", line.note)
-            }
-            _ => continue,
-        };
-
-        let words = |cell: &FormCell| match cell.value {
-            Some(n_members) => fixed(n_members, 0),
-            None => cell.text.trim_end_matches('.').to_owned(),
-        };
-        sentences.push(format!("{label}: {} \u{2192} {}.", words(now), words(then)));
-    }
-    sentences
 }
 
 fn describe_taking_part(rights: &Rights, scenario: &Scenario) -> String {

@@ -1,0 +1,105 @@
+// Every slide of three organisations can be shown on a projector: node --test tests/browser/slides.mjs
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { after } from 'node:test'
+import { JOB_WAIT, PARTNERSHIP, assertFitsTheScreen, launchBrowser, openWorkbench, test } from './harness.mjs'
+
+const browser = await launchBrowser()
+after(() => browser.close())
+
+const PROJECTORS = [{ width: 1280, height: 720 }, { width: 1024, height: 768 }]
+const PICTURES = process.env.FOLKMOOT_PICTURES
+
+/** Lists each word or number that is split over two lines, or lies outside the screen. */
+function findBrokenWords() {
+  const faults = []
+  const walker = document.createTreeWalker(document.querySelector('.slide'), NodeFilter.SHOW_TEXT)
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    if (node.parentElement.closest('.for-readers, select')) continue
+    for (const word of node.data.matchAll(/\d+(\s\d{3})*(\s%)?|\p{L}+/gu)) {
+      const range = new Range()
+      range.setStart(node, word.index)
+      range.setEnd(node, word.index + word[0].length)
+      const boxes = [...range.getClientRects()]
+      if (new Set(boxes.map((box) => Math.round(box.top))).size > 1) faults.push(`split: ${word[0]}`)
+      if (boxes.some((box) => box.left < 0 || box.right > innerWidth || box.bottom > innerHeight + 2)) faults.push(`outside: ${word[0]}`)
+    }
+  }
+  return faults
+}
+
+/** Steps through every screen of the deck, and returns the number of slides. */
+async function present(page, name, size) {
+  await page.setViewportSize(size)
+  await page.keyboard.press('t')
+
+  for (let nScreens = 1; ; nScreens++) {
+    await page.locator('.slide[aria-busy=false]').waitFor(JOB_WAIT)
+    await page.evaluate(() => new Promise(requestAnimationFrame))
+    if (PICTURES) await page.screenshot({ path: `${PICTURES}/${name}-${size.width}-${nScreens}.png` })
+    assert.deepEqual(await page.evaluate(findBrokenWords), [], `screen ${nScreens} at ${size.width}`)
+    await assertFitsTheScreen(page)
+
+    const [, at, nSlides] = (await page.locator('.topic').innerText()).match(/(\d+) of (\d+)$/)
+    if (at === nSlides && await page.getByText('→ next').isVisible()) return Number(nSlides)
+    await page.keyboard.press('ArrowRight')
+  }
+}
+
+/** Waits until the workbench has the verdicts, which make a slide longer. */
+async function awaitVerdicts(page) {
+  await page.waitForFunction(() => document.querySelector('.slide .bars td > small:not(:empty)'), null, JOB_WAIT)
+}
+
+function deck(name, text, amendments, event) {
+  test(`${name}: no word is split, and no text leaves the screen`, async (context) => {
+    const bench = await openWorkbench(browser, text.includes('\t') ? null : text, { showsDetails: false })
+    context.after(bench.close)
+    const { page } = bench
+    if (text.includes('\t')) {
+      await page.getByRole('button', { name: 'Show what happens' }).waitFor()
+      await bench.call('open', { tables: text })
+      await page.reload()
+    }
+
+    await page.getByRole('button', { name: 'Present', exact: true }).waitFor()
+    for (const [title, edits] of Object.entries(amendments)) {
+      for (const edit of [...edits, { op: 'keep_proposal', name: title }, { op: 'try', edits: [] }]) await bench.call('edit', edit)
+    }
+    await bench.call('edit', { op: 'what_if', ...event })
+    await page.locator('.kept').nth(Object.keys(amendments).length - 1).waitFor()
+    await bench.press('Present')
+
+    const nSlides = await present(page, name, PROJECTORS[0])
+    await awaitVerdicts(page)
+    for (const size of PROJECTORS) await present(page, name, size)
+
+    const pdf = (await page.pdf({ preferCSSPageSize: true, path: PICTURES && `${PICTURES}/${name}.pdf` })).toString('latin1')
+    const sheets = [...pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g)]
+    assert.ok(sheets.length >= nSlides && sheets.every(([, width, height]) => Number(width) > Number(height)), String(sheets))
+    assert.deepEqual(bench.faults, [])
+  })
+}
+
+const whatIf = (id, ...values) => ({ op: 'what_if', id, values })
+const cell = (row, column, value) => ({ op: 'tables', is_proposed: true, edit: 'set_cell', row: `decisions.${row}`, column, value })
+const TWICE_THE_REQUESTS = { id: 'twice_the_requests', values: [] }
+
+deck('partnership', PARTNERSHIP, {
+  'A week to object': [whatIf('time_to_object', '7 days')],
+  'Funders must approve': [whatIf('funders_approve')],
+}, TWICE_THE_REQUESTS)
+
+deck('consortium', readFileSync('scenarios/library/settings/hospital_consortium.toml', 'utf8'), {
+  'A month to object': [{ op: 'lever', id: 'time_to_object', value: '30 days' }],
+  'Funders must approve': [whatIf('funders_approve')],
+}, TWICE_THE_REQUESTS)
+
+deck('association', readFileSync('tests/it/workbench/bylaws/sponsors.tsv', 'utf8'), {
+  'Sponsors may object': [
+    { op: 'tables', is_proposed: true, edit: 'set_row', row: 'people.flagship_sponsors', field: 'decides', value: 'on any day' },
+    cell('running_expense', 'Flagship sponsors', 'two can object'),
+    cell('grant', 'Flagship sponsors', 'two can object'),
+  ],
+  'The committee awards grants': [cell('grant', 'Voting members', '')],
+}, { id: 'funder_pays_half', values: ['flagship_sponsors'] })

@@ -1,0 +1,110 @@
+//! A meeting reads what was pasted, keeps what was tried, and its slides agree with the grids.
+
+use super::map::post;
+use super::slides::slide;
+use super::tables::Page;
+use super::what_ifs::{edit, meeting};
+use folkmoot_workbench::browser::Worker;
+use folkmoot_workbench::session::NamedProposal;
+use folkmoot_workbench::take_home::{Presenter, Setup};
+use serde_json::{Value, json};
+
+const EXIT: &str = "notice to leave\t30 days\nrefund\tnothing back\n";
+const FUND: &str = "name\tpeople\teach pays\tdecides\tusually take part\n\
+    Board\t3\t\tevery month\t90 %\n\
+    Funders\t3\t€30 000 a year for 3 years\ton any day\n\
+    decision\tasked by\ta year\ttypically\tBoard\tFunders\n\
+    Grant\tBoard\tabout 12\t€2 000\tmajority\n";
+
+/// Pastes the fund with a pledge that is paid once, and returns the notice and the proposed rules.
+fn pasted_once(above: &str) -> (Value, String) {
+    let mut worker = Worker::new(|_, _| ());
+    let tables = format!("{above}{FUND}");
+    assert_eq!(post(&mut worker, "open", json!({ "tables": tables })).unwrap()["notice"], "");
+
+    let text = tables.replace("€30 000 a year for 3 years", "€60 000 once");
+    let paste =
+        json!({ "op": "tables", "edit": "paste_tables", "is_proposed": true, "text": text });
+    let notice = post(&mut worker, "edit", paste).unwrap()["notice"].take();
+    (notice, post(&mut worker, "meeting", json!({})).unwrap()["texts"][1].to_string())
+}
+
+#[test]
+fn a_pledge_that_is_pasted_as_once_is_paid_once() {
+    let (notice, rules) = pasted_once(EXIT);
+    assert!(notice.is_null() && !rules.contains("tranches"), "{notice} {rules}");
+}
+
+#[test]
+fn a_paste_names_the_cell_that_reads_otherwise() {
+    let (notice, rules) = pasted_once("");
+    assert!(rules.contains("tranches"), "tables of 0.5.0 keep them");
+    assert!(notice.to_string().contains("‘each pays’ of Funders is now"), "{notice}");
+}
+
+/// Returns the fund with the kept amendment "New", which sets these cells of the grant.
+fn amended(cells: &[(&str, &str)]) -> Page {
+    let mut page = Page::pasted(FUND).proposing();
+    for (column, value) in cells {
+        let row = "decisions.grant";
+        page.edit(json!({ "edit": "set_cell", "row": row, "column": column, "value": value }))
+            .unwrap();
+    }
+    edit(&mut page.session, json!({ "op": "keep_proposal", "name": "New" })).unwrap();
+    page
+}
+
+fn bars_of(page: &Page, title: &str) -> Value {
+    let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
+    let outline = slide(&mut presenter, 0)["outline"].take();
+    let at = outline.as_array().unwrap().iter().position(|it| it == title);
+    slide(&mut presenter, at.unwrap_or_else(|| panic!("{outline}")))["bars"].take()
+}
+
+#[test]
+fn a_decision_that_moves_to_another_body_is_kept_and_shown() {
+    let page = amended(&[("Funders", "majority"), ("Board", "")]);
+    assert_eq!(bars_of(&page, "Side by side")["rows"][1]["label"], "New");
+}
+
+#[test]
+fn an_amendment_that_no_longer_applies_stays_with_the_reason() {
+    let mut page = Page::pasted(FUND);
+    let texts = ["a = [{ name = 'x', b = 1 }]", "a = [{ name = 'x', b = 2 }]"].map(str::to_owned);
+    page.session.set_named(vec![NamedProposal {
+        name: "Old".into(),
+        summary: String::new(),
+        texts,
+    }]);
+
+    let meeting = json!(meeting(&page.session));
+    assert_eq!(meeting["named"][0][0], "Old");
+    assert!(meeting["misfits"][0].to_string().contains("‘Old’ no longer fits"), "{meeting}");
+}
+
+#[test]
+fn a_slide_lists_the_counts_that_the_grids_show_as_changed() {
+    let lines = bars_of(&amended(&[("Funders", "majority")]), "New")["lines"].to_string();
+    assert!(lines.contains("Fewest who can pay themselves: 2 people → 4 people."), "{lines}");
+    assert!(lines.contains("Funders: no vote → can block."), "{lines}");
+    assert!(!lines.contains("Unchanged"), "{lines}");
+}
+
+#[test]
+fn the_slide_of_an_event_shows_the_requests_that_find_no_money() {
+    let mut page = Page::pasted(&FUND.replace("€2 000", "€20 000"));
+    let event = json!({ "op": "what_if", "id": "twice_the_requests", "values": [] });
+    edit(&mut page.session, event).unwrap();
+
+    let bars = bars_of(&page, "Twice the requests");
+    assert_eq!(bars["columns"][0], "Approved requests left unpaid");
+    assert!(bars["rows"][1]["cells"][0]["bar"].as_f64() > Some(0.15), "{bars}");
+}
+
+#[test]
+#[ignore = "gate"]
+fn a_group_that_decides_only_through_an_elected_body_goes_by_its_name() {
+    let rows = bars_of(&Page::pasted(include_str!("bylaws/sponsors.tsv")), "Today")["rows"].take();
+    let label = rows[0]["label"].to_string();
+    assert!(label.contains("Steering committee") && !label.contains("Community"), "{label}");
+}
