@@ -92,7 +92,7 @@ impl<'a> UnknownKey<'a, '_> {
         self.collect_places(&Shape::whole_file(), &mut Vec::new(), &mut places);
         if !spellings.is_empty() || places.iter().any(|place| place.takes_value) {
             places.retain(|place| place.takes_value);
-        } else if let Some(hint) = self.section_hint() {
+        } else if let Some(hint) = self.section_hint().or_else(|| self.sibling_hint()) {
             return Some(hint);
         }
         places.stable_sort_by_key(|place| self.distance(place));
@@ -136,6 +136,18 @@ impl<'a> UnknownKey<'a, '_> {
         let has_keys = |section: &&&str| takes_keys(&Shape::at(&[**section, ANY_NAME]), keys);
         let section = SECTIONS.iter().find(has_keys)?;
         Some(format!("write `[{section}.{}]`", self.name))
+    }
+
+    /// Recognises a table by its keys as the value of another key of the same table, such as a
+    /// `veto` with the keys of `optimistic`.
+    fn sibling_hint(&self) -> Option<String> {
+        let keys = self.value.as_table().filter(|keys| !keys.is_empty())?;
+        let table = Shape::at(self.table);
+        let mut fitting = table.keys();
+        fitting.retain(|key| keys.keys().all(|it| table.key(key).has(it.get_ref())));
+
+        let [only] = fitting[..] else { return None };
+        Some(format!("did you mean `{only}`? It has these keys"))
     }
 
     fn collect_places(&self, shape: &Shape, path: &mut Vec<&'a str>, found: &mut Vec<Place<'a>>) {

@@ -36,6 +36,16 @@ pub(crate) fn value_hint(path: &[&str], value: &DeValue) -> Option<String> {
     let table = Shape::at(table);
     let text = text_of(value).unwrap_or_default();
 
+    if *key == "pledge" && value.is_array() && table.has("members") {
+        let form = "members = [{ name = ..., pledge = ... }]";
+        return Some(format!("for a pledge of each member, write `{form}`, or name a `table`"));
+    }
+    // An option is a table with one key, unlike a table of settings.
+    let is_option = shape.has(&text) && shape.required_keys().is_none_or(|all| all == [&*text]);
+    if value.is_str() && is_option && !shape.words().contains(&text.as_str()) {
+        return Some(option_with_value_hint(path, &text));
+    }
+
     let other_key = share_or_number_hint(key, &table, &text);
     if let Some(hint) = other_key.or_else(|| other_key_hint(key, &table, &text)) {
         return Some(hint);
@@ -56,6 +66,20 @@ pub(crate) fn value_hint(path: &[&str], value: &DeValue) -> Option<String> {
         return Some(format!("for none, leave `{key}` out"));
     }
     other_quantity_hint(key, &shape, value)
+}
+
+/// Returns how to write an option that takes a value, and was written as a word alone.
+fn option_with_value_hint(path: &[&str], option: &str) -> String {
+    let value = match option {
+        "escalate" => quoted("NAME OF A STEP"),
+        "self_deal" => "{ share_of_pool = \"5%\", every = \"60 days\" }".to_owned(),
+        _ => match Shape::at(&[path, &[option]].concat()).required_keys() {
+            Some(keys) if keys.is_empty() => "{}".to_owned(),
+            Some(keys) => format!("{{ {} = ... }}", keys.join(" = ..., ")),
+            None => "...".to_owned(),
+        },
+    };
+    format!("`{option}` takes a value: write `{{ {option} = {value} }}`")
 }
 
 /// Returns how the value at a path is written, where the schema tells more than an example would.

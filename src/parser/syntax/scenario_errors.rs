@@ -37,7 +37,9 @@ pub(super) fn reworded(document: &Document, original: &str, span: &Range<usize>)
 
     let value = node.get_ref();
     let shape = Shape::at(&path);
-    let hint = if let Some(hint) = fact_hint(document, &path, value) {
+    let hint = if let Some(hint) =
+        fact_hint(document, &path, value).or_else(|| seats_hint(document, &path, value))
+    {
         Some(hint)
     } else if !shape.exists() && Shape::at(table).is_table() {
         let is_edit = document.is_in_edit(span);
@@ -63,6 +65,19 @@ fn missing_body_hint(document: &Document) -> String {
     bodies.push("own_cell".into());
     let bodies: Vec<&str> = bodies.iter().map(String::as_str).collect();
     format!("specify who decides: {}", error_messages::list(&bodies))
+}
+
+/// Returns the hint for a number in the `seats` of a group whose size is stated already.
+fn seats_hint(document: &Document, path: &[&str], value: &DeValue) -> Option<String> {
+    let ["people", group, "seats"] = path else { return None };
+    let group = child(document.root.get("people")?, group)?;
+    if !value.is_integer() || child(group, "count").is_none() {
+        return None;
+    }
+
+    let bodies = document.names("bodies");
+    let body = quoted(bodies.first().map_or("board", String::as_str));
+    Some(format!("`seats` names the bodies in which the group sits, as in `seats = [{body}]`"))
 }
 
 /// Returns the problem of fixed costs that are listed one by one, as accounts do.

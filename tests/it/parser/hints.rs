@@ -185,3 +185,20 @@ fn an_election_of_several_seats_must_state_its_ballot_to_pass_in_silence() {
         assert_eq!(found, is_warned_of, "{elected}");
     }
 }
+
+#[test]
+fn a_hint_keeps_the_word_or_the_rule_that_was_meant() {
+    let veto = r#"veto = { body = "board", window = "3 days", objections = { seats = 2 } }"#;
+    let plan =
+        r#"adversary = { insiders = { group = "members", seats = 1 }, plan = ["self_deal"] }"#;
+    for (old, new, expected) in [
+        ("#stage", veto, "`optimistic`"),
+        ("#stage", r#"on_block = "escalate""#, "{ escalate = \""),
+        ("#top", plan, "{ self_deal = { share_of_pool"),
+        ("pledge = 1_000", "pledge = [200_000, 50_000]", "members = [{ name = "),
+        (r#"seats = ["board", "auditors"]"#, "seats = 4", r#"seats = ["auditors"]"#),
+    ] {
+        let hint = errors(&club(old, new))[0].hint.clone().unwrap_or_default();
+        assert!(hint.contains(expected), "{new}: {hint}");
+    }
+}

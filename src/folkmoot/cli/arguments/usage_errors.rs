@@ -2,6 +2,7 @@
 //! hint.
 
 use crate::cli::Failure;
+use clap::CommandFactory;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
 /// Commands, some with their arguments, and other names that users may try.
@@ -58,6 +59,10 @@ pub(crate) fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
                 "give one file at a time; `folkmoot compare a.toml b.toml` takes several scenarios";
             line(&format!("`{argument}`"), "no more files", hint)
         }
+        // Every report says "runs".
+        ErrorKind::UnknownArgument if argument == "--runs" && has_replicates(verb) => {
+            Failure::unknown("option", &argument, "did you mean `--replicates`?")
+        }
         ErrorKind::UnknownArgument if argument.starts_with('-') => {
             let near =
                 part(ContextKind::SuggestedArg).map(|near| format!("did you mean `{near}`?"));
@@ -101,6 +106,12 @@ pub(crate) fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
 
 /// Reports a first word that is no command: it may be a file, or another program's name for a
 /// command.
+fn has_replicates(verb: Option<&str>) -> bool {
+    let program = crate::cli::CommandLine::command();
+    let command = verb.and_then(|verb| program.find_subcommand(verb));
+    command.is_some_and(|it| it.get_arguments().any(|own| own.get_long() == Some("replicates")))
+}
+
 fn unknown_command(word: &str) -> Failure {
     let called = word.to_lowercase();
     let hint = match COMMAND_SYNONYMS
