@@ -26,46 +26,28 @@
 //!
 //! # Modules
 //!
-//! Modules in reading order. Each opens with its purpose and what it must never do. They are split
-//! into crates under `src`, so that none can use a higher layer: see `docs/architecture.md`, which
-//! also lists the invariants.
+//! Most programs need only these:
 //!
 //! | module | what it is |
 //! |---|---|
-//! | [`units`] | quantities that carry their unit: ticks, money, weight, exact ratios, ids |
-//! | [`math`] | the only transcendental functions of a run |
-//! | [`random`] | addressed randomness |
-//! | [`text`] | makes users' text safe for terminals, plots and spreadsheets |
+//! | [`prelude`] | the usual items, with an example for each task |
 //! | [`scenario`] | the input of a run: file format, parsing and validation |
-//! | [`rules`] | decision rules: pure functions and state machines |
-//! | [`power`] | power before anyone acts: indices, concentration, the price of control |
-//! | [`world`] | the state of a run, in columns |
-//! | [`behaviour`] | what members believe and feel: the equations of the model, as pure functions |
-//! | [`agents`] | what members choose: reads a view, writes intents |
-//! | [`attack`] | the adversary's moves |
-//! | [`engine`] | the day in six phases |
-//! | [`event`] | everything that can happen |
-//! | [`control`] | who can pass or block a decision over its whole route |
-//! | [`story`] | what happened, in plain sentences |
+//! | [`engine`] | one run, day by day |
 //! | [`metrics`] | what is measured |
-//! | [`drafting`] | warnings about valid but badly drafted rule sets |
-//! | [`odd`] | the model as configured, described for a journal |
-//! | [`theory`] | closed forms: what must come out where the answer is known |
-//! | [`validate`] | checks against published numbers |
-//! | [`stats`] | intervals and quantiles of results |
-//! | [`error`] | what can go wrong with a study |
-//! | [`runs`] | replicates, one by one and on many threads |
-//! | [`plan`] | from the file of an experiment to its points and the order of their runs |
-//! | [`folder`] | the result folder: who may write there, rows, manifest |
-//! | [`tables`] | reads the tables of a result folder |
-//! | [`discovery`] | under which rules and in which worlds it goes wrong |
-//! | [`export`] | final tables, plots and the page of a brief |
 //! | [`experiment`] | from a question to its answer: run, sweep, compare, sensitivity, brief |
-//! | [`stress`] | the search for attacks, and for the changes that help |
-//! | [`records`] | real voting records: import, recount, fit, backtest |
 //! | [`report`] | the result of each command, typed and serialisable |
-//! | [`cli`] | the command line, one module per command |
+//! | [`agents`] | what members choose, and the trait for a voter of your own |
+//! | [`units`] | quantities that carry their unit: ticks, money, weight, exact ratios, ids |
 //! | [`guide`] | pointers to the manual in `docs/`, and scripts that read result tables |
+//!
+//! The others are the parts of those. The model is in [`rules`], [`power`], [`world`],
+//! [`behaviour`], [`attack`], [`event`] and [`control`], and rests on [`math`], [`random`] and
+//! [`text`]. It is described and checked by [`story`], [`drafting`], [`odd`], [`theory`] and
+//! [`validate`]. Studies use [`runs`], [`plan`], [`stats`], [`folder`], [`tables`], [`discovery`],
+//! [`export`], [`stress`], [`records`] and [`error`]. [`cli`] is the command line.
+//!
+//! Each module opens with its purpose and what it must never do. They are split into crates under
+//! `src`, so that none can use a higher layer: see `docs/architecture.md`.
 
 #[allow(deprecated, reason = "the old name stays available")]
 #[doc(hidden)]

@@ -2,6 +2,7 @@
 
 use super::command_line::{Line, file_name};
 use super::progress::Bar;
+use super::reports::folder_readme;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, EditOptions};
 use super::{EXIT_CODES, Failure, Output, habits_text, messages, run_summary, run_text};
@@ -26,14 +27,15 @@ Examples:
   folkmoot run partnership.toml --replicates 50 --seed 8 --out output/seed-8
   folkmoot run partnership.toml --set people.core.count=5 --replicates 50 --out output/five
 
-The result folder contains runs.csv (one row per run), summary.csv, series.csv, columns.csv (the
-meaning of every column), the scenario with all defaults written out, plots and a manifest. The same
-scenario, seed and number of runs always give the same bytes, regardless of threads, interruptions
-and the order of execution.
+The result folder contains README.txt (the summary, and a list of the files), runs.csv (one row per
+run), summary.csv, series.csv, columns.csv (the meaning of every column), the scenario with all
+defaults written out, plots and a manifest. The same scenario, seed and number of runs always give
+the same bytes, regardless of threads, interruptions and the order of execution.
 
-The summary fits one screen: throughput (authority.csv) and the power balance (sides.csv) if
-everybody is honest, then what the scenario's attack costs (without_attack.csv). The plots show the
-same honest runs, and the money under attack too. The other tables include the attack. --all adds every metric and what each step did; stages.csv has the totals over all runs.
+The summary has throughput (authority.csv) and the power balance (sides.csv) if everybody is honest,
+then what the scenario's attack costs (without_attack.csv). The plots show the same honest runs, and
+the money under attack too. The other tables include the attack. --all adds every metric and what
+each step did; stages.csv has the totals over all runs.
 A member or group is decisive in a step if the outcome would have been different without them.
 
 If the scenario names the rule that its question is about, as in
@@ -127,15 +129,23 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         Habits::with_watched_runs(&[&scenario], &finished.watched, replicates, counter)
             .map_err(habits_text::failure)?;
     habits.align_with(&scenario, report.authority);
-    let fit = Line::new("fit").words([args.scenario.display()]).option("--out", ["matched.toml"]).0;
-    let facts = habits_text::render_facts(&habits, &fit);
+    let facts_of = |file: &str| {
+        let fit = Line::new("fit").words([file]).option("--out", ["matched.toml"]).0;
+        habits_text::render_facts(&habits, &fit)
+    };
+    let facts = facts_of(&args.scenario.to_string_lossy());
     let assumed = habits_text::render(&habits.describe_assumed());
+    let summary = |facts: &str| run_summary::render(&report, &scenario, [facts, &assumed]);
+
+    let has_attack = scenario.organisation.adversary.is_some();
+    let has_readme =
+        folder_readme::write(&out, &summary(&facts_of(&file_name(&args.scenario))), has_attack);
 
     let text = || {
         if args.all {
             run_text::render(&report, &scenario, &again) + &facts
         } else {
-            run_summary::render(&report, &scenario, [&facts, &assumed], &out, &again)
+            summary(&facts) + &run_summary::render_ending(&out, has_readme, &again)
         }
     };
     Output::new(args.json, text, || merge(json!(report), json!({ "habits": habits }))).print()?;

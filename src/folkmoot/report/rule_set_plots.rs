@@ -4,7 +4,7 @@
 use super::invalid;
 use crate::error::Error;
 use crate::export::{Picture, RuleSetSummary};
-use crate::folder::LEVEL;
+use crate::folder::{LEVEL, Manifest};
 use crate::scenario::Scenario;
 use crate::stats::Summary;
 use crate::tables::Tables;
@@ -62,7 +62,22 @@ pub(crate) fn rule_set_plots<'c>(
     let unit = scenarios.first().filter(|_| has_one_currency).map(Scenario::describe_value_unit);
     let unit = unit.as_deref().unwrap_or("Value delivered cannot be compared between currencies.");
 
-    Ok(Picture::of_rule_sets(&sets, &format!("{note} {attack} {unit}"), command))
+    let models = describe_models(folders, &sets)?;
+    Ok(Picture::of_rule_sets(&sets, &format!("{note}{models} {attack} {unit}"), command))
+}
+
+/// Names the model of each rule set whose results another model has simulated.
+fn describe_models(
+    folders: &[(&PathBuf, Tables)],
+    sets: &[RuleSetSummary],
+) -> Result<String, Error> {
+    let mut text = String::new();
+    for ((folder, _), set) in folders.iter().zip(sets) {
+        if let Some(manifest) = Manifest::read(folder)?.filter(|it| !it.is_current_model()) {
+            text += &format!(" {}: results of {}.", set.name, manifest.describe_model());
+        }
+    }
+    Ok(text)
 }
 
 fn read_scenario(folder: &Path, tables: &Tables) -> Result<Scenario, Error> {

@@ -46,10 +46,7 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
     ) -> Result<(Self, Vec<T>), Error> {
         std::fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
         let path = folder.join(subject.file);
-        // Not the lock of the folder, which is taken to deliver the results while the checkpoint is
-        // still open.
-        let _lock =
-            Lock::take(folder, &format!(".{}.lock.tmp", subject.file.trim_start_matches('.')), 0)?;
+        let _lock = lock(folder, subject.file)?;
         let file = atomic_write::open(&path)?;
         let mut kept = Checkpoint { path, file, _lock, step_type: PhantomData };
         let (steps, whole) = if resume { kept.read_steps(subject, fits)? } else { (Vec::new(), 0) };
@@ -118,4 +115,19 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
 
         Ok((steps, whole))
     }
+}
+
+/// Locks a checkpoint. This is not the lock of the folder, which is taken to deliver the results
+/// while the checkpoint is still open.
+fn lock(folder: &Path, file: &str) -> Result<Lock, Error> {
+    Lock::take(folder, &format!(".{}.lock.tmp", file.trim_start_matches('.')), 0)
+}
+
+/// Checks that no process is writing the checkpoint `file` of a folder.
+///
+/// # Errors
+/// When one is, and when the folder cannot be locked.
+#[doc(hidden)]
+pub fn refuse_open_checkpoint(folder: &Path, file: &str) -> Result<(), Error> {
+    lock(folder, file).map(drop)
 }

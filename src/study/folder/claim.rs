@@ -249,7 +249,9 @@ impl Folder {
         let is_ours = |before: &Manifest| {
             BOOKKEEPING_FILES.contains(&name) || before.owns_file(&self.path, name)
         };
-        !is_there || self.previous_manifest.as_ref().is_none_or(is_ours)
+        // Many folders have a file of this name.
+        let is_ours_by_name = name != super::README;
+        !is_there || self.previous_manifest.as_ref().map_or(is_ours_by_name, is_ours)
     }
 
     /// Replaces a file of the folder.

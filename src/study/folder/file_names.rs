@@ -6,6 +6,10 @@ pub const MANIFEST: &str = "manifest.json";
 /// The copies of the inputs. They do not change while runs are made, so they are hashed at once.
 pub(crate) const INPUT_COPIES: [&str; 2] = ["experiment.toml", "scenario.toml"];
 
+/// The first screen of `run`, with a list of the folder's files.
+#[doc(hidden)]
+pub const README: &str = "README.txt";
+
 /// The data dictionary.
 pub const COLUMNS: &str = "columns.csv";
 

@@ -346,6 +346,8 @@ impl Manifest {
         let known = || owned_files::result_files(self.sweep.is_some()).any(|known| known == name);
         let awaits_hash = self.status != State::Complete && !INPUT_COPIES.contains(&name);
         match &self.files {
+            // No version without hashes wrote this file.
+            None if name == super::README => false,
             None => known() || owned_files::DERIVED_FILES.iter().any(|known| known == name),
             Some(_) if awaits_hash && known() => true,
             Some(files) => owned_files::is_as_written(&path, files.get(name)),

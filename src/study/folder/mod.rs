@@ -64,6 +64,8 @@ mod version;
 mod writer;
 
 pub use atomic_write::refuse_old;
+#[doc(hidden)]
+pub use checkpoint::refuse_open_checkpoint;
 pub use checkpoint::{Checkpoint, Subject};
 pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
 pub use column_type::{Axes, ColumnType};
@@ -72,6 +74,8 @@ pub use columns::{
     unit, unit_of, when,
 };
 pub use existing_rows::{ExistingRows, Lookup};
+#[doc(hidden)]
+pub use file_names::README;
 pub(crate) use file_names::{
     AUTHORITY, RECOVERY, SIDES, VOTING_POWER, WITHOUT_ATTACK, WITHOUT_HONEST,
 };

@@ -6,7 +6,7 @@
 //! inputs. For their other files, and for versions that kept no hashes, names decide.
 
 use super::file_names::{
-    AUTHORITY, BLOCKS, COLUMNS, EARLIER, INPUT_COPIES, MANIFEST, OF_ONE_SCENARIO, RECOVERY,
+    AUTHORITY, BLOCKS, COLUMNS, EARLIER, INPUT_COPIES, MANIFEST, OF_ONE_SCENARIO, README, RECOVERY,
     SIDECAR, SIDES, TABLES, TIMING, VOTING_POWER, WITHOUT_ATTACK, WITHOUT_HONEST,
 };
 use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic_write};
@@ -38,7 +38,8 @@ static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
 /// Files that are made from results afterwards, as somebody asks for them; no part of the results,
 /// and gone with them.
 pub(crate) static DERIVED_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let tables = ["boxes.csv", CONTRASTS, "peeling.csv", SENSITIVITY, SETTINGS].map(str::to_owned);
+    let tables =
+        ["boxes.csv", CONTRASTS, "peeling.csv", README, SENSITIVITY, SETTINGS].map(str::to_owned);
     sorted_file_names(
         tables,
         Kind::EVERY.iter().map(|kind| kind.word()).chain(["boxes", "sensitivity"]),

@@ -170,7 +170,11 @@ pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
                     scope.spawn(|_| answer_jobs());
                 }
             }
-            window.pop_front()?.recv().ok()?.unwrap_or_else(|panic| resume_unwind(panic))
+            window.pop_front()?.recv().ok()?.unwrap_or_else(|panic| {
+                // The scope waits for its tasks, which would run the rest of the window first.
+                queue.lock().jobs.clear();
+                resume_unwind(panic)
+            })
         };
 
         let taken = std::iter::from_fn(next_answer).try_fold(0, count);

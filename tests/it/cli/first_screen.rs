@@ -7,7 +7,14 @@ use std::fs;
 /// Runs a scenario, and returns its summary after checking that it fits.
 fn summary(place: &Place, args: &[&str]) -> String {
     let text = place.printed(&[&["run", "--force", "--out", "out"], args].concat());
-    assert!(text.lines().count() < 40, "{args:?} prints {} lines:\n{text}", text.lines().count());
+    let n_lines = text.lines().count();
+
+    // Up to four rows that pay are shown even if the screen is full without the further ones.
+    let table = text.split("\n\n").find(|part| part.starts_with("Throughput")).unwrap_or_default();
+    let is_row = |line: &&str| line.starts_with("  ") && line.ends_with(['%', '–']);
+    let n_rows = table.lines().filter(is_row).count();
+    let room = if (2..=4).contains(&n_rows) { 39 + 4 * (n_rows - 1) } else { 39 };
+    assert!(n_lines <= room, "{args:?} prints {n_lines} lines:\n{text}");
     text
 }
 
@@ -23,7 +30,7 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
         "What changes with the right to object?",
         "If three of the core team overcharge",
         "Without the right to object, ",
-        "Plots: out/plots",
+        "Results: out (start with README.txt)",
     ];
     let places =
         parts.map(|part| text.find(part).unwrap_or_else(|| panic!("`{part}` is missing:\n{text}")));
@@ -79,10 +86,7 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     let expected = differences("without.csv");
     assert!(found.len() > 5 && found.iter().all(|row| expected.contains(row)), "{found:#?}");
     assert!(!found.iter().all(|row| under_attack.contains(row)));
-    assert!(
-        !place.path("out/without_honest.csv").exists()
-            && attacked.contains("Tables: out (with the attack;")
-    );
+    assert!(!place.path("out/without_honest.csv").exists());
     assert!(!honest.contains("attack"), "{honest}");
 
     // The block on the attack leaves room for fewer rows of both tables.
@@ -127,4 +131,50 @@ fn every_shipped_scenario_fits() {
             &[&std::path::absolute(path).expect("a path").to_string_lossy(), "--replicates", "3"],
         );
     }
+}
+
+#[test]
+fn the_readme_of_a_folder_has_the_screen_and_names_every_table() {
+    let place = Place::new().with_plots("none");
+    for options in [&["small.toml"][..], &["small.toml", "--honest"]] {
+        let screen = summary(&place, options);
+        let readme = place.read("out/README.txt");
+        let (figures, _) = screen.split_once("Results: out").unwrap();
+        assert!(readme.starts_with(figures), "{readme}");
+        summary(&place, &[options, &["--threads", "1"]].concat());
+        assert_eq!(place.read("out/README.txt"), readme);
+        assert_eq!(readme.contains("With the attack"), options.len() == 1, "{readme}");
+
+        for entry in fs::read_dir(place.path("out")).unwrap() {
+            let name = entry.unwrap().file_name().into_string().unwrap();
+            let is_table = name.ends_with(".csv") && name != "timing.csv";
+            assert!(!is_table || readme.contains(&name), "{name}");
+        }
+    }
+
+    place.exits("verify out", 0);
+    fs::remove_file(place.path("out/README.txt")).unwrap();
+    place.exits("verify out", 0);
+}
+
+#[test]
+fn a_readme_of_the_user_stays() {
+    let place = Place::new().with_plots("none");
+    summary(&place, &["small.toml", "--replicates", "2"]);
+    place.write("out/README.txt", "Our notes");
+    for _ in 0..2 {
+        let screen = summary(&place, &["small.toml", "--replicates", "2"]);
+        assert!(!screen.contains("README"), "{screen}");
+        assert_eq!(place.read("out/README.txt"), "Our notes");
+    }
+}
+
+#[test]
+fn the_screen_has_every_row_that_pays_and_the_chance_of_capture() {
+    let place = Place::new().with_plots("none");
+    let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
+    let text = summary(&place, &[scenario, "--replicates", "2"]);
+
+    assert_eq!(text.matches("\n  Operational ").count(), 3, "{text}");
+    assert!(text.replace("\n ", "").contains("% of runs: a harmful request of theirs"), "{text}");
 }

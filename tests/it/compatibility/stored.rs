@@ -335,7 +335,10 @@ fn rewrite(place: &Place, folder: &str, edit: impl Fn(&str, &str) -> String) {
         let file = format!("{folder}/{name}");
         let text = edit(name, &place.read(&file));
         *hash = sha256(text.as_bytes()).into();
-        list += &format!("{}  {name}\n", sha256(text.as_bytes()));
+        // A derived file is outside the hash of the results.
+        if name != "README.txt" {
+            list += &format!("{}  {name}\n", sha256(text.as_bytes()));
+        }
         place.write(&file, text);
     }
     manifest["result_hash"] = sha256(list.as_bytes()).into();

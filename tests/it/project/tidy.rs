@@ -363,3 +363,28 @@ fn the_unit_tests_of_the_engine_are_compiled_by_another_crate() {
     let manifest = fs::read_to_string("src/model/Cargo.toml").expect("a manifest is text");
     assert!(manifest.contains("[[test]]\nname = \"engine\"\npath = \"../engine/lib.rs\"\n"));
 }
+
+#[test]
+fn only_one_rule_asks_for_objections() {
+    let is_objection = |line: &str| line.trim() == "Asks::Objection";
+    let mut rules = Vec::new();
+    let mut folders = vec![std::path::PathBuf::from("src/base/rules")];
+    while let Some(folder) = folders.pop() {
+        for entry in std::fs::read_dir(folder).unwrap() {
+            let path = entry.unwrap().path();
+            if path.is_dir() {
+                folders.push(path);
+            } else if std::fs::read_to_string(&path).unwrap().lines().any(is_objection) {
+                rules.push(path.file_name().unwrap().to_string_lossy().into_owned());
+            }
+        }
+    }
+
+    assert_eq!(
+        rules,
+        ["optimistic.rs"],
+        "these files know a veto only as `optimistic`: src/study/amendments/steps.rs, and in \
+         src/workbench editor/{{bodies,authority/word,authority/write/routes}}.rs and \
+         session/{{proposals,terms,levers/rights}}.rs"
+    );
+}

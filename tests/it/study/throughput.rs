@@ -203,6 +203,6 @@ fn the_power_balance_states_its_own_runs_and_the_tables_their_attack() {
         screen.contains("From 20 runs, \u{b1}") && screen.contains("Means of 24 runs"),
         "{screen}"
     );
-    assert!(screen.contains("Tables: out (with the attack;"), "{screen}");
+    assert!(place.read("out/README.txt").contains("With the attack"), "{screen}");
     assert!(stdout(&place.folkmoot(&["summarize", "out"])).contains("With an attack"));
 }

@@ -125,7 +125,8 @@ impl Place {
         self.command(args).spawn().expect("the program starts")
     }
 
-    /// Every file of a result folder but the two that depend on the machine.
+    /// Every file of a result folder but the two that depend on the machine, and the README, which
+    /// only the command `run` derives from the others.
     pub fn results(&self, folder: &str) -> BTreeMap<String, Vec<u8>> {
         results(&self.path(folder))
     }
@@ -165,7 +166,7 @@ fn results(folder: &Path) -> BTreeMap<String, Vec<u8>> {
                 .replace('\\', "/");
             if path.is_dir() {
                 folders.push(path);
-            } else if name != "manifest.json" && name != "timing.csv" {
+            } else if !["manifest.json", "timing.csv", "README.txt"].contains(&name.as_str()) {
                 found.insert(name, fs::read(&path).expect("the file can be read"));
             }
         }

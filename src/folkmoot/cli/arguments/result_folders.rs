@@ -138,6 +138,7 @@ pub(crate) fn ensure_unused(
     refuse_results(folder)?;
     let beginning = folder.join(checkpoint);
     if beginning.exists() && !resume && !force {
+        crate::folder::refuse_open_checkpoint(folder, checkpoint)?;
         let hint = "`--resume` continues it, `--force` replaces it, `--out DIR` writes elsewhere";
         return Err(Failure::wrong(
             &beginning.display().to_string(),

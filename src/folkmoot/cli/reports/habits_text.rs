@@ -74,6 +74,10 @@ pub(crate) fn count_for_sweep(
     }
     let mut habits = count(&[present], plan.replicates.most() * plan.points.len() as u64, threads)?;
 
+    // The workload is then that of `run` with as many runs, and not that of the first few.
+    let n_runs = plan.replicates.most().min(u64::from(present.replicates));
+    habits.align_with_runs(present, n_runs, counter(threads)).map_err(failure)?;
+
     // The objections that facts count are those of one step, which may be another right to object.
     if varies_uncounted_veto(plan) {
         habits.omit_objections(present);

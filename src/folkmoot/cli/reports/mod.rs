@@ -4,6 +4,7 @@
 //! for the command to print. Start with `run_summary`, the first screen of `run`, which fits its
 //! parts into 40 lines. `run_text` is the long form, for `run --all` and `replay`. Their parts are:
 //!
+//! - `folder_readme`: the first screen of `run` as a file, with a list of the folder's tables.
 //! - `authority_text`: the table of who decides what.
 //! - `rights_text`: the power balance by side, and `balance_text`: by group.
 //! - `rule_effect`: what the rule under study and the attack do.
@@ -17,6 +18,7 @@
 
 pub(super) mod authority_text;
 pub(super) mod balance_text;
+pub(super) mod folder_readme;
 pub(super) mod form_text;
 pub(super) mod habits_text;
 pub(crate) mod rights_text;

@@ -6,10 +6,11 @@ use crate::experiment::compare::LEVEL;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::metrics::id;
 use crate::report::RunReport;
-use crate::scenario::Scenario;
+use crate::scenario::{CaptureConditions, Scenario};
 use crate::stats::{Paired, holm};
 use crate::story::words::list;
 use crate::text::{capital, message_line};
+use folkmoot_base::format::whole_percent;
 use folkmoot_base::rules::Asks;
 use folkmoot_study::experiment::finding::{
     Finding, Findings, Quantity, Role, Theme, attack_clause, loss_metric, quoted,
@@ -112,8 +113,7 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
                 .to_owned()
         }
     };
-    let captured = (mean(id::DRAINED_SHARE) <= Some(0.0) && mean(id::CAPTURED) > Some(0.0))
-        .then(|| format!("The organisation is captured in {} of runs.", level(id::CAPTURED)));
+    let captured = describe_capture(scenario, &level(id::CAPTURED));
     let alerts = describe_alerts_of(&[scenario], &[], false, &|_, id| mean(id));
     let mut differences = results.attack_differences.clone();
     differences.retain(|(id, _)| alerts.is_empty() || id != id::ENDED_WITHOUT_MONEY);
@@ -136,4 +136,20 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
     let after = alerts.into_iter().chain(of_rule).map(|it| message_line(&it));
     let sentences: Vec<_> = before.chain(effects).chain(after).collect();
     block(&format!("If {attack}"), &sentences.join(" "))
+}
+
+/// States the `chance` of capture with the scenario's definition; `None` if it has none.
+fn describe_capture(scenario: &Scenario, chance: &str) -> Option<String> {
+    let CaptureConditions { by_harm, by_control, drained_above } = &scenario.organisation.captured;
+    let conditions = [
+        by_harm.then(|| "a harmful request of theirs is carried out".to_owned()),
+        by_control.as_ref().map(|period| format!("they sway most decisions for {period}")),
+        drained_above
+            .map(|share| format!("over {} of the money is stolen", whole_percent(share.value()))),
+    ];
+
+    let conditions: Vec<String> = conditions.into_iter().flatten().collect();
+    (!conditions.is_empty()).then(|| {
+        format!("The organisation is captured in {chance} of runs: {}.", conditions.join(", or "))
+    })
 }

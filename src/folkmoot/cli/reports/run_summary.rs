@@ -6,6 +6,7 @@ use super::{authority_text, balance_text, rights_text, rule_effect};
 use crate::cli::trace_text::wrapped;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::export::brief::numbers::duration_words;
+use crate::folder::README;
 use crate::metrics::{DECIDED_PER_YEAR, PowerBalance, REQUEST_WAIT, id};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
@@ -16,9 +17,11 @@ use folkmoot_study::experiment::authority::Authority;
 use folkmoot_study::experiment::finding::Quantity;
 use std::path::Path;
 
-/// The most lines of the summary. With the message that names the result folder, it fills a screen
-/// of 40.
-const MAX_LINES: usize = 39;
+/// The lines that the summary may fill with optional parts. With the three lines of `render_ending`
+/// and the message that names the result folder, they fill a screen of 40.
+const MAX_LINES: usize = 36;
+/// The rows that pay are always shown if there are at most this many.
+const MAX_PAYING_ROWS: usize = 4;
 /// The table of voting power may always have this many rows, however long the rest is.
 const MIN_SEATS: usize = 3;
 const MAX_SEATS: usize = 8;
@@ -136,30 +139,30 @@ fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option
     ))
 }
 
-/// Renders the summary. `out` is the result folder, and `again` the command that reproduces it.
-/// The table of known facts follows the answer, and the assumed rates precede the small print.
+/// Renders the summary up to its lines with paths. The table of known facts follows the answer, and
+/// the assumed rates precede the small print.
 pub(crate) fn render(
     report: &RunReport,
     scenario: &Scenario,
     [facts, assumed]: [&str; 2],
-    out: &Path,
-    again: &str,
 ) -> String {
     let levels = Levels { report, scenario };
     let answer = levels.opening() + facts;
     let effects = rule_effect::render_rule(report, scenario, MAX_EFFECTS)
         + &rule_effect::render_attack(report, scenario, MAX_EFFECTS);
-    let closing = format!("\n{assumed}{}", closing(report, scenario, out, again));
+    let closing = format!("\n{assumed}{}", closing(report, scenario));
 
     let n_lines = |text: &str| text.lines().count();
     let mut room =
         MAX_LINES.saturating_sub(n_lines(&answer) + n_lines(&effects) + n_lines(&closing));
-    let mut sizes = (1..=Authority::MAX_ROWS)
+    let n_paying = report.authority.table.rows.iter().filter(|row| row.pays).count();
+    let min_rows = if n_paying <= MAX_PAYING_ROWS { n_paying.max(1) } else { 1 };
+    let mut sizes = (min_rows..=Authority::MAX_ROWS)
         .rev()
         .flat_map(|n_rows| [(n_rows, MAX_SEATS), (n_rows, MIN_SEATS)]);
     let fitting =
         sizes.find(|(n_rows, n_seats)| n_lines(&levels.tables(*n_rows, *n_seats)) <= room);
-    let (n_rows, n_seats) = fitting.unwrap_or((1, MIN_SEATS));
+    let (n_rows, n_seats) = fitting.unwrap_or((min_rows, MIN_SEATS));
     let tables = levels.tables(n_rows, n_seats);
     room = room.saturating_sub(n_lines(&tables));
 
@@ -174,23 +177,23 @@ pub(crate) fn render(
     [answer, tables, effects, timeline, recovery, closing].concat()
 }
 
-fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
+fn closing(report: &RunReport, scenario: &Scenario) -> String {
     let runs = report.results.runs;
     let length = duration_words(scenario.clock.days(scenario.horizon));
     let failed = (runs.failed() > 0)
         .then(|| format!("{} of them failed and are not counted.\n", runs.failed()));
-    let plots = out.join("plots");
-    let mut files = String::new();
-    if plots.is_dir() {
-        files += &format!("Plots: {}\n", message_line(&plots.to_string_lossy()));
-    }
-    files += &format!("Tables: {}", message_line(&out.to_string_lossy()));
-    if scenario.organisation.adversary.is_some() {
-        files += " (with the attack; `--honest` for the figures above)";
-    }
     format!(
-        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}{files}\nTo reproduce: {again}\nFor every metric and step, with intervals, repeat with `--resume --all`.\n",
+        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}",
         count_of(runs.total(), "run"),
         failed.unwrap_or_default(),
+    )
+}
+
+/// Renders the last lines of the screen. `again` is the command that reproduces the folder `out`.
+pub(crate) fn render_ending(out: &Path, has_readme: bool, again: &str) -> String {
+    let start = if has_readme { format!(" (start with {README})") } else { String::new() };
+    format!(
+        "Results: {}{start}\nTo reproduce: {again}\nFor every metric and step, with intervals, repeat with `--resume --all`.\n",
+        message_line(&out.to_string_lossy())
     )
 }

@@ -22,13 +22,14 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         ""
     };
 
+    let has_band = spans.iter().flat_map(|span| span.summary).any(|it| it.q95 > it.q05);
+    let bands = if has_band { "; bands show how runs differ" } else { "" };
+
     Page {
         finding: titles::people(story),
         subject: "who leaves",
         signs: Vec::new(),
-        notes: "Dots are means over runs, with their 95 % intervals; bands show how runs differ."
-            .to_owned()
-            + others,
+        notes: format!("Dots are means over runs, with their 95 % intervals{bands}.{others}"),
         rows: vec![panel::row(interval_rows::height(spans.len()))],
         draw: Box::new(move |canvas, rows| {
             let note = match story.summary(id::JOINED) {

@@ -100,6 +100,9 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
                 if value_range(&points).low > 0.0 { "; the axis does not start at 0" } else { "" };
             let across = &match index {
                 Some(label) => format!("{}: more is better{cut}", capital(label)),
+                None if work == finished => {
+                    format!("Work finished by the end, a month (more is better{cut})")
+                }
                 None => format!("Useful work a month (more is better{cut})"),
             };
             canvas.text(

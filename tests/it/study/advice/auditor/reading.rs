@@ -10,7 +10,7 @@ pub fn screen_faults(text: &str) -> Vec<String> {
 /// Returns the faults of a report of any length, whose lines must fit 100 characters.
 pub fn line_faults(text: &str) -> Vec<String> {
     let prose = text.lines().filter(|line| {
-        !["To reproduce:", "Plots:", "Tables:"].iter().any(|it| line.starts_with(it))
+        !["To reproduce:", "Plots:", "Tables:", "Results:"].iter().any(|it| line.starts_with(it))
     });
     let wide = prose
         .clone()
