@@ -211,7 +211,7 @@ pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
     for change in format::distinct(changes.iter().map(|(_, change)| change)) {
         let own = changes.iter().filter(|(_, own)| own == change);
         let labels: Vec<&str> = own.map(|(label, _)| label.as_str()).collect();
-        lines.push(format!("{}: {change}.", labels.join("; ")));
+        lines.push(format!("{}: {change}.", labels.join(" and ")));
     }
 
     for body in table.bodies.iter().filter(|body| body.is_changed[1]) {

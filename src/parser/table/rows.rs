@@ -3,6 +3,10 @@
 use super::{Cells, HEADER_SEARCH_ROWS, Scanner, Score, Unreadable};
 use std::collections::BTreeSet;
 
+/// Known headings that are also usual values in a column of roles, or of the types of items.
+const HEADINGS_LIKE_DATA: &str = "member voter holder shareholder funder donor delegate owner party \
+    organisation organization proposer proposal motion resolution vote support";
+
 /// A header and the rows below it that have not been read.
 #[derive(Clone)]
 pub struct Rows<'t> {
@@ -44,8 +48,8 @@ impl<'t> Rows<'t> {
         let mut best = empty;
         let mut best_score = None;
         for (at, candidate) in leading.into_iter().enumerate() {
-            // Above a table of two columns, `Exported by,Ash` looks like a header too.
-            if at >= first_data && !has_only_known_names(&candidate.header, score) {
+            // A title such as `Exported by,Ash` can look like a header too.
+            if at >= first_data && !has_sure_heading(&candidate.header, score) {
                 continue;
             }
             let sum = Some(sum_of_scores(&candidate.header, score));
@@ -75,8 +79,13 @@ fn sum_of_scores(cells: &Cells, score: Score) -> usize {
     cells.filled().iter().map(|cell| score(cell)).sum()
 }
 
-fn has_only_known_names(cells: &Cells, score: Score) -> bool {
-    cells.filled().len() > 1 && cells.filled().iter().all(|cell| score(cell) > 0)
+/// Returns whether a row has a known heading that is none of the `HEADINGS_LIKE_DATA`.
+fn has_sure_heading(cells: &Cells, score: Score) -> bool {
+    let is_like_data = |cell: &str| {
+        let singular = cell.trim_end_matches(['s', 'S']);
+        HEADINGS_LIKE_DATA.split(' ').any(|word| word.eq_ignore_ascii_case(singular))
+    };
+    cells.filled().iter().any(|cell| score(cell) > 0 && !is_like_data(cell))
 }
 
 /// Returns whether the first of some rows has a different word in each of two or more columns, and
@@ -90,7 +99,8 @@ fn heads_a_table(rows: &[Rows]) -> bool {
 
     // An index has no heading.
     let names = &cells[usize::from(cells[0].is_empty())..];
-    let is_word = |name: &String| name.starts_with(char::is_alphabetic) && !name.ends_with(':');
+    let is_word =
+        |name: &String| name.starts_with(|it: char| !it.is_numeric()) && !name.ends_with(':');
     let are_distinct = names.iter().collect::<BTreeSet<_>>().len() == names.len();
     is_widest && is_adjacent && names.len() > 1 && names.iter().all(is_word) && are_distinct
 }
@@ -116,6 +126,9 @@ mod tests {
             ("Person,Role\nAsh,Chair\nCedar,Member\n", "Person"),
             ("Role,Person\nMember,Cedar\n", "Role"),
             (",Person,Role\n0,Cedar,Member\n", ""),
+            ("#,Person,Role\n1,Ash,Chair\n2,Elm,Member\n", "#"),
+            ("Club,Garden\nName,Role\nAsh,Chair\n", "Name"),
+            ("Club,Garden\n\nMember,Role\nAsh,Chair\n", "Member"),
             ("Our club\nName,Role\nAsh,Chair\n", "Name"),
             ("Club,Garden\nName,Role,Town\nAsh,Chair,Hull\n", "Name"),
             ("Club,Garden\n\nName,Role\nAsh,Chair\n", "Name"),

@@ -66,7 +66,15 @@ impl Amendment {
         let titled = Amendment { edits: [&self.edits[..], &labels].concat(), ..self.clone() };
         let variant =
             Variant::new(scenario, &titled.edits).or_else(|| titled.apply_to_scenario(scenario));
-        Some(variant?.scenario.resolved)
+        let amended = variant?.scenario;
+
+        // The rule under study can no longer be removed if the change refers requests to it.
+        let removals: Vec<_> =
+            amended.without.iter().map(|path| (path.clone(), NONE.to_owned())).collect();
+        if removals.is_empty() || Variant::new(&amended, &removals).is_some() {
+            return Some(amended.resolved);
+        }
+        Some(Variant::new(&amended, &[("without".to_owned(), NONE.to_owned())])?.scenario.resolved)
     }
 
     /// Combines two changes; `None` if they edit the same rule.

@@ -182,7 +182,7 @@ impl TakingPart {
         let clauses: Vec<String> = [
             shares(&self.attendances).map(|it| format!("attends {it} of the meetings")),
             shares(&self.turnouts).map(|it| format!("takes part {it} of the time")),
-            shares(&self.diligences).map(|it| format!("answers {it} of written votes out of duty")),
+            shares(&self.diligences).map(|it| format!("answers at least {it} of written votes")),
             reading.map(|days| self.describe_reading(&days)),
         ]
         .into_iter()

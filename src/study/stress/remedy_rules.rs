@@ -37,8 +37,13 @@ const DAYS_OF_A_LIMIT: [u32; 2] = [90, 365];
 const MARGIN_OF_A_LIMIT: f64 = 2.0;
 
 /// The quorums to try, each with its words. The lower ones are for a crowd.
-const QUORUMS: [(&str, &str); 3] =
-    [("> 50%", "more than half"), ("25%", "a quarter"), ("10%", "a tenth")];
+const QUORUMS: [(&str, &str); 5] = [
+    ("> 50%", "more than half"),
+    ("25%", "a quarter"),
+    ("10%", "a tenth"),
+    ("5%", "5 %"),
+    ("2%", "2 %"),
+];
 
 /// The largest ring against which a quorum is drafted.
 const MAX_RING_WITHOUT_QUORUM: u32 = 2;

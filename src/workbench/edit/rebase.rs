@@ -44,19 +44,27 @@ fn namesake<'t>(steps: &'t [Tree], step: &Tree) -> Option<&'t Tree> {
 }
 
 /// Returns the steps of the amendment, with those that a correction has changed, removed or added.
+/// They are in the corrected order, unless the amendment has its own.
 fn merge_steps(original: &[Tree], amended: &[Tree], corrected: &[Tree]) -> Vec<Tree> {
-    let mut steps = Vec::new();
-    for step in amended {
-        steps.extend(merge(namesake(original, step), Some(step), namesake(corrected, step)));
-    }
+    let common = |steps: &[Tree]| -> Vec<String> {
+        let has_all =
+            |step: &&Tree| [original, amended].iter().all(|it| namesake(it, step).is_some());
+        steps.iter().filter(has_all).filter_map(Tree::name).map(str::to_owned).collect()
+    };
+    let keeps_order = common(original) == common(amended);
+    let [leading, other] = if keeps_order { [corrected, amended] } else { [amended, corrected] };
+    let merged = |step: &Tree| {
+        merge(namesake(original, step), namesake(amended, step), namesake(corrected, step))
+    };
+    let mut steps: Vec<Tree> = leading.iter().filter_map(merged).collect();
 
-    // An added step follows the same step as in the corrected route.
+    // A step that only the other route has comes after all that precede it there.
     let mut place = 0;
-    for step in corrected {
+    for step in other {
         if let Some(at) = steps.iter().position(|it| it.name() == step.name()) {
-            place = at + 1;
-        } else if namesake(original, step).is_none() {
-            steps.insert(place, step.clone());
+            place = place.max(at + 1);
+        } else if let Some(step) = merged(step) {
+            steps.insert(place, step);
             place += 1;
         }
     }
@@ -110,6 +118,7 @@ mod tests {
             ("a21 b3", "b3 a21", "a10 b3", "b3 a10"),
             ("a21", "a14 b3", "a10", "a14 b3"),
             ("a21", "a21 b3", "c1 a21", "c1 a21 b3"),
+            ("a21 c1", "a21 c1 b3", "c1 a21", "c1 a21 b3"),
             ("a21 c1", "a21 c1 b3", "a21", "a21 b3"),
             ("a21 c1", "b3 c1", "a21 c2", "b3 c2"),
         ] {

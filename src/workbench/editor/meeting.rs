@@ -75,7 +75,7 @@ impl Meeting {
 fn describe_misfits(session: &Session) -> Vec<String> {
     let describe = |(name, reason): &(String, String)| {
         format!(
-            "\u{2018}{}\u{2019} no longer fits the present rules, so slides and saved meetings leave it out. {reason}",
+            "\u{2018}{}\u{2019} no longer fits the present rules, so slides and saved meetings leave it out. Applying it gives an error: {reason}",
             visible(name)
         )
     };

@@ -121,3 +121,15 @@ fn a_vote_that_one_member_can_carry_gets_a_quorum() {
     assert!(remedy.change.words.contains("to take part"), "{}", remedy.change.words);
     assert_eq!(rings.map(|line| line.n_members).min(), Some(3));
 }
+
+#[test]
+#[ignore = "gate"]
+fn a_rung_below_which_teams_decide_gets_its_own_limit_in_a_valid_file() {
+    let place = crate::support::Place::new().with_plots("none");
+    let scenario =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/library/models/top_down_cells.toml");
+    place.printed(&["stress", scenario, "--replicates", "10", "--out", "out"]);
+
+    assert!(place.read("out/remedy.toml").contains("beyond = \"stakeholders\""));
+    place.exits("check out/remedy.toml", 0);
+}

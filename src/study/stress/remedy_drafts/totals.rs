@@ -45,7 +45,8 @@ fn takes_many(ring: &Ring, all: &Rings) -> bool {
 
 impl Drafter<'_> {
     /// Drafts the limits for some days against the open rings: for each rung of the ladder, the
-    /// same with a vote of the largest body beyond its top, and for each kind as a whole.
+    /// same with a vote of the largest body beyond its top, and for each kind as a whole, with and
+    /// without its lower rungs.
     pub(crate) fn totals_against(&self, rings: &Rings, days: u32, margin: f64) -> Vec<Amendment> {
         let at_stake = self.found.at_stake;
         let totals = RollingTotals { scenario: self.scenario, days, margin, at_stake };
@@ -78,7 +79,13 @@ impl Drafter<'_> {
                 && same_kind.any(|it| it.band.at_most.is_none() && takes_many(it, rings))
         };
         if !on_rungs.iter().any(has_large_top) {
-            drafts.extend(totals.of_kinds(&kinds_of(&open)));
+            // Once a rung has a limit, a larger team may be the next to pay itself on that row.
+            let kinds = kinds_of(&open);
+            let lower = totals.of_bodies(&self.rungs(&on_rungs, rings, &kinds));
+            let whole = totals.of_kinds(&kinds);
+            drafts
+                .extend(lower.zip(whole.as_ref()).map(|(lower, whole)| lower.together_with(whole)));
+            drafts.extend(whole);
         }
         distinct(drafts)
     }

@@ -194,7 +194,7 @@ impl Editor<'_> {
     fn follow(&self, present: &Tables, proposal: &Side) -> Result<String, Rejection> {
         if matches!(self.edit, TableEdit::PasteTables { .. }) {
             return Err(Rejection::invalid(
-                "These tables would replace the amendments too. Paste them under \u{2018}Proposed\u{2019}, or take all amendments back first.",
+                "These tables would replace the amendments too. Paste them under \u{2018}Proposed\u{2019}, or first take the draft back and remove the kept amendments.",
             ));
         }
 

@@ -46,17 +46,27 @@ fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     }
 }
 
-/// The transcript of the worked comparison is itself compared with the program's output.
+/// The transcripts on those pages are themselves compared with the program's output.
 #[test]
-fn the_grids_of_the_readme_are_those_that_its_command_prints() {
+fn the_reports_in_the_readme_are_lines_that_their_commands_print() {
     let readme = read("README.md");
-    let (_, rest) = readme.split_once("```text\n").expect("it quotes the grids");
-    let (grids, _) = rest.split_once("```").expect("the block ends");
-    assert!(grids.starts_with("In a dispute") && grids.contains("\nThroughput"), "{grids}");
+    let pages = [
+        ("folkmoot compare ", "docs/partnership-or-funder-control.md"),
+        ("folkmoot stress ", "docs/guides/stress-test.md"),
+    ];
+    let quotes = readme.split("```text\n").skip(1).filter_map(|rest| rest.split("```").next());
+    let quotes: Vec<&str> = quotes.collect();
+    assert_eq!(quotes.len(), pages.len());
 
-    let command = readme.lines().find(|line| line.starts_with("folkmoot compare ")).unwrap();
-    let page = read("docs/partnership-or-funder-control.md");
-    assert!(page.contains(&format!("$ {command}\n…\n{grids}")), "{grids}");
+    for ((verb, page), quote) in pages.into_iter().zip(quotes) {
+        let command = readme.lines().find(|line| line.starts_with(verb)).unwrap();
+        let page = read(page);
+        let (_, rest) = page.split_once(&format!("$ {command}\n")).expect(command);
+        let mut printed = rest.lines().take_while(|line| *line != "```");
+        for line in quote.lines() {
+            assert!(printed.any(|own| own == line), "`{command}` does not print: {line}");
+        }
+    }
 }
 
 #[cfg(feature = "plots")]
