@@ -91,8 +91,8 @@ deck('partnership', PARTNERSHIP, {
 }, TWICE_THE_REQUESTS)
 
 deck('consortium', readFileSync('scenarios/library/settings/hospital_consortium.toml', 'utf8'), {
-  'A month to object': [{ op: 'lever', id: 'time_to_object', value: '30 days' }],
-  'Funders must approve': [whatIf('funders_approve')],
+  'A higher quorum': [{ op: 'lever', id: 'quorum', value: '75%' }],
+  'The board decides more': [{ op: 'set', path: 'decisions.operational.route.board.when.cost_above', value: '5000' }],
 }, TWICE_THE_REQUESTS)
 
 deck('association', readFileSync('tests/it/workbench/bylaws/sponsors.tsv', 'utf8'), {

@@ -14,6 +14,8 @@ pub struct SimulatedForm {
     /// The useful work under each rule set, and the level that is shown as 100, likewise.
     pub followed_work: Vec<Option<f64>>,
     pub followed_base: Option<f64>,
+    /// The share of the time in which a typical request cannot be paid, under each rule set.
+    pub time_without_money: Vec<Option<f64>>,
 }
 
 impl SimulatedForm {

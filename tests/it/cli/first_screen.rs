@@ -9,11 +9,12 @@ fn summary(place: &Place, args: &[&str]) -> String {
     let text = place.printed(&[&["run", "--force", "--out", "out"], args].concat());
     let n_lines = text.lines().count();
 
-    // Up to four rows that pay are shown even if the screen is full without the further ones.
+    // Up to four rows that pay are shown however long they are. The rest leaves them 3 lines.
     let table = text.split("\n\n").find(|part| part.starts_with("Throughput")).unwrap_or_default();
     let is_row = |line: &&str| line.starts_with("  ") && line.ends_with(['%', '–']);
     let n_rows = table.lines().filter(is_row).count();
-    let room = if (2..=4).contains(&n_rows) { 39 + 4 * (n_rows - 1) } else { 39 };
+    let n_excused = if (2..=4).contains(&n_rows) { table.lines().count() - 3 } else { 0 };
+    let room = 39 + n_excused;
     assert!(n_lines <= room, "{args:?} prints {n_lines} lines:\n{text}");
     text
 }

@@ -91,14 +91,18 @@ fn a_slide_lists_the_counts_that_the_grids_show_as_changed() {
 }
 
 #[test]
-fn the_slide_of_an_event_shows_the_requests_that_find_no_money() {
-    let mut page = Page::pasted(&FUND.replace("€2 000", "€20 000"));
-    let event = json!({ "op": "what_if", "id": "twice_the_requests", "values": [] });
-    edit(&mut page.session, event).unwrap();
+fn the_slide_of_an_event_shows_the_time_without_money_whether_more_comes_or_not() {
+    for pledge in ["€30 000 a year for 3 years", "€90 000 once"] {
+        let tables = FUND.replace("€2 000", "€9 000").replace("€30 000 a year for 3 years", pledge);
+        let mut page = Page::pasted(&tables);
+        let event = json!({ "op": "what_if", "id": "twice_the_requests", "values": [] });
+        edit(&mut page.session, event).unwrap();
 
-    let bars = bars_of(&page, "Twice the requests");
-    assert_eq!(bars["columns"][0], "Approved requests left unpaid");
-    assert!(bars["rows"][1]["cells"][0]["bar"].as_f64() > Some(0.15), "{bars}");
+        let bars = bars_of(&page, "Twice the requests");
+        let [calm, now] = [0, 1].map(|row| bars["rows"][row]["cells"][0]["bar"].as_f64().unwrap());
+        assert_eq!(bars["columns"][0], "Months a year without money");
+        assert!(now > calm + 0.15, "{pledge}: {bars}");
+    }
 }
 
 #[test]

@@ -98,6 +98,9 @@ impl Trials {
             base: self.index_base(Criterion::Value, 0),
             followed_work: (0..sets.len()).map(|set| self.typical(set, Criterion::Work)).collect(),
             followed_base: self.value_base(0),
+            time_without_money: (0..sets.len())
+                .map(|set| self.time_without_money(set, sets[set]))
+                .collect(),
         }
     }
 

@@ -13,7 +13,7 @@ use crate::runs::variants::{Halt, Sample, unless_interrupted};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_model::metrics::{
-    MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, id, timeline,
+    MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, id, last_month, timeline,
 };
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
@@ -179,6 +179,21 @@ impl Trials {
         let metric = Criterion::EVERY.iter().find(|row| row.id() == id).map(|row| row.metric_id());
         let is_of_money = [MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE].contains(&id);
         mean_if_measured(&self.samples[set], metric.or(is_of_money.then_some(id))?)
+    }
+
+    /// Returns the mean share of a run in which a typical request cannot be paid: between payments,
+    /// or after the money has run out for good.
+    pub(super) fn time_without_money(&self, set: usize, scenario: &Scenario) -> Option<f64> {
+        let [gaps, months] =
+            [MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH].map(|id| self.samples[set].column(id));
+        let n_months = last_month(scenario);
+
+        // On average, the money runs out in the middle of its month.
+        let share = |(gap, month): (Option<f64>, Option<f64>)| {
+            let at_the_end = month.map_or(0.0, |month| (n_months - month + 0.5) / n_months);
+            Some(gap?.max(at_the_end))
+        };
+        mean(&gaps.zip(months).filter_map(share).collect::<Vec<_>>())
     }
 
     /// Returns the table of who decides what under the rule sets, whose scenarios these are.

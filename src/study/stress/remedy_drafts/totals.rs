@@ -81,7 +81,9 @@ impl Drafter<'_> {
         if !on_rungs.iter().any(has_large_top) {
             // Once a rung has a limit, a larger team may be the next to pay itself on that row.
             let kinds = kinds_of(&open);
-            let lower = totals.of_bodies(&self.rungs(&on_rungs, rings, &kinds));
+            let mut lower = self.rungs(&on_rungs, rings, &kinds);
+            lower.retain(|rung| rung.beyond.is_some());
+            let lower = totals.of_bodies(&lower);
             let whole = totals.of_kinds(&kinds);
             drafts
                 .extend(lower.zip(whole.as_ref()).map(|(lower, whole)| lower.together_with(whole)));

@@ -84,7 +84,8 @@ let nPages = 1
 function fitSlide() {
   const slide = document.querySelector('.slide')
   if (!slide || state.isPrinting) return
-  if (!shownRequests()) slide.removeAttribute('data-tight')
+  // Bars give up some room before they leave their sentences for a page of their own.
+  if (!shownRequests()) slide.setAttribute('data-tight', slide.querySelector('.bars') ? SAVINGS[0] : '')
 
   const n = showPage(slide, state.pageOfSlide)
   if (n !== nPages) {

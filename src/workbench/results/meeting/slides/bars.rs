@@ -1,7 +1,7 @@
 //! The bars of a slide: a row for each rule set or side, and a column for each measure. Every
 //! figure is a cell of the comparison form, or of the power balance.
 
-use folkmoot_base::format::{distinct, fixed, list, whole_percent};
+use folkmoot_base::format::{distinct, fixed, list, trimmed, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::form::{ComparisonForm, FormCell, FormLine, SimulatedForm, VALUE_LOST};
@@ -119,8 +119,8 @@ impl Bars {
 
     /// Returns the bars of all rule sets under an event, below the present rules without it.
     pub(crate) fn of_event(with: &SimulatedForm, without: &SimulatedForm) -> Bars {
-        let mut lines = Vec::new();
-        for id in ["unpaid", WORK, "mean_wait", "money_stolen"] {
+        let mut lines = Vec::from_iter(line_without_money(with, without));
+        for id in [WORK, "mean_wait", "money_stolen"] {
             let calm = lines_of(&without.form).find(|line| line.id == id);
             if id == WORK {
                 lines.extend(work_line(with, without));
@@ -265,6 +265,24 @@ fn work_line(with: &SimulatedForm, without: &SimulatedForm) -> Option<FormLine> 
         id: WORK.to_owned(),
         label: "Useful work".to_owned(),
         cells,
+        ..FormLine::default()
+    })
+}
+
+/// Returns the months a year without money, first without an event and then under each rule set
+/// with it; `None` if no request asks for money.
+fn line_without_money(with: &SimulatedForm, without: &SimulatedForm) -> Option<FormLine> {
+    lines_of(&with.form).find(|line| line.id == "unpaid")?;
+    let cell = |share: &Option<f64>| FormCell {
+        value: *share,
+        text: share.map_or("\u{2013}".to_owned(), |share| trimmed(12.0 * share, 1)),
+        ..FormCell::default()
+    };
+
+    let calm = without.time_without_money.first()?;
+    Some(FormLine {
+        label: "Months a year without money".to_owned(),
+        cells: [calm].into_iter().chain(&with.time_without_money).map(cell).collect(),
         ..FormLine::default()
     })
 }
