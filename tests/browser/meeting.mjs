@@ -187,7 +187,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   }
   const preview = await openFile(browser, home, bench.faults, { ...PHONE, javaScriptEnabled: false })
   context.after(() => preview.context().close())
-  assert.match(await text(preview, 'main'), /These controls need scripts.*Side by side.*Useful work/)
+  assert.match(await text(preview, 'main'), /These controls need scripts.*Side by side.*Now.*The amendment/)
   assert.ok(await preview.getByLabel('A community seat').isDisabled() && await preview.getByLabel('A community seat').isChecked())
   if (process.env.FOLKMOOT_PICTURES) await preview.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/no-scripts.png`, fullPage: true })
 })
@@ -218,10 +218,13 @@ task('form: it keeps its place while results arrive, and compare and the slides 
   await settled(page)
   await inspect(bench, page, 'form')
 
-  const lines = (await linesOnScreen(page)).filter(([id]) => ['stop_share', 'mean_wait', 'followed_work'].includes(id))
+  // A slide leaves out the sides whose figures do not differ.
+  const differs = ([, now, proposed]) => Math.abs(parseInt(now) - parseInt(proposed)) > 5
+  const isOnSlide = (line) => ['mean_wait', 'value_lost_if_aims_differ'].includes(line[0]) || (line[0] === 'stop_share' && differs(line))
+  const lines = (await linesOnScreen(page)).filter(isOnSlide)
   const slides = await walkThroughDeck(bench, page, 'form')
   const [screen] = slides.find(({ title }) => title === 'Approval').screens.slice(-1)
-  assert.ok(lines.length >= 4)
+  assert.ok(lines.length >= 3)
   for (const [id, ...figures] of lines) assert.ok(figures.every((figure) => screen.includes(figure)), `${id}: ${figures} in ${screen}`)
 
   await bench.click('Present')

@@ -136,7 +136,7 @@ task('an amendment is marked in its cell, moves voting power, and is presented',
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await inspect(bench, page, 'workshop')
   const slides = await walkThroughDeck(bench, page, 'workshop')
-  assert.match(slides.flatMap(({ screens }) => screens).join('\n'), /Full members.*: elects → can block/)
+  assert.match(slides.flatMap(({ screens }) => screens).join('\n'), /Full members: can elect → can block/)
 })
 
 task('residents send large expenses to their meeting, with the figures of compare', async (bench, page) => {

@@ -7,15 +7,8 @@ use std::fs;
 /// Runs a scenario, and returns its summary after checking that it fits.
 fn summary(place: &Place, args: &[&str]) -> String {
     let text = place.printed(&[&["run", "--force", "--out", "out"], args].concat());
-    let n_lines = text.lines().count();
-
-    // Up to four rows that pay are shown however long they are. The rest leaves them 3 lines.
-    let table = text.split("\n\n").find(|part| part.starts_with("Throughput")).unwrap_or_default();
-    let is_row = |line: &&str| line.starts_with("  ") && line.ends_with(['%', '–']);
-    let n_rows = table.lines().filter(is_row).count();
-    let n_excused = if (2..=4).contains(&n_rows) { table.lines().count() - 3 } else { 0 };
-    let room = 39 + n_excused;
-    assert!(n_lines <= room, "{args:?} prints {n_lines} lines:\n{text}");
+    let n_lines = crate::support::n_lines_that_must_fit(&text);
+    assert!(n_lines < 40, "{args:?} prints {n_lines} lines:\n{text}");
     text
 }
 

@@ -132,7 +132,7 @@ impl<'a> Renderer<'a> {
         let mut next = if summary.is_unfinished {
             format!("The page so far is {PAGE}.")
         } else {
-            format!("The page to hand over is {PAGE}.")
+            format!("Hand over {PAGE}.")
         };
         if !summary.changes.is_empty() {
             next += &format!(" Rules: {REMEDY}.");
@@ -141,7 +141,7 @@ impl<'a> Renderer<'a> {
             next += " More: --force --all.";
         }
         if self.terms.runs == 0 {
-            next += " Search more: --force --search-runs 4000";
+            next += " Search: --force --search-runs 4000";
         }
         next
     }

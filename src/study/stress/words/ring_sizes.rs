@@ -8,6 +8,9 @@ use crate::stress::rows::MIN_RISE;
 use crate::stress::{Remedy, TheftLine};
 use folkmoot_base::text::count;
 
+/// The factor by which a ring between two members and the largest must raise today's theft.
+const MIN_RISE_BETWEEN: f64 = 1.25;
+
 impl Wording<'_> {
     /// Returns the table of the most that up to so many members take, today and with a remedy.
     pub(super) fn ring_size_section(&self, remedy: &Remedy) -> Section {
@@ -68,8 +71,24 @@ impl Wording<'_> {
     }
 }
 
-/// Leaves out the rows in which more members take about what fewer do.
+/// Leaves out the rows in which more members take about what fewer do today. The largest ring that
+/// adds to either sum stays, so the most that a remedy leaves is always shown.
 pub(super) fn shown_rows(rows: Vec<SizeRow<'_>>) -> Vec<SizeRow<'_>> {
+    let rows = rows_that_add(rows);
+    let largest = rows.iter().rposition(|row| row.thieves != Thieves::Stranger);
+
+    let mut shown: Vec<SizeRow> = Vec::new();
+    for (at, row) in rows.into_iter().enumerate() {
+        let by_fewer = shown.last().map_or(0.0, |it| it.sums()[0]);
+        let is_between = matches!(row.thieves, Thieves::Members(3..)) && Some(at) != largest;
+        if !is_between || row.sums()[0] > MIN_RISE_BETWEEN * by_fewer {
+            shown.push(row);
+        }
+    }
+    shown
+}
+
+fn rows_that_add(rows: Vec<SizeRow<'_>>) -> Vec<SizeRow<'_>> {
     let mut shown: Vec<SizeRow> = Vec::new();
     for row in rows {
         let by_fewer = shown.last().map_or([0.0; 2], SizeRow::sums);

@@ -194,7 +194,7 @@ impl Wording<'_> {
     fn describe_no_attack(&self, found: &Vulnerabilities) -> String {
         if self.terms.goal.is_theft() && self.scenario.kinds.iter().all(|kind| !kind.pays_out) {
             return "No theft was tried, because no kind of decision pays anybody. If requests are \
-                    paid, write `pays = \"at_once\"` under `[proposals.NAME]`."
+                    paid, give them the key `pays`."
                 .to_owned();
         }
 

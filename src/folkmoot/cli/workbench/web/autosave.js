@@ -11,9 +11,10 @@ export function mayLeaveMeeting() {
 }
 
 /** @param {Autosaved} meeting */
-async function resume({ name, scenario }) {
+async function resume({ name }) {
+  const others = state.topics.autosave?.others.map((it) => it.name) ?? []
   const answer = mayLeaveMeeting() && await send('open', { autosave: name })
-  if (answer) change({ isAtStart: false, notice: answer.notice, answeredOffer: scenario })
+  if (answer) change({ isAtStart: false, notice: answer.notice, answeredMeetings: others.filter((it) => it !== name) })
 }
 
 /** @param {Autosaved} meeting */
@@ -43,13 +44,15 @@ const MAX_OFFERED = 3
 /** Offers the latest meetings on the open scenario, until the user continues one or declines. */
 export function offerView() {
   const { autosave, editor } = state.topics
-  const meetings = autosave?.others.filter(({ scenario }) => scenario === editor?.file).slice(0, MAX_OFFERED) ?? []
-  if (meetings.length === 0 || state.answeredOffer === editor?.file || state.isAtStart || state.isPresenting) return null
+  const isOpen = (/** @type {Autosaved} */ { name, scenario }) => scenario === editor?.file && !state.answeredMeetings.includes(name)
+  const meetings = autosave?.others.filter(isOpen) ?? []
+  if (meetings.length === 0 || state.isAtStart || state.isPresenting) return null
 
   const offer = (/** @type {Autosaved} */ meeting) => [
     `There is an earlier meeting on these rules${describeAmendments(meeting)} (${describeDate(meeting)}).`,
     link('Continue it', () => resume(meeting)),
     ' ',
   ]
-  return h('p.notice.offer', {}, meetings.map(offer), link('Not now', () => change({ answeredOffer: meetings[0].scenario })))
+  const decline = () => change({ answeredMeetings: [...state.answeredMeetings, ...meetings.map((it) => it.name)] })
+  return h('p.notice.offer', {}, meetings.slice(0, MAX_OFFERED).map(offer), link('Not now', decline))
 }

@@ -48,8 +48,8 @@ export const state = {
   /** Why the page has no server, if it has none. */
   disconnected: '',
   isAtStart: false,
-  /** The scenario whose earlier meetings the user has continued or declined. */
-  answeredOffer: '',
+  /** The autosaves that the user has chosen not to continue. */
+  answeredMeetings: /** @type {string[]} */ ([]),
   showsDetails: false,
   /** Whether the map cannot be changed. */
   isLocked: HOST === 'stored',

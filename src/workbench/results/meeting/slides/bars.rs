@@ -169,7 +169,7 @@ impl Bars {
         let mut bars = Bars::of_lines(&shown, labels(form));
         let same: Vec<String> = idle.into_iter().map(|it| it.side_name).collect();
         if !same.is_empty() && form.columns.len() > 1 {
-            bars.note = format!("Little or no change in what {} can stop.", list(&same));
+            bars.note = format!("Little change in what {} can stop.", list(&same));
         }
         bars
     }
