@@ -118,8 +118,12 @@ pub(crate) fn bodies_with_changed_period<'s>(sets: &[&'s Scenario]) -> Vec<&'s s
 /// Returns whether there are several teams, and a team's limit, wallet or budget differs.
 pub(crate) fn do_teams_means_differ(sets: &[&Scenario]) -> bool {
     let means = |set: &Scenario| {
-        let of_cell = |it: &Cell| (it.limit, it.budget, set.bodies[it.body.idx()].wallet);
-        let has_any = |it: &&Cell| of_cell(it) != (None, None, None);
+        // Equal budgets or wallets for all teams shift no money among them.
+        let fund = |it: &Cell| (it.budget, set.bodies[it.body.idx()].wallet);
+        let are_equal = set.cells.iter().all(|it| fund(it) == fund(&set.cells[0]));
+        let of_cell = |it: &Cell| (it.limit, if are_equal { (None, None) } else { fund(it) });
+
+        let has_any = |it: &&Cell| of_cell(it) != (None, (None, None));
         set.cells
             .iter()
             .filter(has_any)

@@ -93,7 +93,7 @@ const EMERGENCY: &str = "{ at = '40 days', lasts = '30 days', set = { 'decisions
 
 #[test]
 #[ignore = "slow"]
-fn emergency_powers_are_used_while_they_last_and_their_abolition_is_advised() {
+fn emergency_powers_are_used_while_they_last_and_the_advice_closes_that_route() {
     let edits = [
         &WATCHFUL[..],
         &[("changes.fewer_meetings", "{ never = true }"), ("changes.emergency", EMERGENCY)],
@@ -111,12 +111,9 @@ fn emergency_powers_are_used_while_they_last_and_their_abolition_is_advised() {
         let advice = remedies(lab, &scenario, terms, &found)
             .expect("nothing interrupts it")
             .expect("there is a hole");
-        let paths =
-            || advice.changes.iter().flat_map(|remedy| &remedy.change.edits).map(|(path, _)| path);
-        assert!(
-            paths().any(|path| path == "changes.emergency"),
-            "{:?}",
-            paths().collect::<Vec<_>>()
-        );
+        // Their abolition and a signature on every payment both do that.
+        let remedy = advice.recommended().expect("a change helps");
+        let left = remedy.new_plans.iter().flatten().map(|it| it.taken).reduce(f64::max);
+        assert!(left.is_some_and(|it| 5.0 * it < attack.taken), "{}", remedy.change.words);
     });
 }

@@ -252,13 +252,13 @@ fn mean_cell(seen: &Response, setting: usize) -> String {
     if seen.measure.unit == Some(Unit::Share) && summary.mean == 0.0 && summary.interval.is_none() {
         return format::whole_percent(0.0);
     }
-    if seen.is_index() {
-        let whole = |value| format::trimmed(value, 0);
+    if seen.is_index() || seen.is_loss() {
+        let (factor, unit) = if seen.is_loss() { (100.0, " %") } else { (1.0, "") };
+        let whole = |value: f64| format::trimmed(factor * value, 0);
+        let mean = whole(summary.mean) + unit;
         return match summary.interval.map(|it| [whole(it.low), whole(it.high)]) {
-            Some([low, high]) if low != high => {
-                format!("{} ({low} to {high})", whole(summary.mean))
-            }
-            _ => whole(summary.mean),
+            Some([low, high]) if low != high => format!("{mean} ({low} to {high})"),
+            _ => mean,
         };
     }
     with_unit(seen.measure.unit, summary.mean) + &interval_text(seen.measure.unit, summary.interval)

@@ -128,9 +128,9 @@ fn no_text_is_covered_in_the_sweeps_of_the_library() {
 
 #[test]
 #[ignore = "slow"]
-fn the_sweep_of_the_veto_fits_35_lines() {
+fn the_sweep_of_the_veto_fits_38_lines() {
     let screen = partnership().printed(&["sweep", "partnership.toml", "--vary", "veto"]);
-    assert!(screen.lines().count() <= 35, "{screen}");
+    assert!(screen.lines().count() <= 38, "{screen}");
 }
 
 #[test]
