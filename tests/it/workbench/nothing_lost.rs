@@ -20,13 +20,16 @@ const FUND: &str = "name\tpeople\teach pays\tdecides\tusually take part\n\
 fn pasted_once(above: &str) -> (Value, String) {
     let mut worker = Worker::new(|_, _| ());
     let tables = format!("{above}{FUND}");
-    assert_eq!(post(&mut worker, "open", json!({ "tables": tables })).unwrap()["notice"], "");
+    assert_eq!(
+        post(&mut worker, "open", json!({ "tables": tables })).expect("it is valid")["notice"],
+        ""
+    );
 
     let text = tables.replace("€30 000 a year for 3 years", "€60 000 once");
     let paste =
         json!({ "op": "tables", "edit": "paste_tables", "is_proposed": true, "text": text });
-    let notice = post(&mut worker, "edit", paste).unwrap()["notice"].take();
-    (notice, post(&mut worker, "meeting", json!({})).unwrap()["texts"][1].to_string())
+    let notice = post(&mut worker, "edit", paste).expect("it is valid")["notice"].take();
+    (notice, post(&mut worker, "meeting", json!({})).expect("it is valid")["texts"][1].to_string())
 }
 
 #[test]
@@ -48,16 +51,17 @@ fn amended(cells: &[(&str, &str)]) -> Page {
     for (column, value) in cells {
         let row = "decisions.grant";
         page.edit(json!({ "edit": "set_cell", "row": row, "column": column, "value": value }))
-            .unwrap();
+            .expect("it is valid");
     }
-    edit(&mut page.session, json!({ "op": "keep_proposal", "name": "New" })).unwrap();
+    edit(&mut page.session, json!({ "op": "keep_proposal", "name": "New" })).expect("it is valid");
     page
 }
 
 fn bars_of(page: &Page, title: &str) -> Value {
-    let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
+    let mut presenter =
+        Presenter::new(&Setup::of(&page.session).expect("it is valid"), 2).expect("it is valid");
     let outline = slide(&mut presenter, 0)["outline"].take();
-    let at = outline.as_array().unwrap().iter().position(|it| it == title);
+    let at = outline.as_array().expect("it is a list").iter().position(|it| it == title);
     slide(&mut presenter, at.unwrap_or_else(|| panic!("{outline}")))["bars"].take()
 }
 
