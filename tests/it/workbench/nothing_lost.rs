@@ -35,13 +35,13 @@ fn pasted_once(above: &str) -> (Value, String) {
 #[test]
 fn a_pledge_that_is_pasted_as_once_is_paid_once() {
     let (notice, rules) = pasted_once(EXIT);
-    assert!(notice.is_null() && !rules.contains("tranches"), "{notice} {rules}");
+    assert!(notice.is_null() && !rules.contains("tranches = "), "{notice} {rules}");
 }
 
 #[test]
 fn a_paste_names_the_cell_that_reads_otherwise() {
     let (notice, rules) = pasted_once("");
-    assert!(rules.contains("tranches"), "tables of 0.5.0 keep them");
+    assert!(rules.contains("tranches = "), "tables of 0.5.0 keep them");
     assert!(notice.to_string().contains("‘each pays’ of Funders is now"), "{notice}");
 }
 
