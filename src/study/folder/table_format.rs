@@ -109,7 +109,8 @@ fn table_stems(folder: &Folder) -> impl Iterator<Item = &'static str> {
 /// else in other tables.
 #[cfg(feature = "parquet")]
 fn table_column_types(stem: &str) -> Option<Axes> {
-    use super::columns::fixed::{COUNT, OF_STAGES, OF_WITHOUT};
+    use super::columns::definition::COUNT;
+    use super::columns::fixed::{OF_STAGES, OF_WITHOUT};
     let (columns, counts) = match stem {
         "stages" => (OF_STAGES, folkmoot_model::metrics::StageCounts::COLUMNS),
         "without" => (OF_WITHOUT, &[][..]),

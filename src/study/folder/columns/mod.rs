@@ -1,14 +1,16 @@
 //! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other
 //! columns are defined in [`fixed_column_rows`].
 
+pub(super) mod definition;
 pub(super) mod fixed;
+mod power;
 
-pub(crate) use fixed::OF_RECOVERY;
+pub use definition::column_names;
+pub use fixed::{OF_BOXES, OF_PEELING};
 pub(crate) use fixed::{
-    OF_AUTHORITY, OF_CONTRASTS, OF_RUNS, OF_SERIES, OF_SIDES, OF_STAGES, OF_SUMMARY,
-    OF_VOTING_POWER, OF_WITHOUT, OF_WORST,
+    OF_CONTRASTS, OF_RECOVERY, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST,
 };
-pub use fixed::{OF_BOXES, OF_PEELING, column_names};
+pub(crate) use power::{OF_AUTHORITY, OF_SIDES, OF_VOTING_POWER};
 
 use super::file_names::{
     AUTHORITY, RAW, RECOVERY, RUNS, SERIES, SIDES, TIMING, VOTING_POWER, WITHOUT_ATTACK,
@@ -16,7 +18,8 @@ use super::file_names::{
 };
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
-use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};
+use definition::{COUNT, Definition};
+use fixed::{OF_RAW, OF_TIMING};
 use folkmoot_base::text::guarded;
 use folkmoot_model::metrics::{Better, Column, Columns, StageCounts, Unit};
 use folkmoot_model::scenario::{Scale, Scenario, quantity};
