@@ -73,10 +73,8 @@ fn _native(module: &Bound<PyModule>) -> PyResult<()> {
     module.add("MODEL_VERSION", folkmoot::runs::MODEL_VERSION)?;
     module.add("MAX_RUNS", folkmoot::scenario::MOST_RUNS)?;
 
-    module.add(
-        "DISPUTE_METRICS",
-        Vec::from_iter(folkmoot::metrics::staged_metrics().map(|it| it.id)),
-    )?;
+    let dispute_metrics: Vec<&str> = folkmoot::metrics::staged_metrics().map(|it| it.id).collect();
+    module.add("DISPUTE_METRICS", dispute_metrics)?;
     module.add_class::<scenario::Scenario>()?;
 
     let functions = [
