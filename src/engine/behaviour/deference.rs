@@ -1,4 +1,4 @@
-//! How leaders lean towards the funders whom they need: "Funder influence" in the manual.
+//! How leaders lean towards the funders whom they need: "Leverage" in the manual.
 
 use folkmoot_base::units::Point;
 
