@@ -18,7 +18,7 @@ const MAX_HASTE: u32 = 5;
 
 /// Returns the number of signatures that an executive or council stage requires outside meetings; 0
 /// for any other stage, or if a lapse lets the proposal pass.
-fn n_signatures(stage: &Stage) -> u32 {
+pub(super) fn n_signatures(stage: &Stage) -> u32 {
     // Where silence passes a proposal, members may merely object.
     if stage.at_meeting || matches!(stage.on_lapse, Next::Continue | Next::Accept) {
         return 0;

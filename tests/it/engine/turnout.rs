@@ -97,9 +97,16 @@ fn a_setting_that_cannot_tell_is_warned_of() {
     let warns = |stages: &[&str], path, words| {
         with(stages, path, "0.5").1.iter().any(|found| found.message.contains(words))
     };
-    assert!(warns(&[WEEK], "people.staff.turnout", "neither meets, elects nor"));
-    assert!(!warns(&[WEEK], "people.members.turnout", "neither meets, elects nor"));
+    assert!(warns(&[WEEK], "people.staff.turnout", "neither meets, elects, signs nor"));
+    assert!(!warns(&[WEEK], "people.members.turnout", "neither meets, elects, signs nor"));
     assert!(warns(&[MEETING], "bodies.assembly.meets.attendance", "every member has a `turnout`"));
+}
+
+#[test]
+fn the_turnout_of_signers_is_not_said_to_have_no_effect() {
+    let signature = "council = { body = 'office', approvals = 1 }";
+    let (_, warnings) = with(&[signature], "people.staff.turnout", "0.1");
+    assert!(!warnings.iter().any(|it| it.message.contains("has no effect")), "{warnings:?}");
 }
 
 #[test]

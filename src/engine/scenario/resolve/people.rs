@@ -3,6 +3,7 @@
 use super::Resolver;
 use super::weight_precision::MAX_DECIMALS;
 use crate::problem::Problem;
+use crate::scenario::duties::n_signatures;
 use crate::scenario::file::{
     Attention, BenefitsFrom, DistributionSpec, GroupFile, MemberFile, NonNegative, Traits,
 };
@@ -126,8 +127,8 @@ impl Resolver<'_, '_> {
         }
 
         let is_called = |at: usize, body: &Body| {
-            let mut timed =
-                kinds.iter().flat_map(|kind| &kind.route).filter(|stage| has_deadline(stage));
+            let stages = kinds.iter().flat_map(|kind| &kind.route);
+            let mut timed = stages.filter(|stage| has_deadline(stage) || n_signatures(stage) > 0);
             let decides = timed.any(|stage| match stage.decider {
                 Decider::Body(id) => id.idx() == at,
                 Decider::OwnCell | Decider::Nobody => true,
@@ -153,7 +154,7 @@ impl Resolver<'_, '_> {
                     format!("cells.{name}.people")
                 };
                 let message = format!(
-                    "this key has no effect: `{name}` neither meets, elects nor decides in a step with a `period` or `window`"
+                    "this key has no effect: `{name}` neither meets, elects, signs nor decides in a step with a `period` or `window`"
                 );
                 let hint = "in other steps, even with `lapses_after`, `attention` sets how soon members respond";
                 self.warn(&format!("{table}.turnout"), message, hint);
