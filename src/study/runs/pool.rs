@@ -407,6 +407,23 @@ mod tests {
     }
 
     #[test]
+    fn a_panic_gives_up_the_jobs_that_wait() {
+        const WINDOW: u64 = 1_000;
+        let n_started = std::sync::atomic::AtomicU64::new(0);
+        let run = |job: u64| {
+            assert!(job > 0, "a bug in the worker");
+            n_started.fetch_add(1, Ordering::Relaxed);
+            std::thread::sleep(Duration::from_millis(10));
+            Some(job)
+        };
+
+        let take = |_| Ok::<(), ()>(());
+        let all = || in_order_within(WINDOW, 0..WINDOW, &pool(1), || run, take);
+        assert!(catch_unwind(AssertUnwindSafe(all)).is_err());
+        assert!(n_started.into_inner() < WINDOW - 1);
+    }
+
+    #[test]
     fn a_thread_that_dies_is_not_waited_for() {
         let pool = pool(2);
         let died = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {

@@ -362,6 +362,7 @@ fn a_wrong_line_of_the_shell_leads_to_the_right_one() {
         (&["chek", "small.toml"], "error: unknown command `chek`\n"),
         (&["check", "small.toml", "--threads", "2"], "error: unknown option `--threads`\n"),
         (&["run", "small.toml", "--seeds", "3"], "did you mean `--seed`?"),
+        (&["run", "small.toml", "--runs", "3"], "did you mean `--replicates`?"),
         (&["run", "small.toml", "--thread", "2"], "did you mean `--threads`?"),
         (
             &["run", "small.toml", "--set", "people.core.count"],

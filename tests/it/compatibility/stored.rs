@@ -86,6 +86,20 @@ fn the_tables_of_every_release_are_read_and_its_shards_merged() {
     }
 }
 
+#[cfg(feature = "plots")]
+#[test]
+#[ignore = "gate"]
+fn a_plot_of_folders_from_two_models_names_the_older_model_and_its_measure_of_work() {
+    let place = release(V0_6);
+    place.exits("run run/scenario.toml --plots none --out fresh", 0);
+    place.exits("plot run fresh --out both", 0);
+
+    let plot = place.read("both/plots/front.svg");
+    assert!(plot.contains("fund: results of model version 0.10.1"), "{plot}");
+    assert!(plot.contains("Work finished by the end"), "{plot}");
+    assert!(!plot.contains(MODEL_VERSION), "{plot}");
+}
+
 #[test]
 #[ignore = "gate"]
 fn the_folders_since_0_3_are_read_and_repeated_by_their_own_model() {

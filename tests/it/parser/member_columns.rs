@@ -363,3 +363,14 @@ fn balances_of_money_are_never_added_up() {
         assert_eq!(members(load(&text, table, &[])), expected, "{table}");
     }
 }
+
+#[test]
+fn several_currencies_are_reported_under_every_usual_heading() {
+    for heading in ["Currency", "cur", "Curr.", "CCY"] {
+        for (second, is_reported) in [("EUR", true), ("USD", false)] {
+            let table = format!("Donor,Amount,{heading}\nAsh,70,USD\nElm,5,{second}\n");
+            let said = complaints(load(&scenario(FUNDERS, PER_SEAT), &table, &[]));
+            assert_eq!(said.contains("expected one currency"), is_reported, "{table}: {said}");
+        }
+    }
+}

@@ -87,6 +87,26 @@ fn a_folder_of_somebody_else_is_left_alone() {
 
 #[test]
 #[ignore = "gate"]
+fn a_second_stress_test_says_that_the_folder_is_in_use() {
+    let place = Place::new();
+    let long = ["stress", "small.toml", "--search-runs", "1000000", "--out", "out"];
+    let mut first = place.spawn(&long);
+    place.wait_for(&mut first, || place.path("out/stress.partial").exists());
+
+    let second = place.folkmoot(&long);
+    assert!(kill(first), "it was under way");
+    refused(
+        &second,
+        &expect![[r#"
+            error: expected a folder that is not in use, found another process writing to it
+              --> out
+            hint: wait for it to finish, or write elsewhere with `--out DIR`
+        "#]],
+    );
+}
+
+#[test]
+#[ignore = "gate"]
 fn two_processes_share_a_sweep_only_by_parts() {
     let place = place();
     let long = ["sweep", "what.toml", "--replicates", "1000000", "--out", "out"];

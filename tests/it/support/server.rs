@@ -119,6 +119,16 @@ impl Server {
     pub fn set(&self, path: &str, value: &str) -> Value {
         self.edit(&json!({ "op": "set", "path": path, "value": value }))
     }
+
+    /// Stops the server as Ctrl-C does, and returns its last message.
+    #[cfg(unix)]
+    pub fn last_words(&mut self) -> String {
+        super::signal("INT", &self.child);
+        let mut said = String::new();
+        let messages = self.child.stderr.as_mut().expect("it is a pipe");
+        messages.read_to_string(&mut said).expect("it is text");
+        said.lines().last().unwrap_or_default().to_owned()
+    }
 }
 
 impl Drop for Server {

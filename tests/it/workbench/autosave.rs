@@ -255,3 +255,23 @@ fn a_meeting_that_cannot_be_written_says_so_until_it_can() {
     assert_eq!(autosave(&server)["error"], Value::Null);
     assert_eq!(offered(&server), json!({ NAME: ["A"] }));
 }
+
+#[test]
+fn a_stopped_server_tries_a_failed_write_again_and_says_how_that_went() {
+    for (is_mended, expected) in
+        [(false, "warning: the meeting could not be written."), (true, "The meeting is in ")]
+    {
+        let mut server = start();
+        let outside = Place::new();
+        let link = server.place.path("output");
+        std::os::unix::fs::symlink(outside.path(""), &link).expect("a link can be made");
+        keep(&server, "A");
+        if is_mended {
+            fs::remove_file(link).expect("it can be removed");
+        }
+
+        let said = server.last_words();
+        assert!(said.starts_with(expected), "{said}");
+        assert_eq!(server.place.path(FILE).exists(), is_mended);
+    }
+}

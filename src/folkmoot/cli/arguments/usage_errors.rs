@@ -104,14 +104,15 @@ pub(crate) fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
     }
 }
 
-/// Reports a first word that is no command: it may be a file, or another program's name for a
-/// command.
+/// Returns whether a command takes `--replicates`.
 fn has_replicates(verb: Option<&str>) -> bool {
     let program = crate::cli::CommandLine::command();
     let command = verb.and_then(|verb| program.find_subcommand(verb));
     command.is_some_and(|it| it.get_arguments().any(|own| own.get_long() == Some("replicates")))
 }
 
+/// Reports a first word that is no command: it may be a file, or another program's name for a
+/// command.
 fn unknown_command(word: &str) -> Failure {
     let called = word.to_lowercase();
     let hint = match COMMAND_SYNONYMS
