@@ -29,8 +29,8 @@ pub const DISPUTE_METRICS: &[Metric; 8] = &[
     Metric {
         id: id::STOP_SHARE_STAFF,
         name: "spending that non-funders can stop",
-        definition: "Share of the money requested that those who decide but are no funders stop by refusing every request. Only in \
-                     sweeps that name it.",
+        definition: "Share of the money requested that those who decide, other than funders and teams, stop by refusing every \
+                     request. Only in sweeps that name it.",
         ..METRIC_DEFAULTS
     },
     Metric {

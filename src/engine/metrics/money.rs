@@ -123,8 +123,9 @@ pub(crate) const MISSING: &[Metric] = &[
         name: "chance that the money runs out",
         unit: Unit::YesNo,
         better: Better::Down,
-        definition: "Whether the uncommitted money above the reserve, with all that was still to be paid in, was less than the \
-                     median cost of a request at the end; no value if no money was ever paid in.",
+        definition: "Whether the uncommitted money above the reserve, plus the next income, the next dues and all further \
+                     tranches, less fixed costs, was below the median cost of a request at the end; no value if no \
+                     money was ever paid in.",
         value: Value::OfRun(|r| {
             (r.society.pool.paid_in().0 > 0).then(|| f64::from(r.funding.ran_out().is_some()))
         }),

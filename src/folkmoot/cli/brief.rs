@@ -51,8 +51,8 @@ threshold and holds decides, in the order of --priority. A lead that comes from 
 running out of money, does not count. Thresholds are 5 percentage points unless stated:
   power      the largest share of voting power; requests that teams decide alone; the shortfall
              if the largest funder leaves
-  delivery   useful work (5 %); requests left undecided, or unfunded (15 points); good requests
-             rejected; harmful requests passed
+  delivery   useful work (5 %); requests left undecided (15 points); requests left unfunded;
+             good requests rejected; harmful requests passed
   safety     runs that end in a standstill, or without money (10 points); money lost to theft and
              audits (1 % of all money); funders who leave
   speed      the wait, weighted by amount, then that for the amended kind (1 day)

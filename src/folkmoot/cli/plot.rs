@@ -37,12 +37,11 @@ Kinds:
 Plots are drawn from the result tables and written to DIR/plots as SVG and PNG, replacing
 existing files. The title is the sweep's question, and the finding is below it. Curves, map,
 ribbon, multiples and intervals show the same means, so without --kind at most one is drawn. Metrics
-that do not fit on a page are left out. --front names two metrics, each with :up or :down if columns.csv
-gives no direction; clearly dominated settings are then grey.
+that do not fit on a page are left out. --front names two metrics, each with :up or :down if columns.csv gives no direction; clearly dominated settings are then grey.
 
 Given up to 16 folders written by `run`, or --out, it compares their rule sets: plots/power shows
-money given and the measures of power on one scale, and plots/front power balance against value
-delivered.
+money given and the measures of power on one scale, and plots/front power balance against useful
+work.
 
 With --json one object: {written: [path], titles: [text], skipped: [{kind, needs, found}]};
 or {error: {place, found, expected, hint}}.";

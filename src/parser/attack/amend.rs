@@ -25,7 +25,8 @@ pub struct Amend {
     /// Earliest time of the motion, from the start of the run. Default: 0 days.
     #[serde(default = "no_delay")]
     pub at: Length,
-    /// The edits, as in the `set` of a change. They override those of every other change.
+    /// The edits, as in the `set` of a change. They override those of lasting changes, but not
+    /// those of temporary ones.
     pub set: Edits,
     /// The change that stands for it, once that is known.
     #[serde(skip)]

@@ -100,7 +100,7 @@ pub struct InsidersFile {
     /// Group or cell that the insiders belong to. Required unless `office` is set.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub group: String,
-    /// Number of insiders, from 1.
+    /// Number of insiders, from 1; it may be 0 if the plan has a `join`.
     pub seats: u32,
     /// Which members of the group, or holders of the office, they are. Absent: drawn by lot in each
     /// run.

@@ -71,7 +71,7 @@ impl Size {
             return Ok(());
         }
         let expected = format!(
-            "files that expand to at most {} MB and {BYTES_PER_BYTE} times their size",
+            "files that expand to at most {} MB plus {BYTES_PER_BYTE} times their size",
             BASE_BYTES / 1_000_000
         );
         Err(invalid(place, &expected, "more", hint))

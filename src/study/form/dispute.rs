@@ -249,9 +249,11 @@ fn theft(results: &Results) -> Option<FormLine> {
         return None;
     }
 
-    let mut line = results.stated.line("money_stolen", "Money stolen", loss_metric(results.sets));
+    let metric = loss_metric(results.sets);
+    let label = if metric == id::DRAINED_SHARE { "Money stolen" } else { "Money lost to theft" };
+    let mut line = results.stated.line("money_stolen", label, metric);
     line.note = format!("of the money paid in, if {attack}");
-    line.grid_label = format!("Money stolen if {attack}");
+    line.grid_label = format!("{label} if {attack}");
 
     let watched = &results.rights.watched;
     let only_rows_change = results.authority.table.differences.iter().all(Vec::is_empty)

@@ -81,7 +81,7 @@ impl SidePower {
 
         // Dues weigh more in a longer run.
         if !has_refund(scenario) {
-            text += &format!(" of {}", duration_words(scenario.clock.days(scenario.horizon)));
+            text += &format!(" due over {}", duration_words(scenario.clock.days(scenario.horizon)));
         }
         Some(format!("{text} by deciding to leave {}", describe_time_to_decide(scenario)))
     }

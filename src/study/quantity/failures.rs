@@ -71,7 +71,8 @@ pub(crate) fn describe_locks(n_sets: usize, names: &[String], mean: MeanOf) -> O
     ];
     let effects: Vec<String> = effects.into_iter().flatten().collect();
     (!effects.is_empty()).then(|| {
-        capital(&format!("{}vacancies lock a step: it {}.", under(&sets, names), list(&effects)))
+        let cause = "vacancies lock a step, because too few members are left";
+        capital(&format!("{}{cause}: it {}.", under(&sets, names), list(&effects)))
     })
 }
 

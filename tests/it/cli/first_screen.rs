@@ -15,7 +15,7 @@ fn summary(place: &Place, args: &[&str]) -> String {
 #[test]
 fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order() {
     let place = Place::new();
-    let text = summary(&place, &["small.toml"]);
+    let text = summary(&place, &["small.toml"]).split_whitespace().collect::<Vec<_>>().join(" ");
     let parts = [
         "In a dispute, the core team can stop",
         "Throughput: who decides what",

@@ -272,7 +272,8 @@ fn a_comparison_reads_in_plain_words() {
         Other assumptions were not tried: that takes 100 replicates.
         From ‘Funders can object’ to ‘Day’
           Under both rule sets the money runs out in month 21 to 22 of 24 (35 % to 60 % of runs).
-          Under both rule sets vacancies lock a step: it stays locked in 45 % to 55 % of runs.
+          Under both rule sets vacancies lock a step, because too few members are left: it stays locked in
+          45 % to 55 % of runs.
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20

@@ -40,9 +40,10 @@ Examples:
 
 The screen is a fixed form: what changes; the power balance, from the rules and in a dispute;
 throughput; and the assumptions. Waits and rejections are those of the changed rows of the table of
-who decides what; their ids begin with `scope_`.
+who decides what; in JSON, their ids begin with `scope_`.
 --all adds every finding, every metric with its interval, and the requests that ended differently;
-so does --metrics, for the metrics that it names. These tables and the CSV files include the attack.
+so does --metrics, for the metrics that it names. These tables include the attack, and so do the
+CSV files of metrics.
 
 Most inputs are assumed, so every difference is run again under 160 sets of assumptions,
 whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that applies:

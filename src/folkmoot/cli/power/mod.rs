@@ -61,8 +61,9 @@ Indices for each seat:
 The last three are computed for up to 20 seats. Indices are exact if counting takes only seconds,
 and otherwise sampled, with 95 % intervals; the output states which method was used.
 
-For a scenario, the output starts with the power balance that `run` reports: voting power, influence
-on direction, decisions swung and reserves short within the horizon, as means over simulated runs.
+For a scenario, the output starts with the power balance: what each side can stop or withdraw,
+voting power, influence on direction, decisions swung and reserves short within the horizon, as
+means over simulated runs.
 
 In the two parts that follow, every member is assumed to vote for or against, with the weights at
 the start of replicate 0. The first covers all steps together, for each kind and size of decision:
@@ -81,9 +82,9 @@ can amend the rules. Then follows what each change alters. JSON has these tables
 and CSV files gain the column `under`.
 
 With --json: {quota, total, ..., seats: [{name, weight, banzhaf, ...}]}, or for a scenario
-{scenario, seed, replicate, whole_way: [...], stages: [...], power_balance, replicates}. An index is
-{value, low, high}. For a single body it also has `exact`: a fraction, or null if it was sampled or
-a panel is drawn.";
+{scenario, seed, replicate, whole_way: [...], stages: [...], power_balance, replicates, rights}.
+`rights` has what each side can stop or withdraw. An index is {value, low, high}. For a single body
+it also has `exact`: a fraction, or null if it was sampled or a panel is drawn.";
 
 /// Show who holds power: the balance between groups, and Banzhaf, Shapley-Shubik and other indices
 #[derive(clap::Args)]

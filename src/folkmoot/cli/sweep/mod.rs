@@ -92,7 +92,7 @@ the file, the forms of an axis and the designs.
 The report depends on the experiment. A Morris or Saltelli design reports what each metric depends
 on, like `folkmoot sensitivity`. `cases = \"drained_share > 15%\"` reports where that condition holds,
 like `discover`. `baseline = { window = \"72 hours\" }` reports differences from that setting, like
-`summarize`. Otherwise the report says how far each metric moves, and under which settings.
+`summarize`. Otherwise the report says how much each metric changes, and under which settings.
 
 The result folder contains points.csv, runs.csv (a row per run), summary.csv (a row per point and
 metric), columns.csv, a plot over the levers, and copies of the experiment and scenario that

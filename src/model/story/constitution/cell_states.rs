@@ -84,18 +84,7 @@ impl TextRenderer<'_> {
         let describe = |alike: &[(CostBand, Vec<(BodyId, bool)>)]| {
             let (first, others) = &alike[0];
             let (last, _) = &alike[alike.len() - 1];
-            let other = |(body, may_only_object): &(BodyId, bool)| {
-                if *may_only_object {
-                    format!("is open to objections from {}", self.the_body(*body))
-                } else {
-                    format!("needs the approval of {}", self.the_body(*body))
-                }
-            };
-            let power = if others.is_empty() {
-                "decides alone".to_owned()
-            } else {
-                list(&others.iter().map(other).collect::<Vec<_>>())
-            };
+            let power = self.dependence_on(others);
             let costs = self.describe_cost_range(first.above, last.at_most);
             costs.map_or_else(|| format!("it {power}"), |costs| format!("{costs} it {power}"))
         };
@@ -115,6 +104,26 @@ impl TextRenderer<'_> {
         );
 
         format!("in {}, {}", decisions(&self.scenario.called(&kind.name)), powers.join("; "))
+    }
+
+    /// Says what a cell needs from some bodies, each with whether it may only object.
+    fn dependence_on(&self, others: &[(BodyId, bool)]) -> String {
+        if others.is_empty() {
+            return "decides alone".to_owned();
+        }
+
+        let mut clauses = Vec::new();
+        for alike in others.chunk_by(|one, next| one.1 == next.1) {
+            let (_, may_only_object) = alike[0];
+            let verb = if may_only_object {
+                "is open to objections from"
+            } else {
+                "needs the approval of"
+            };
+            let bodies: Vec<String> = alike.iter().map(|(body, _)| self.the_body(*body)).collect();
+            clauses.push(format!("{verb} {}", list(&bodies)));
+        }
+        list(&clauses)
     }
 
     /// Names the kinds of decision in which the cell has a say on the proposals of others.

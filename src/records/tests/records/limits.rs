@@ -5,7 +5,7 @@ use crate::workbook_files::{ods_cell, ods_of_rows, ods_row};
 use crate::{import, try_import};
 use folkmoot_records::import_contents;
 
-const EXPANSION: &str = "expand to at most 300 MB and 20 times their size";
+const EXPANSION: &str = "expand to at most 300 MB plus 20 times their size";
 
 fn lines(n: usize, line: impl Fn(usize) -> String) -> String {
     (1..=n).map(line).collect()

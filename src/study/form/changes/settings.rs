@@ -227,8 +227,12 @@ fn flatten(path: &str, value: &Value, values: &mut Values) {
             }
         }
         _ => {
-            let key =
-                if path == "size, lognormal, sigma" { "spread of the costs (sigma)" } else { path };
+            let key = match path {
+                "size, lognormal, sigma" => "spread of the costs (sigma)",
+                "merit, normal, mean" => "mean merit",
+                "merit, normal, sd" => "spread of the merit (sd)",
+                _ => path,
+            };
             values.insert(key.to_owned(), in_words(value));
         }
     }

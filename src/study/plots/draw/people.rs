@@ -34,9 +34,9 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         draw: Box::new(move |canvas, rows| {
             let note = match story.summary(id::JOINED) {
                 Some(_) => {
-                    "members that left, without turnover; in brackets how many a group has at the end, on average"
+                    "members who left, apart from turnover; in brackets, the group\u{2019}s mean size at the end"
                 }
-                None => "members that left; in brackets how many a group has",
+                None => "members who left; in brackets, the size of the group",
             };
             let room = add_heading(canvas, rows[0], "Who leaves?", note);
             draw_exits(canvas, room, &spans);

@@ -446,7 +446,7 @@ fn describe_failing_points(plan: &Plan, mean_at: MeanOf) -> Option<String> {
         0 => None,
         n if n == all.len() => Some(failures),
         n => Some(format!(
-            "At {n} of {} points: {failures} That alone can make settings differ.",
+            "{failures} That happens at {n} of {} points, and alone can make settings differ.",
             all.len()
         )),
     }

@@ -7,12 +7,12 @@
 
 use super::{Lever, Response, Survey, SweepContext, THEFTS, is_same_everywhere};
 use crate::power_balance::describe_loss;
-use crate::quantity::{Scale, Threshold};
+use crate::quantity::{Scale, Threshold, note_of};
 use crate::tables::Measure;
 use folkmoot_base::format::{self, count_with};
 use folkmoot_base::stats::RankedSetting;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{id, is_dispute_metric, is_formal_power};
+use folkmoot_model::metrics::{Unit, id, is_dispute_metric, is_formal_power};
 use std::collections::BTreeSet;
 
 const MAX_NAMED_VALUES: usize = 3;
@@ -177,6 +177,9 @@ impl Survey {
         let present = self.present.filter(|at| !(is_theft && self.honest_settings.contains(at)));
 
         let mut text = format!("{label}: {span}");
+        if is_theft && seen.measure.unit == Some(Unit::Share) {
+            text += &format!(" {}", note_of(&seen.measure.id));
+        }
         if let Some(mean) = present.and_then(|at| seen.mean(at))
             && !(seen.is_index() && seen.measure.id != id::WORK_AFTER_EXIT_SHARE)
         {

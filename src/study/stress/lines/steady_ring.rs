@@ -6,7 +6,7 @@ use super::rings::{Ring, Rings};
 use crate::amendments::two_digits;
 use crate::runs::Worker;
 use crate::stress::Plan;
-use crate::stress::attack_target::is_office;
+use crate::stress::attack_target::{is_office, n_seats};
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::Space;
 use crate::stress::rows::MIN_RISE;
@@ -52,6 +52,8 @@ pub(crate) struct RingPart {
     pub path: String,
     /// Their group or body, as people call it.
     pub name: String,
+    /// Whether that group or body has only one member, such as a treasurer.
+    pub is_one_person: bool,
     pub size: u32,
 }
 
@@ -170,25 +172,30 @@ fn theft_of(ring: &Ring, monthly: f64) -> SelfDeal {
 
 /// Returns the insiders of a plan, and then its recruits.
 fn parts_of(rules: &Scenario, plan: &Plan) -> Vec<RingPart> {
-    let name = |key: &String| {
-        let is_cell = rules.cells.iter().any(|cell| cell.name == *key);
-        match rules.groups.iter().position(|group| group.name == *key) {
-            Some(group) if is_cell => rules.people(group),
-            _ => rules.called(key),
-        }
-    };
-
     let insiders = &plan.insiders;
-    let mut parts = vec![RingPart {
-        path: "adversary.insiders.seats".to_owned(),
-        name: name(insiders.office.as_ref().unwrap_or(&insiders.group)),
-        size: insiders.seats,
-    }];
+    let source = insiders.office.as_ref().unwrap_or(&insiders.group);
+    let mut parts = vec![part_of(rules, source, "adversary.insiders.seats".into(), insiders.seats)];
     for (at, step) in plan.plan.iter().enumerate() {
         if let Move::Recruit(recruit) = step {
             let path = format!("adversary.plan.{at}.recruit.seats");
-            parts.push(RingPart { path, name: name(&recruit.body), size: recruit.seats });
+            parts.push(part_of(rules, &recruit.body, path, recruit.seats));
         }
     }
     parts
+}
+
+/// Returns the part of a ring that comes from the group or body with the key `source`.
+fn part_of(rules: &Scenario, source: &str, path: String, size: u32) -> RingPart {
+    let group = rules.groups.iter().position(|group| group.name == source);
+    let is_cell = rules.cells.iter().any(|cell| cell.name == source);
+    let name = match group {
+        Some(group) if is_cell => rules.people(group),
+        _ => rules.called(source),
+    };
+
+    let n_members = match rules.bodies.iter().find(|body| body.name == source) {
+        Some(body) => Some(n_seats(rules, body)),
+        None => group.map(|group| rules.groups[group].count),
+    };
+    RingPart { path, name, is_one_person: n_members == Some(1), size }
 }

@@ -161,7 +161,7 @@ pub(super) fn describe_other_changes(remedies: &Remedies) -> Vec<String> {
     let changes = [
         ("Set aside, because in the runs it costs too much honest work", &remedies.too_costly),
         ("Set aside, because in the runs some thieves then take more", &remedies.backfires),
-        ("Runner-up", &remedies.runner_up),
+        ("The next best remedy", &remedies.runner_up),
         ("Free until a theft is found, and so worth adding", &remedies.sanction),
     ];
     let sentence = |(opening, change): (&str, &Option<Amendment>)| {

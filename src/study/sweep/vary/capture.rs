@@ -38,11 +38,17 @@ pub(super) fn vary_drafted(draft: &mut Draft, scenario: &Scenario) -> Result<(),
     counts.sort_unstable();
     draft.try_lever(std::slice::from_ref(&varied.path), &counts.map(|n| amount(n.into())));
 
-    draft.question = format!("How much do thieves among the {} take", varied.name);
+    draft.question = question(&varied.name, varied.is_one_person);
     if !helpers.is_empty() {
         draft.names.push((varied.path, format!("dishonest members of the {}", varied.name)));
-        let names: Vec<String> =
-            helpers.iter().map(|it| format!("{} of the {}", count(it.size), it.name)).collect();
+        let mut names = Vec::new();
+        for helper in &helpers {
+            if helper.is_one_person {
+                names.push(format!("the {}", helper.name));
+            } else {
+                names.push(format!("{} of the {}", count(helper.size), helper.name));
+            }
+        }
         draft.question += &format!(" together with {}", list(&names));
     }
     vary_veto(draft);
@@ -107,14 +113,19 @@ pub(super) fn vary_stated(draft: &mut Draft) -> Result<(), Problems> {
     let (_, steps) = attacked_steps(scenario, adversary);
     let counts = counts_of_thieves(scenario, adversary, &steps, n_members);
     draft.try_lever(&["adversary.insiders.seats".to_owned()], &counts);
-    draft.question = if n_members == 1 {
-        format!("How much does a dishonest {who} take")
-    } else {
-        format!("How much do thieves among the {who} take")
-    };
+    draft.question = question(&who, n_members == 1);
 
     vary_veto(draft);
     Ok(())
+}
+
+/// Begins the sweep's question, about the thieves of a group or body.
+fn question(who: &str, is_one_person: bool) -> String {
+    if is_one_person {
+        format!("How much does a dishonest {who} take")
+    } else {
+        format!("How much do thieves among the {who} take")
+    }
 }
 
 /// Returns the kind under which the thieves ask, and its steps. Only those can stop the attack.

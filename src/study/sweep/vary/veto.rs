@@ -20,6 +20,8 @@ use toml::{Table, Value};
 
 /// The times to object that a sweep tries.
 pub const WINDOW_DAYS: [u32; 4] = [1, 3, 7, 14];
+
+/// The numbers of objections that a sweep tries.
 const OBJECTIONS: [f64; 3] = [1.0, 2.0, 4.0];
 
 /// The time to object and the most objections needed in a veto that a sweep adds.

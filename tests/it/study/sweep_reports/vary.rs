@@ -190,9 +190,26 @@ fn a_team_that_cannot_do_its_work_is_named_with_a_rate_that_helps() {
 }
 
 #[test]
+fn an_office_of_one_is_not_asked_about_as_a_group_of_thieves() {
+    let place = with_board();
+    let (head, _) = BOARD.split_once("proposals.grants").unwrap();
+    let treasurer = r#"
+        people.treasurer = { archetype = "core_team_member", count = 1, seats = ["treasurer"] }
+        bodies.treasurer = { kind = "council" }
+        proposals.bills = { body = "treasurer", kind = "grant", pays = "at_once", arrivals = "2 per month", size = 5_000 }
+        decisions.grant.route = [{ executive = { body = "treasurer" } }]
+    "#;
+    place.write("alone.toml", format!("{head}{treasurer}"));
+
+    let screen = report(&place, "sweep alone.toml --vary capture --replicates 2");
+    assert_has(&screen, "How much does a dishonest treasurer take");
+}
+
+#[test]
 fn the_honest_control_is_not_given_as_the_theft_under_the_present_rules() {
     let screen = report(&with_board(), "sweep board.toml --vary capture --replicates 3");
     assert_has(&screen, "Money stolen: 0 % to ");
+    assert_has(&screen, " % of the money paid in");
     assert!(!screen.contains("(0 % now)"), "{screen}");
 }
 
