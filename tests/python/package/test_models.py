@@ -1,5 +1,6 @@
 """Building, reading and showing scenarios from Python values. No test here may warn."""
 
+import html
 import os
 import pickle
 import re
@@ -113,7 +114,7 @@ def test_the_display_begins_as_the_command_does_and_names_an_attack(base, comman
     printed = command("run", "partnership.toml", "--honest", "--replicates=10", "--plots=none")
     opening = " ".join(" ".join(printed.split("\n\n")[:2]).split())
     shown = " ".join(base.honest().run(10)._repr_html_().split())
-    assert opening in shown
+    assert html.escape(opening, quote=False) in shown
     assert "Power balance" in shown
     page = base.set({COUNT: 5}).run(10)._repr_html_()
     assert "With an attack" in page
