@@ -165,6 +165,20 @@ fn columns_can_be_chosen() {
     }
 }
 
+#[test]
+fn a_declined_column_is_not_counted_as_votes() {
+    let place = place_with(&[
+        ("both.csv", b"name,tokens,pledge\nAda,9,1\nBo,8,2\n"),
+        ("pledges.csv", b"name,pledge\nAda,1\nBo,2\n"),
+    ]);
+    let power = |table, columns| {
+        place.folkmoot(&["power", "--table", table, "--columns", columns, "--quota", "2", "--json"])
+    };
+
+    assert_eq!(seats(&power("both.csv", "tokens=none"), "weight"), ["1", "2"]);
+    assert_eq!(code(&power("pledges.csv", "pledge=none")), 2);
+}
+
 /// Runs a sweep of two members; `rest` ends the experiment.
 fn sweep(rest: &str, files: &[(&str, &[u8])]) -> (Output, String) {
     let scenario = SCENARIO.replace("table = \"table.csv\"", "count = 2\ntokens = 1");

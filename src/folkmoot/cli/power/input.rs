@@ -139,12 +139,16 @@ pub(crate) type Electorate = (Vec<Seat>, VoteUnit);
 /// Columns of a table that can hold the votes, in order of preference.
 const VOTE_COLUMNS: [&str; 3] = ["weight", "tokens", "pledge"];
 
-/// Parses one value of `--columns`.
+/// In `--columns`, the heading that stands for no column.
+const NO_COLUMN: &str = "none";
+
+/// Parses one value of `--columns`. A chosen column holds the votes, whichever key names it.
 pub(crate) fn parse_column(text: &str) -> Result<(String, String), String> {
     match text.split_once('=').map(|(known, heading)| (known.trim(), heading.trim().to_owned())) {
         Some(("name", heading)) => Ok(("name".to_owned(), heading)),
         Some((known, heading)) if VOTE_COLUMNS.contains(&known) => {
-            Ok(("weight".to_owned(), heading))
+            let key = if heading == NO_COLUMN { known } else { "weight" };
+            Ok((key.to_owned(), heading))
         }
         _ => Err("expected `name=COLUMN` or `tokens=COLUMN`".to_owned()),
     }
@@ -216,7 +220,7 @@ pub(crate) fn read_table(
     });
 
     let mut problems = register.problems();
-    if columns.iter().all(|(known, _)| *known != "weight")
+    if columns.iter().all(|(known, heading)| *known != "weight" || *heading == NO_COLUMN)
         && (candidates.len() > 1 || register.column("pledge") == Some(weight))
     {
         let other = candidates.get(1).map_or("COLUMN", |at| register.heading(*at));
