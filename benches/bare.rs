@@ -1,8 +1,8 @@
 //! The runs of an experiment and nothing else: no rows, no tables, no reporting. `benches/sweep.sh`
 //! compares a sweep with it.
 
-use folkmoot_study::execution::WorkerCache;
-use folkmoot_study::plan::{Job, Overrides, Plan};
+use folkmoot_runs::plan::{Job, Overrides, Plan};
+use folkmoot_sweep::execution::WorkerCache;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 

@@ -12,6 +12,7 @@
 //! where a share is not what its row promises.
 
 use folkmoot::report::DiscoveryReport;
+use folkmoot_analysis::sensitivity::indices::sensitivity;
 use folkmoot_base::discovery::{
     Cases, Criterion, Input, InputValues, PeelOptions, Search, discover,
 };
@@ -20,12 +21,11 @@ use folkmoot_base::stats::sensitivity::{
     self, Cell, Estimate, Luck, Measure, given, morris, sobol,
 };
 use folkmoot_base::stats::{Crossing, Interval, mean, quantile};
-use folkmoot_study::execution::{Progress, RunOptions};
-use folkmoot_study::folder::{LEVEL, Manifest};
-use folkmoot_study::plan::{DesignKind, Overrides, Plan, Shard};
-use folkmoot_study::sensitivity::indices::sensitivity;
-use folkmoot_study::sweep::{SweepRequest, sweep};
-use folkmoot_study::tables::{Column, Question, Settings, Tables, summarise_metric};
+use folkmoot_runs::folder::{LEVEL, Manifest};
+use folkmoot_runs::plan::{DesignKind, Overrides, Plan, Shard};
+use folkmoot_runs::tables::{Column, Question, Settings, Tables, summarise_metric};
+use folkmoot_sweep::execution::{Progress, RunOptions};
+use folkmoot_sweep::{SweepRequest, sweep};
 use rayon::prelude::*;
 use std::fs;
 use std::path::Path;

@@ -1,9 +1,9 @@
 //! Prints the seconds that runs of a scenario take in memory, with all metrics. `benches/python.py`
 //! compares the Python package with it.
 
-use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::{Ensemble, Stopwatch};
+use folkmoot_engine::metrics::Columns;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::{Ensemble, Stopwatch};
 use std::sync::atomic::AtomicBool;
 
 fn main() {

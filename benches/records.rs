@@ -5,7 +5,7 @@
 
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_records::{FitOptions, backtest, fit, import};
-use folkmoot_study::folder::write_outputs;
+use folkmoot_runs::folder::write_outputs;
 use std::fs::File;
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};

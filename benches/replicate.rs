@@ -1,8 +1,8 @@
 //! One replicate of each shipped constitution, buffers warm, nothing observed.
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
 
 fn replicates(criterion: &mut Criterion) {
     for name in ["partnership", "board_approval", "token_vote"] {

@@ -10,7 +10,7 @@
 //! of the ratios within a round. Without rivals it measures against the hand-written loop of
 //! `benches/shape`.
 
-use folkmoot_model::engine::Simulation;
+use folkmoot_engine::engine::Simulation;
 use shape::{by_hand, shape};
 use std::process::Command;
 use std::time::Instant;

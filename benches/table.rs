@@ -1,6 +1,6 @@
 //! Loads a scenario with a table of 100 000 members, and prints the time and the peak memory.
 
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use std::error::Error;
 use std::fmt::Write;
 use std::fs;

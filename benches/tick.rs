@@ -5,8 +5,8 @@
 //! another shape compare to nothing.
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
 use shape::{DAYS, by_hand, shape};
 
 mod shape;

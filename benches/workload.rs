@@ -7,9 +7,9 @@
 //! It uses only the library's stable interface, so that it can be compiled against an earlier
 //! commit too.
 
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::Ensemble;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Ensemble;
 use std::sync::atomic::AtomicBool;
 
 /// Ten of the metrics that a brief compares under every assumption.

@@ -4,11 +4,11 @@
 use folkmoot_base::rules::Asks;
 use folkmoot_base::stats::{mean, quantile};
 use folkmoot_base::units::{PartyId, ProposalId, share_of};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::metrics::{History, Recorder, Unit};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::{Closing, World};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::metrics::{History, Recorder, Unit};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::{Closing, World};
 use rayon::prelude::*;
 use std::collections::BTreeSet;
 use std::ops::Range;

@@ -1,6 +1,6 @@
 //! The shape that speed is measured on, as a scenario and written by hand.
 
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use rand::SeedableRng;
 use rand::rand_core::Rng;
 use rand_chacha::ChaCha8Rng;

@@ -1,8 +1,8 @@
 //! Reads a scenario's `[ranges]`.
 
-use crate::error::{Error, Refusal};
 use folkmoot_base::written::{Length, Rate, ratio_of};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::error::{Error, Refusal};
 
 /// What a number measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,8 +11,7 @@
 //! 4. The world applies the intents, and reports what happened as values of `event::Event`.
 //! 5. `metrics` reads the events and the world, and computes the results of the run.
 //!
-//! Two modules analyse the rules themselves. `control` computes who can pass or block a decision,
-//! and `drafting` warns about rules that are valid but probably unintended.
+//! `control` analyses the rules themselves: it computes who can pass or block a decision.
 //!
 //! A run depends only on its scenario, seed and replicate number. In the code, a *party* is a
 //! member, a *source* is a stream of proposals, and a *cell* is a team. A proposal passes through
@@ -34,15 +33,12 @@ mod reuse;
 pub mod agents;
 pub mod behaviour;
 pub mod control;
-pub mod drafting;
 pub mod engine;
 pub mod event;
 pub mod metrics;
 pub mod scenario;
 pub mod world;
 
-pub use folkmoot_parser::attack;
-use folkmoot_parser::problem;
+use folkmoot_scenario_file::{attack, problem};
 
 pub mod description;
-pub use folkmoot_parser::{input, table};

@@ -1,11 +1,11 @@
 //! Describes the adversary's plan, using each move's own text.
 
-use super::words::{count, weight};
-use crate::attack::{Move, Pick, Wording, recruit::Recruit};
-use crate::scenario::{Adversary, ChangeSet, Scenario};
+use crate::words::{count, weight};
 use folkmoot_base::format;
 use folkmoot_base::text::{counted, is_plural};
 use folkmoot_base::units::ChangeId;
+use folkmoot_engine::scenario::{Adversary, ChangeSet, Scenario};
+use folkmoot_scenario_file::attack::{Move, Pick, Wording, recruit::Recruit};
 
 /// Describes the attack: who the insiders are, and what each move does. `None` if nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {

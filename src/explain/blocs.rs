@@ -1,8 +1,8 @@
 //! Blocs and their tactics in words.
 
-use crate::scenario::{Bias, Bloc, Scenario};
 use folkmoot_base::format::list;
 use folkmoot_base::text::counted;
+use folkmoot_engine::scenario::{Bias, Bloc, Scenario};
 
 /// The most groups that a phrase names; more are counted instead.
 const MAX_NAMED_GROUPS: usize = 4;

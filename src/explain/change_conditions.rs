@@ -1,11 +1,11 @@
 //! Words for the conditions and effects of changes, shared by the text of the rules and the
 //! narrative of a run.
 
-use crate::event::Indicator;
-use crate::scenario::{Among, Bounds, Conditions, Scenario, Survey};
 use folkmoot_base::format;
 use folkmoot_base::text::exact_part;
 use folkmoot_base::units::{GroupId, Point};
+use folkmoot_engine::event::Indicator;
+use folkmoot_engine::scenario::{Among, Bounds, Conditions, Scenario, Survey};
 
 /// One number that a condition reads.
 pub(super) struct Criterion {
@@ -106,6 +106,6 @@ pub(super) fn describe_jump(jump: Point) -> String {
     if moved.is_empty() {
         "the purpose stays where it is".to_owned()
     } else {
-        format!("the purpose jumps {}", super::words::list(&moved))
+        format!("the purpose jumps {}", crate::words::list(&moved))
     }
 }

@@ -1,15 +1,15 @@
 //! Who can carry a decision and who can stop it, in sentences.
 
-use super::Names;
-use super::words::{exact_money, joined, list};
-use crate::control::{
-    ABOVE_LIMIT, Coalitions, Control, Motion, NO_MEMBERS, NOT_COMPUTED, Procedure, Referral,
-};
-use crate::scenario::{Approvers, Dismissal, Pays, Scenario, SpendingControl, Trigger};
+use crate::names::Names;
+use crate::words::{exact_money, joined, list};
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::{self, capital, is_plural};
 use folkmoot_base::units::{BodyId, PartyId};
+use folkmoot_engine::control::{
+    ABOVE_LIMIT, Coalitions, Control, Motion, NO_MEMBERS, NOT_COMPUTED, Procedure, Referral,
+};
+use folkmoot_engine::scenario::{Approvers, Dismissal, Pays, Scenario, SpendingControl, Trigger};
 
 /// The most members of one group that a sentence calls by name.
 const MAX_NAMED_MEMBERS: usize = 3;
@@ -152,7 +152,7 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
         let is_avoidable = matches!(control, SpendingControl::Body(id) if !approvers.iter().all(|by| by.includes(id)));
         let each =
             limit.request.filter(|_| is_avoidable).map(|most| format!("{} a request", money(most)));
-        let total = super::limit_words::totals(limit, &money);
+        let total = crate::limit_words::totals(limit, &money);
         let amounts = each.into_iter().chain(total).collect::<Vec<_>>();
         let when = if is_avoidable { ", if it approves last" } else { "" };
         found

@@ -1,23 +1,31 @@
-//! Puts Folkmoot's model into words: what the rules say, what happened in a run, and how the model
-//! works.
+//! Puts rules and runs into English, and warns of drafting errors.
 //!
-//! Start with `story`. Its `Narrator` turns the events of a run into sentences,
-//! `story::constitution` writes a scenario's rules as prose, and `story::authority` words the table
-//! of who decides what. `odd` writes the description of the model for one scenario, following the
-//! ODD protocol for agent-based models. `markdown` escapes users' text, and `line_diff` finds the
-//! lines in which two texts differ.
+//! This crate reads scenarios, events and the state of a run, and returns text. It changes no run.
 //!
-//! This crate reads scenarios, events and the state of a run, and returns text. The simulation
-//! itself is in `folkmoot_engine`, whose modules (`scenario`, `engine`, `world`, `metrics` and
-//! others) are re-exported here.
+//! - `rules` has the sentences of each decision rule, in a file of the rule's name.
+//! - `constitution` writes the full text of a scenario's rules, and `rule_summary` a short one.
+//! - `authority` builds the table of who decides what, and `control` says who can pass or stop a
+//!   decision.
+//! - `drafting` warns about rules that are valid but probably unintended.
+//! - `story` turns the events of a run into sentences, and `attack_plan` describes the adversary.
+//! - `odd` describes the model for one scenario, following the ODD protocol for agent-based models.
+//!
+//! `words` and `names` hold the shared vocabulary. `markdown` escapes users' text, and `line_diff`
+//! finds the lines in which two texts differ.
 
-pub use folkmoot_engine::{
-    agents, attack, behaviour, control, drafting, engine, event, metrics, scenario, world,
-};
-
-pub mod odd;
-pub mod story;
-
-pub use folkmoot_engine::{input, table};
+pub mod attack_plan;
+pub mod authority;
+pub mod blocs;
+mod change_conditions;
+pub mod constitution;
+pub mod control;
+pub mod drafting;
+pub mod limit_words;
 pub mod line_diff;
 pub mod markdown;
+pub mod names;
+pub mod odd;
+pub mod power_scope;
+pub mod rule_summary;
+pub mod story;
+pub mod words;

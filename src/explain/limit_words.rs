@@ -1,9 +1,9 @@
 //! Words for the totals of a spending limit, their period, and wallets.
 
-use super::words::{length, list};
-use crate::scenario::{DayOfYear, Limit, PerCalendar, Period, Scenario};
+use crate::words::{length, list};
 use folkmoot_base::format;
 use folkmoot_base::units::{BodyId, Money};
+use folkmoot_engine::scenario::{DayOfYear, Limit, PerCalendar, Period, Scenario};
 
 /// Describes the totals that a limit allows in a period: `€20 000 in each calendar quarter`. `None`
 /// for a limit on single proposals only.

@@ -4,12 +4,12 @@
 //! the seventh idea of `gardens` under every rule set, whatever was kept back and whatever else was
 //! submitted.
 
-use crate::scenario::{Body, Group, Scenario, Source, SpendingControl};
-use crate::world::World;
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::text;
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, StageId};
+use folkmoot_engine::scenario::{Body, Group, Scenario, Source, SpendingControl};
+use folkmoot_engine::world::World;
 
 /// Looks up the display names of a scenario's members, groups, bodies and proposals.
 #[derive(Clone)]

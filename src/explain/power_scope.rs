@@ -1,12 +1,12 @@
 //! What a scenario's formal power does not cover, in sentences.
 
-use super::words::list;
-use crate::control::flows::asks_for_money;
-use crate::control::scope::{Holder, Scope};
-use crate::scenario::Scenario;
+use crate::words::list;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{capital, counted, is_plural, name};
 use folkmoot_base::units::KindId;
+use folkmoot_engine::control::flows::asks_for_money;
+use folkmoot_engine::control::scope::{Holder, Scope};
+use folkmoot_engine::scenario::Scenario;
 
 /// The most holders of power over other kinds of decision that a note names. The remaining kinds
 /// are only counted.

@@ -1,45 +1,13 @@
-//! Summarises how most of the money is decided, for somebody who votes on a rule set.
+//! Short phrases for a body and its rule.
 
-use super::constitution::paragraphs_on;
-use super::words::{count, length, list};
-use crate::scenario::{Meetings, Pays, Scenario, Schedule, Source};
+use crate::words::{count, length, list};
 use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::{is_plural, part};
-use folkmoot_base::units::{BodyId, SourceId};
-
-/// Returns the paragraphs of the [constitution](super::constitution) on the kind of decision that
-/// moves most money: its stages in order, the bodies that decide or have limits, and the controls
-/// on money.
-pub fn rules(scenario: &Scenario) -> Vec<String> {
-    let Some(source) = main_source(scenario) else { return Vec::new() };
-    paragraphs_on(scenario, scenario.sources[source.idx()].kind)
-}
-
-/// Returns the source that asks for most money to be paid; if none pays, the one with the largest
-/// sizes.
-fn main_source(scenario: &Scenario) -> Option<SourceId> {
-    let money = |id: &SourceId| {
-        scenario.sources[id.idx()].per_day * scenario.sources[id.idx()].cost.moments().0
-    };
-    let paying = (0..scenario.sources.len())
-        .rev()
-        .map(SourceId::at)
-        .filter(|id| scenario.sources[id.idx()].pays != Pays::Nothing);
-    // What is divided among the cells is asked for again, as their work.
-    let is_spent = |id: &SourceId| {
-        let source = &scenario.sources[id.idx()];
-        source.pays != Pays::Budgets || source.refills.is_some()
-    };
-    paying
-        .filter(|id| money(id) > 0.0)
-        .max_by(|one, other| {
-            is_spent(one).cmp(&is_spent(other)).then(money(one).total_cmp(&money(other)))
-        })
-        .or_else(|| scenario.dearest_source())
-}
+use folkmoot_base::units::BodyId;
+use folkmoot_engine::scenario::{Meetings, Scenario, Schedule, Source};
 
 /// Names a body with its size: `the six stakeholders`, `the core team of four`, `three drawn from
 /// the 50 members`.

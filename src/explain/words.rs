@@ -1,8 +1,5 @@
 //! Formats numbers, names and enums for use in sentences.
 
-use crate::control::by_body::payment_per_member;
-use crate::event::{Means, Outcome, Reason};
-use crate::scenario::Scenario;
 use folkmoot_base::format;
 pub use folkmoot_base::format::{joined, list};
 use folkmoot_base::rules::choice::Mark;
@@ -10,6 +7,9 @@ use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::optimistic::Ground;
 pub use folkmoot_base::text::{count, counted, number};
 use folkmoot_base::units::{Clock, Money, Tick, Ticks, Weight};
+use folkmoot_engine::control::by_body::payment_per_member;
+use folkmoot_engine::event::{Means, Outcome, Reason};
+use folkmoot_engine::scenario::Scenario;
 
 /// The most names that a sentence lists; more are counted instead.
 const MAX_LISTED_NAMES: usize = 4;

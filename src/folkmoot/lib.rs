@@ -26,39 +26,39 @@
 pub mod scenario {
     //! The input of a run: an organisation and its rules, parsed and validated.
 
-    pub use folkmoot_model::scenario::{PRESETS, Preset, Problem, Problems, Scenario};
+    pub use folkmoot_engine::scenario::{PRESETS, Preset, Problem, Problems, Scenario};
 }
 
 pub mod engine {
     //! One run, tick by tick.
 
-    pub use folkmoot_model::engine::Simulation;
+    pub use folkmoot_engine::engine::Simulation;
 }
 
 pub mod event {
     //! What happens in a tick.
 
-    pub use folkmoot_model::event::{Ballot, Event, Outcome};
+    pub use folkmoot_engine::event::{Ballot, Event, Outcome};
 }
 
 pub mod world {
     //! The state of a run.
 
-    pub use folkmoot_model::world::World;
+    pub use folkmoot_engine::world::World;
 }
 
 pub mod metrics {
     //! What is measured in a run.
 
-    pub use folkmoot_model::metrics::{Metric, Recorder, Unit, all};
+    pub use folkmoot_engine::metrics::{Metric, Recorder, Unit, all};
 }
 
 pub mod agents {
     //! The trait for a voter of your own, and what that voter sees.
 
     pub use folkmoot_base::rules::Asks;
-    pub use folkmoot_model::agents::{Opinion, Reading, Response, Voter};
-    pub use folkmoot_model::world::Seen;
+    pub use folkmoot_engine::agents::{Opinion, Reading, Response, Voter};
+    pub use folkmoot_engine::world::Seen;
 }
 
 pub mod units {
@@ -70,30 +70,30 @@ pub mod units {
 pub mod runs {
     //! Runs in memory, singly or on many threads.
 
-    pub use folkmoot_study::runs::{Ensemble, Run, Status, Worker};
+    pub use folkmoot_runs::{Ensemble, Run, Status, Worker};
 }
 
 pub mod experiment {
     //! Many runs of a scenario, written to a result folder.
 
-    pub use folkmoot_study::error::Error;
-    pub use folkmoot_study::execution::{
+    pub use folkmoot_analysis::power::DisputeMetrics;
+    pub use folkmoot_runs::error::Error;
+    pub use folkmoot_sweep::execution::{
         Completion, Progress, RunOptions, RunRequest, RunResults, run_scenario,
     };
-    pub use folkmoot_study::power_balance::DisputeMetrics;
 }
 
 pub mod export {
     //! The formats in which results are written.
 
-    pub use folkmoot_study::folder::Format;
-    pub use folkmoot_study::plots::Plots;
+    pub use folkmoot_plots::Plots;
+    pub use folkmoot_runs::folder::Format;
 }
 
 pub mod folder {
     //! What a result folder records about the program that wrote it, and how the folder is opened.
 
-    pub use folkmoot_study::folder::{BUILD, Build, Mode};
+    pub use folkmoot_runs::folder::{BUILD, Build, Mode};
 }
 
 pub mod prelude;

@@ -60,7 +60,7 @@ pub enum Chart<'s> {
     /// Paired differences, a row per metric.
     Effects(Vec<Effect>),
     /// The route of each kind of decision through its stages.
-    Routes(&'s [folkmoot_model::story::constitution::Flowchart]),
+    Routes(&'s [folkmoot_explain::constitution::Flowchart]),
     /// The boxes that a PRIM search found.
     Boxes(Vec<Region>),
     /// The ranked inputs of each outcome, each ranking with an optional panel below it.
@@ -85,11 +85,11 @@ pub enum Chart<'s> {
     /// Findings from their old level to their new one.
     Arrows(Vec<Arrow>),
     /// Who pays, who decides, and what each side can do.
-    Rights(crate::power_balance::Rights),
+    Rights(folkmoot_analysis::power::Rights),
     /// The names of the rule sets, and what attacks take under each.
     Losses(Vec<&'static str>, Vec<LossRow>),
     /// Each body's part of the wait.
-    Waits(crate::requests::Waits),
+    Waits(folkmoot_runs::requests::Waits),
 }
 
 /// The money that one set of attackers can take.
@@ -142,7 +142,7 @@ pub struct Course {
     /// The unit of the values.
     pub unit: String,
     /// The values at each reporting date.
-    pub dates: Vec<crate::folder::Date>,
+    pub dates: Vec<folkmoot_runs::folder::Date>,
 }
 
 /// A tactic and the changes in benefit that it causes, in percent. Each change is given as the

@@ -2,8 +2,8 @@
 
 use super::data::Picture;
 use super::survey::Survey;
-use crate::error::Error;
-use crate::folder::Kind;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::Kind;
 
 /// A rendered plot, held as SVG.
 #[derive(Clone, Debug)]
@@ -15,9 +15,9 @@ impl Picture<'_> {
     /// # Errors
     /// Fails if drawing fails or this build has no support for plots.
     pub fn draw(&self) -> Result<Drawing, Error> {
-        #[cfg(feature = "plots")]
+        #[cfg(feature = "draw")]
         let drawn = super::draw::draw(self).map(Drawing);
-        #[cfg(not(feature = "plots"))]
+        #[cfg(not(feature = "draw"))]
         let drawn = Err(plots_unsupported_error());
         drawn
     }
@@ -29,9 +29,9 @@ impl Survey {
     /// # Errors
     /// Fails if drawing fails or this build has no support for plots.
     pub fn draw(&self, kind: Kind) -> Result<Option<Drawing>, Error> {
-        #[cfg(feature = "plots")]
+        #[cfg(feature = "draw")]
         let drawn = super::draw::survey::draw(self, kind).map(|svg| svg.map(Drawing));
-        #[cfg(not(feature = "plots"))]
+        #[cfg(not(feature = "draw"))]
         let drawn = {
             let _ = kind;
             Err(plots_unsupported_error())
@@ -58,9 +58,9 @@ impl Drawing {
     /// # Errors
     /// As [`Picture::draw`].
     pub fn png(&self) -> Result<Vec<u8>, Error> {
-        #[cfg(feature = "plots")]
+        #[cfg(feature = "draw")]
         let dots = super::draw::png(&self.0);
-        #[cfg(not(feature = "plots"))]
+        #[cfg(not(feature = "draw"))]
         let dots = Err(plots_unsupported_error());
         dots
     }
@@ -68,17 +68,17 @@ impl Drawing {
 
 /// Returns whether the PNG of an SVG has question marks in place of some letters.
 pub fn lacks_letters(svg: &[u8]) -> bool {
-    #[cfg(feature = "plots")]
+    #[cfg(feature = "draw")]
     let lacks = !super::draw::has_all_letters(&String::from_utf8_lossy(svg));
-    #[cfg(not(feature = "plots"))]
+    #[cfg(not(feature = "draw"))]
     let lacks = !svg.is_ascii();
     lacks
 }
 
-#[cfg(not(feature = "plots"))]
+#[cfg(not(feature = "draw"))]
 fn plots_unsupported_error() -> Error {
     let hint = "build it without `--no-default-features`, or leave out `--out`";
-    crate::error::refusal(
+    folkmoot_runs::error::refusal(
         "this build of folkmoot".as_ref(),
         "no support for plots",
         "the feature `plots`",

@@ -1,7 +1,7 @@
 //! Plots: what each one shows, and how it is drawn.
 //!
 //! ```text
-//!   data  rule_set  survey  -->  draw (feature `plots`)  -->  drawing (SVG or PNG)
+//!   data  rule_set  survey  -->  draw (feature `draw`)  -->  drawing (SVG or PNG)
 //! ```
 //!
 //! A caller describes a plot as a `Picture`: a title, a caption and a `Chart` that holds the
@@ -14,12 +14,12 @@
 //! - `draw` lays out and draws all plots.
 //! - `drawing` has the methods that render a plot, and `formats` selects the files to write.
 //!
-//! Only `draw` needs the feature `plots`. Without it, the data types still exist, and an attempt to
+//! Only `draw` needs the feature `draw`. Without it, the data types still exist, and an attempt to
 //! draw returns an error. Nothing here simulates, and no result depends on a plot.
 
 mod data;
-#[cfg(feature = "plots")]
-pub(crate) mod draw;
+#[cfg(feature = "draw")]
+pub mod draw;
 mod drawing;
 mod formats;
 mod rule_set;

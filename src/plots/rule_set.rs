@@ -1,9 +1,9 @@
 //! The data for plots of power and throughput, of one rule set or of several side by side.
 
-use crate::folder::MeanEstimate;
 use folkmoot_base::stats::Summary;
-use folkmoot_model::metrics::{GroupBalance, PowerBalance, id};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{GroupBalance, PowerBalance, id};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::folder::MeanEstimate;
 use std::collections::BTreeMap;
 
 /// What the runs of one rule set say of its power balance and throughput.
@@ -20,7 +20,7 @@ pub struct RuleSetSummary {
 impl RuleSetSummary {
     /// The id of the wait metric that plots show, followed by its fallbacks for older folders.
     pub(crate) const WAITS: [&str; 3] =
-        [folkmoot_model::metrics::REQUEST_WAIT, id::WAIT_BY_MONEY_DAYS, Self::WAIT];
+        [folkmoot_engine::metrics::REQUEST_WAIT, id::WAIT_BY_MONEY_DAYS, Self::WAIT];
 
     /// The most rule sets that fit in one plot.
     pub const MAX_PER_PLOT: usize = 16;

@@ -1,7 +1,7 @@
 //! Turns Folkmoot's errors into Python's exceptions.
 
-use folkmoot_model::scenario::{Problem, Problems};
-use folkmoot_study::error::Error;
+use folkmoot_engine::scenario::{Problem, Problems};
+use folkmoot_runs::error::Error;
 use pyo3::exceptions::PyOSError;
 use pyo3::prelude::*;
 

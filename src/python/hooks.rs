@@ -3,14 +3,14 @@
 
 use crate::record::{RunRecord, Wanted};
 use crate::simulation::POLL_INTERVAL;
+use folkmoot_analysis::power::DisputeMetrics;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{GroupId, Tick, Ticks};
-use folkmoot_model::agents::{Opinion, Reading, Response, Voter};
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
-use folkmoot_study::power_balance::DisputeMetrics;
-use folkmoot_study::runs::{Ensemble, Run, Status, Stopwatch};
+use folkmoot_engine::agents::{Opinion, Reading, Response, Voter};
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
+use folkmoot_runs::{Ensemble, Run, Status, Stopwatch};
 use pyo3::prelude::*;
 use std::cell::{Cell, OnceCell};
 use std::sync::atomic::{AtomicBool, Ordering};

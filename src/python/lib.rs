@@ -67,7 +67,7 @@ fn table_name(csv: &str) -> String {
 /// Returns the groups that the measure of a side names; `None` for any other id.
 #[pyfunction]
 fn side_groups(id: &str) -> Option<Vec<String>> {
-    let metric = folkmoot_model::metrics::SideMetric::parse(id)?;
+    let metric = folkmoot_engine::metrics::SideMetric::parse(id)?;
     Some(metric.groups.into_iter().map(str::to_owned).collect())
 }
 
@@ -76,11 +76,11 @@ fn _native(module: &Bound<PyModule>) -> PyResult<()> {
     embedding::record_commit(COMMIT);
 
     module.add("VERSION", env!("CARGO_PKG_VERSION"))?;
-    module.add("MODEL_VERSION", folkmoot_study::runs::MODEL_VERSION)?;
-    module.add("MAX_RUNS", folkmoot_model::scenario::MOST_RUNS)?;
+    module.add("MODEL_VERSION", folkmoot_runs::MODEL_VERSION)?;
+    module.add("MAX_RUNS", folkmoot_engine::scenario::MOST_RUNS)?;
 
     let dispute_metrics: Vec<&str> =
-        folkmoot_model::metrics::staged_metrics().map(|it| it.id).collect();
+        folkmoot_engine::metrics::staged_metrics().map(|it| it.id).collect();
     module.add("DISPUTE_METRICS", dispute_metrics)?;
     module.add_class::<scenario::Scenario>()?;
 

@@ -1,10 +1,11 @@
 //! The tables of one run: its events, its proposals and its members.
 
 use folkmoot_base::units::{PartyId, ProposalId, StageId, Tick};
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::{Names, facts, outcome_word};
-use folkmoot_model::world::{ObserverView, StageWeights, World};
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::{ObserverView, StageWeights, World};
+use folkmoot_explain::names::Names;
+use folkmoot_explain::story::{facts, outcome_word};
 use pyo3::prelude::*;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

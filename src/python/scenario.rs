@@ -3,11 +3,11 @@
 use crate::errors::{from_error, from_problems, in_python_terms};
 use crate::source::{Edit, Source, Tables};
 use folkmoot::cli::embedding::{shipped, shipped_text};
-use folkmoot_model::metrics::{Columns, Unit};
-use folkmoot_model::scenario::{self, Problem, Problems, nearest_or_all, portable, split_path};
-use folkmoot_parser::diagnostics::error_messages::did_you_mean;
-use folkmoot_study::comparison::robustness::Ranges;
-use folkmoot_study::runs::Identity;
+use folkmoot_analysis::compare::robustness::Ranges;
+use folkmoot_engine::metrics::{Columns, Unit};
+use folkmoot_engine::scenario::{self, Problem, Problems, nearest_or_all, portable, split_path};
+use folkmoot_runs::Identity;
+use folkmoot_scenario_file::diagnostics::error_messages::did_you_mean;
 use folkmoot_workbench::edit::{TextFile, Tree};
 use pyo3::prelude::*;
 use pyo3::types::PyType;
@@ -173,7 +173,7 @@ impl Scenario {
 
     /// Returns the text of `columns.csv`.
     fn columns(&self) -> String {
-        String::from_utf8_lossy(&folkmoot_study::folder::columns(&self.loaded, false)).into_owned()
+        String::from_utf8_lossy(&folkmoot_runs::folder::columns(&self.loaded, false)).into_owned()
     }
 
     fn edited_text(&self) -> PyResult<String> {

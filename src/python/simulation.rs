@@ -6,8 +6,8 @@ use crate::points::on_threads;
 use crate::scenario::Scenario;
 use crate::source::Edit;
 use folkmoot::cli::embedding::thread_count;
-use folkmoot_study::power_balance::DisputeMetrics;
-use folkmoot_study::runs::{Dates, Ensemble, Run, run_id};
+use folkmoot_analysis::power::DisputeMetrics;
+use folkmoot_runs::{Dates, Ensemble, Run, run_id};
 use pyo3::exceptions::{PyBaseException, PyKeyboardInterrupt};
 use pyo3::prelude::*;
 use pyo3::types::PyByteArray;
@@ -159,7 +159,7 @@ fn run_on_threads(
     poll: &dyn Fn() -> PyResult<()>,
 ) -> PyResult<()> {
     let stop = &AtomicBool::new(false);
-    let complete = &|scenario: &folkmoot_model::scenario::Scenario, runs: Vec<Run>| {
+    let complete = &|scenario: &folkmoot_engine::scenario::Scenario, runs: Vec<Run>| {
         let disputes = DisputeMetrics::new(scenario, ensemble.metrics, stop);
         runs.into_iter().map(|run| disputes.complete(run)).collect()
     };

@@ -1,8 +1,8 @@
 //! The text of a scenario with its tables of members: all that loading it again needs.
 
-use folkmoot_model::scenario::{Problem, Problems, Scenario, portable};
-use folkmoot_parser::input::{Decoded, Limit, decode, is_workbook};
-use folkmoot_study::runs::sha256;
+use folkmoot_engine::scenario::{Problem, Problems, Scenario, portable};
+use folkmoot_runs::sha256;
+use folkmoot_scenario_file::input::{Decoded, Limit, decode, is_workbook};
 use folkmoot_workbench::edit::{Tree, apply, join, quoted};
 use std::collections::BTreeMap;
 use std::path::Path;

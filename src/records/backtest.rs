@@ -14,7 +14,7 @@ use crate::scores::brier;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use serde::Serialize;
 
 /// The number of latest fitted decisions that the second baseline resamples.

@@ -51,7 +51,7 @@ pub use record::{Discrepancy, LeftOut, Outcome, Record};
 pub use recount::{Cause, Counted, Decision, DecisiveVoter, Poll, Recount, Reproduction, recount};
 pub use rule::Rules;
 
-use folkmoot_model::scenario::{Problem, Problems};
+use folkmoot_engine::scenario::{Problem, Problems};
 
 /// Builds the error for invalid input: its place, what was expected, what was found, and a
 /// suggested fix.

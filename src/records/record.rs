@@ -184,7 +184,7 @@ impl Record {
 
     /// Checks `rules` against this record. Fails if they name a kind of proposal, or rely on stated
     /// quorums, that the record lacks.
-    pub(crate) fn check(&self, rules: &Rules) -> Result<(), folkmoot_model::scenario::Problems> {
+    pub(crate) fn check(&self, rules: &Rules) -> Result<(), folkmoot_engine::scenario::Problems> {
         let kinds = self.proposals.iter().map(|proposal| proposal.kind.as_str()).collect();
         rules.check(&kinds, self.proposals.iter().any(|proposal| proposal.quorum.is_some()))
     }

@@ -11,7 +11,7 @@ use crate::rule::Rules;
 use folkmoot_base::rules::turnout::next_usual;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Ratio;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use serde::Serialize;
 
 /// The result of `folkmoot recount`. Each pair holds the rule in force, then the other rule.

@@ -1,7 +1,7 @@
 //! Reads the TOML files that go with a record: mappings and rules.
 
-use folkmoot_model::input::{Decoded, read_toml};
-use folkmoot_model::scenario::{Document, Problem, Problems, ambiguity_warnings, unreadable};
+use folkmoot_engine::scenario::{Document, Problem, Problems, ambiguity_warnings, unreadable};
+use folkmoot_scenario_file::input::{Decoded, read_toml};
 use serde::de::DeserializeOwned;
 use std::io::{Error, ErrorKind};
 use std::path::Path;
@@ -33,6 +33,6 @@ pub(crate) fn parse<T: DeserializeOwned>(
     })?;
     let doubt = ambiguity_warnings(&document).next();
     doubt.map_or(Ok(parsed), |doubt| {
-        Err(Problem { severity: folkmoot_model::scenario::Severity::Error, ..doubt }.into())
+        Err(Problem { severity: folkmoot_engine::scenario::Severity::Error, ..doubt }.into())
     })
 }

@@ -4,7 +4,7 @@ use crate::folder::{BALLOTS, HOLDERS, LEFT_OUT, Manifest, PROBLEMS, PROPOSALS, R
 use crate::import::{DifferingResult, Dropped, Imported, stored};
 use crate::record::{Discrepancy, Outcome, Record};
 use folkmoot_base::csv_writer;
-use folkmoot_model::scenario::{Problem, Problems};
+use folkmoot_engine::scenario::{Problem, Problems};
 use std::path::Path;
 
 fn cell(value: Option<impl ToString>) -> String {

@@ -2,7 +2,7 @@
 
 use crate::error::{Error, refusal};
 use folkmoot_base::text::quoted;
-use folkmoot_model::scenario::{NONE, Problems, Scenario, Severity};
+use folkmoot_engine::scenario::{NONE, Problems, Scenario, Severity};
 use std::fmt::Display;
 use std::path::Path;
 
@@ -77,10 +77,7 @@ pub fn without_attack(scenario: &Scenario) -> Result<Scenario, Error> {
 }
 
 /// Returns the scenario with some edits, and then with nobody dishonest.
-pub(crate) fn edited_without_attack(
-    scenario: &Scenario,
-    edits: &[Edit],
-) -> Result<Scenario, Error> {
+pub fn edited_without_attack(scenario: &Scenario, edits: &[Edit]) -> Result<Scenario, Error> {
     let edits = [edits, &honest_edits()].concat();
     match Scenario::parse_with(&scenario.name, &scenario.resolved, &edits) {
         Ok((honest, _)) => Ok(honest),
@@ -94,7 +91,7 @@ pub(crate) fn edited_without_attack(
 }
 
 /// Returns the message of the first error among some problems.
-pub(crate) fn first_error(problems: &Problems) -> String {
+pub fn first_error(problems: &Problems) -> String {
     let first = problems.0.iter().find(|problem| problem.severity == Severity::Error);
     first.map(|problem| problem.message.clone()).unwrap_or_default()
 }

@@ -3,8 +3,8 @@
 
 use super::{Pool, Run, Worker, in_order};
 use crate::error::Error;
-use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::Columns;
+use folkmoot_engine::scenario::Scenario;
 use std::cell::LazyCell;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;

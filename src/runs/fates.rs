@@ -2,9 +2,9 @@
 
 use folkmoot_base::rules::route::Ending;
 use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, VersionId};
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::story::{Tallies, Tally};
-use folkmoot_model::world::World;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::world::World;
+use folkmoot_explain::story::{Tallies, Tally};
 
 /// The result of one stage of a proposal's route.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,7 +1,7 @@
 //! Identifies results by hashes of content, never of paths, positions or dates.
 
 use super::MODEL_VERSION;
-use folkmoot_model::scenario::identifying_text;
+use folkmoot_engine::scenario::identifying_text;
 use sha2::{Digest, Sha256};
 use std::fs::File;
 use std::io::{self, BufReader};
@@ -101,7 +101,7 @@ pub fn seal(line: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::scenario::Scenario;
+    use folkmoot_engine::scenario::Scenario;
 
     #[test]
     fn more_replicates_are_the_same_scenario_and_another_seed_is_not() {

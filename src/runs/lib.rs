@@ -1,10 +1,10 @@
-//! Executes runs, singly or on many threads, and identifies each.
+//! Many runs: executes them singly or on many threads, plans experiments, and stores the results.
 //!
 //! ```text
 //!   jobs -> pool (any order, any threads) -> worker -> run -> order of the jobs again
 //! ```
 //!
-//! Nothing here changes a run or writes a file, and no value depends on threads or order.
+//! Nothing here changes a run, and no value depends on threads or order.
 //!
 //! Start with `Worker` in `replicate`. It simulates one replicate at a time in reused buffers, and
 //! returns a `Run` with the metrics. A run that panics or exceeds a limit becomes a `Run` with that
@@ -17,16 +17,33 @@
 //!   it to edit a scenario and compare the results in pairs.
 //! - `identity` hashes scenarios and runs, and `MODEL_VERSION` is part of a run's id.
 //! - `fates` records what becomes of each proposal, and `clock` reads the wall clock.
+//!
+//! The data of an experiment passes through three folders:
+//!
+//! - `plan` turns an experiment file into design points and an order of runs.
+//! - `folder` is the result folder that an experiment leaves behind.
+//! - `tables` reads and analyses a result folder from its tables alone.
+//!
+//! `quantity` names and formats each metric, and `requests` logs where requests go and wait.
+
+pub mod command_line;
+pub mod error;
+pub mod folder;
+pub mod fonts;
+pub mod plan;
+pub mod quantity;
+pub mod requests;
+pub mod tables;
 
 pub(crate) mod clock;
 mod ensemble;
-pub(crate) mod fates;
+pub mod fates;
 pub(crate) mod identity;
 mod machine;
 mod pool;
 mod replicate;
 mod shared_threads;
-pub(crate) mod variants;
+pub mod variants;
 
 pub use clock::Stopwatch;
 pub use ensemble::Ensemble;

@@ -1,7 +1,7 @@
 //! The available threads and memory. They decide whether anything is run, never the results.
 
 use crate::error::{Error, refusal};
-use folkmoot_model::scenario::in_bytes;
+use folkmoot_engine::scenario::in_bytes;
 use rayon::{ThreadPool, ThreadPoolBuildError, ThreadPoolBuilder};
 use std::io;
 use std::path::Path;

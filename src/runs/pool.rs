@@ -104,7 +104,7 @@ impl<'a> Pool<'a> {
     }
 
     /// Does work whose parallel iterators use these threads, or in a browser the calling one.
-    pub(crate) fn install<T: Send>(&self, work: impl FnOnce() -> T + Send) -> T {
+    pub fn install<T: Send>(&self, work: impl FnOnce() -> T + Send) -> T {
         if machine::HAS_THREADS { self.threads.install(work) } else { work() }
     }
 }

@@ -2,14 +2,14 @@
 //! study.
 
 use super::Stopwatch;
-use folkmoot_model::agents::Voter;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{
+use folkmoot_engine::agents::Voter;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::{
     Columns, Recorder, StageLedger, id, is_formal_power, needs_follow_up, needs_pivots,
 };
-use folkmoot_model::scenario::{Scenario, overflows};
-use folkmoot_model::world::World;
+use folkmoot_engine::scenario::{Scenario, overflows};
+use folkmoot_engine::world::World;
 use serde::{Deserialize, Serialize};
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -28,7 +28,7 @@ pub enum Status {
     NonFinite,
     /// The run exceeded its time limit. This is the only status that depends on the machine.
     TimedOut,
-    /// The run needs more than a run may take (see [`folkmoot_model::scenario::MOST_MEMORY`]). It
+    /// The run needs more than a run may take (see [`folkmoot_engine::scenario::MOST_MEMORY`]). It
     /// was not started, or was given up on reaching the limit.
     TooLarge,
 }
@@ -175,7 +175,7 @@ impl<'s> Worker<'s> {
 
     /// Creates a worker like [`Worker::new`], with columns that are already built. Building them
     /// takes a tenth of the time of a short run.
-    pub(crate) fn with_columns(
+    pub fn with_columns(
         scenario: &'s Scenario,
         columns: Columns,
         stop: &'s AtomicBool,
@@ -226,16 +226,12 @@ impl<'s> Worker<'s> {
 
     /// Creates a worker that measures only the final values of these metrics. It finds out who was
     /// decisive, and who depends on whom, only if a metric needs that.
-    pub(crate) fn for_metrics(
-        scenario: &'s Scenario,
-        ids: &[String],
-        stop: &'s AtomicBool,
-    ) -> Worker<'s> {
+    pub fn for_metrics(scenario: &'s Scenario, ids: &[String], stop: &'s AtomicBool) -> Worker<'s> {
         Worker::new(scenario, stop).measuring_only(ids)
     }
 
     /// Makes the worker measure as one from [`Worker::for_metrics`] does.
-    pub(crate) fn measuring_only(self, ids: &[String]) -> Worker<'s> {
+    pub fn measuring_only(self, ids: &[String]) -> Worker<'s> {
         let finds_pivots = ids.iter().any(|id| needs_pivots(id, self.scenario));
         let tracks_dependency =
             ids.iter().any(|id| id.starts_with("dependency_") || id == id::FUNDER_DEPENDENCE);
@@ -244,7 +240,7 @@ impl<'s> Worker<'s> {
     }
 
     /// Makes the worker measure nothing, for a caller that watches the runs itself.
-    pub(crate) fn unmeasured(self) -> Worker<'s> {
+    pub fn unmeasured(self) -> Worker<'s> {
         Worker { is_recording: false, ..self.measuring_only(&[]) }
     }
 

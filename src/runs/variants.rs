@@ -11,7 +11,7 @@
 use super::{Ensemble, Run, Status, Worker};
 use crate::error::Error;
 use folkmoot_base::stats::{self, Kind, Paired};
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_engine::scenario::{Problems, Scenario};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -27,7 +27,7 @@ pub enum Halt {
 }
 
 /// Converts an interruption to `None`, which is how the functions of the manual report it.
-pub(crate) fn unless_interrupted<T>(result: Result<T, Halt>) -> Result<Option<T>, Error> {
+pub fn unless_interrupted<T>(result: Result<T, Halt>) -> Result<Option<T>, Error> {
     match result {
         Ok(value) => Ok(Some(value)),
         Err(Halt::Interruption) => Ok(None),
@@ -36,23 +36,22 @@ pub(crate) fn unless_interrupted<T>(result: Result<T, Halt>) -> Result<Option<T>
 }
 
 /// An edited scenario.
-pub(crate) struct Variant {
+pub struct Variant {
+    /// The scenario after the edits.
     pub scenario: Scenario,
+    /// The number of warnings from loading the scenario.
     pub n_warnings: usize,
 }
 
 impl Variant {
     /// Applies edits as `--set` does; `None` if the result is invalid. Without edits, this gives
     /// the baseline. The variant keeps the scenario's unit of value and its prices.
-    pub(crate) fn new(scenario: &Scenario, edits: &[(String, String)]) -> Option<Variant> {
+    pub fn new(scenario: &Scenario, edits: &[(String, String)]) -> Option<Variant> {
         Variant::try_new(scenario, edits).ok()
     }
 
     /// Applies edits like [`Variant::new`], but returns the problems if the result is invalid.
-    pub(crate) fn try_new(
-        original: &Scenario,
-        edits: &[(String, String)],
-    ) -> Result<Variant, Problems> {
+    pub fn try_new(original: &Scenario, edits: &[(String, String)]) -> Result<Variant, Problems> {
         let parse = |edits: &[(String, String)]| {
             Scenario::parse_with(&original.name, &original.resolved, edits)
         };
@@ -66,22 +65,24 @@ impl Variant {
     }
 
     /// Whether the variant may be recommended: it must not have more warnings than the baseline.
-    pub(crate) fn is_advisable(&self, baseline: &Variant) -> bool {
+    pub fn is_advisable(&self, baseline: &Variant) -> bool {
         self.n_warnings <= baseline.n_warnings
     }
 }
 
 /// Runs scenarios with common random numbers.
-pub(crate) struct Evaluator<'a> {
+pub struct Evaluator<'a> {
     /// Ids of the metrics to keep.
     pub metrics: &'a [String],
+    /// The number of threads.
     pub threads: usize,
+    /// The flag that interrupts the runs.
     pub stop: &'a AtomicBool,
 }
 
 impl Evaluator<'_> {
     /// Returns one sample per scenario, in order, and calls `done` after each scenario.
-    pub(crate) fn run(
+    pub fn run(
         &self,
         scenarios: Vec<&Scenario>,
         replicates: Range<u64>,
@@ -106,7 +107,7 @@ impl Evaluator<'_> {
 /// The results of one scenario. Run `r` of two samples of the same replicates used the same random
 /// numbers.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Sample {
+pub struct Sample {
     /// Ids of the metrics. The methods panic on any other id.
     pub metrics: Vec<String>,
     /// The status of each run and its value of each metric. Append to it to add replicates.
@@ -115,28 +116,29 @@ pub(crate) struct Sample {
 
 impl Sample {
     /// Returns the index of a metric among a run's values.
-    pub(crate) fn index(&self, metric: &str) -> usize {
+    pub fn index(&self, metric: &str) -> usize {
         self.metrics.iter().position(|id| id == metric).expect("the metric was evaluated")
     }
 
     /// Returns a metric's value in every run; `None` where it is undefined or the run failed.
-    pub(crate) fn column(&self, metric: &str) -> impl Iterator<Item = Option<f64>> {
+    pub fn column(&self, metric: &str) -> impl Iterator<Item = Option<f64>> {
         let index = self.index(metric);
         self.runs.iter().map(move |(_, values)| values[index])
     }
 
     /// Returns a metric's values in the runs that have one.
-    pub(crate) fn values(&self, metric: &str) -> Vec<f64> {
+    pub fn values(&self, metric: &str) -> Vec<f64> {
         self.column(metric).flatten().collect()
     }
 
-    pub(crate) fn n_failed(&self) -> u64 {
+    /// Counts the runs that panicked or exceeded a limit.
+    pub fn n_failed(&self) -> u64 {
         self.runs.iter().filter(|(status, _)| *status != Status::Ok).count() as u64
     }
 
     /// Returns `variant` minus `self`, over the replicates that have a value in both. `kind`
     /// selects the type of interval.
-    pub(crate) fn difference(
+    pub fn difference(
         &self,
         variant: &Sample,
         metric: &str,
@@ -158,7 +160,7 @@ impl Sample {
 
 /// Returns Holm's adjusted p value for each of a family of differences; `None` where a difference
 /// has no p value.
-pub(crate) fn holm_adjusted(family: &[Option<Paired>]) -> Vec<Option<f64>> {
+pub fn holm_adjusted(family: &[Option<Paired>]) -> Vec<Option<f64>> {
     let p_values = || family.iter().map(|paired| (*paired)?.p);
     let mut adjusted = stats::holm(&p_values().flatten().collect::<Vec<f64>>()).into_iter();
     p_values().map(|p| p.and_then(|_| adjusted.next())).collect()
@@ -167,7 +169,7 @@ pub(crate) fn holm_adjusted(family: &[Option<Paired>]) -> Vec<Option<f64>> {
 /// Repeats the baseline's runs with a variant on the calling thread, and returns the first that
 /// newly fails or has any other value, at the end or at a reporting date. Most variants differ at
 /// once, so the remaining replicates are not run.
-pub(crate) fn first_difference(baseline: &[Run], variant: &Scenario) -> Option<Run> {
+pub fn first_difference(baseline: &[Run], variant: &Scenario) -> Option<Run> {
     let stop = AtomicBool::new(false);
     let mut worker = Worker::new(variant, &stop);
     baseline.iter().find_map(|before| {

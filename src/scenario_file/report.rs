@@ -2,6 +2,7 @@
 //! limit takes memory that is quadratic in the size of a bad file.
 
 use crate::problem::{Problem, Severity};
+use folkmoot_base::sort::StableSort;
 
 /// The most problems of each severity that are listed for one input.
 pub const MAX_PROBLEMS: usize = 50;
@@ -67,4 +68,18 @@ pub fn remove_repeats(problems: &mut Vec<Problem>) {
             problems.push(problem);
         }
     }
+}
+
+/// Removes repeated problems and sorts the rest by file and position, the scenario's file first. A
+/// problem of a whole file comes before those of its lines, and notes come last.
+pub fn sort(problems: &mut Vec<Problem>, shown: &str) {
+    remove_repeats(problems);
+    problems.stable_sort_by_key(|problem| {
+        (
+            is_note(problem),
+            problem.file != shown,
+            problem.file.clone(),
+            problem.span.as_ref().map(|span| span.start),
+        )
+    });
 }

@@ -1,13 +1,13 @@
 //! Extends a finished or unfinished sweep with more values or replicates, reusing its existing
 //! rows.
 
-use crate::error::{Error, refusal};
 use crate::execution::stored;
 use crate::execution::stored::points_of;
 use crate::final_tables::sweep;
-use crate::folder::{ExistingRows, Folder, Manifest, POINTS, Rows, State};
-use crate::plan::{EXPERIMENT, Overrides, Plan, Replicates, Schedule, Shard};
-use folkmoot_model::input::Limit;
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{ExistingRows, Folder, Manifest, POINTS, Rows, State};
+use folkmoot_runs::plan::{EXPERIMENT, Overrides, Plan, Replicates, Schedule, Shard};
+use folkmoot_scenario_file::input::Limit;
 use std::collections::BTreeSet;
 
 /// The hint for a folder whose results cannot be resumed or extended.

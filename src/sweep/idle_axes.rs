@@ -4,11 +4,11 @@
 use super::notices::invalid_disputes;
 use crate::execution::run_loop::RunOptions;
 use crate::final_tables::sweep::SweepSummary;
-use crate::plan::{AxisPairs, EXPERIMENT, Plan, Point};
-use crate::power_balance::DisputeMetrics;
-use crate::runs::{MODEL_VERSION, Status, Worker};
+use folkmoot_analysis::power::DisputeMetrics;
 use folkmoot_base::format::{count_of, list};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::plan::{AxisPairs, EXPERIMENT, Plan, Point};
+use folkmoot_runs::{MODEL_VERSION, Status, Worker};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Sweeps: run a scenario over many lever settings and worlds.
+//! Fills a result folder: with the runs of one scenario (`execution`), or with those of a sweep over
+//! many lever settings and worlds. `final_tables` turns the finished rows into tables and plots.
 //!
 //! ```text
 //!   plan -> jobs (replicate by replicate, each at every point) -> pool -> rows -> tables and plots
@@ -9,7 +10,9 @@
 //! machines. `idle_axes` and `notices` warn of results that could mislead. `origin` rebuilds the
 //! plan of an existing folder, and `verify` checks its rows by running them again.
 
+pub mod execution;
 mod extend;
+pub mod final_tables;
 pub mod idle_axes;
 mod line_reader;
 mod merge;
@@ -24,4 +27,4 @@ pub mod verify;
 pub use pilot_runs::{ENOUGH, Probe, probe};
 pub use runner::{SweepRequest, SweepResults, sweep};
 pub use shards::{Parts, ensure_shards_of_current_model, refuse_other_numbers};
-pub use vary::{NOTICE_DAYS, QUORUM_PERCENTAGES, WINDOW_DAYS};
+pub use vary::{NOTICE_DAYS, QUORUM_PERCENTAGES, WINDOW_DAYS, vary};

@@ -1,7 +1,7 @@
 //! Reads a table line by line, opening its file only for each chunk: a process may not be able to
 //! keep a thousand shards open.
 
-use crate::error::{Error, refusal};
+use folkmoot_runs::error::{Error, refusal};
 use std::fs::File;
 use std::io::{self, BufRead, Read, Seek, SeekFrom};
 use std::path::PathBuf;

@@ -12,13 +12,13 @@
 
 use super::Parts;
 use super::line_reader::LineReader;
-use crate::error::{Error, refusal};
 use crate::execution::run_loop::{Progress, RunContext};
-use crate::folder::{Entries, Layout, RAW, RUNS, Rows, raw_header};
-use crate::plan::round::Round;
-use crate::plan::{Job, Schedule};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{Entries, Layout, RAW, RUNS, Rows, raw_header};
+use folkmoot_runs::plan::round::Round;
+use folkmoot_runs::plan::{Job, Schedule};
 
-use crate::runs::variants::Halt;
+use folkmoot_runs::variants::Halt;
 use rayon::prelude::*;
 use std::ops::Range;
 use std::path::Path;

@@ -1,14 +1,14 @@
 //! What a sweep's report takes from beyond its own runs: files with other habits, missing sides,
 //! overloaded teams, and steps that are hardly ever reached.
 
-use crate::facts::carried_values;
 use crate::final_tables::sweep::SweepSummary;
-use crate::plan::{AxisHead, Caveat, Plan, path_of};
-use crate::power_balance::{DisputeMetrics, explain_missing_lead};
-use crate::runs::{Status, Worker};
+use folkmoot_analysis::fit::carried_values;
+use folkmoot_analysis::power::{DisputeMetrics, explain_missing_lead};
 use folkmoot_base::format::{count_of, distinct, list, trimmed};
-use folkmoot_model::metrics::{StageTotals, id};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{StageTotals, id};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::plan::{AxisHead, Caveat, Plan, path_of};
+use folkmoot_runs::{Status, Worker};
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;

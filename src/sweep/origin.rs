@@ -2,12 +2,12 @@
 
 pub use crate::execution::stored::{each_line, points_of};
 
-use crate::error::{Error, refusal};
 use crate::execution::stored;
 use crate::final_tables::sweep;
-use crate::folder::{Layout, Manifest};
-use crate::plan::{EXPERIMENT, Overrides, Plan, SCENARIO};
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_engine::scenario::{Problems, Scenario};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{Layout, Manifest};
+use folkmoot_runs::plan::{EXPERIMENT, Overrides, Plan, SCENARIO};
 use std::path::{Path, PathBuf};
 
 /// A result folder, with the plan from which its runs can be simulated again.

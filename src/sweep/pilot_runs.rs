@@ -2,11 +2,11 @@
 
 use crate::execution::worker_cache::WorkerCache;
 use crate::final_tables::sweep;
-use crate::folder::{Statistics, columns_of_sweep};
-use crate::plan::{Job, Plan, Point};
-use crate::power_balance::DisputeMetrics;
-use crate::runs::{Status, Stopwatch};
-use folkmoot_model::metrics::Column;
+use folkmoot_analysis::power::DisputeMetrics;
+use folkmoot_engine::metrics::Column;
+use folkmoot_runs::folder::{Statistics, columns_of_sweep};
+use folkmoot_runs::plan::{Job, Plan, Point};
+use folkmoot_runs::{Status, Stopwatch};
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
@@ -122,7 +122,7 @@ fn summary_size(plan: &Plan, point: &Point, runs: &[Vec<Option<f64>>]) -> usize 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::scenario::Scenario;
+    use folkmoot_engine::scenario::Scenario;
 
     #[test]
     fn no_run_is_tried_after_one_that_ran_out_of_time() {

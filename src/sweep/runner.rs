@@ -4,21 +4,21 @@
 use super::Parts;
 use super::extend::{OVERWRITE_HINT, extend};
 use super::merge::merge;
-use crate::error::{Error, refusal};
 use crate::execution::run_loop::{Completion, Progress, RunContext, RunOptions, conclude, run_all};
 use crate::execution::stored;
 use crate::execution::worker_cache::WorkerCache;
-use crate::facts::WatchedRuns;
 use crate::final_tables::sweep::{self, SweepSummary};
-use crate::folder::{
+use folkmoot_analysis::fit::WatchedRuns;
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{
     COLUMNS, Counts, ExistingRows, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote,
     add_parquet, axes_for, columns_of_sweep, forms, refuse_format, refuse_missing_raw,
     write_parquet,
 };
-use crate::plan::{Plan, Schedule, Shard};
-use crate::runs::variants::Halt;
-use crate::runs::{Identity, Pool, Stopwatch};
-use folkmoot_model::input::Limit;
+use folkmoot_runs::plan::{Plan, Schedule, Shard};
+use folkmoot_runs::variants::Halt;
+use folkmoot_runs::{Identity, Pool, Stopwatch};
+use folkmoot_scenario_file::input::Limit;
 use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
 
@@ -163,8 +163,8 @@ fn finish_sweep_in_folder(
 /// Returns the file name and content of the folder's copies of the experiment and the scenario.
 fn input_copies(plan: &Plan) -> [(&'static str, &[u8]); 2] {
     [
-        (crate::plan::EXPERIMENT, plan.copies[0].as_bytes()),
-        (crate::plan::SCENARIO, plan.copies[1].as_bytes()),
+        (folkmoot_runs::plan::EXPERIMENT, plan.copies[0].as_bytes()),
+        (folkmoot_runs::plan::SCENARIO, plan.copies[1].as_bytes()),
     ]
 }
 

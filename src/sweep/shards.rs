@@ -1,12 +1,12 @@
 //! Checks that a sweep's shard folders are all present, finished and from the same sweep.
 
 use super::origin;
-use crate::error::{Error, refusal};
 use crate::execution::stored;
-use crate::folder::{Manifest, SHARDS, State};
-use crate::plan::{EXPERIMENT, Plan, Shard};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::quoted;
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{Manifest, SHARDS, State};
+use folkmoot_runs::plan::{EXPERIMENT, Plan, Shard};
 use rayon::prelude::*;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -262,7 +262,7 @@ pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
 fn list_folder(folder: &Path) -> Result<Vec<DirEntry>, Error> {
     let entries = std::fs::read_dir(folder).and_then(Iterator::collect);
     let mut entries: Vec<DirEntry> = entries.map_err(Error::io("read the folder", folder))?;
-    entries.retain(|entry| !crate::folder::is_litter(entry.file_name()));
+    entries.retain(|entry| !folkmoot_runs::folder::is_litter(entry.file_name()));
     Ok(entries)
 }
 

@@ -1,13 +1,13 @@
 //! Verifies a result folder: checks its files against the manifest's hashes and recomputes rows.
 
 use super::origin::{Origin, each_line};
-use crate::error::Error;
 use crate::execution::worker_cache::WorkerCache;
-use crate::folder::RUNS;
-use crate::folder::table::cells;
-use crate::plan::Job;
-use crate::runs::{Pool, Run, Status};
 use folkmoot_base::random::Key;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::RUNS;
+use folkmoot_runs::folder::table::cells;
+use folkmoot_runs::plan::Job;
+use folkmoot_runs::{Pool, Run, Status};
 use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::atomic::AtomicBool;
 

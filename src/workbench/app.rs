@@ -8,7 +8,7 @@ use crate::results;
 use crate::session::Session;
 use crate::start::{Answers, scenario_text};
 use crate::take_home::{Presenter, Setup};
-use folkmoot_study::facts::Counter;
+use folkmoot_analysis::fit::Counter;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::sync::atomic::AtomicBool;

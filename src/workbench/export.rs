@@ -4,7 +4,7 @@ use crate::rejection::Rejection;
 use crate::results::{TRIALS_BEFORE_CHECK, trials_csv};
 use crate::session::{Pair, Session};
 use crate::take_home::{Extent, Page, Preparation, Setup, Shell, check_size};
-use folkmoot_model::story::constitution::{chapters, render_markdown};
+use folkmoot_explain::constitution::{chapters, render_markdown};
 
 /// What the user can download.
 #[derive(Clone, Copy, serde::Deserialize)]

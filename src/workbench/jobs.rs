@@ -4,10 +4,10 @@ use crate::edit::{apply, quoted};
 use crate::editor;
 use crate::rejection::Rejection;
 use crate::session::{Pair, Session, Side};
-use folkmoot_model::scenario::{Scenario, portable};
-use folkmoot_study::brief::page::report::MAX_NAME_LENGTH;
-use folkmoot_study::command_line::with_seed;
-use folkmoot_study::stress::{Goal, SearchOptions};
+use folkmoot_analysis::report::brief::page::report::MAX_NAME_LENGTH;
+use folkmoot_analysis::stress::{Goal, SearchOptions};
+use folkmoot_engine::scenario::{Scenario, portable};
+use folkmoot_runs::command_line::with_seed;
 use serde_json::{Value, json};
 
 /// A long search that the page can start.

@@ -21,6 +21,7 @@
 //! - `results`: the right half, which compares the sides on common random numbers.
 //! - `start`: turns the answers on the start page into a scenario.
 //! - `take_home`: saves a meeting as one HTML file.
+//! - `page`: the scripts and styles, which only lay out what the other modules supply.
 //! - `browser`: the host for a page without a server.
 //! - `jobs` and `export`: the inputs of long searches, and the downloads.
 //!
@@ -37,6 +38,7 @@ pub mod editor;
 pub mod export;
 pub mod jobs;
 pub mod opened_folder;
+pub mod page_files;
 pub mod rejection;
 pub mod results;
 pub mod roles;

@@ -2,7 +2,7 @@
 //! it.
 
 use crate::edit::Tree;
-use folkmoot_model::scenario::{Document, Problems};
+use folkmoot_engine::scenario::{Document, Problems};
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::time::SystemTime;

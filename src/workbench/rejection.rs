@@ -1,9 +1,9 @@
 //! Why a request of the page was not carried out.
 
+use folkmoot_analysis::stress::Halt;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Problems;
-use folkmoot_study::error::Error;
-use folkmoot_study::stress::Halt;
+use folkmoot_engine::scenario::Problems;
+use folkmoot_runs::error::Error;
 
 /// Why a request is rejected.
 #[derive(Clone, Copy, Debug)]

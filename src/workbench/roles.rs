@@ -1,14 +1,14 @@
 //! Who is who in a scenario: its funders, its committee, and what to call them in a sentence.
 
 use crate::edit::Tree;
+use folkmoot_analysis::report::brief::page::numbers::duration_words;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Stage, route};
 use folkmoot_base::units::{Money, StageId};
 use folkmoot_base::{format, text};
-use folkmoot_model::scenario::{Body, Change, Effect, Group, Kind, Scenario};
-use folkmoot_model::story::authority::{self, AuthorityTable};
-use folkmoot_model::story::words::has_proper_name;
-use folkmoot_study::brief::page::numbers::duration_words;
+use folkmoot_engine::scenario::{Body, Change, Effect, Group, Kind, Scenario};
+use folkmoot_explain::authority::{self, AuthorityTable};
+use folkmoot_explain::words::has_proper_name;
 
 /// A stage, and the body that decides it.
 pub type Step<'s> = (&'s Stage, &'s Body);

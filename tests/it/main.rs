@@ -2,15 +2,19 @@
 
 #![allow(unreachable_pub, reason = "nothing leaves a test binary")]
 
+mod analysis;
 mod base;
 mod cli;
 mod compatibility;
 mod engine;
-mod model;
-mod parser;
+mod explain;
+#[cfg(feature = "plots")]
+mod plots;
 mod project;
 mod records;
-mod study;
+mod runs;
+mod scenario_file;
 mod support;
+mod sweep;
 mod validate;
 mod workbench;

@@ -7,8 +7,8 @@ use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::rules::{Asks, route};
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::scenario::{Body, BodyKind, InsidersFile, Kind, Pays, Scenario};
-use folkmoot_model::story::words::count;
+use folkmoot_engine::scenario::{Body, BodyKind, InsidersFile, Kind, Pays, Scenario};
+use folkmoot_explain::words::count;
 
 /// Drafts a payment delay, and vetoes, approvals and referrals for each suitable body. Cells,
 /// bodies held by the insiders in `ring` and bodies that only apply for money are left out.

@@ -1,11 +1,11 @@
 //! A change of the rules, and helpers shared by the modules that draft changes.
 
-use crate::runs::variants::Variant;
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
-use folkmoot_model::drafting;
-use folkmoot_model::scenario::{Body, InsidersFile, Kind, NONE, Scenario};
+use folkmoot_engine::scenario::{Body, InsidersFile, Kind, NONE, Scenario};
+use folkmoot_explain::drafting;
+use folkmoot_runs::variants::Variant;
 use serde::Serialize;
 
 /// A change of the rules.

@@ -5,19 +5,19 @@
 use super::amendment::{ALTERNATIVE_RULE_EDITS, Amendment, moved_limit};
 use super::two_digits;
 use super::{added_stages, controls, identity_checks};
-use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_base::units::Money;
 use folkmoot_base::units::Ticks;
-use folkmoot_model::attack::amend::key_label;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{
     AdversaryFile, BodyKind, InsidersFile, Kind, Length, NONE, Pays, Scenario, knobs,
 };
-use folkmoot_model::story::words::list;
+use folkmoot_explain::words::list;
+use folkmoot_runs::variants::Variant;
+use folkmoot_scenario_file::attack::amend::key_label;
 
 /// Which changes are drafted.
 #[derive(Clone, Copy, PartialEq, Eq)]

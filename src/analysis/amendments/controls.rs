@@ -7,17 +7,17 @@ pub(crate) use rolling_totals::{BodyTotal, RollingTotals};
 
 use super::amendment::{Amendment, is_held_by};
 use super::{two_digits, two_digits_down, two_digits_up};
-use crate::requests::demand::HonestDemand;
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, route};
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::control::bands;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{
+use folkmoot_engine::control::bands;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{
     BodyKind, InsidersFile, Kind, Limit, NONE, Pays, Scenario, Source, Trigger,
 };
-use folkmoot_model::story::words::list;
+use folkmoot_explain::words::list;
+use folkmoot_runs::requests::demand::HonestDemand;
 
 /// Limits per period: the days of a period, and the standard deviations by which the limit exceeds
 /// what honest proposals ask for.

@@ -5,7 +5,7 @@ use folkmoot_base::format;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::Curve;
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// Drafts checks of identity and linear weight, wherever many names outweigh one.
 pub(crate) fn draft(scenario: &Scenario) -> Vec<Amendment> {
@@ -53,7 +53,7 @@ fn checks(scenario: &Scenario, body: BodyId) -> [Amendment; 3] {
         )
     };
 
-    let funds = folkmoot_model::engine::Simulation::new(scenario, 0).world().ledger().funds;
+    let funds = folkmoot_engine::engine::Simulation::new(scenario, 0).world().ledger().funds;
     let fee = prices.insider.of(prices.base(funds)).0 / Money::MAJOR;
     let cost = format::money(&scenario.currency, Money(fee * Money::MAJOR));
     let words = format!("a further name in the {who} costs as much as an insider, {cost}");

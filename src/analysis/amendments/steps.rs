@@ -3,9 +3,6 @@
 //! One right can stand in several places: in tiers by amount, and in several kinds of decision. The
 //! searches for remedies, `--vary` and the workbench all ask here, so they move the same steps.
 
-use crate::command_line::Edit;
-use crate::plan::path_of;
-use crate::requests::demand::HonestDemand;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::quorum::Quorum;
@@ -13,9 +10,12 @@ use folkmoot_base::rules::route::{self, Decider, Next};
 use folkmoot_base::rules::{Mechanism, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{SourceId, StageId};
-use folkmoot_model::control::bands;
-use folkmoot_model::control::by_body::funding_groups;
-use folkmoot_model::scenario::{Body, Kind, Pays, Scenario, Source};
+use folkmoot_engine::control::bands;
+use folkmoot_engine::control::by_body::funding_groups;
+use folkmoot_engine::scenario::{Body, Kind, Pays, Scenario, Source};
+use folkmoot_runs::command_line::Edit;
+use folkmoot_runs::plan::path_of;
+use folkmoot_runs::requests::demand::HonestDemand;
 
 /// A stage that can stop some request for money, with a body that decides there.
 #[derive(Clone, Copy)]
@@ -83,7 +83,7 @@ impl QuorumKey {
 }
 
 /// Returns the honest streams of a kind that ask for work, purchases, budgets or refills.
-pub(crate) fn paying_streams<'s>(scenario: &'s Scenario, kind: &Kind) -> Vec<&'s Source> {
+pub fn paying_streams<'s>(scenario: &'s Scenario, kind: &Kind) -> Vec<&'s Source> {
     let mut streams = requests_of(scenario, kind);
     streams.retain(|it| it.pays != Pays::Nothing || it.refills.is_some());
     streams.stable_sort_by(|one, other| daily_money(other).total_cmp(&daily_money(one)));
@@ -100,7 +100,7 @@ fn daily_money(stream: &Source) -> f64 {
 }
 
 /// Returns the kinds of decision that move money, first the one in which most is requested.
-pub(crate) fn money_kinds(scenario: &Scenario) -> Vec<&Kind> {
+pub fn money_kinds(scenario: &Scenario) -> Vec<&Kind> {
     let money = |kind| paying_streams(scenario, kind).into_iter().map(daily_money).sum::<f64>();
 
     let mut kinds: Vec<&Kind> = scenario.kinds.iter().collect();
@@ -194,7 +194,7 @@ pub fn veto_steps(mut steps: Vec<MoneyStep<'_>>) -> Vec<MoneyStep<'_>> {
 
 /// Returns how many members take part in the largest of some steps by their stated turnouts; `None`
 /// if a member has none, and so needs time to read.
-pub(crate) fn n_taking_part(scenario: &Scenario, steps: &[MoneyStep]) -> Option<f64> {
+pub fn n_taking_part(scenario: &Scenario, steps: &[MoneyStep]) -> Option<f64> {
     let mut most = None;
     for step in steps.iter().filter(|step| step.body.elected.is_none()) {
         let mut n_members = 0.0;
@@ -287,7 +287,7 @@ fn vote_key(step_path: &str, quorum: Quorum) -> QuorumKey {
 }
 
 /// Returns the path of a body's meetings, which for a team stand in its cell.
-pub(crate) fn meetings_path(scenario: &Scenario, body: &Body) -> String {
+pub fn meetings_path(scenario: &Scenario, body: &Body) -> String {
     let is_cell = scenario.cells.iter().any(|cell| cell.name == body.name);
     path_of(&[if is_cell { "cells" } else { "bodies" }, &body.name, "meets"])
 }
@@ -315,12 +315,7 @@ pub fn must_go_first(scenario: &Scenario, kind: &Kind, new: NewStep) -> bool {
 
 /// Returns the edits that add some stages, written as TOML, where every request of a kind meets
 /// them.
-pub(crate) fn add_step(
-    scenario: &Scenario,
-    kind: &Kind,
-    stages: &[String],
-    new: NewStep,
-) -> Vec<Edit> {
+pub fn add_step(scenario: &Scenario, kind: &Kind, stages: &[String], new: NewStep) -> Vec<Edit> {
     if !stages.is_empty() && must_go_first(scenario, kind, new) {
         return Vec::from_iter(prepended(scenario, kind, stages));
     }
@@ -328,7 +323,7 @@ pub(crate) fn add_step(
 }
 
 /// Writes a stage as TOML, from its name and its other keys.
-pub(crate) fn named_stage(name: &str, keys: &str) -> String {
+pub fn named_stage(name: &str, keys: &str) -> String {
     format!("{{ name = \"{name}\", {keys} }}")
 }
 

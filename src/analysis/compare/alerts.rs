@@ -4,15 +4,15 @@
 //! The functions take the rule sets, their names as they stand in a sentence, and the mean of a
 //! metric by rule set and id. With no names, the sentence is about a single scenario.
 
-pub use crate::quantity::failures::{MeanOf, describe_money_running_out};
+pub use folkmoot_runs::quantity::failures::{MeanOf, describe_money_running_out};
 
-use crate::quantity::attack_clause;
-use crate::quantity::failures::{describe_failures, under};
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::CountedPeriod;
-use folkmoot_model::scenario::{Body, Scenario};
-use folkmoot_model::story::blocs::describe_blocs;
+use folkmoot_engine::metrics::CountedPeriod;
+use folkmoot_engine::scenario::{Body, Scenario};
+use folkmoot_explain::blocs::describe_blocs;
+use folkmoot_runs::quantity::attack_clause;
+use folkmoot_runs::quantity::failures::{describe_failures, under};
 
 /// Returns a sentence for each alert that applies, starting with money that runs out.
 /// `include_attack` says whether the runs behind `mean` include the scenario's attack.

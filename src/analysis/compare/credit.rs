@@ -2,13 +2,13 @@
 //! it funds few bad ideas, keeps its money, and needs no funder. `brief`, `compare` and the
 //! workbench all ask here before they call a rule set better.
 
-use crate::quantity::catalogue::Entry;
-use crate::quantity::criterion::Criterion;
-use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
+use folkmoot_engine::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
+use folkmoot_runs::quantity::catalogue::Entry;
+use folkmoot_runs::quantity::criterion::Criterion;
+use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
 
 /// Why a rule set that leads on a criterion is not called better for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]

@@ -4,10 +4,10 @@
 //! meets in March has not. Neither is faster over a year.
 
 use super::{Criterion, LEVEL, significant_increase};
-use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
-use folkmoot_model::metrics::{CountedPeriod, OVERDUE_SHARE};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{CountedPeriod, OVERDUE_SHARE};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::Sample;
 
 /// The metrics that `explains_lead` needs in its samples, besides the criteria.
 pub(crate) const METRICS: [&str; 1] = [OVERDUE_SHARE];

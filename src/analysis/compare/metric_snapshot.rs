@@ -1,12 +1,12 @@
 //! A snapshot of how reports treat every metric: its words, its threshold and its rule of credit.
 
 use super::credit::criterion_like;
-use crate::quantity::criterion::Criterion;
-use crate::quantity::{Quantity, Threshold, headline_metrics};
 use folkmoot_base::format::distinct;
-use folkmoot_model::metrics::Columns;
-use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::scenario::{PRESETS, Scenario};
+use folkmoot_engine::metrics::Columns;
+use folkmoot_engine::metrics::report_scope::ScopeMetric;
+use folkmoot_engine::scenario::{PRESETS, Scenario};
+use folkmoot_runs::quantity::criterion::Criterion;
+use folkmoot_runs::quantity::{Quantity, Threshold, headline_metrics};
 
 const PAID_IN: f64 = 1_000.0;
 

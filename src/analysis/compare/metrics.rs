@@ -2,8 +2,8 @@
 
 use super::finding::{benefit_metrics, headline_metrics, scope_metrics};
 use folkmoot_base::format::distinct;
-use folkmoot_model::metrics::{Column, Columns, Unit, id, waits_by_kind};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{Column, Columns, Unit, id, waits_by_kind};
+use folkmoot_engine::scenario::Scenario;
 
 /// The id of the metric for the median wait until work is done.
 pub(super) const DELIVERY_DELAY: &str = id::DELIVERY_DELAY_MEDIAN_DAYS;

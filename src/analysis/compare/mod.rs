@@ -4,7 +4,7 @@
 //!   samples --> Comparison, honest and under attack --> ComparedRuleSets --> a View of each pair
 //! ```
 //!
-//! Start with `compare`, which runs the rule sets with common random numbers and returns a
+//! Start with `comparison`, which runs the rule sets with common random numbers and returns a
 //! `Comparison`: the paired difference in each metric, for every two rule sets. `metrics` chooses
 //! the default metrics. Three checks then judge each difference:
 //!
@@ -25,11 +25,10 @@
 
 pub mod alerts;
 
-pub mod compare;
+pub mod comparison;
 pub(crate) mod credit;
 pub(crate) mod end_of_run;
 pub mod finding;
-mod labels;
 #[cfg(test)]
 mod metric_snapshot;
 mod metrics;
@@ -41,8 +40,8 @@ mod rule_sets;
 mod significance;
 pub mod view;
 
-pub(crate) use crate::quantity::criterion::{COSTS, Criterion};
 pub use credit::NoCredit;
+pub(crate) use folkmoot_runs::quantity::criterion::{COSTS, Criterion};
 pub use power_balance::measure_power;
 pub(crate) use significance::significant_increase;
 pub use significance::{LEVEL, bounds};

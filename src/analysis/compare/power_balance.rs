@@ -1,8 +1,8 @@
 //! Measures the balance of power of a scenario without a result folder.
 
-use crate::runs::variants::{Evaluator, Halt, Sample};
-use folkmoot_model::metrics::PowerBalance;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::PowerBalance;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::{Evaluator, Halt, Sample};
 use std::sync::atomic::AtomicBool;
 
 /// Simulates the first `replicates` runs and returns their balance of power, as `folkmoot run`

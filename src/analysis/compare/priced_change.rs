@@ -1,14 +1,14 @@
 //! Finds the gains and drawbacks of a change of the rules, as `compare --honest` does.
 
-use super::compare::{CompareRequest, compare};
+use super::comparison::{CompareRequest, compare};
 use super::finding::Findings;
 use super::metrics::families;
 use super::significance::SignificanceTest;
-use crate::command_line::{Edit, edited_without_attack};
-use crate::power_balance::authority::Authority;
-use crate::runs::variants::Halt;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
+use crate::power::authority::Authority;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
+use folkmoot_runs::command_line::{Edit, edited_without_attack};
+use folkmoot_runs::variants::Halt;
 use std::sync::atomic::AtomicBool;
 
 /// A scenario, and the settings of the runs that measure the gains and drawbacks of changes to it.

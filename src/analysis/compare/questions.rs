@@ -1,6 +1,6 @@
 //! The questions behind a brief's assumptions, and the scenario parameters that answer them.
 
-use folkmoot_model::scenario::{Change, Meetings, Scenario};
+use folkmoot_engine::scenario::{Change, Meetings, Scenario};
 
 /// Who would ask a question about an assumption, and could answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]

@@ -1,14 +1,14 @@
 //! Joins the honest and the attacked comparison of some rule sets into the view of each pair.
 
 use super::alerts::{describe_alerts_of, describe_different_attacks};
-use super::compare::Comparison;
+use super::comparison::Comparison;
 use super::finding::{Finding, Role, Theme, attack_clause};
 use super::significance::SignificanceTest;
 use super::view::{Block, USEFUL_WORK, View};
-use crate::command_line::without_attack;
-use crate::error::Error;
-use crate::power_balance::authority_text::Authority;
-use folkmoot_model::scenario::Scenario;
+use crate::power::authority_text::Authority;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::command_line::without_attack;
+use folkmoot_runs::error::Error;
 
 /// Returns the rule sets with nobody dishonest; `None` if there is no attack, or if without it they
 /// are all the same.

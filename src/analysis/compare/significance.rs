@@ -1,10 +1,10 @@
 //! Tells a difference from simulation noise.
 
-use super::compare::{Comparison, Pair};
+use super::comparison::{Comparison, Pair};
 use super::metrics::families;
-use crate::runs::variants::holm_adjusted;
 use folkmoot_base::stats::Paired;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::holm_adjusted;
 
 /// The confidence level of every interval.
 pub const LEVEL: f64 = 0.95;

@@ -7,9 +7,9 @@ pub use super::significance::SignificanceTest;
 
 use super::finding::{Finding, Findings, Role};
 use super::robustness::FirstQuestion;
-use crate::quantity::STANDSTILL;
-use crate::quantity::failures::ENDED_WITHOUT_MONEY;
-use folkmoot_model::metrics::{REQUEST_WAIT, id};
+use folkmoot_engine::metrics::{REQUEST_WAIT, id};
+use folkmoot_runs::quantity::STANDSTILL;
+use folkmoot_runs::quantity::failures::ENDED_WITHOUT_MONEY;
 
 /// The ids of the metrics that a table shows even if they do not differ.
 const ALWAYS_SHOWN: [&str; 3] = [id::SCOPE_WAIT_DAYS, REQUEST_WAIT, USEFUL_WORK];

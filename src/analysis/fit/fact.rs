@@ -1,14 +1,14 @@
 //! One known fact, and whether a simulation agrees with it.
 
 use super::tally::{DAYS_PER_YEAR, Tally};
-use crate::error::{Error, Refusal};
-use crate::power_balance::authority::Authority;
+use crate::power::authority::Authority;
 use folkmoot_base::math::{ln, sqrt};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::{BodyId, Ratio, share_of};
-use folkmoot_model::metrics::habits::{meets_on, objection_stage, vote_stage};
-use folkmoot_model::scenario::{FactsFile, Scenario, nearest_or_all};
+use folkmoot_engine::metrics::habits::{meets_on, objection_stage, vote_stage};
+use folkmoot_engine::scenario::{FactsFile, Scenario, nearest_or_all};
+use folkmoot_runs::error::{Error, Refusal};
 use serde::Serialize;
 
 /// The assumed model error of a count or a wait, in logarithms. No number of cases removes it.

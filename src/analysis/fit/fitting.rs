@@ -6,12 +6,12 @@ use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, Tally, counted_replicates};
 use super::values::{Movement, are_same};
 use super::words::{self, honest};
-use crate::command_line::{Edit, honest_edits};
-use crate::runs::variants::Halt;
 use crate::stated_ranges::Override;
 use folkmoot_base::format::{count_of, significant};
 use folkmoot_base::math::{exp, ln};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::command_line::{Edit, honest_edits};
+use folkmoot_runs::variants::Halt;
 use serde::Serialize;
 
 /// Beyond this factor, a change in the number of requests makes the money worth a second look.

@@ -45,4 +45,4 @@ pub use words::{Habits, Rate};
 
 pub(crate) use parameters::countable_keys;
 pub(crate) use within_facts::KnownFacts;
-pub(crate) use words::do_facts_confirm_refusals;
+pub use words::do_facts_confirm_refusals;

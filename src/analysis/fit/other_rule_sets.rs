@@ -6,10 +6,10 @@ use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, counted_replicates};
 use super::values::are_same;
 use super::words::honest;
-use crate::command_line::{Edit, honest_edits};
-use crate::runs::variants::{Halt, Variant};
 use folkmoot_base::units::BodyId;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::command_line::{Edit, honest_edits};
+use folkmoot_runs::variants::{Halt, Variant};
 
 /// The fitted values that another rule set takes over from the first.
 #[derive(Default)]

@@ -2,14 +2,14 @@
 
 use super::fact::{Fact, Measure, has_business};
 use super::values::{Movement, NEARLY_ALL, are_same, share_of};
-use crate::command_line::Edit;
 use crate::stated_ranges::{Override, allows};
 use folkmoot_base::format::distinct;
 use folkmoot_base::math::ln;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, GroupId};
-use folkmoot_model::metrics::habits::{objection_stage, vote_stage};
-use folkmoot_model::scenario::{Scenario, Source};
+use folkmoot_engine::metrics::habits::{objection_stage, vote_stage};
+use folkmoot_engine::scenario::{Scenario, Source};
+use folkmoot_runs::command_line::Edit;
 use toml::{Table, Value};
 
 /// The path of a scenario key, split into its segments.

@@ -4,10 +4,10 @@
 use super::fact::{Gap, MAX_ERRORS, Measure};
 use super::parameters::{FittedParameter, Values};
 use super::tally::Counter;
-use crate::command_line::Edit;
-use crate::runs::variants::Halt;
 use folkmoot_base::math::sqrt;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::command_line::Edit;
+use folkmoot_runs::variants::Halt;
 use std::ops::Range;
 
 /// The gap that a close fit must reach once its parameter has begun to move, however loose the fact

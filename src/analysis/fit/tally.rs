@@ -1,12 +1,12 @@
 //! Counts the habits of a scenario over some runs.
 
-use crate::error::Error;
-use crate::runs::variants::Halt;
-use crate::runs::{Pool, Run, Status, Worker, in_order};
 use folkmoot_base::units::share_of;
-use folkmoot_model::metrics::CountedPeriod;
-use folkmoot_model::metrics::habits::HabitCounts;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::CountedPeriod;
+use folkmoot_engine::metrics::habits::HabitCounts;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::variants::Halt;
+use folkmoot_runs::{Pool, Run, Status, Worker, in_order};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -60,7 +60,8 @@ pub struct WatchedRuns {
 }
 
 impl WatchedRuns {
-    pub(crate) fn new(scenario: &Scenario) -> WatchedRuns {
+    /// Starts an empty tally for the runs of a scenario.
+    pub fn new(scenario: &Scenario) -> WatchedRuns {
         // Habits are those of honest runs.
         if scenario.organisation.adversary.is_some() {
             return WatchedRuns::default();
@@ -69,12 +70,12 @@ impl WatchedRuns {
     }
 
     /// Returns the replicates that are worth watching.
-    pub(crate) fn wanted(&self) -> Range<u64> {
+    pub fn wanted(&self) -> Range<u64> {
         0..self.n_wanted
     }
 
     /// Keeps the counts of a run, if it has reached its end and no earlier one is missing.
-    pub(crate) fn add(&mut self, run: &Run, counts: HabitCounts) {
+    pub fn add(&mut self, run: &Run, counts: HabitCounts) {
         // Sums of floats depend on their order. So after a gap, which a time limit or a resumed
         // folder leaves, all further replicates are simulated again.
         if run.status == Status::Ok && run.replicate == self.counts.len() as u64 {

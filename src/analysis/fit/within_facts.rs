@@ -5,9 +5,9 @@ use super::parameters::{FittedParameter, Values};
 use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, counted_replicates};
 use super::words::honest;
-use crate::command_line::{Edit, honest_edits};
-use crate::runs::variants::{Halt, Variant};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::command_line::{Edit, honest_edits};
+use folkmoot_runs::variants::{Halt, Variant};
 use std::ops::Range;
 
 /// The facts with which the first rule set agrees as it is stated. Only these facts filter the sets

@@ -4,20 +4,20 @@
 use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
 use super::tally::{Counter, DAYS_PER_YEAR, Tally, WatchedRuns, counted_replicates};
 use super::workload::Workload;
-use crate::command_line::without_attack;
-use crate::error::Error;
-use crate::power_balance::authority::Authority;
-use crate::power_balance::authority::honest_runs::authority_of;
-use crate::quantity::duration_words;
-use crate::runs::variants::{Evaluator, Halt};
+use crate::power::authority::Authority;
+use crate::power::authority::honest_runs::authority_of;
 use folkmoot_base::format::{count, count_of, list, trimmed, whole_percent, with_noun};
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::{is_plural, verb_ending_after};
 use folkmoot_base::units::BodyId;
-use folkmoot_model::metrics::habits::{objection_stage, vote_stage};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_engine::metrics::habits::{objection_stage, vote_stage};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
+use folkmoot_runs::command_line::without_attack;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::quantity::duration_words;
+use folkmoot_runs::variants::{Evaluator, Halt};
 use serde::Serialize;
 use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
@@ -236,7 +236,7 @@ impl Habits {
 
 /// Returns whether a scenario states how many requests pass or meet an objection, and its runs
 /// agree.
-pub(crate) fn do_facts_confirm_refusals(scenario: &Scenario) -> bool {
+pub fn do_facts_confirm_refusals(scenario: &Scenario) -> bool {
     if scenario.facts.is_empty() || scenario.too_large.is_some() {
         return false;
     }

@@ -3,9 +3,9 @@
 
 use super::tally::Tally;
 use super::words::{odds, requests, yearly};
-use crate::power_balance::authority::{Authority, MIN_NOTABLE_FAILURES};
+use crate::power::authority::{Authority, MIN_NOTABLE_FAILURES};
 use folkmoot_base::units::share_of;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// The simulated requests of one kind, where no fact says how many pass.
 #[derive(Clone, Copy, Debug)]

@@ -4,9 +4,9 @@ use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict};
 use folkmoot_base::units::{SourceId, StageId, Ticks, Weight};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Body, Scenario, split_path};
-use folkmoot_model::world::World;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Body, Scenario, split_path};
+use folkmoot_engine::world::World;
 use std::cmp::Reverse;
 
 /// Returns whether staying away could matter anywhere: a meeting has a quorum, or a vote is held.
@@ -68,10 +68,7 @@ pub(crate) fn fewest_absentees(world: &World, stage: &Stage, row: usize) -> Opti
 
 /// Returns the body whose quorum a path sets, and the fewest absentees who can stop it: all of its
 /// members if it has no quorum. Returns `None` for any other path, and where absence stops nothing.
-pub(crate) fn absentees_under_quorum<'s>(
-    scenario: &'s Scenario,
-    path: &str,
-) -> Option<(&'s Body, u32)> {
+pub fn absentees_under_quorum<'s>(scenario: &'s Scenario, path: &str) -> Option<(&'s Body, u32)> {
     let keys: Vec<&str> = split_path(path).map(|(_, key)| key).collect();
 
     for (source_id, source) in (0..).map(SourceId::at).zip(&scenario.sources) {

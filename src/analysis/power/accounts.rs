@@ -1,10 +1,10 @@
 //! Follows the money of one run, so that a staged dispute can be compared with its calm run.
 
 use folkmoot_base::units::{Money, PartyId, share_of};
-use folkmoot_model::control::bands;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::{Followers, Pays};
-use folkmoot_model::world::World;
+use folkmoot_engine::control::bands;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::{Followers, Pays};
+use folkmoot_engine::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The index of a request's stream and its arrival number there, which are the same under any

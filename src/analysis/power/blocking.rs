@@ -8,11 +8,11 @@ use super::route_game::can_block_by_absence;
 use folkmoot_base::power::{Acts, Compound};
 use folkmoot_base::rules::{self, Asks};
 use folkmoot_base::units::{PartyId, StageId, Weight};
-use folkmoot_model::control::step_seats::StageSeats;
-use folkmoot_model::control::{Procedure, bands, procedures};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::control::step_seats::StageSeats;
+use folkmoot_engine::control::{Procedure, bands, procedures};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 

@@ -12,13 +12,13 @@ use super::splitting::splitting_edits;
 use super::staging::{
     Ways, full_turnout_edits, stage, turn_to_leave, way_to_leave, ways_to_refuse, ways_to_withdraw,
 };
-use crate::command_line::{Edit, first_error};
-use crate::runs::{Run, Status, Worker};
-use folkmoot_model::agents::Voter;
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, id};
-use folkmoot_model::scenario::{Followers, Scenario};
-use folkmoot_model::world::World;
+use folkmoot_engine::agents::Voter;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::{Columns, id};
+use folkmoot_engine::scenario::{Followers, Scenario};
+use folkmoot_engine::world::World;
+use folkmoot_runs::command_line::{Edit, first_error};
+use folkmoot_runs::{Run, Status, Worker};
 use std::cell::OnceCell;
 use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;

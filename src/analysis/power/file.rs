@@ -2,16 +2,17 @@
 
 use super::authority::Authority;
 use super::{Rights, Side, SideFigures, SidePower};
-use crate::error::Error;
-use crate::folder::columns::OF_SIDES;
-use crate::folder::{Folder, SIDES, cell, column_names, csv_table, table};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::columns::OF_SIDES;
+use folkmoot_runs::folder::{Folder, SIDES, cell, column_names, csv_table, table};
 
 /// What stands between two warnings in one cell.
 const GAP_SEPARATOR: &str = " | ";
 
 impl Rights {
-    pub(crate) fn write(&self, folder: &Folder) -> Result<(), Error> {
+    /// Writes the table of the sides into a result folder.
+    pub fn write(&self, folder: &Folder) -> Result<(), Error> {
         let mut rows: Vec<Vec<String>> = vec![column_names(OF_SIDES).collect()];
         for SidePower { side, by_rule_set } in &self.sides {
             let own = &by_rule_set[0];
@@ -39,7 +40,7 @@ impl Rights {
 
     /// Adds the sides of a result folder to the result of [`Rights::of_rules`] for its scenario. An
     /// older folder without `sides.csv` gives no sides.
-    pub(crate) fn with_stored_sides(
+    pub fn with_stored_sides(
         &self,
         folder: &Folder,
         scenario: &Scenario,

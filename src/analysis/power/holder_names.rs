@@ -12,8 +12,8 @@ use super::sides::{TableRow, largest_row};
 use super::{Side, SideRole};
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::{BodyId, GroupId, PartyId};
-use folkmoot_model::control::by_body::{PowerByBody, money_by_group};
-use folkmoot_model::scenario::{Body, Scenario};
+use folkmoot_engine::control::by_body::{PowerByBody, money_by_group};
+use folkmoot_engine::scenario::{Body, Scenario};
 
 /// A member is shown apart with at least this share of the voting power or of the money, and
 /// `MIN_NAMED_RATIO` times the mean of the others in its body or its table.

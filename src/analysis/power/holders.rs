@@ -3,8 +3,8 @@
 use super::MIN_SHIFT;
 use super::holder_names::{Division, SeatNamer, TEAMS};
 use folkmoot_base::format::{distinct, whole_percent};
-use folkmoot_model::control::by_body::PowerByBody;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::control::by_body::PowerByBody;
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 use std::collections::BTreeSet;
 

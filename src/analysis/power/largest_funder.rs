@@ -4,8 +4,8 @@ use super::sides::{TableRow, largest_row};
 use super::{Side, SideRole};
 use folkmoot_base::format::count;
 use folkmoot_base::units::PartyId;
-use folkmoot_model::control::by_body::{funding_groups, money_by_group};
-use folkmoot_model::scenario::{Group, Scenario};
+use folkmoot_engine::control::by_body::{funding_groups, money_by_group};
+use folkmoot_engine::scenario::{Group, Scenario};
 
 /// The lead funder pays at least this share.
 const MIN_LEAD_SHARE: f64 = 0.25;

@@ -5,11 +5,11 @@ use super::accounts::total_stopped;
 use super::dispute::{Abort, Action, Dispute, NewVoter, Outcome, Replicate, Stager};
 use super::largest_funder::LargestFunder;
 use super::{OtherAims, Side, SideRole};
-use crate::runs::{Run, Status};
 use folkmoot_base::format::distinct;
-use folkmoot_model::agents::Voter;
-use folkmoot_model::metrics::{SideAction, SideMembers, SideMetric, id};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::agents::Voter;
+use folkmoot_engine::metrics::{SideAction, SideMembers, SideMetric, id};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::{Run, Status};
 use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
@@ -167,13 +167,13 @@ impl<'s> DisputeMetrics<'s> {
     }
 
     /// Limits the time of each staged run.
-    pub(crate) fn with_limit(mut self, time_limit: Option<Duration>) -> DisputeMetrics<'s> {
+    pub fn with_limit(mut self, time_limit: Option<Duration>) -> DisputeMetrics<'s> {
         self.stager.time_limit = time_limit;
         self
     }
 
     /// Returns how many further runs a replicate takes at most.
-    pub(crate) fn n_runs(&self) -> usize {
+    pub fn n_runs(&self) -> usize {
         let n_calm = usize::from(!self.disputes.is_empty());
         let n_other = usize::from(self.other_aims.is_some());
         n_calm + n_other + self.disputes.iter().map(|it| it.dispute.n_runs()).sum::<usize>()

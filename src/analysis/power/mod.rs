@@ -28,7 +28,7 @@
 //!
 #![doc = include_str!("disputes.md")]
 
-pub(crate) mod absence;
+pub mod absence;
 mod accounts;
 pub mod authority;
 pub mod authority_text;
@@ -50,7 +50,7 @@ pub(crate) mod route_game;
 pub mod row_games;
 mod runner;
 mod side_lines;
-mod side_measures;
+pub mod side_measures;
 mod sides;
 mod splitting;
 mod staging;
@@ -70,22 +70,22 @@ pub use point_runs::{DisputeMeans, absentees_who_stop};
 pub use replicate_count::ReplicateCount;
 pub use runner::DisputeRunner;
 pub use side_lines::{describe_time_to_decide, leaving_verb};
-pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
-pub(crate) use side_measures::{SideMeasure, side_measures};
+pub use side_lines::{differ_in_time_to_retract, exit_caveats};
+pub use side_measures::{SideMeasure, side_measures};
 pub use sweep_sides::describe_other_cases;
-pub(crate) use sweep_sides::{describe_sides, sweep_metrics};
+pub use sweep_sides::{describe_sides, sweep_metrics};
 
 pub use sides::{Side, SideRole};
 pub use staging::leaving_edit;
-pub(crate) use staging::longest_notice_in_run;
+pub use staging::longest_notice_in_run;
 pub use step_counts::counts_of_step;
 pub use voting_power::VotingPower;
 pub use working::{StoppedRow, describe_blocked_budgets};
-pub(crate) use working::{TakingPart, describe_taking_part_in};
+pub use working::{TakingPart, describe_taking_part_in};
 
-use crate::runs::variants::Halt;
 use folkmoot_base::format::distinct;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::Halt;
 use serde::Serialize;
 
 /// A smaller share of the voting power, or a smaller shift of one, is not reported.

@@ -7,11 +7,11 @@
 use super::Side;
 use super::sides::deciding_body_ids;
 use super::staging::{group_edit, stage};
-use crate::command_line::Edit;
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::units::{BodyId, GroupId};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Body, Followers, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Body, Followers, Scenario};
+use folkmoot_runs::command_line::Edit;
 
 const OPEN_CAVEAT: &str = "What a side can stop is a mean over elections: \
     it can be far less while none of its members holds an office that decides.";

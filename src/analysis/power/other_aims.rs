@@ -6,8 +6,8 @@
 
 use super::staging::group_edit;
 use super::{Side, SideRole};
-use crate::command_line::{Edit, first_error, honest_edits};
-use folkmoot_model::scenario::{Pays, Scenario};
+use folkmoot_engine::scenario::{Pays, Scenario};
+use folkmoot_runs::command_line::{Edit, first_error, honest_edits};
 
 /// How far the others' aims move, on the scale of `ideal`.
 const OTHER_PRIORITIES: f64 = 1.0;

@@ -4,16 +4,16 @@ use super::absence::absentees_under_quorum;
 use super::accounts::{Accounts, RowId};
 use super::dispute::{Abort, Replicate};
 use super::{DisputeMetrics, DisputeRunner};
-use crate::runs::variants::Halt;
-use crate::runs::{Pool, Worker};
 use folkmoot_base::format::count_of;
 use folkmoot_base::units::BodyId;
-use folkmoot_model::metrics::SideAction;
+use folkmoot_engine::metrics::SideAction;
+use folkmoot_runs::variants::Halt;
+use folkmoot_runs::{Pool, Worker};
 
 use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::stats::mean;
-use folkmoot_model::control::bands;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::control::bands;
+use folkmoot_engine::scenario::Scenario;
 
 use std::collections::BTreeMap;
 

@@ -4,7 +4,7 @@
 //! number that the user gives holds for these figures too.
 
 use super::staging::N_DAYS_TO_LEAVE;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// The usual number of replicates of a dispute, which gives a share to within a few points. Large
 /// organisations and long runs get fewer, because they are slow and vary less.
@@ -35,7 +35,7 @@ impl ReplicateCount {
     }
 
     /// Returns the number of replicates in which the disputes of a rule set are staged.
-    pub(crate) fn of_disputes(self, scenario: &Scenario) -> u64 {
+    pub fn of_disputes(self, scenario: &Scenario) -> u64 {
         let n_members: u32 = scenario.groups.iter().map(|group| group.count).sum();
         let usual = if scenario.clock.days(scenario.horizon) > MAX_DAYS_IF_SHORT {
             N_REPLICATES_IF_LONG

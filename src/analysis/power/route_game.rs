@@ -7,7 +7,7 @@ use folkmoot_base::power::{Acts, Compound};
 use folkmoot_base::rules::route::{self, Decider, Judge, Next, Route, Stage};
 use folkmoot_base::rules::{Mechanism, Timelock};
 use folkmoot_base::units::{Money, PartyId, StageId, Ticks};
-use folkmoot_model::control::step_seats::StageSeats;
+use folkmoot_engine::control::step_seats::StageSeats;
 
 /// The most stages among which every choice of where to stay away is tried. Further stages are
 /// attended.

@@ -10,9 +10,9 @@ use folkmoot_base::power::Seat;
 use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, PartyId, StageId};
-use folkmoot_model::control::step_seats::{StageSeats, body_name, group_of_seat, members};
-use folkmoot_model::story::authority::Row;
-use folkmoot_model::story::authority::row_way::{RowWay, StreamWay};
+use folkmoot_engine::control::step_seats::{StageSeats, body_name, group_of_seat, members};
+use folkmoot_explain::authority::Row;
+use folkmoot_explain::authority::row_way::{RowWay, StreamWay};
 
 /// What some members can do about the requests of one row, where their standing is highest.
 #[derive(Clone, Copy, PartialEq)]

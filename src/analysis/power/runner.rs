@@ -7,12 +7,12 @@ use super::dispute::{
 use super::staging::N_DAYS_TO_LEAVE;
 use super::working::mean_rows;
 use super::{ReplicateCount, Side, SideFigures};
-use crate::folder::summary::LEVEL;
-use crate::runs::Pool;
-use crate::runs::variants::Halt;
 use folkmoot_base::format::count_of;
 use folkmoot_base::stats::{mean, sd, student_quantile};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Pool;
+use folkmoot_runs::folder::summary::LEVEL;
+use folkmoot_runs::variants::Halt;
 use std::sync::atomic::AtomicBool;
 
 /// Full turnout is reported if it adds this share of the spending.
@@ -266,7 +266,7 @@ fn margin(values: &[Option<f64>], n_turns: usize) -> Option<f64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::power_balance::SideRole;
+    use crate::power::SideRole;
     use std::time::Duration;
 
     #[test]

@@ -3,11 +3,11 @@
 use super::authority::Authority;
 use super::staging::days_to_decide;
 use super::{Rights, SidePower, SideRole};
-use crate::quantity::duration_words;
 use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::duration_words;
 
 const MAX_SIDES_IN_SENTENCE: usize = 2;
 
@@ -18,7 +18,7 @@ const RETRACTION_CAVEAT: &str =
 const DUES_CAVEAT: &str = "The sum includes dues that are no longer paid.";
 
 /// Returns what a reader must know about the terms of exit of a rule set, beside the present ones.
-pub(crate) fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static str> {
+pub fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static str> {
     let [old, new] = [present, other].map(|set| &set.organisation.exit);
     let has_dues = other.groups.iter().any(|group| group.dues.is_some());
 
@@ -41,7 +41,7 @@ pub(crate) fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static
 
 /// Returns whether both rule sets let a member withdraw a notice to leave, but not for equally
 /// long.
-pub(crate) fn differ_in_time_to_retract(sets: [&Scenario; 2]) -> bool {
+pub fn differ_in_time_to_retract(sets: [&Scenario; 2]) -> bool {
     let [one, other] = sets.map(|set| &set.organisation.exit.notice);
     one.length != other.length && one.retractable && other.retractable
 }

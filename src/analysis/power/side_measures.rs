@@ -5,15 +5,16 @@ use super::dispute::Action;
 use super::metrics::{DisputeMetric, Figure};
 use super::sides::is_stop_share_settled;
 use super::{Side, SideRole, leaving_verb};
-use folkmoot_model::metrics::SideAction;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::SideAction;
+use folkmoot_engine::scenario::Scenario;
 
 /// The most points whose rules are compared with each other, which seats the members of each.
 const MAX_COMPARED_POINTS: usize = 60;
 
 /// What a report on a sweep says of one measure of a side.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct SideMeasure {
+pub struct SideMeasure {
+    /// The id of the measure's metric.
     pub id: String,
     /// The measure's name, with the side as people call it; `None` if the metric's own name serves.
     pub label: Option<String>,
@@ -98,7 +99,7 @@ impl MeasuredSide {
 }
 
 /// Describes the measures of a dispute among some ids, in their order.
-pub(crate) fn side_measures(sets: &[&Scenario], ids: &[&String]) -> Vec<SideMeasure> {
+pub fn side_measures(sets: &[&Scenario], ids: &[&String]) -> Vec<SideMeasure> {
     let all = MeasuredSide::all_of(sets, ids);
     let can_compare =
         sets.len() <= MAX_COMPARED_POINTS && sets.iter().all(|set| set.too_large.is_none());

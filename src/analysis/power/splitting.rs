@@ -1,13 +1,13 @@
 //! The cheap reply to a right that begins at an amount: to keep every request within that amount.
 
 use super::{MIN_SHIFT, Side, SideFigures, SideRole};
-use crate::command_line::Edit;
-use crate::plan::path_of;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route;
 use folkmoot_base::units::{Money, StageId};
-use folkmoot_model::control::bands;
-use folkmoot_model::scenario::{Pays, Scenario, Source};
+use folkmoot_engine::control::bands;
+use folkmoot_engine::scenario::{Pays, Scenario, Source};
+use folkmoot_runs::command_line::Edit;
+use folkmoot_runs::plan::path_of;
 
 /// Splitting adds requests to a stream only until it has so many in a run. Beyond that, the stream
 /// asks for less money than before, which keeps the runs short.

@@ -2,14 +2,14 @@
 
 use super::Side;
 use super::offices::ContestedOffices;
-use crate::plan::group_path;
+use folkmoot_runs::plan::group_path;
 
-use crate::command_line::{Edit, honest_edits};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::units::{DAY_MS, StageId, Ticks};
 use folkmoot_base::written::Length;
-use folkmoot_model::scenario::{Followers, Problems, Scenario};
+use folkmoot_engine::scenario::{Followers, Problems, Scenario};
+use folkmoot_runs::command_line::{Edit, honest_edits};
 
 /// A level of satisfaction that no member falls to.
 const NEVER_REACHED: &str = "-99";
@@ -128,7 +128,7 @@ pub(super) fn days_to_decide(scenario: &Scenario) -> f64 {
 
 /// Returns the longest notice, in days, that ends within the run on whichever day funders decide to
 /// leave.
-pub(crate) fn longest_notice_in_run(scenario: &Scenario) -> f64 {
+pub fn longest_notice_in_run(scenario: &Scenario) -> f64 {
     let last_day = days_to_decide(scenario) * (1.0 - 0.5 / f64::from(N_DAYS_TO_LEAVE));
     scenario.clock.days(scenario.horizon) - last_day - 1.0
 }

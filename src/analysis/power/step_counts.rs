@@ -6,8 +6,8 @@ use folkmoot_base::power::{Acts, Compound, Participants, VotingBody};
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::{Ending, GameForm, Guard, Next, Side, Stage};
 use folkmoot_base::units::{Money, PartyId, SourceId, StageId};
-use folkmoot_model::control::step_seats::StageSeats;
-use folkmoot_model::world::World;
+use folkmoot_engine::control::step_seats::StageSeats;
+use folkmoot_engine::world::World;
 
 /// The largest number of unequally weighted opponents for which every subset is tried. If there are
 /// more, the lightest are assumed to attend.

@@ -6,8 +6,8 @@ use super::side_measures::MeasuredSide;
 use super::sides::group_name;
 use super::{DisputeMetrics, DisputeRunner, Side, SidePower, SideRole};
 use folkmoot_base::format::{count_of, distinct, list, whole_percent};
-use folkmoot_model::metrics::{SideAction, id};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{SideAction, id};
+use folkmoot_engine::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
 const MAX_NAMED_GROUPS: usize = 4;
@@ -37,7 +37,7 @@ impl Side {
 
 /// Returns the metrics of a sweep over some rule sets: those of the roles, and those of the further
 /// lines that a comparison would show. If `is_only_exit` varied, nobody is staged as refusing.
-pub(crate) fn sweep_metrics(sets: &[&Scenario], is_only_exit: bool) -> Vec<String> {
+pub fn sweep_metrics(sets: &[&Scenario], is_only_exit: bool) -> Vec<String> {
     let sides = Side::all_of(sets);
 
     let mut ids = Vec::new();
@@ -113,7 +113,7 @@ pub fn describe_other_cases(
 
 /// Says who is on the sides of the metrics of roles among these. Readers take "funders" for the
 /// large donors, even where every member pays.
-pub(crate) fn describe_sides(scenario: &Scenario, ids: &[&String]) -> Vec<String> {
+pub fn describe_sides(scenario: &Scenario, ids: &[&String]) -> Vec<String> {
     let mut sentences = Vec::new();
     for DisputeMetric { side, .. } in
         ids.iter().filter_map(|id| DisputeMetric::parse(&[scenario], id))

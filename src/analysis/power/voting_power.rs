@@ -7,9 +7,9 @@ use super::holders::{
 use super::{MIN_SHIFT, Side, SideRole};
 use folkmoot_base::format::{list, whole_percent};
 use folkmoot_base::text::{capital, verb_ending_after};
-use folkmoot_model::control::by_body::{PowerByBody, power_by_body};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::control::by_body::{PowerByBody, power_by_body};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 use std::collections::BTreeMap;
 

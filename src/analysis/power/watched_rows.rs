@@ -4,17 +4,17 @@
 
 use super::DisputeRunner;
 
-use crate::command_line::without_attack;
-use crate::runs::variants::Halt;
-use crate::runs::{Pool, Worker};
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, Mechanism, Stage, Verdict};
 use folkmoot_base::units::{BodyId, Money, ProposalId, StageId, Ticks, share_of};
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::metrics::report_scope::ReportScope;
-use folkmoot_model::scenario::{Cell, Pays, Scenario};
-use folkmoot_model::world::World;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::metrics::report_scope::ReportScope;
+use folkmoot_engine::scenario::{Cell, Pays, Scenario};
+use folkmoot_engine::world::World;
+use folkmoot_runs::command_line::without_attack;
+use folkmoot_runs::variants::Halt;
+use folkmoot_runs::{Pool, Worker};
 use std::collections::BTreeMap;
 
 /// The number of runs in which the attack is followed.

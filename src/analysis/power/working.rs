@@ -7,9 +7,9 @@ use folkmoot_base::format::{distinct, list, trimmed, whole_percent};
 use folkmoot_base::rules::{Stage, route};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{BodyId, GroupId};
-use folkmoot_model::control::{CostBand, bands};
-use folkmoot_model::scenario::{Body, Pays, Scenario, Source, has_deadline};
-use folkmoot_model::story::authority::{describe_band, describe_rule};
+use folkmoot_engine::control::{CostBand, bands};
+use folkmoot_engine::scenario::{Body, Pays, Scenario, Source, has_deadline};
+use folkmoot_explain::authority::{describe_band, describe_rule};
 use std::collections::BTreeMap;
 
 /// What a side can stop of some requests, as a mean over the staged disputes. Over all rows, the
@@ -165,7 +165,7 @@ pub fn describe_blocked_budgets(sets: &[&Scenario]) -> Option<&'static str> {
 
 /// The inputs that decide whether the members of a side take part in its steps.
 #[derive(Default)]
-pub(crate) struct TakingPart {
+pub struct TakingPart {
     attendances: Vec<f64>,
     turnouts: Vec<f64>,
     diligences: Vec<f64>,
@@ -269,10 +269,7 @@ impl Side {
 }
 
 /// Words how the members of some bodies take part in their stages, to follow "each member".
-pub(crate) fn describe_taking_part_in(
-    scenario: &Scenario,
-    steps: &[(&Stage, BodyId)],
-) -> Option<String> {
+pub fn describe_taking_part_in(scenario: &Scenario, steps: &[(&Stage, BodyId)]) -> Option<String> {
     let mut inputs = TakingPart::default();
     for (stage, id) in steps {
         inputs.add_body(scenario, stage, *id);

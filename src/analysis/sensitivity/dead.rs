@@ -4,11 +4,11 @@
 //! has nothing to act on: the attention of a group that is never consulted, or a stage whose guard
 //! never holds.
 
-use crate::error::Error;
-use crate::runs::variants::{Variant, first_difference};
-use crate::runs::{Pool, Run, Status, Worker};
-use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::{self, Problems, Scenario, knobs};
+use folkmoot_engine::metrics::Columns;
+use folkmoot_engine::scenario::{self, Problems, Scenario, knobs};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::variants::{Variant, first_difference};
+use folkmoot_runs::{Pool, Run, Status, Worker};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 

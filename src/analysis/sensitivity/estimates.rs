@@ -3,10 +3,10 @@
 use super::indices::Sensitivity;
 use super::reform::Reforms;
 use super::tornado::Tornado;
-use crate::folder::{cell, table};
 use folkmoot_base::stats::Method;
-use folkmoot_model::metrics::{Column, Unit};
-use folkmoot_model::scenario::Parameter;
+use folkmoot_engine::metrics::{Column, Unit};
+use folkmoot_engine::scenario::Parameter;
+use folkmoot_runs::folder::{cell, table};
 
 /// The column names of `sensitivity.csv`.
 const HEADER: [&str; 9] =

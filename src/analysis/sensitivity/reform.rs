@@ -13,13 +13,13 @@
 
 use super::tornado::LEVEL;
 use crate::amendments::{Amendment, single_changes};
-use crate::comparison::finding::Findings;
-use crate::runs::variants::{Evaluator, Halt, Sample};
+use crate::compare::finding::Findings;
 use crate::stress::Rings;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Paired};
-use folkmoot_model::metrics::{Better, Column, id};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{Better, Column, id};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::{Evaluator, Halt, Sample};
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
 

@@ -4,9 +4,9 @@ use super::Plan;
 use super::rows::{Row, is_purchase};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::units::Ratio;
-use folkmoot_model::attack::{Move, Role};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::ring_in_words;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::attack_plan::ring_in_words;
+use folkmoot_scenario_file::attack::{Move, Role};
 
 /// The share of a request from which keeping it is outright theft. Whoever keeps less overcharges
 /// for real work.

@@ -10,9 +10,9 @@ use super::{
     has_changes_or_open_groups,
 };
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::attack::MOVES;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_scenario_file::attack::MOVES;
 use std::collections::BTreeSet;
 
 /// The damage that an attack other than theft must exceed to be reported. Less is within the noise

@@ -6,14 +6,14 @@ use super::rows::{Row, n_members};
 use super::successive_halving::{Search, usual_way};
 use super::{Goal, Halt, Plan, attack_names};
 use crate::amendments::two_digits_up;
-use crate::runs::variants::Variant;
 use folkmoot_base::format::list;
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{self, Kind, quantile};
 use folkmoot_base::units::{Money, Ticks};
-use folkmoot_model::attack::Move;
-use folkmoot_model::scenario::{CaptureConditions, NONE, Scenario};
-use folkmoot_model::story::plan_in_words;
+use folkmoot_engine::scenario::{CaptureConditions, NONE, Scenario};
+use folkmoot_explain::attack_plan::plan_in_words;
+use folkmoot_runs::variants::Variant;
+use folkmoot_scenario_file::attack::Move;
 use serde::Serialize;
 
 /// The confidence level of every interval.

@@ -9,14 +9,14 @@ use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::rules::{Asks, Mechanism, route};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::pace::Pace;
-use folkmoot_model::attack::quit::Quit;
-use folkmoot_model::attack::recruit::Recruit;
-use folkmoot_model::attack::self_deal::SelfDeal;
-use folkmoot_model::attack::take_turns::TakeTurns;
-use folkmoot_model::attack::{Chamber, Move, Pick, Role, Target};
-use folkmoot_model::scenario::{Body, BodyKind, Kind, Scenario};
-use folkmoot_model::world::World;
+use folkmoot_engine::scenario::{Body, BodyKind, Kind, Scenario};
+use folkmoot_engine::world::World;
+use folkmoot_scenario_file::attack::pace::Pace;
+use folkmoot_scenario_file::attack::quit::Quit;
+use folkmoot_scenario_file::attack::recruit::Recruit;
+use folkmoot_scenario_file::attack::self_deal::SelfDeal;
+use folkmoot_scenario_file::attack::take_turns::TakeTurns;
+use folkmoot_scenario_file::attack::{Chamber, Move, Pick, Role, Target};
 
 /// What the members of one group or office can do as insiders at one kind of decision.
 #[derive(Clone)]

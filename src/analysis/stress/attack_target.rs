@@ -3,17 +3,17 @@
 use super::{SearchOptions, two_digits};
 use crate::amendments::controls::sanctions_accused;
 use crate::amendments::two_digits_down;
-use crate::power_balance::absence::has_quorum;
+use crate::power::absence::has_quorum;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money, Ratio, Weight};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::self_deal::SelfDeal;
-use folkmoot_model::attack::{Chamber, Move, Pick, Target};
-use folkmoot_model::scenario::{Body, Kind, Limit, Period, Scenario};
-use folkmoot_model::world::Ledger;
+use folkmoot_engine::scenario::{Body, Kind, Limit, Period, Scenario};
+use folkmoot_engine::world::Ledger;
+use folkmoot_scenario_file::attack::self_deal::SelfDeal;
+use folkmoot_scenario_file::attack::{Chamber, Move, Pick, Target};
 
 /// Returns the number of seats in a body. An unelected body has no more than the bodies from which
 /// its members come.

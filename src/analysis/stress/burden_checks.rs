@@ -6,7 +6,7 @@ use super::remedies::Burden;
 use super::successive_halving::shared_replicates;
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::snake_case;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use std::ops::Range;
 
 /// The runs that show a rule set's burden. Few drafts lie near the edge of the bearable.

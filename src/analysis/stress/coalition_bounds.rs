@@ -5,7 +5,7 @@
 //! when weights are equal and nearly so otherwise.
 
 use super::evolution::Phase;
-use crate::power_balance::absence::fewest_absentees;
+use crate::power::absence::fewest_absentees;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::rules::quorum::least;
@@ -13,9 +13,9 @@ use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict, Weighting};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money, Ratio, SourceId, StageId, Ticks, Weight};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 use serde::Serialize;
 
 /// The cheapest coalitions that force a request through one stage. They are counted at the start of

@@ -9,10 +9,10 @@ use folkmoot_base::rules::{Stage, route};
 use folkmoot_base::units::{
     BodyId, GroupId, KindId, Money, PartyId, ProposalId, Ratio, Tick, Ticks, share_of,
 };
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Ballot, Event, Outcome};
-use folkmoot_model::scenario::{Scenario, overflows};
-use folkmoot_model::world::World;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Ballot, Event, Outcome};
+use folkmoot_engine::scenario::{Scenario, overflows};
+use folkmoot_engine::world::World;
 use serde::{Deserialize, Serialize};
 use std::sync::atomic::{AtomicBool, Ordering};
 

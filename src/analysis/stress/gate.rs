@@ -9,12 +9,12 @@ use super::climb::Bounds;
 use super::plan_evaluator::PlanEvaluator;
 use super::successive_halving::{Objective, Search, select_survivors};
 use super::{Goal, Halt, Plan, SearchOptions};
-use crate::error::{Error, refusal};
 use folkmoot_base::stats::Kind;
 use folkmoot_base::units::{Money, Ratio};
-use folkmoot_model::input;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::scenario::{Document, ambiguity_warnings};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::scenario::{Document, ambiguity_warnings};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_scenario_file::input;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 

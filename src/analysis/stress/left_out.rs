@@ -1,7 +1,7 @@
 //! The plans that a search could not run.
 
 use super::plan_evaluator::under_attack;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 
 /// Plans of one sort that were left out of a search.

@@ -45,6 +45,7 @@ mod lines;
 mod named_races;
 mod obstruction_checks;
 mod own_money;
+mod page;
 mod patience;
 mod plan_evaluator;
 mod plan_parameters;
@@ -62,30 +63,31 @@ pub mod words;
 mod work;
 
 pub use crate::amendments::{Amendment, single_changes, two_digits};
-pub use crate::runs::variants::Halt;
 pub use attack_search::{Step, find_attacks};
 pub use attack_summary::{Attack, Mean};
 pub use coalition_bounds::{Coalition, StageBound, bounds};
 pub use episode::{Episode, Goal};
 pub use evolution::has_changes_or_open_groups;
+pub use folkmoot_runs::variants::Halt;
 pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use left_out::LeftOut;
 pub(crate) use lines::rings::{Ring, Rings};
 pub(crate) use lines::seats::members_of_group;
-pub(crate) use lines::steady_ring::SteadyRing;
+pub use lines::steady_ring::SteadyRing;
 pub use lines::{ComparedRow, LineComparison, bound::Allowance, rings::allowances};
 pub use lines::{TheftBasis, TheftLine};
 pub use obstruction_checks::Obstruction;
+pub use page::stress_html;
 pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};
 pub use remedies::{Burden, Remedies, Remedy};
 pub use remedy_search::remedies;
 pub use rows::Row;
 
-use crate::error::{Error, refusal};
 use folkmoot_base::units::Money;
-use folkmoot_model::attack::Move;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{AdversaryFile as Plan, Scenario};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_scenario_file::attack::Move;
 use serde::Serialize;
 
 /// The goal, limits and effort of a search for attacks.

@@ -7,7 +7,7 @@ use super::successive_halving::{Contender, Objective, Search, select_survivors};
 use super::{Halt, Plan};
 use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::attack::Move;
+use folkmoot_scenario_file::attack::Move;
 
 /// The number of runs of each plan in the first heat. With more than `LARGE_FIELD` plans, each gets
 /// one run.

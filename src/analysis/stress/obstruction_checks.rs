@@ -5,15 +5,15 @@
 //! A veto for everybody ends theft, and lets anybody halt the work or ask a ransom for it.
 
 use super::lines::seats;
-use crate::power_balance::blocking::{can_stop, holders, is_stopped_by_absence};
-use crate::requests::demand::HonestDemand;
+use crate::power::blocking::{can_stop, holders, is_stopped_by_absence};
 use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, share_of};
-use folkmoot_model::control::{Procedure, procedures};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Scenario, Source};
-use folkmoot_model::world::World;
+use folkmoot_engine::control::{Procedure, procedures};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Scenario, Source};
+use folkmoot_engine::world::World;
+use folkmoot_runs::requests::demand::HonestDemand;
 use serde::Serialize;
 use std::cmp::Reverse;
 

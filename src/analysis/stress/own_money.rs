@@ -3,7 +3,7 @@
 
 use folkmoot_base::rules::exit::{Takes, portion};
 use folkmoot_base::units::{Money, PartyId};
-use folkmoot_model::world::World;
+use folkmoot_engine::world::World;
 
 /// Returns what a member could get back of its pledge if nothing were spent.
 pub(super) fn refundable_pledge(world: &World, party: PartyId) -> Money {

@@ -1,10 +1,10 @@
 //! Ends a run of the search once its adversary has given up. Reported figures come from whole runs.
 
 use folkmoot_base::units::Money;
-use folkmoot_model::attack::Move;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
+use folkmoot_scenario_file::attack::Move;
 
 /// How much of a run must be simulated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

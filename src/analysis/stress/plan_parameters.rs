@@ -5,9 +5,9 @@ use super::Plan;
 use crate::amendments::two_digits;
 use folkmoot_base::units::{DAY_MS, Money, Ratio, Ticks};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Move, SearchParameter, self_deal::SelfDeal};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::Ledger;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::Ledger;
+use folkmoot_scenario_file::attack::{Move, SearchParameter, self_deal::SelfDeal};
 
 /// The most decoy proposals per day. A larger flood makes a run many times as slow.
 const MAX_DECOYS_PER_DAY: f64 = 5.0;

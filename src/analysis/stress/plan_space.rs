@@ -24,11 +24,11 @@ use super::{Goal, Plan, SearchOptions};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Body, InsidersFile, Scenario};
+use folkmoot_scenario_file::attack::{
     Move, Role, bribe::Bribe, join::Join, recruit::Recruit, self_deal::SelfDeal,
 };
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Body, InsidersFile, Scenario};
 use several_routes::with_kinds_of;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -5,11 +5,11 @@ use super::lines::TheftLine;
 use super::lines::ring_sizes::{SizeRow, Thieves};
 use super::obstruction_checks::Obstruction;
 use crate::amendments::Amendment;
-use crate::comparison::finding::Findings;
-use crate::power_balance::authority::Authority;
-use crate::runs::variants::Sample;
+use crate::compare::finding::Findings;
+use crate::power::authority::Authority;
 use folkmoot_base::stats::Kind;
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
+use folkmoot_runs::variants::Sample;
 use serde::Serialize;
 
 /// Share of the useful work that a change must keep.

@@ -24,7 +24,7 @@ use crate::amendments::added_stages::appeals;
 use crate::amendments::candidate_changes::{distinct_variants, of_procedure};
 use crate::amendments::steps::{NewStep, add_step};
 use folkmoot_base::format::list;
-use folkmoot_model::scenario::{Kind, NONE, Scenario};
+use folkmoot_engine::scenario::{Kind, NONE, Scenario};
 
 const MAX_DRAFTS: usize = 12;
 

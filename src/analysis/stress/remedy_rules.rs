@@ -22,9 +22,9 @@ use super::{
 };
 use crate::amendments::controls::fits;
 use crate::amendments::identity_checks;
-use crate::runs::variants::Variant;
-use folkmoot_model::control::Silence;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::control::Silence;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::Variant;
 
 const MAX_CHANGES: usize = 2;
 

@@ -13,7 +13,7 @@ use super::{
     Amendment, Halt, Plan, PlanEvaluator, Remedies, Remedy, SearchOptions, TheftLine,
     Vulnerabilities, remedy_drafts, under_attack,
 };
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// The number of runs of each known plan against a draft.
 const N_SCREENING_RUNS: u64 = 6;

@@ -12,10 +12,10 @@ use super::{
     Amendment, Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, Row, SearchOptions,
     Vulnerabilities, rows, two_digits, under_attack,
 };
-use crate::comparison::finding::Findings;
+use crate::compare::finding::Findings;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// The number of held-out runs for a figure that the screen does not show.
 pub(super) const N_BRIEF_RUNS: u64 = 30;

@@ -1,7 +1,7 @@
 //! The rows of a stress report: attacks by how many members must be dishonest.
 
 use super::{Attack, Goal, Plan};
-use folkmoot_model::attack::Move;
+use folkmoot_scenario_file::attack::Move;
 use serde::Serialize;
 
 /// Who must be dishonest for an attack.

@@ -15,8 +15,8 @@ use super::rows::{Row, must_pay_for_itself, n_members};
 use super::{Halt, Plan, SearchOptions};
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::attack::Role;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_scenario_file::attack::Role;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 

@@ -1,8 +1,8 @@
 //! Counts the work of a run, so that the default search takes about as long for every organisation.
 //! The count is the same on every machine.
 
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Scenario, overflows};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Scenario, overflows};
 
 /// The assumed work of a tick, relative to that of a member in a tick (`MEMBER`) and of an event
 /// (`EVENT`).

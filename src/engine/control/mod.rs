@@ -230,7 +230,7 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
 }
 
 /// Returns the procedure of a motion against one member.
-pub(crate) fn motion_against(world: &World, source: SourceId, accused: PartyId) -> Procedure {
+pub fn motion_against(world: &World, source: SourceId, accused: PartyId) -> Procedure {
     ProposalCase::of_motion(world, source).without(accused).analyse_procedure()
 }
 

@@ -1,10 +1,10 @@
 //! Loads a [`Scenario`] from its file, with the tables beside it.
 
 use super::{TABLES, reject_if_too_large};
-use crate::scenario::{Parameter, Problem, Problems, Scenario, edited, load};
-use folkmoot_parser::load::{MemberTables, with_authored_document, with_text};
-use folkmoot_parser::parameters::parameter::parameters;
-use folkmoot_parser::syntax::later_keys::write_identifying_text;
+use crate::scenario::{Parameter, Problem, Problems, Scenario, load};
+use folkmoot_scenario_file::load::{MemberTables, with_authored_document, with_text};
+use folkmoot_scenario_file::parameters::parameter::parameters;
+use folkmoot_scenario_file::syntax::later_keys::write_identifying_text;
 use std::path::Path;
 
 impl Scenario {
@@ -27,22 +27,6 @@ impl Scenario {
         Scenario::load_of_any_size_with_warnings(path.as_ref(), sets).and_then(reject_if_too_large)
     }
 
-    /// Reads a scenario from a file after the edits `(path, value)`, with all [drafting
-    /// errors](crate::drafting) among its warnings. Some errors take trial runs to find, for up to
-    /// some seconds. The last value lists the stages whose turnout could not be tried.
-    ///
-    /// # Errors
-    /// Everything that is wrong with the file or an edit, each with its place.
-    pub fn review(
-        path: &Path,
-        sets: &[(String, String)],
-    ) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
-        let ((scenario, mut warnings, untried), note) =
-            with_text(path, &|text| Scenario::review_text(path, text, sets))?;
-        warnings.extend(note);
-        Ok((scenario, warnings, untried))
-    }
-
     /// Reads a scenario like [`Scenario::load_with`], as if the file at `path` contained `text`.
     ///
     /// # Errors
@@ -53,23 +37,6 @@ impl Scenario {
         sets: &[(String, String)],
     ) -> Result<(Scenario, Vec<Problem>), Problems> {
         parse_at(path, text, sets).and_then(reject_if_too_large)
-    }
-
-    /// Checks a scenario like [`Scenario::review`], as if the file at `path` contained `text`.
-    ///
-    /// # Errors
-    /// Everything that is wrong with the text or an edit, each with its place.
-    pub fn review_text(
-        path: &Path,
-        text: &str,
-        sets: &[(String, String)],
-    ) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
-        let (scenario, mut warnings) = Scenario::load_text(path, text, sets)?;
-        let shown = &path.display().to_string();
-        let document = edited(shown, text, sets)?;
-        let untried = crate::drafting::add_drafting_warnings(&scenario, &document, &mut warnings);
-        load::sort(&mut warnings, shown);
-        Ok((scenario, warnings, untried))
     }
 
     /// Reads a file like [`Scenario::load_with`], but accepts a scenario that exceeds the size

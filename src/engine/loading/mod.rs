@@ -7,8 +7,8 @@ mod files;
 use crate::metrics::{Columns, FamilyAxis, clash};
 use crate::scenario::result_tables::Tables;
 use crate::scenario::{ChangeSet, Problem, Problems, Scenario, Template, load, snapshot_text};
-use folkmoot_parser::load::MemberTables;
-use folkmoot_parser::syntax::later_keys::write_identifying_text;
+use folkmoot_scenario_file::load::MemberTables;
+use folkmoot_scenario_file::syntax::later_keys::write_identifying_text;
 
 const TABLES: Tables = Tables {
     clash_of_group: |before, name| clash(FamilyAxis::Group, before, name),

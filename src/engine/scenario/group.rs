@@ -125,7 +125,7 @@ impl Group {
     }
 
     /// Returns the range of the group's party indices, including those reserved for newcomers.
-    pub(crate) fn parties(&self) -> Range<usize> {
+    pub fn parties(&self) -> Range<usize> {
         self.first.idx()..self.first.idx() + self.n_rows() as usize
     }
 

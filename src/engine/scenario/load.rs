@@ -4,11 +4,10 @@ use super::resolve::resolve_versions;
 use super::result_tables::Tables;
 use super::{Scenario, report, write};
 use crate::problem::{Problem, Problems, Severity};
-use folkmoot_base::sort::StableSort;
-use folkmoot_parser::defaults;
-use folkmoot_parser::file::ScenarioFile;
-use folkmoot_parser::load::{MemberTables, read_scenario};
-use folkmoot_parser::versions::{VersionFiles, freeze};
+use folkmoot_scenario_file::defaults;
+use folkmoot_scenario_file::file::ScenarioFile;
+use folkmoot_scenario_file::load::{MemberTables, read_scenario};
+use folkmoot_scenario_file::versions::{VersionFiles, freeze};
 use std::path::Path;
 
 /// Parses and resolves a scenario text after the edits `sets`, and returns it with its warnings.
@@ -52,7 +51,7 @@ pub(crate) fn parse_with_writer(
     let (mut scenario, found) =
         resolve_versions(&versions, &document, &file, &name, complete, results);
     found.into_iter().for_each(|problem| report::add(&mut problems, problem));
-    sort(&mut problems, shown);
+    report::sort(&mut problems, shown);
     let (errors, warnings): (Vec<_>, Vec<_>) =
         problems.into_iter().partition(|problem| problem.severity == Severity::Error);
     if !errors.is_empty() {
@@ -71,24 +70,10 @@ pub(crate) fn parse_with_writer(
     Ok((scenario, warnings))
 }
 
-/// Removes repeated problems and sorts the rest by file and position, the scenario's file first. A
-/// problem of a whole file comes before those of its lines, and notes come last.
-pub(crate) fn sort(problems: &mut Vec<Problem>, shown: &str) {
-    report::remove_repeats(problems);
-    problems.stable_sort_by_key(|problem| {
-        (
-            report::is_note(problem),
-            problem.file != shown,
-            problem.file.clone(),
-            problem.span.as_ref().map(|span| span.start),
-        )
-    });
-}
-
 #[cfg(test)]
 mod tests {
     use crate::scenario::Scenario;
-    use folkmoot_parser::diagnostics::key_examples::EXAMPLE_VALUES;
+    use folkmoot_scenario_file::diagnostics::key_examples::EXAMPLE_VALUES;
 
     const PLACE: &str = r#"
 schema   = 1

@@ -2,7 +2,7 @@
 //!
 //! This module defines the resolved form: units are converted, names are ids, defaults are filled
 //! in and all checks are done. The file format, its syntax and its errors come from
-//! `folkmoot-parser`.
+//! `folkmoot-scenario-file`.
 //!
 //! Start with `Scenario` in this file, and with `Body`, `Cell`, `Source` and `Kind` below it.
 //! `group` and `organisation` define its other main parts. `load` shows how a text becomes a
@@ -59,7 +59,7 @@ pub use membership::Membership;
 pub use organisation::{Adversary, InsiderOffice, Organisation, Protest};
 pub use outlook::Outlook;
 pub use preset::{PRESETS, Preset};
-pub(crate) use queries::favour_to_small_holders;
+pub use queries::favour_to_small_holders;
 pub use queries::has_deadline;
 pub use resolve::rounded_down;
 pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS, in_bytes, overflows};
@@ -70,27 +70,31 @@ pub use template::Template;
 pub use timing::Timing;
 pub use versions::Versions;
 
-pub use folkmoot_parser::ambiguous_numbers::{has_two_meanings, is_thousands, unambiguous_form};
-pub use folkmoot_parser::diagnostics::error_messages::{did_you_mean, nearest_or_all};
-pub use folkmoot_parser::edits::{ChangeSet, Edits, NONE, split_path};
-pub use folkmoot_parser::file::adversary::{AdversaryFile, InsidersFile};
-pub use folkmoot_parser::file::people::{BenefitsFrom, Repeats, Trust};
-pub use folkmoot_parser::file::token_amount::TokenAmount;
-pub use folkmoot_parser::file::work::Motivation;
-pub use folkmoot_parser::file::{
+pub use folkmoot_scenario_file::ambiguous_numbers::{
+    has_two_meanings, is_thousands, unambiguous_form,
+};
+pub use folkmoot_scenario_file::diagnostics::error_messages::{did_you_mean, nearest_or_all};
+pub use folkmoot_scenario_file::edits::{ChangeSet, Edits, NONE, split_path};
+pub use folkmoot_scenario_file::file::adversary::{AdversaryFile, InsidersFile};
+pub use folkmoot_scenario_file::file::people::{BenefitsFrom, Repeats, Trust};
+pub use folkmoot_scenario_file::file::token_amount::TokenAmount;
+pub use folkmoot_scenario_file::file::work::Motivation;
+pub use folkmoot_scenario_file::file::{
     Bias, DistributionSpec, FactsFile, Hours, Length, MECHANISMS, Number, Positive, Seed, Space,
     Value, ratio_of,
 };
-pub use folkmoot_parser::former_defaults;
-pub use folkmoot_parser::parameters::catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
-pub use folkmoot_parser::parameters::parameter::Parameter;
-pub use folkmoot_parser::parameters::provenance::{Basis, SourcedValue};
-pub use folkmoot_parser::parameters::variations::{METADATA_KEYS, Variation, knobs, places};
-pub use folkmoot_parser::problem::{Problem, Problems, Severity};
-pub use folkmoot_parser::quantity::{Scale, all_shown, number, quantity, shown};
-pub use folkmoot_parser::register::{ColumnChoice, NAMED_TWICE, Register, and_alike, repeated};
-pub use folkmoot_parser::schema::json_schema;
-pub use folkmoot_parser::settings::{
+pub use folkmoot_scenario_file::former_defaults;
+pub use folkmoot_scenario_file::parameters::catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
+pub use folkmoot_scenario_file::parameters::parameter::Parameter;
+pub use folkmoot_scenario_file::parameters::provenance::{Basis, SourcedValue};
+pub use folkmoot_scenario_file::parameters::variations::{METADATA_KEYS, Variation, knobs, places};
+pub use folkmoot_scenario_file::problem::{Problem, Problems, Severity};
+pub use folkmoot_scenario_file::quantity::{Scale, all_shown, number, quantity, shown};
+pub use folkmoot_scenario_file::register::{
+    ColumnChoice, NAMED_TWICE, Register, and_alike, repeated,
+};
+pub use folkmoot_scenario_file::schema::json_schema;
+pub use folkmoot_scenario_file::settings::{
     Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening,
     Costs, Dates, DayOfYear, Dismissal, Dues, Effect, Feelings, Headcount, Identity, Inactivity,
     Income, Incompatibility, Instalments, Lending, Leverage, Limit, Meetings, Movement,
@@ -98,21 +102,21 @@ pub use folkmoot_parser::settings::{
     Recent, Reconvening, Recovery, Sanctions, Schedule, SpecialMeetings, Survey,
     SuspensionProcedure, Training, Tranches, TreasuryPolicy, Trigger, Vigilance, Wallet,
 };
-pub use folkmoot_parser::syntax::ambiguity::ambiguity_warnings;
-pub use folkmoot_parser::syntax::document::{Document, Node, entries};
-pub use folkmoot_parser::syntax::set::{UNCHANGED, edited};
-pub use folkmoot_parser::syntax::write::portable;
-pub use folkmoot_parser::table::{Figure, TableText};
+pub use folkmoot_scenario_file::syntax::ambiguity::ambiguity_warnings;
+pub use folkmoot_scenario_file::syntax::document::{Document, Node, entries};
+pub use folkmoot_scenario_file::syntax::set::{UNCHANGED, edited};
+pub use folkmoot_scenario_file::syntax::write::portable;
+pub use folkmoot_scenario_file::table::{Figure, TableText};
 #[cfg(feature = "files")]
-pub use folkmoot_parser::{input::unreadable, register::PointTable};
-pub use folkmoot_parser::{report, syntax::later_keys::identifying_text};
+pub use folkmoot_scenario_file::{input::unreadable, register::PointTable};
+pub use folkmoot_scenario_file::{report, syntax::later_keys::identifying_text};
 
-use folkmoot_parser::diagnostics::{error_messages, key_examples};
-use folkmoot_parser::file;
-pub use folkmoot_parser::settings::CaseMotion;
-use folkmoot_parser::settings::calendar;
-use folkmoot_parser::syntax::{document, read, write};
-use folkmoot_parser::versions::declared;
+use folkmoot_scenario_file::diagnostics::{error_messages, key_examples};
+use folkmoot_scenario_file::file;
+pub use folkmoot_scenario_file::settings::CaseMotion;
+use folkmoot_scenario_file::settings::calendar;
+use folkmoot_scenario_file::syntax::{document, read, write};
+use folkmoot_scenario_file::versions::declared;
 
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::admission::Admission;

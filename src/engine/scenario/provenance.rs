@@ -5,8 +5,8 @@ use super::{Pays, Problems, Scenario, SourcedValue, Term};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{Judge, Next};
-use folkmoot_parser::load::with_authored_document;
-use folkmoot_parser::parameters::provenance::ResolvedScenario;
+use folkmoot_scenario_file::load::with_authored_document;
+use folkmoot_scenario_file::parameters::provenance::ResolvedScenario;
 use std::path::Path;
 
 impl Scenario {

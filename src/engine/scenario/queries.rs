@@ -7,7 +7,7 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve, Measure};
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Weight};
-use folkmoot_parser::parameters::parameter::parameters;
+use folkmoot_scenario_file::parameters::parameter::parameters;
 
 /// Returns whether members act in a stage on any day until its clock runs out. In such a stage, a
 /// stated [`super::Group::turnout`] says how many take part.
@@ -19,7 +19,7 @@ pub fn has_deadline(stage: &Stage) -> bool {
 
 /// Names the part of a stage's rule by which many small holdings outweigh one large one: quadratic
 /// matching, a square root or a cap; `None` if the rule has none of these.
-pub(crate) fn favour_to_small_holders(stage: &Stage) -> Option<&'static str> {
+pub fn favour_to_small_holders(stage: &Stage) -> Option<&'static str> {
     let weighting = stage.mechanism.weighting();
     match &stage.mechanism {
         Mechanism::Round(round)
@@ -44,7 +44,7 @@ fn is_bare_title(name: &str) -> bool {
 impl Scenario {
     /// Returns whether a stream's motions would suspend, reinstate or dismiss an accused member;
     /// `None` for any other stream.
-    pub(crate) fn case_motion_of(&self, source: SourceId) -> Option<CaseMotion> {
+    pub fn case_motion_of(&self, source: SourceId) -> Option<CaseMotion> {
         self.sources[source.idx()].case_motion
     }
 

@@ -6,7 +6,7 @@ use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::{ChangeSet, Edits, Effect, Scenario, read, write};
 use folkmoot_base::units::{ChangeId, GroupId};
-use folkmoot_parser::versions::freeze;
+use folkmoot_scenario_file::versions::freeze;
 
 /// Returns the text of a scenario in which the changes `begun` have moved their members, those
 /// `in_force` have made their edits, and no change begins. Returns `None` if the scenario has

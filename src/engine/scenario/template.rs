@@ -7,7 +7,7 @@ use super::result_tables::Tables;
 use super::{NONE, Scenario, read};
 use crate::attack::Move;
 use crate::problem::Severity;
-use folkmoot_parser::versions::VersionFiles;
+use folkmoot_scenario_file::versions::VersionFiles;
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 

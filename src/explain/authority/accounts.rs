@@ -1,10 +1,10 @@
 //! The clauses on money that bind a request without being one of its steps.
 
 use super::streams;
-use crate::scenario::{Pays, Scenario, Source};
-use crate::story::constitution::plain;
+use crate::authority::plain;
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::BodyId;
+use folkmoot_engine::scenario::{Pays, Scenario, Source};
 
 /// Money that requests draw on or fill, and that has terms of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,13 +1,14 @@
 //! The line of a body: who sits in it, when it meets, its quorum and its limit.
 
 use super::{Cell, only_in};
-use crate::scenario::{Body, Meetings, Scenario, Schedule};
-use crate::story::constitution::{body_name, body_sentences, plain};
-use crate::story::limit_words::limit_text;
-use crate::story::words::{length, list};
+use crate::authority::plain;
+use crate::constitution::{body_name, body_sentences};
+use crate::limit_words::limit_text;
+use crate::words::{length, list};
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{capital, count, counted, part};
 use folkmoot_base::units::{BodyId, Ticks};
+use folkmoot_engine::scenario::{Body, Meetings, Scenario, Schedule};
 use serde::Serialize;
 
 /// The most groups that a body's line names.

@@ -9,7 +9,7 @@ use folkmoot_base::rules::route::{self, Ending, MainWay, Next, Route, Stage, Ste
 use folkmoot_base::units::{Money, StageId};
 
 /// A route as the requests of one cost meet it.
-pub(in crate::story) struct Course<'r> {
+pub(crate) struct Course<'r> {
     route: &'r Route,
     cost: Money,
     /// The stages of a request that passes each of them.
@@ -18,7 +18,7 @@ pub(in crate::story) struct Course<'r> {
 
 /// A stage on the main way, or on a branch that leads off it.
 #[derive(Clone, Copy)]
-pub(in crate::story) struct Waypoint {
+pub(crate) struct Waypoint {
     pub id: StageId,
     is_optional: bool,
     /// Where a reader expects a request to go next: to the stage that is described next.
@@ -26,29 +26,24 @@ pub(in crate::story) struct Waypoint {
 }
 
 impl Waypoint {
-    pub(in crate::story) fn has_later_stages(self) -> bool {
+    pub(crate) fn has_later_stages(self) -> bool {
         self.onward.stage().is_some()
     }
 }
 
 impl<'r> Course<'r> {
-    pub(in crate::story) fn of(route: &'r Route, cost: Money) -> Course<'r> {
+    pub(crate) fn of(route: &'r Route, cost: Money) -> Course<'r> {
         Course { route, cost, main: waypoints(route::if_all_pass(route, cost), &|_| false) }
     }
 
     /// Returns a stage of the main way; `None` for any other.
-    pub(in crate::story) fn on_main_way(&self, id: StageId) -> Option<Waypoint> {
+    pub(crate) fn on_main_way(&self, id: StageId) -> Option<Waypoint> {
         self.main.iter().copied().find(|waypoint| waypoint.id == id)
     }
 
     /// Returns the stages that a request passes after it leaves `from` by `step`, until it ends,
     /// rejoins the main way, or comes to one of the `known` stages.
-    pub(in crate::story) fn branch(
-        &self,
-        from: Waypoint,
-        step: Step,
-        known: &[StageId],
-    ) -> Vec<Waypoint> {
+    pub(crate) fn branch(&self, from: Waypoint, step: Step, known: &[StageId]) -> Vec<Waypoint> {
         let is_end = |id| known.contains(&id) || self.on_main_way(id).is_some();
         let mut branch = waypoints(MainWay::starting_with(self.route, step, self.cost), &is_end);
         if let Some(last) = branch.last_mut() {
@@ -58,20 +53,20 @@ impl<'r> Course<'r> {
     }
 
     /// Returns where a request goes after an ending, once its revisions are used up.
-    pub(in crate::story) fn after(&self, id: StageId, ending: Ending) -> Step {
+    pub(crate) fn after(&self, id: StageId, ending: Ending) -> Step {
         route::advance(self.route, id, ending, self.cost, u8::MAX)
     }
 
-    pub(in crate::story) fn is_advice(&self, id: StageId) -> bool {
+    pub(crate) fn is_advice(&self, id: StageId) -> bool {
         route::is_advice(self.route, id, self.cost)
     }
 
-    pub(in crate::story) fn decides(&self, id: StageId) -> bool {
+    pub(crate) fn decides(&self, id: StageId) -> bool {
         route::decides(self.route, id, self.cost)
     }
 
     /// Returns whether any members can end a request without its approval.
-    pub(in crate::story) fn can_be_stopped(&self) -> bool {
+    pub(crate) fn can_be_stopped(&self) -> bool {
         let can_stop = |id: StageId| {
             let stage = &self.route[id.idx()];
             let stops = |ending| {
@@ -89,7 +84,7 @@ impl<'r> Course<'r> {
     /// `Continue` then means that the request goes on as the reader expects, and `Accept` that it
     /// passes without the later stages. Any other stage is reached by `Escalate`. An ending that
     /// the stage cannot have is `Reject`.
-    pub(in crate::story) fn respelled(&self, waypoint: Waypoint) -> Stage {
+    pub(crate) fn respelled(&self, waypoint: Waypoint) -> Stage {
         let stage = &self.route[waypoint.id.idx()];
         let respell = |ending: Ending, written: Next| match self.after(waypoint.id, ending) {
             _ if !stage.can_end(ending) => Next::Reject,

@@ -1,12 +1,12 @@
 //! The differences between two rule sets that belong to no cell: exit terms, sanctions, audits,
 //! payments and people.
 
-use crate::scenario::{Scenario, Source};
-use crate::story::constitution::{Redline, redlines_beside_ways};
+use crate::constitution::{Redline, redlines_beside_ways};
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::{capital, counted, exact_part};
 use folkmoot_base::units::Ticks;
 use folkmoot_base::written::Length;
+use folkmoot_engine::scenario::{Scenario, Source};
 use std::borrow::Cow;
 
 pub(super) struct Differences {

@@ -9,6 +9,7 @@ mod accounts;
 mod bodies;
 mod course;
 mod differences;
+pub mod plain;
 pub mod row_way;
 mod rule_words;
 mod scope;
@@ -17,16 +18,16 @@ mod way;
 
 pub use accounts::Account;
 pub use bodies::BodyLine;
-pub(in crate::story) use course::{Course, Waypoint};
+pub(crate) use course::{Course, Waypoint};
 pub use rule_words::{describe_rule, describe_step};
 pub use scope::seat_name;
 
-use crate::control::{CostBand, bands};
-use crate::scenario::{Kind, Pays, Scenario, Source};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::rules::Mechanism;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
+use folkmoot_engine::control::{CostBand, bands};
+use folkmoot_engine::scenario::{Kind, Pays, Scenario, Source};
 use serde::Serialize;
 use std::borrow::Cow;
 use way::Way;

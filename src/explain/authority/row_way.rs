@@ -1,12 +1,12 @@
 //! The stages that the requests of one row can enter under one rule set.
 
 use super::Row;
-use crate::control::step_seats::StageSeats;
-use crate::scenario::{Kind, Source};
-use crate::world::World;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::rules::{Ending, Route};
 use folkmoot_base::units::{BodyId, Money, SourceId, StageId};
+use folkmoot_engine::control::step_seats::StageSeats;
+use folkmoot_engine::scenario::{Kind, Source};
+use folkmoot_engine::world::World;
 
 /// The stages that the requests of one row can enter under one rule set, on the first day.
 pub struct RowWay<'w> {

@@ -1,7 +1,6 @@
 //! The rule of a stage in the few words of a cell.
 
-use crate::scenario::Scenario;
-use crate::story::rule_summary::with_article;
+use crate::rule_summary::with_article;
 use folkmoot_base::rules::deadline::Early;
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
 use folkmoot_base::rules::route::{self, Stage};
@@ -9,6 +8,7 @@ use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Article, Asks, Mechanism};
 use folkmoot_base::text::exact_part;
 use folkmoot_base::units::StageId;
+use folkmoot_engine::scenario::Scenario;
 
 /// Words what a stage of the kind of this name does, without its body: `advises`, or how it
 /// decides.

@@ -1,11 +1,11 @@
 //! The scope of a report: the rows that any rule set changes, and the bodies on them.
 
 use super::{AuthorityTable, Row};
-use crate::metrics::report_scope::{ReportScope, ScopeRow, ScopeSeat};
-use crate::scenario::{Body, Scenario};
-use crate::story::constitution::body_name;
+use crate::constitution::body_name;
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::BodyId;
+use folkmoot_engine::metrics::report_scope::{ReportScope, ScopeRow, ScopeSeat};
+use folkmoot_engine::scenario::{Body, Scenario};
 use std::sync::Arc;
 
 impl AuthorityTable {

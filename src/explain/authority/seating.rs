@@ -3,12 +3,12 @@
 
 use super::Row;
 use super::row_way::RowWay;
-use crate::control::step_seats::{SeatOwner, StageSeats, on_first_day};
-use crate::scenario::{Limit, Scenario};
-use crate::world::World;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::units::Weight;
+use folkmoot_engine::control::step_seats::{SeatOwner, StageSeats, on_first_day};
+use folkmoot_engine::scenario::{Limit, Scenario};
+use folkmoot_engine::world::World;
 use std::collections::BTreeMap;
 
 /// What a body's part in a step rests on, apart from the terms of the stage.

@@ -2,14 +2,15 @@
 
 use super::rule_words::{describe_advice, describe_rule, describe_terms};
 use super::{Cell, Course, ShortWay, Waypoint, only_in, streams};
-use crate::scenario::Scenario;
-use crate::story::constitution::{body_name, plain, stage_sentences};
-use crate::story::words::length;
+use crate::authority::plain;
+use crate::constitution::{body_name, stage_sentences};
+use crate::words::length;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route::{self, Decider, Ending, Guard, Judge, Next, Stage, Step};
 use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{BodyId, KindId, Money, StageId};
+use folkmoot_engine::scenario::Scenario;
 
 /// The stages that a request takes if each of them passes it.
 #[derive(Default)]

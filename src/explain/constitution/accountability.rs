@@ -3,19 +3,19 @@
 
 use super::amendments::frequency;
 use super::{Chapter, TextRenderer};
-use crate::scenario::{
-    Complaints, Dismissal, Dues, Limit, Sanctions, SuspensionProcedure, Timing, Trigger,
-};
-use crate::story::change_conditions::the_group;
-use crate::story::limit_words;
-use crate::story::words::{decisions, joined, list};
+use crate::change_conditions::the_group;
+use crate::limit_words;
+use crate::words::{decisions, joined, list};
 use folkmoot_base::rules::{Asks, route::Decider};
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, SourceId, Ticks};
 use folkmoot_base::written::{Length, Rate};
+use folkmoot_engine::scenario::{
+    Complaints, Dismissal, Dues, Limit, Sanctions, SuspensionProcedure, Timing, Trigger,
+};
 
 impl TextRenderer<'_> {
-    pub(super) fn treasury_chapter(&self) -> Chapter {
+    pub(crate) fn treasury_chapter(&self) -> Chapter {
         let organisation = &self.scenario.organisation;
         let income = organisation.treasury.income.map(|income| {
             format!(
@@ -118,7 +118,7 @@ impl TextRenderer<'_> {
 
     /// Describes the limit, the wallets, the use of the reserve and the instalments of a kind of
     /// decision.
-    pub(super) fn payment_clause(&self, id: KindId) -> Prose {
+    pub(crate) fn payment_clause(&self, id: KindId) -> Prose {
         let kind = &self.scenario.kinds[id.idx()];
         let refilled = self
             .scenario
@@ -211,11 +211,10 @@ impl TextRenderer<'_> {
     }
 
     /// Says which wallet pays for the requests of a body.
-    pub(super) fn wallet_clause(&self, id: BodyId, requests: &str) -> Option<Prose> {
+    pub(crate) fn wallet_clause(&self, id: BodyId, requests: &str) -> Option<Prose> {
         let body = &self.scenario.bodies[id.idx()];
         body.wallet.map(|wallet| {
-            let holds =
-                crate::story::limit_words::wallet(self.scenario, id, &|it| self.fmt_money(it));
+            let holds = crate::limit_words::wallet(self.scenario, id, &|it| self.fmt_money(it));
             Prose::of(format!("{requests} are paid only from {holds}")).and_any(wallet.every.map(
                 |every| {
                     format!("the wallet is topped up to that amount every {}", every.after_every())
@@ -225,7 +224,7 @@ impl TextRenderer<'_> {
     }
 
     /// Says how the members of a body are confirmed and removed.
-    pub(super) fn appointment_clause(&self, id: BodyId) -> Prose {
+    pub(crate) fn appointment_clause(&self, id: BodyId) -> Prose {
         let body = &self.scenario.bodies[id.idx()];
         let removal = body.removal.map(|source| {
             let cause = if body.complaints.is_some() {
@@ -259,7 +258,7 @@ impl TextRenderer<'_> {
             .and("meanwhile an outgoing holder who stood again stays in office, until refused or replaced, and for one term at most")
     }
 
-    pub(super) fn sanctions_chapter(&self) -> Chapter {
+    pub(crate) fn sanctions_chapter(&self) -> Chapter {
         let sanctions = self.scenario.organisation.sanctions.as_ref();
         let recovery = sanctions.and_then(|sanctions| sanctions.recover).map(|recovery| {
             let share = exact_part(recovery.share);
@@ -377,7 +376,7 @@ impl TextRenderer<'_> {
     }
 
     /// States the longest time for which a motion of this source can be open.
-    pub(super) fn time_to_ruling(&self, source: SourceId) -> Prose {
+    pub(crate) fn time_to_ruling(&self, source: SourceId) -> Prose {
         let source = &self.scenario.sources[source.idx()];
         let Timing { worst, unless, .. } =
             self.scenario.timing(&self.scenario.kinds[source.kind.idx()], Money(0), &[source.body]);
@@ -401,7 +400,7 @@ impl TextRenderer<'_> {
 
     /// Describes a spending limit: `at most €5 000 for one request and €20 000 in each period of 90
     /// days`.
-    pub(super) fn limit_text(&self, limit: Limit) -> String {
+    pub(crate) fn limit_text(&self, limit: Limit) -> String {
         let each =
             limit.request.map(|largest| format!("{} for one request", self.fmt_money(largest)));
         let totals = limit_words::totals(limit, &|amount| self.fmt_money(amount));

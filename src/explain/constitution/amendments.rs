@@ -3,14 +3,14 @@
 
 use super::changes::{Redline, compare_chapters};
 use super::{Chapter, TextRenderer};
-use crate::scenario::{Change, ChangeSet, Conditions, Effect, Movement, Pending, Scenario};
-use crate::story::change_conditions::{
-    among, criteria, describe_jump, range, survey_range, the_group,
-};
-use crate::story::words::{decisions, list};
+use crate::change_conditions::{among, criteria, describe_jump, range, survey_range, the_group};
+use crate::words::{decisions, list};
 use folkmoot_base::format::{self, verb_ending};
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::{CellId, ChangeId, Ticks};
+use folkmoot_engine::scenario::{
+    Change, ChangeSet, Conditions, Effect, Movement, Pending, Scenario,
+};
 
 /// Returns the title of the chapter on a change.
 pub fn change_title(scenario: &Scenario, change: &Change) -> String {
@@ -19,7 +19,7 @@ pub fn change_title(scenario: &Scenario, change: &Change) -> String {
 
 /// Returns what a change's edits alter between two versions of one rule set. Edits that no sentence
 /// covers are quoted.
-pub(in crate::story) fn alterations(change: &Change, versions: [&Scenario; 2]) -> Vec<Redline> {
+pub(crate) fn alterations(change: &Change, versions: [&Scenario; 2]) -> Vec<Redline> {
     let mut found = compare_chapters(
         versions[1],
         versions.map(|scenario| TextRenderer { scenario }.rule_chapters()),
@@ -68,7 +68,7 @@ impl TextRenderer<'_> {
         self.declared_changes().map(|(id, change)| self.change_chapter(id, change)).collect()
     }
 
-    pub(super) fn declared_changes(&self) -> impl Iterator<Item = (ChangeId, &Change)> {
+    pub(crate) fn declared_changes(&self) -> impl Iterator<Item = (ChangeId, &Change)> {
         let all =
             self.scenario.changes.iter().enumerate().map(|(at, change)| (ChangeId::at(at), change));
         all.filter(|(_, change)| !change.never && !change.is_attack)
@@ -125,7 +125,7 @@ impl TextRenderer<'_> {
     }
 
     /// Returns all changes that must have begun before this one, directly or not.
-    pub(super) fn prerequisites(&self, change: &Change) -> ChangeSet {
+    pub(crate) fn prerequisites(&self, change: &Change) -> ChangeSet {
         let changes = &self.scenario.changes;
         let widen = |set: ChangeSet, _| {
             set.iter().fold(set, |set, other| {
@@ -144,7 +144,7 @@ impl TextRenderer<'_> {
         (!names.is_empty()).then(|| list(&names))
     }
 
-    pub(super) fn beginning_clause(&self, change: &Change) -> Prose {
+    pub(crate) fn beginning_clause(&self, change: &Change) -> Prose {
         let after = self.change_names(change.after);
         let date =
             (change.at > Ticks(0)).then(|| format!("{} after the start", self.fmt_time(change.at)));
@@ -224,7 +224,7 @@ impl TextRenderer<'_> {
         numbers.chain(survey).collect::<Vec<_>>().join(" and ")
     }
 
-    pub(super) fn describe_effect(&self, effect: Effect) -> String {
+    pub(crate) fn describe_effect(&self, effect: Effect) -> String {
         let scenario = self.scenario;
         let team = |cell: CellId| the_group(scenario, scenario.cells[cell.idx()].group);
         let members =
@@ -297,7 +297,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    pub(super) fn end_clause(&self, change: &Change) -> Prose {
+    pub(crate) fn end_clause(&self, change: &Change) -> Prose {
         let has_edits = !change.edits.is_empty();
         let lasts = change.lasts.map(|lasts| {
             let unless = change.confirm.map_or_else(String::new, |after| {

@@ -2,7 +2,7 @@
 
 use super::Chapter;
 use crate::markdown::literal;
-use crate::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// Renders the rules as numbered articles, one line per paragraph.
 pub fn render_markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {

@@ -1,15 +1,15 @@
 //! Gathers each cell's purpose, members, money and powers: its *Cell State*.
 
 use super::{Chapter, TextRenderer};
-use crate::control::{CostBand, bands};
-use crate::scenario::{Cell, Kind, Source};
-use crate::story::limit_words;
-use crate::story::words::{decisions, list};
+use crate::limit_words;
+use crate::words::{decisions, list};
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::text::{Prose, counted};
 use folkmoot_base::units::{BodyId, CellId};
+use folkmoot_engine::control::{CostBand, bands};
+use folkmoot_engine::scenario::{Cell, Kind, Source};
 
 impl TextRenderer<'_> {
     /// Returns a paragraph for each cell, under the rules of the first day; `None` without cells.

@@ -2,12 +2,12 @@
 
 use super::proposal_outlook::LeadTime;
 use super::{Chapter, Clause, TextRenderer, chapters};
-use crate::control::{CostBand, Procedure, bands, procedures};
-use crate::scenario::Scenario;
-use crate::story::control::sentences;
+use crate::control::sentences;
 use folkmoot_base::power::Estimate;
 use folkmoot_base::text::Prose;
 use folkmoot_base::units::KindId;
+use folkmoot_engine::control::{CostBand, Procedure, bands, procedures};
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 
 /// The sentences in which one clause differs between two texts of the rules.
@@ -76,7 +76,7 @@ pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
 /// Compares two constitutions, leaving out the stages, the general rules, the clauses on `bodies`,
 /// and the kinds of decision that only one scenario has. Returns the paragraphs that differ, and
 /// the names of the kinds of decision whose preamble differs.
-pub(in crate::story) fn redlines_beside_ways(
+pub(crate) fn redlines_beside_ways(
     scenarios: [&Scenario; 2],
     bodies: &[String],
 ) -> (Vec<Redline>, Vec<String>) {

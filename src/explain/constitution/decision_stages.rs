@@ -1,14 +1,14 @@
 //! Describes a kind of decision: who may propose, and a paragraph per stage (called a step).
 
 use super::{Chapter, TextRenderer, amount_with_unit};
-use crate::control::bands;
-use crate::scenario::Pays;
-use crate::story::rule_summary::sized_body;
-use crate::story::words::{decisions, ground, joined, list, times};
+use crate::rule_summary::sized_body;
+use crate::words::{decisions, ground, joined, list, times};
 use folkmoot_base::rules::route::{self, Decider, Ending, Judge, Next, Route, Stage, Visit};
 use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::{Prose, count, counted, is_plural};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, StageId, Weight};
+use folkmoot_engine::control::bands;
+use folkmoot_engine::scenario::Pays;
 
 impl TextRenderer<'_> {
     /// Returns the chapter of the rules that hold for every kind of decision.
@@ -92,7 +92,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    pub(super) fn admission_clause(&self, id: KindId) -> Prose {
+    pub(crate) fn admission_clause(&self, id: KindId) -> Prose {
         let kind = &self.scenario.kinds[id.idx()];
         let rule = &kind.admission;
         let bodies: Vec<String> = rule.brought_by.iter().map(|body| self.the_body(*body)).collect();
@@ -365,7 +365,7 @@ impl TextRenderer<'_> {
 
     /// Says where a request goes after an ending of a stage; `None` if the general rules already
     /// say so.
-    pub(super) fn describe_next_step(
+    pub(crate) fn describe_next_step(
         &self,
         ending: Ending,
         case: &str,

@@ -2,14 +2,14 @@
 
 use super::TextRenderer;
 use super::amendments::frequency;
-use crate::scenario::{Body, Inactivity, Incompatibility, TermLimit};
-use crate::story::words::{joined, list};
+use crate::words::{joined, list};
 use folkmoot_base::rules::election::{Election, term_limit_provisions};
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::BodyId;
+use folkmoot_engine::scenario::{Body, Inactivity, Incompatibility, TermLimit};
 
 impl TextRenderer<'_> {
-    pub(super) fn eligibility_clause(&self, body: &Body) -> Prose {
+    pub(crate) fn eligibility_clause(&self, body: &Body) -> Prose {
         let rules = &body.eligibility;
         let names =
             |bodies: &[BodyId]| bodies.iter().map(|id| self.the_body(*id)).collect::<Vec<_>>();

@@ -3,13 +3,13 @@
 //! never has gets none.
 
 use super::TextRenderer;
-use crate::scenario::Scenario;
-use crate::story::rule_summary::{members, rule_and_blocking_text, unequal_weight_note};
-use crate::story::words::times;
+use crate::rule_summary::{members, rule_and_blocking_text, unequal_weight_note};
+use crate::words::times;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Next, Route, Stage, Step};
 use folkmoot_base::text::{capital, visible};
 use folkmoot_base::units::{Money, StageId};
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -1,11 +1,11 @@
 //! Describes when a body meets and when proposals are accepted.
 
 use super::TextRenderer;
-use crate::scenario::{Dates, Meetings, Reconvening, Schedule, SpecialMeetings};
-use crate::story::words::{joined, list};
+use crate::words::{joined, list};
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::text::{Prose, at_least, count, counted, exact_part};
 use folkmoot_base::units::Ticks;
+use folkmoot_engine::scenario::{Dates, Meetings, Reconvening, Schedule, SpecialMeetings};
 
 impl TextRenderer<'_> {
     /// Describes a body's meetings: their dates, their quorum and how they are convened.
@@ -29,7 +29,7 @@ impl TextRenderer<'_> {
     }
 
     /// Says when regular meetings are held.
-    pub(super) fn calendar_text(&self, meets: &Meetings) -> String {
+    pub(crate) fn calendar_text(&self, meets: &Meetings) -> String {
         match &meets.convening.schedule {
             Schedule::Periodic => format!("a meeting is held every {}", self.fmt_time(meets.every)),
             Schedule::Calendar(dates) => format!(
@@ -42,7 +42,7 @@ impl TextRenderer<'_> {
     }
 
     /// Gives the terms of meetings, apart from their dates and quorums.
-    pub(super) fn convening_clause(&self, meets: &Meetings, who: &str) -> Prose {
+    pub(crate) fn convening_clause(&self, meets: &Meetings, who: &str) -> Prose {
         let rules = &meets.convening;
         let proxies = rules.proxies.map(|proxies| {
             if proxies.count_for_quorum {
@@ -137,7 +137,7 @@ impl TextRenderer<'_> {
 }
 
 /// Says who must be present: `at least half of the owners`, `at least 20 members`.
-pub(super) fn who_must_attend(quorum: MeetingQuorum, of_members: &str) -> String {
+pub(crate) fn who_must_attend(quorum: MeetingQuorum, of_members: &str) -> String {
     let words = quorum.in_words(&|share| at_least(share, exact_part), of_members);
     let is_number = quorum.share.num == 0 && !quorum.is_nominal();
     if is_number { format!("at least {words}") } else { words }

@@ -2,12 +2,12 @@
 
 use super::TextRenderer;
 use super::amendments::frequency;
-use crate::scenario::{Effect, Group};
-use crate::story::change_conditions::the_group;
-use crate::story::words::list;
+use crate::change_conditions::the_group;
+use crate::words::list;
 use folkmoot_base::format::{self, with_noun};
 use folkmoot_base::text::{Prose, is_plural};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Ticks};
+use folkmoot_engine::scenario::{Effect, Group};
 
 impl TextRenderer<'_> {
     /// Says which groups are present at the start and which may join later; `None` if all are
@@ -48,7 +48,7 @@ impl TextRenderer<'_> {
         self.scenario.groups[group.idx()].membership.later && !self.is_brought(group)
     }
 
-    pub(super) fn membership_clause(&self, id: GroupId) -> Prose {
+    pub(crate) fn membership_clause(&self, id: GroupId) -> Prose {
         let scenario = self.scenario;
         let group = &scenario.groups[id.idx()];
         let who = the_group(scenario, id);
@@ -101,7 +101,7 @@ impl TextRenderer<'_> {
     }
 
     /// Says whether a body starts empty, and how long its newcomers wait before they can vote.
-    pub(super) fn seating_clause(&self, id: BodyId) -> Prose {
+    pub(crate) fn seating_clause(&self, id: BodyId) -> Prose {
         let body = &self.scenario.bodies[id.idx()];
         let is_later = |group: &GroupId| self.scenario.groups[group.idx()].membership.later;
         let is_empty = !body.groups.is_empty() && body.groups.iter().all(is_later);

@@ -16,7 +16,6 @@
 //!
 //! Other files build on them. `articles` lays the chapters out as Markdown, `flowchart` turns
 //! routes into graphs, and `proposal_outlook` says how long a request takes and who can pass it.
-//! `plain` states each fact once, for rule sets that stand side by side.
 //!
 //! `changes` compares two texts into *redlines*: the sentences removed from a clause and added to
 //! it. It matches clauses by subject and compares whole sentences, so a setting that no sentence
@@ -30,10 +29,9 @@ mod changes;
 mod decision_stages;
 mod eligibility;
 mod flowchart;
-mod meetings;
+pub(crate) mod meetings;
 mod membership;
 mod people;
-pub mod plain;
 mod proposal_outlook;
 mod stage_conditions;
 
@@ -45,13 +43,12 @@ pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
 pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid};
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
 
-use crate::scenario::{Length, Scenario};
-use crate::story::rule_summary::amount_with_unit;
+use crate::rule_summary::amount_with_unit;
 use folkmoot_base::format;
-use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
 use folkmoot_base::written::{Interval, IntervalUnit};
+use folkmoot_engine::scenario::{Length, Scenario};
 use serde::Serialize;
 
 /// One numbered part of the text.
@@ -99,27 +96,6 @@ pub(super) fn stage_sentences(scenario: &Scenario, kind: KindId, stage: usize) -
     TextRenderer { scenario }.stage_clause(kind, stage).0
 }
 
-/// Returns the paragraphs on the stages of a kind of decision, on the bodies that decide there or
-/// are under a control, and on the controls on its money.
-pub(super) fn paragraphs_on(scenario: &Scenario, kind: KindId) -> Vec<String> {
-    let renderer = TextRenderer { scenario };
-    let route = &scenario.kinds[kind.idx()].route;
-    let mut all: Vec<Prose> = (0..route.len()).map(|at| renderer.stage_clause(kind, at)).collect();
-
-    for body in (0..scenario.bodies.len()).map(BodyId::at) {
-        let decides = route.iter().any(|stage| stage.decider == Decider::Body(body));
-        if decides || !renderer.body_controls_clause(body).0.is_empty() {
-            all.push(renderer.body_clause(body));
-        }
-    }
-
-    all.push(renderer.payment_clause(kind));
-    for chapter in [renderer.treasury_chapter(), renderer.sanctions_chapter()] {
-        all.extend(chapter.clauses.into_iter().map(|clause| clause.sentences));
-    }
-    all.iter().filter(|prose| !prose.0.is_empty()).map(Prose::text).collect()
-}
-
 impl Chapter {
     fn from_clauses<'s>(
         title: &str,
@@ -135,8 +111,8 @@ impl Chapter {
 
 /// Writes the text of a scenario's rules, in the scenario's names and units. Nothing is rounded,
 /// because the text is meant to be binding.
-struct TextRenderer<'s> {
-    scenario: &'s Scenario,
+pub(crate) struct TextRenderer<'s> {
+    pub(crate) scenario: &'s Scenario,
 }
 
 impl TextRenderer<'_> {
@@ -178,7 +154,7 @@ impl TextRenderer<'_> {
         chapters
     }
 
-    fn protest_clause(&self) -> Option<Prose> {
+    pub(crate) fn protest_clause(&self) -> Option<Prose> {
         let protest = self.scenario.organisation.protest?;
         let time = |length: u64| self.fmt_time(Ticks(u32::try_from(length).unwrap_or(u32::MAX)));
         let who = Prose::of(format!("{} may protest", self.any_of(protest.body)))
@@ -188,7 +164,7 @@ impl TextRenderer<'_> {
     }
 
     /// Returns a body's display name: `stakeholders`, `research team`.
-    fn body_name(&self, body: BodyId) -> String {
+    pub(crate) fn body_name(&self, body: BodyId) -> String {
         let Scenario { cells, bodies, .. } = self.scenario;
         let cell = cells.iter().find(|cell| cell.body == body);
         cell.map_or_else(
@@ -197,7 +173,7 @@ impl TextRenderer<'_> {
         )
     }
 
-    fn the_body(&self, body: BodyId) -> String {
+    pub(crate) fn the_body(&self, body: BodyId) -> String {
         format!("the {}", self.body_name(body))
     }
 
@@ -206,13 +182,13 @@ impl TextRenderer<'_> {
         format!("any {}of {name}", if is_plural(&name) { "" } else { "member " })
     }
 
-    fn fmt_time(&self, length: Ticks) -> String {
+    pub(crate) fn fmt_time(&self, length: Ticks) -> String {
         Length(u64::from(length.0).saturating_mul(self.scenario.clock.tick_ms)).to_string()
     }
 
     /// Formats a term of office or a notice as bylaws state it: in whole years, or in whole months
     /// from half a year up.
-    fn fmt_term(&self, length: Ticks) -> String {
+    pub(crate) fn fmt_term(&self, length: Ticks) -> String {
         let length = Length(u64::from(length.0).saturating_mul(self.scenario.clock.tick_ms));
         let is_multiple_of = |days: u64| length.0.is_multiple_of(Length::days(days).0);
         let unit = if length.0 < Length::days(180).0 {
@@ -227,11 +203,11 @@ impl TextRenderer<'_> {
         Interval { length, unit }.to_string()
     }
 
-    fn fmt_money(&self, amount: Money) -> String {
+    pub(crate) fn fmt_money(&self, amount: Money) -> String {
         format::exact_money(&self.scenario.currency, amount)
     }
 
-    fn format_major_units(&self, amount: f64) -> String {
+    pub(crate) fn format_major_units(&self, amount: f64) -> String {
         self.fmt_money(Money((amount * Money::MAJOR as f64).round() as u64))
     }
 

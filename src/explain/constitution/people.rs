@@ -1,12 +1,12 @@
 //! Describes the members, their contributions and their bodies.
 
 use super::{Chapter, TextRenderer, amount_with_unit};
-use crate::scenario::{Body, Distribution, Group, Identity, Member};
-use crate::story::rule_summary::sized_body;
-use crate::story::words::list;
+use crate::rule_summary::sized_body;
+use crate::words::list;
 use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, counted, exact_part, is_plural};
 use folkmoot_base::units::{BodyId, GroupId};
+use folkmoot_engine::scenario::{Body, Distribution, Group, Identity, Member};
 
 /// The largest group whose members the text names one by one. For a larger group it refers to the
 /// register.
@@ -59,7 +59,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    pub(super) fn holdings_clause(&self, group: &Group, who: &str) -> Prose {
+    pub(crate) fn holdings_clause(&self, group: &Group, who: &str) -> Prose {
         let amount = |law: Distribution,
                       is_listed: bool,
                       fixed: &dyn Fn(f64) -> String,
@@ -203,7 +203,7 @@ impl TextRenderer<'_> {
             .then(self.body_controls_clause(id))
     }
 
-    pub(super) fn discussion_clause(&self, body: &Body) -> Prose {
+    pub(crate) fn discussion_clause(&self, body: &Body) -> Prose {
         let holder = |group: GroupId| {
             let one_of =
                 if self.scenario.groups[group.idx()].count == 1 { "" } else { "a member of " };
@@ -228,7 +228,7 @@ impl TextRenderer<'_> {
             .and_if(body.facilitator.or(body.liaison).is_some(), "such a role gives no vote")
     }
 
-    pub(super) fn identity_clause(&self, body: &Body) -> Prose {
+    pub(crate) fn identity_clause(&self, body: &Body) -> Prose {
         let Identity { cost, catches, excludes } = body.identity.unwrap_or_default();
         Prose::default()
             .and_if(cost.0 > 0, format!("a further account costs {}", self.fmt_money(cost)))

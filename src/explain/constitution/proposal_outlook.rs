@@ -1,13 +1,13 @@
 //! Describes, for a proposal of a given size, how long it takes and who can carry or block it.
 
 use super::TextRenderer;
-use crate::control::{CostBand, Procedure, bands, procedures};
-use crate::scenario::{Scenario, Timing};
-use crate::story::control::sentences;
-use crate::story::words::{joined, length};
+use crate::control::sentences;
+use crate::words::{joined, length};
 use folkmoot_base::rules::route::{Step, begin};
 use folkmoot_base::text::Prose;
 use folkmoot_base::units::{KindId, Money, Ticks};
+use folkmoot_engine::control::{CostBand, Procedure, bands, procedures};
+use folkmoot_engine::scenario::{Scenario, Timing};
 use serde::Serialize;
 
 /// How long proposals of one kind and band of cost take, and who can pass or stop them.

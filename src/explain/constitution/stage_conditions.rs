@@ -1,7 +1,7 @@
 //! Describes the conditions that a stage can have under any rule.
 
 use super::TextRenderer;
-use crate::story::words::joined;
+use crate::words::joined;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::text::{Prose, counted};
@@ -9,7 +9,7 @@ use folkmoot_base::units::KindId;
 
 impl TextRenderer<'_> {
     /// Says who chairs a stage, who stands aside, when it is skipped and which objections count.
-    pub(super) fn conditions_clause(&self, kind: KindId, at: usize, stage: &Stage) -> Prose {
+    pub(crate) fn conditions_clause(&self, kind: KindId, at: usize, stage: &Stage) -> Prose {
         let route = &self.scenario.kinds[kind.idx()].route;
         let office = stage.chair_office.map(|office| self.body_name(office));
         let deputy = stage
@@ -61,7 +61,7 @@ impl TextRenderer<'_> {
     }
 
     /// Says how many requests a stage takes, and how fast.
-    pub(super) fn queue_clause(&self, stage: &Stage) -> Prose {
+    pub(crate) fn queue_clause(&self, stage: &Stage) -> Prose {
         let queue = |most| {
             format!(
                 "this step takes {} at a time; the others wait in order",

@@ -2,11 +2,11 @@
 //! cannot judge.
 
 use super::length;
-use crate::control::bands;
-use crate::scenario::{Among, Change, ChangeSet, Conditions, Effect, Scenario, Source};
 use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw, route};
 use folkmoot_base::units::{ChangeId, GroupId, Money, Ticks};
+use folkmoot_engine::control::bands;
+use folkmoot_engine::scenario::{Among, Change, ChangeSet, Conditions, Effect, Scenario, Source};
 
 /// Reports changes that can never begin, do nothing, offer voters nothing, or are confirmed too
 /// late. Skips every change with a prerequisite that can never begin.

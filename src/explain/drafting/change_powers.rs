@@ -2,14 +2,14 @@
 //! that does not end.
 
 use super::length;
-use crate::control::{Procedure, procedures};
-use crate::scenario::{Change, ChangeSet, Conditions, Effect, Pending, Scenario};
 use folkmoot_base::format::exact_money;
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::route::Likeness;
 use folkmoot_base::rules::{Defect, Flaw, Stage};
 use folkmoot_base::text::{count, counted};
 use folkmoot_base::units::{ChangeId, KindId, Money, StageId, Ticks};
+use folkmoot_engine::control::{Procedure, procedures};
+use folkmoot_engine::scenario::{Change, ChangeSet, Conditions, Effect, Pending, Scenario};
 
 /// The rules before or after a change, with all members who can be present then.
 struct Side {

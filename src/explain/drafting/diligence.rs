@@ -2,8 +2,8 @@
 //! stated `diligence` overrides.
 
 use super::Finding;
-use crate::scenario::{Document, Group, Scenario};
 use folkmoot_base::format::whole_percent;
+use folkmoot_engine::scenario::{Document, Group, Scenario};
 
 /// Returns a warning for each group whose edited `diligence` or `attention` will not do what its
 /// author expects. Only edits count, because a resolved file states both keys for every group.

@@ -3,15 +3,15 @@
 
 use super::scenario_with_value;
 use super::stage_context::{SeatHolder, StageContext};
-use crate::control::{Procedure, procedures, without_casting_vote};
-use crate::engine::Simulation;
-use crate::scenario::Scenario;
-use crate::world::World;
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::choice::Says;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Asks, Defect, Flaw, Next, Verdict};
 use folkmoot_base::units::PartyId;
+use folkmoot_engine::control::{Procedure, procedures, without_casting_vote};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 
 /// The keys and values that are tried as fixes, the mildest first. A key that the stage's rule
 /// lacks is skipped.

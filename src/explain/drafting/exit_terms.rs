@@ -1,11 +1,11 @@
 //! Finds departures that ignore what `[exit]` says about when a member may leave.
 
 use super::length;
-use crate::scenario::{Change, ChangeSet, Document, Effect, Group, Movement, Scenario};
 use folkmoot_base::format::list;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::{Defect, Flaw, Mechanism};
 use folkmoot_base::units::{ChangeId, Tick, Ticks};
+use folkmoot_engine::scenario::{Change, ChangeSet, Document, Effect, Group, Movement, Scenario};
 
 /// The time of a member's departure, from the start of the run: exactly then (`On`), or then at the
 /// earliest (`From`).

@@ -1,4 +1,4 @@
-//! Finds drafting errors in a valid rule set, for [`Scenario::review`].
+//! Finds drafting errors in a valid rule set, for [`drafting::review`].
 //!
 //! A drafting error is a rule that is valid, but unlikely to do what its author meant. Each check
 //! returns `Defect`s with a key path, a message and a fix. Start with `add_drafting_warnings` and
@@ -33,6 +33,7 @@ mod exit_terms;
 mod offices;
 mod overload;
 mod pilot;
+mod review;
 mod runway;
 mod sanctions;
 mod snapshots;
@@ -48,9 +49,11 @@ mod unreachable_outcomes;
 mod unused_stages;
 mod vacancies;
 
-use crate::engine::Simulation;
-use crate::scenario::{Body, BodyKind, Document, Length, Problem, Scenario};
+pub use review::{review, review_text};
+
 use folkmoot_base::rules::{Defect, Flaw};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Body, BodyKind, Document, Length, Problem, Scenario};
 use pilot::{Observations, Pilot};
 use stage_context::StageContext;
 
@@ -90,7 +93,7 @@ struct Review {
 /// Appends a scenario's drafting errors to the warnings from loading it. An error with a kind of
 /// flaw is added at most once for each place. Returns the paths of the stages and changes that
 /// pilot runs could not test.
-pub(crate) fn add_drafting_warnings(
+fn add_drafting_warnings(
     scenario: &Scenario,
     document: &Document,
     warnings: &mut Vec<Problem>,
@@ -105,7 +108,8 @@ pub(crate) fn add_drafting_warnings(
     };
 
     let (mut findings, untried) = if scenario.changes.is_empty() {
-        let Review { flaws, overloads, untried } = review(scenario, Some(&trial), &mut pilot);
+        let Review { flaws, overloads, untried } =
+            review_version(scenario, Some(&trial), &mut pilot);
         (flaws.into_iter().map(|(finding, _)| finding).chain(overloads).collect(), untried)
     } else {
         snapshots::review_all(scenario, document, warnings)
@@ -133,7 +137,7 @@ pub(crate) fn add_drafting_warnings(
 
 /// Runs the drafting checks on one fixed version of the rules. Without the pilot runs in `trial`,
 /// only the text and the seats are checked.
-fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) -> Review {
+fn review_version(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) -> Review {
     let nothing = Observations::default();
     let seen = trial.unwrap_or(&nothing);
 

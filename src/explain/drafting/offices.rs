@@ -2,9 +2,9 @@
 
 use super::body_path;
 use super::stage_context::StageContext;
-use crate::scenario::{Body, Scenario};
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{SourceId, StageId};
+use folkmoot_engine::scenario::{Body, Scenario};
 
 /// Reports recusals that never apply, casting votes in bodies of one or two seats, and elections
 /// without candidates.

@@ -3,10 +3,10 @@
 use super::pilot::{FEWEST, Observations, StageSample};
 use super::stage_context::StageContext;
 use super::{Finding, meeting_path};
-use crate::scenario::Scenario;
 use folkmoot_base::format::percent;
 use folkmoot_base::math;
 use folkmoot_base::units::BodyId;
+use folkmoot_engine::scenario::Scenario;
 
 /// The share of its capacity above which a cell is overloaded, because its queue grows in every bad
 /// month. Also the target load of a suggested agenda.

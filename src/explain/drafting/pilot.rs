@@ -4,13 +4,13 @@
 use super::RARE_EVENT_SHARE;
 use super::stage_context::StageContext;
 use super::turnout::UNREAD_THRESHOLDS;
-use crate::engine::Simulation;
-use crate::event::{Event, Outcome};
-use crate::scenario::{ChangeSet, Length, Scenario, SpendingControl, overflows};
-use crate::world::{Closing, World};
 use folkmoot_base::rules::{Asks, Ending, Facts, QuorumCheck, Verdict};
 use folkmoot_base::stats::wilson;
 use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageId, Tick};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::{ChangeSet, Length, Scenario, SpendingControl, overflows};
+use folkmoot_engine::world::{Closing, World};
 use std::collections::BTreeMap;
 
 /// The budget for the trial runs of a single pilot; several pilots share twice as much. One unit of

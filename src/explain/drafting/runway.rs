@@ -2,10 +2,10 @@
 
 use super::pilot::Observations;
 use super::{RARE_EVENT_SHARE, body_path};
-use crate::scenario::{Group, Scenario};
 use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{DAYS_PER_MONTH, GroupId, Tick, Ticks};
+use folkmoot_engine::scenario::{Group, Scenario};
 
 /// Reports that less money is paid in than is asked for, or that accepted work goes unfunded in
 /// nearly all pilot runs. A shortfall on paper is not reported if the pilot runs show that the

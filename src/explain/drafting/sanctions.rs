@@ -3,12 +3,14 @@
 use super::stage_context::StageContext;
 use super::unused_stages::ways;
 use super::{body_path, length};
-use crate::control::motion_against;
-use crate::scenario::{Audit, CaseMotion, Dismissal, Sanctions, Scenario, Source, Timing, Trigger};
-use crate::world::World;
 use folkmoot_base::rules::route::{self};
 use folkmoot_base::rules::{Asks, Defect, Flaw};
 use folkmoot_base::units::{GroupId, Money, SourceId};
+use folkmoot_engine::control::motion_against;
+use folkmoot_engine::scenario::{
+    Audit, CaseMotion, Dismissal, Sanctions, Scenario, Source, Timing, Trigger,
+};
+use folkmoot_engine::world::World;
 
 /// The most members of a group who are likely to act, or to be charged, together: a team.
 const MAX_TEAM_SIZE: u32 = 9;

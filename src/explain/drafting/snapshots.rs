@@ -6,10 +6,10 @@
 
 use super::pilot::Pilot;
 use super::stage_context::StageContext;
-use super::{Finding, Review, change_gates, change_powers, review, without_adversary};
-use crate::scenario::{ChangeSet, Document, Problem, Scenario};
+use super::{Finding, Review, change_gates, change_powers, review_version, without_adversary};
 use folkmoot_base::format::list;
 use folkmoot_base::units::ChangeId;
+use folkmoot_engine::scenario::{ChangeSet, Document, Problem, Scenario};
 
 /// The organisation as some changes leave it, and what is wrong with it then.
 struct Snapshot {
@@ -142,7 +142,7 @@ impl Snapshot {
         let is_tried = pilot.is_some();
         let pilot = pilot.unwrap_or(&mut idle);
         let trial = is_tried.then(|| pilot.survey(&without_adversary(frozen.clone())));
-        let mut review = review(frozen, trial.as_ref(), pilot);
+        let mut review = review_version(frozen, trial.as_ref(), pilot);
         for finding in
             review.flaws.iter_mut().map(|(finding, _)| finding).chain(&mut review.overloads)
         {

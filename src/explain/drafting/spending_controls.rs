@@ -4,13 +4,13 @@
 use super::pilot::{FEWEST, Observations};
 use super::unused_stages::ways;
 use super::{RARE_EVENT_SHARE, body_path};
-use crate::control::{CostBand, bands};
-use crate::scenario::{
-    Approvers, Cell, Instalments, Kind, Pays, Scenario, Source, SpendingControl,
-};
 use folkmoot_base::format::{self, exact_money};
 use folkmoot_base::rules::{Asks, Defect, Flaw, Stage, route};
 use folkmoot_base::units::{BodyId, CellId, KindId, Money};
+use folkmoot_engine::control::{CostBand, bands};
+use folkmoot_engine::scenario::{
+    Approvers, Cell, Instalments, Kind, Pays, Scenario, Source, SpendingControl,
+};
 
 /// A limit is too tight where it stops more than this share of the honest proposals that it applies
 /// to.

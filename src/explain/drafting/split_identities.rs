@@ -1,9 +1,9 @@
 //! Finds rules that favour small holders in a community that does not check who its members are.
 
 use super::body_path;
-use crate::scenario::{BodyKind, Scenario, favour_to_small_holders};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Defect, Flaw};
+use folkmoot_engine::scenario::{BodyKind, Scenario, favour_to_small_holders};
 
 /// Reports each stage whose rule favours small holders in a community without identity checks.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {

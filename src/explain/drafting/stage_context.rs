@@ -1,10 +1,10 @@
 //! A stage with its body, and the rule's verdict when some seats act together.
 
-use crate::scenario::{Body, Length, Scenario};
-use crate::world::World;
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Side, Stage, Verdict};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageId, Ticks, Weight};
+use folkmoot_engine::scenario::{Body, Length, Scenario};
+use folkmoot_engine::world::World;
 
 /// One stage of a route together with a stream of proposals, which fixes the deciding body where
 /// teams decide for themselves.

@@ -8,11 +8,11 @@
 use super::pilot::Observations;
 use super::stage_context::StageContext;
 use super::unused_stages::ways;
-use crate::control::{CostBand, bands};
-use crate::scenario::{Distribution, Length, Scenario};
 use folkmoot_base::rules::Next;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::units::{Money, Ticks};
+use folkmoot_engine::control::{CostBand, bands};
+use folkmoot_engine::scenario::{Distribution, Length, Scenario};
 
 /// The mean number of ideas in one run of a rehearsal.
 const IDEAS_PER_RUN: f64 = 12.0;

@@ -1,11 +1,11 @@
 //! Finds a super quorum that lets a vote pass with fewer ballots than its quorum asks for.
 
 use super::stage_context::StageContext;
-use crate::world::World;
 use folkmoot_base::rules::deadline::Early;
 use folkmoot_base::rules::{Count, Defect, Facts, Flaw, Mechanism, Side, Verdict};
 use folkmoot_base::text::exact_part;
 use folkmoot_base::units::Ticks;
+use folkmoot_engine::world::World;
 use std::cmp::Reverse;
 
 /// Returns a warning if the fewest yes votes that pass a proposal early, by the super quorum, would

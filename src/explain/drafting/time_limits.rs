@@ -2,14 +2,14 @@
 
 use super::stage_context::StageContext;
 use super::{RARE_EVENT_SHARE, meeting_path};
-use crate::scenario::{Body, Meetings, Schedule};
-use crate::world::World;
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::route::Judge;
 use folkmoot_base::rules::{Asks, Count, Defect, Facts, Flaw, Next, Side, Verdict, share_below};
 use folkmoot_base::stats::binomial;
 use folkmoot_base::units::{BodyId, Ratio, Tick, Ticks, Weight};
+use folkmoot_engine::scenario::{Body, Meetings, Schedule};
+use folkmoot_engine::world::World;
 
 /// Probabilities below this are left out of sums.
 const MIN_PROBABILITY: f64 = 1e-15;

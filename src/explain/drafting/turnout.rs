@@ -5,14 +5,14 @@ use super::stage_context::StageContext;
 use super::stage_pilot::rehearsal;
 use super::unused_stages::ways;
 use super::{RARE_EVENT_SHARE, scenario_with_value, without_adversary};
-use crate::engine::Simulation;
-use crate::scenario::{Body, Group, Length, Scenario, has_deadline};
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::quorum::QuorumBase;
 use folkmoot_base::rules::{Asks, Defect, Flaw, Next, QuorumCheck, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::wilson;
 use folkmoot_base::units::{Money, Ratio, Ticks};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Body, Group, Length, Scenario, has_deadline};
 
 /// A window is too short where more than this share of proposals is read by too few.
 const MAX_UNREAD_SHARE: f64 = 2.0 / 3.0;

@@ -2,12 +2,12 @@
 //! bodies in which one person holds several seats.
 
 use super::{body_path, length};
-use crate::scenario::{Body, Group, Scenario, TermLimit};
-use crate::world::World;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::text::{count, counted};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
+use folkmoot_engine::scenario::{Body, Group, Scenario, TermLimit};
+use folkmoot_engine::world::World;
 use std::collections::BTreeSet;
 
 /// Reports term limits and caps per group that leave seats unfilled, and caps that never apply.

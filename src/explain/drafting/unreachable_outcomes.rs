@@ -2,14 +2,14 @@
 //! holdings.
 
 use super::stage_context::{SeatHolder, StageContext};
-use crate::control::without_casting_vote;
-use crate::scenario::{Body, Source};
-use crate::world::World;
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Defect, Electors, Federation, Flaw, Mechanism, Next, Verdict, route};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, SourceId, Weight, gcd};
+use folkmoot_engine::control::without_casting_vote;
+use folkmoot_engine::scenario::{Body, Source};
+use folkmoot_engine::world::World;
 use std::cmp::Reverse;
 
 /// The most equal parts into which unequal voting weights may divide for a threshold's rounding to

@@ -2,13 +2,13 @@
 //! rejections that a route ignores.
 
 use super::pilot::{Observations, Pilot};
-use crate::control::{CostBand, bands};
-use crate::scenario::{Kind, Scenario, Source};
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::route::{self, Ending, Next, Route, Stage, Step};
 use folkmoot_base::rules::{Asks, Defect, Flaw};
 use folkmoot_base::units::{KindId, Money, StageId};
+use folkmoot_engine::control::{CostBand, bands};
+use folkmoot_engine::scenario::{Kind, Scenario, Source};
 use std::collections::VecDeque;
 
 /// A stage counts as unreachable if less than this share of ideas fall in its range of costs.

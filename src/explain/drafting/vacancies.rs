@@ -2,13 +2,13 @@
 
 use super::stage_context::{SeatHolder, StageContext};
 use super::{RARE_EVENT_SHARE, length};
-use crate::scenario::{Group, Scenario};
-use crate::world::World;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::math::exp;
 use folkmoot_base::rules::{Asks, Defect, Flaw, Verdict};
 use folkmoot_base::stats::binomial;
 use folkmoot_base::text::counted;
+use folkmoot_engine::scenario::{Group, Scenario};
+use folkmoot_engine::world::World;
 
 /// Larger bodies are not checked, because the check takes quadratic time.
 const MAX_SEATS: usize = 50;

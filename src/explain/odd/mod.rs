@@ -10,15 +10,14 @@
 
 mod tables;
 
+use crate::attack_plan::{describe_insiders, plan_in_words};
 use crate::markdown::{code_span, literal};
-use crate::metrics;
-use crate::scenario::{Body, Convening, Effect, Scenario, SourcedValue};
-use crate::story::words::{length, list};
-use crate::story::{describe_insiders, plan_in_words};
+use crate::words::{length, list};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Judge;
 use folkmoot_base::units::Ticks;
-use folkmoot_engine::description;
+use folkmoot_engine::scenario::{Body, Convening, Effect, Scenario, SourcedValue};
+use folkmoot_engine::{description, metrics};
 
 /// Returns the description of a scenario's model, with all seven elements of the ODD protocol.
 /// Submodels that the scenario does not use are only named.

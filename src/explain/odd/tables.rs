@@ -1,8 +1,8 @@
 //! The tables of the ODD description: every parameter with its value, meaning and source.
 
 use crate::markdown::{code_span, literal};
-use crate::scenario::{Basis, MECHANISMS, Scenario, SourcedValue, Term};
 use folkmoot_base::text::visible;
+use folkmoot_engine::scenario::{Basis, MECHANISMS, Scenario, SourcedValue, Term};
 
 /// Renders a Markdown table with the column headings `head`.
 pub(crate) fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {

@@ -1,13 +1,13 @@
 //! Reports the weight of ballots where a rule counts weight and weights differ.
 
 use super::stage_tally::{Tally, head_count};
-use super::words;
-use crate::scenario::Scenario;
+use crate::words;
 use folkmoot_base::rules::quorum::{Gap, QuorumBase};
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::weight::{Basis, Curve};
 use folkmoot_base::rules::{Side, Weighting};
 use folkmoot_base::units::Weight;
+use folkmoot_engine::scenario::Scenario;
 
 /// Puts the voting weights of one stage into words, for use within one sentence.
 pub(crate) struct WeightWords {

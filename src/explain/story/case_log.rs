@@ -2,9 +2,9 @@
 //! motion that led to it.
 
 use super::event_grouping;
-use crate::event::{Event, Reason};
-use crate::world::{Subject, World};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId};
+use folkmoot_engine::event::{Event, Reason};
+use folkmoot_engine::world::{Subject, World};
 use std::collections::BTreeMap;
 
 /// The links between findings, motions and sanctions in one run.

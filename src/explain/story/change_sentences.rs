@@ -1,12 +1,12 @@
 //! Sentences on changes and on members who come and go, each from the events of one day.
 
-use super::change_conditions::{among, criteria, noun, range, survey_range, the_group};
 use super::scene::Scene;
-use super::words::{self, count, counted, number};
-use crate::event::{Event, Indicator};
-use crate::scenario::{Conditions, Survey};
+use crate::change_conditions::{among, criteria, noun, range, survey_range, the_group};
+use crate::words::{self, count, counted, number};
 use folkmoot_base::format::verb_ending;
 use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Ratio, Tick, Ticks};
+use folkmoot_engine::event::{Event, Indicator};
+use folkmoot_engine::scenario::{Conditions, Survey};
 
 impl Scene<'_> {
     pub(super) fn change_name(&self, change: ChangeId) -> &str {

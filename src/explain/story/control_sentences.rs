@@ -3,12 +3,12 @@
 use super::case_log::accused;
 use super::event_grouping::Moment;
 use super::scene::Scene;
-use super::words;
-use crate::event::{Cause, Event, Reason};
-use crate::scenario::SpendingControl;
-use crate::world::Subject;
+use crate::words;
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::{Money, ProposalId};
+use folkmoot_engine::event::{Cause, Event, Reason};
+use folkmoot_engine::scenario::SpendingControl;
+use folkmoot_engine::world::Subject;
 
 impl Scene<'_> {
     /// Returns what a motion seeks, such as `to dismiss staff 3`; `None` for a proposal that is no

@@ -1,13 +1,13 @@
 //! Machine-readable events: a name and named fields. Keys are only ever added.
 
 use super::event_grouping;
-use super::names::Names;
 use super::scene::Scene;
-use super::words;
-use crate::event::{Event, Outcome};
-use crate::world::{Closing, Subject, World};
+use crate::names::Names;
+use crate::words;
 use folkmoot_base::rules::choice::{Mark, WHOLE};
 use folkmoot_base::units::{ChangeId, Money, ProposalId, Tick};
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::world::{Closing, Subject, World};
 use serde_json::{Map, Value, json};
 
 /// Returns an event as a JSON object: `day`, `tick` and `event`; `proposal`, `party` and a motion's

@@ -9,9 +9,9 @@
 //! so that a strand is narrated in the order in which it happened.
 
 use super::stage_tally::{Tallies, Tally};
-use crate::event::Event;
-use crate::world::Closing;
 use folkmoot_base::units::{PartyId, ProposalId, Tick};
+use folkmoot_engine::event::Event;
+use folkmoot_engine::world::Closing;
 use std::collections::BTreeMap;
 
 /// One event, or several merged events that differ only in the member concerned.

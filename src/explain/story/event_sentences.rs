@@ -5,7 +5,6 @@
 //! There is no arm for "anything else": whoever adds an event is told by the compiler that it needs
 //! a sentence.
 
-use super::change_conditions::the_group;
 use super::change_sentences::describe_reading;
 use super::control_sentences::describe_charge;
 use super::event_grouping::Moment;
@@ -13,12 +12,13 @@ use super::meeting_sentences::{describe_agenda_item, describe_meeting, describe_
 use super::scene::Scene;
 use super::stage_outcome;
 use super::stage_tally::Tally;
-use super::words::{self, count, counted, few};
-use crate::event::{Ballot, Event, Reason, Speech};
-use crate::scenario::SpendingControl;
+use crate::change_conditions::the_group;
+use crate::words::{self, count, counted, few};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
+use folkmoot_engine::event::{Ballot, Event, Reason, Speech};
+use folkmoot_engine::scenario::SpendingControl;
 
 impl Scene<'_> {
     /// Returns the sentence that narrates a moment, without its full stop.

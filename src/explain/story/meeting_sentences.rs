@@ -1,6 +1,6 @@
 //! Sentences on meetings, and on the rulings of judges.
 
-use super::words::{self, count, counted};
+use crate::words::{self, count, counted};
 
 pub(super) fn describe_meeting(body: &str, present: u32, is_quorate: bool) -> String {
     format!(

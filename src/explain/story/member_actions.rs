@@ -2,9 +2,9 @@
 
 use super::case_log::CaseLog;
 use super::scene::Scene;
-use super::words::{self, counted};
-use crate::event::{Ballot, Event, Reason, Speech};
+use crate::words::{self, counted};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
+use folkmoot_engine::event::{Ballot, Event, Reason, Speech};
 
 /// Running totals of one member's actions in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,16 +1,16 @@
 //! Keeps the minutes of an organisation that changes: why each change begins, what it alters, and
 //! who comes and goes.
 
-use super::change_conditions::describe_jump;
-use super::constitution::alterations;
 use super::event_grouping::Moment;
 use super::scene::Scene;
-use super::words::{self, counted, list};
-use crate::event::{Event, Reason};
-use crate::scenario::{Effect, Scenario};
-use crate::world::{Subject, World};
+use crate::change_conditions::describe_jump;
+use crate::constitution::alterations;
+use crate::words::{self, counted, list};
 use folkmoot_base::text::{Prose, capital, visible};
 use folkmoot_base::units::{ChangeId, GroupId, PartyId, ProposalId, Tick};
+use folkmoot_engine::event::{Event, Reason};
+use folkmoot_engine::scenario::{Effect, Scenario};
+use folkmoot_engine::world::{Subject, World};
 
 /// Days of a recurring change that the summary lists before it counts them.
 const MAX_LISTED_DAYS: usize = 5;

@@ -4,15 +4,15 @@ use super::case_log::{CaseLog, accused, is_sanction};
 use super::event_grouping::{self, EventGroup, Moment, strands};
 use super::member_actions::Deeds;
 use super::minutes::{Minutes, change_of, is_minuted};
-use super::names::Names;
 use super::scene::Scene;
 use super::stage_tally::Tallies;
-use crate::event::Event;
-use crate::scenario::Scenario;
-use crate::world::World;
+use crate::names::Names;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
 use folkmoot_base::units::{ChangeId, PartyId, ProposalId, Tick};
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 
 /// The part of a run that a narrator reports.
 #[derive(Clone, Debug, PartialEq)]

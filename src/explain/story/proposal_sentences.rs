@@ -2,10 +2,10 @@
 
 use super::minutes::change_of;
 use super::scene::Scene;
-use super::words::{self, after};
-use crate::event::Outcome;
-use crate::scenario::Pays;
+use crate::words::{self, after};
 use folkmoot_base::units::{CellId, Money, ProposalId};
+use folkmoot_engine::event::Outcome;
+use folkmoot_engine::scenario::Pays;
 
 impl Scene<'_> {
     pub(super) fn describe_submission(&self, p: ProposalId) -> String {

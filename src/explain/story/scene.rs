@@ -1,8 +1,8 @@
 //! What every sentence about a tick can refer to.
 
-use super::names::Names;
-use crate::world::World;
+use crate::names::Names;
 use folkmoot_base::units::Tick;
+use folkmoot_engine::world::World;
 
 /// The context in which an event is put into words: the names, the state of the run and the tick.
 #[derive(Clone, Copy)]

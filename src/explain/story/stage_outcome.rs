@@ -2,17 +2,17 @@
 
 use super::ballot_weight::WeightWords;
 use super::stage_tally::{Tally, head_count};
-use super::words::{after, count, counted, people};
-use crate::scenario::Scenario;
+use crate::words::{after, count, counted, people};
 use folkmoot_base::rules::choice::Says;
 use folkmoot_base::rules::route::{Ending, Stage};
 use folkmoot_base::rules::{Asks, Count, Facts, Opening};
 use folkmoot_base::units::{Clock, Tick};
+use folkmoot_engine::scenario::Scenario;
 
 /// Says what a stage that opens at `now` asks of whom, and until when.
 pub(crate) fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> String {
     let rule = &stage.mechanism;
-    let day = |at: Tick| super::words::day(clock, at);
+    let day = |at: Tick| crate::words::day(clock, at);
     let until =
         rule.clock().map_or_else(String::new, |time| format!(" until day {}", day(now + time)));
     let ends =

@@ -1,12 +1,12 @@
 //! Tracks a proposal's events in its current stage, to explain the outcome.
 
-use super::words::people;
-use crate::event::Event;
-use crate::world::Closing;
+use crate::words::people;
 use folkmoot_base::format;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::{GroupId, PartyId, ProposalId, Ratio, StageId, Tick};
+use folkmoot_engine::event::Event;
+use folkmoot_engine::world::Closing;
 
 /// The ballots, objections and decisive members of one proposal in one stage.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -56,7 +56,7 @@ impl Tallies {
 
     /// Updates the tallies with an event. All events of the run must be given, in order.
     ///
-    /// * `closings`: [`World::closings`](crate::world::World::closings) of the tick.
+    /// * `closings`: [`World::closings`](folkmoot_engine::world::World::closings) of the tick.
     pub fn see(&mut self, now: Tick, event: &Event, closings: &[Closing]) {
         match *event {
             Event::Submitted(_) => self.0.push(Tally::default()),

@@ -2,12 +2,12 @@
 
 use super::case_log::CaseLog;
 use super::event_grouping;
-use super::names::Names;
 use super::scene::Scene;
-use super::words::{self, after, counted};
-use crate::event::{Event, Outcome, Reason};
-use crate::world::World;
+use crate::names::Names;
+use crate::words::{self, after, counted};
 use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
+use folkmoot_engine::event::{Event, Outcome, Reason};
+use folkmoot_engine::world::World;
 
 /// Summarises a run: its proposals by outcome, its cases and its money. Motions do not count as
 /// proposals.

@@ -14,15 +14,15 @@ use super::variant::{self, Alternative, Files};
 use super::{Failure, Output, habits_text, messages, take_home};
 use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
 use chrono::DateTime;
-use folkmoot_base::text::capital;
-use folkmoot_study::brief::analysis::{
+use folkmoot_analysis::power::ReplicateCount;
+use folkmoot_analysis::report::brief::analysis::{
     AnalysisOptions, BriefRequest, Priorities, analyse_rule_sets,
 };
-use folkmoot_study::brief::page::html;
-use folkmoot_study::error::{Error, refusal};
-use folkmoot_study::folder::csv_table;
-use folkmoot_study::power_balance::ReplicateCount;
-use folkmoot_study::stress::Halt;
+use folkmoot_analysis::report::brief::page::html;
+use folkmoot_analysis::stress::Halt;
+use folkmoot_base::text::capital;
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::csv_table;
 use folkmoot_workbench::export::USUAL_EXTENT;
 use folkmoot_workbench::take_home::{Extent, Page};
 use std::num::NonZeroUsize;

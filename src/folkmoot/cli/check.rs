@@ -4,12 +4,13 @@ use super::number_format::prefixed;
 use super::run_options::{self, STOP};
 use super::{Failure, Output, messages, scenario, take_home};
 use crate::report::check::{CheckReport, InertParametersReport, TestedParameter};
+use folkmoot_analysis::compare::robustness::Ranges;
+use folkmoot_analysis::sensitivity::dead::Baseline;
 use folkmoot_base::format::{self, count_of, count_with};
 use folkmoot_base::rules::Flaw;
-use folkmoot_model::scenario::{Problems, Scenario, in_bytes, json_schema};
-use folkmoot_model::story::blocs::describe_blocs;
-use folkmoot_study::comparison::robustness::Ranges;
-use folkmoot_study::sensitivity::dead::Baseline;
+use folkmoot_engine::scenario::{Problems, Scenario, in_bytes, json_schema};
+use folkmoot_explain::blocs::describe_blocs;
+use folkmoot_explain::drafting;
 use folkmoot_workbench::take_home::is_page;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -112,14 +113,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (scenario, problems, untried) = if is_page(path) {
         let [present, proposed] = take_home::read(path)?.texts;
         Scenario::load_text(path, &proposed, &[])?;
-        Scenario::review_text(path, &present, &args.sets)?
+        drafting::review_text(path, &present, &args.sets)?
     } else {
-        Scenario::review(path, &args.sets)?
+        drafting::review(path, &args.sets)?
     };
     if !scenario.ranges.is_empty() {
         Ranges::of(std::slice::from_ref(&scenario))?;
     }
-    folkmoot_study::facts::check_against_rules(&scenario)?;
+    folkmoot_analysis::fit::check_against_rules(&scenario)?;
 
     let report = CheckReport::new(&scenario, &problems, untried, args.resolved)?;
     if !args.json && !problems.is_empty() {

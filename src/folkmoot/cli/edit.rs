@@ -2,7 +2,7 @@
 
 use super::scenario::{self, Edit};
 use super::{Failure, Output, messages};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::edit::{Preview, TextFile, apply};
 use std::path::PathBuf;
 use std::process::ExitCode;

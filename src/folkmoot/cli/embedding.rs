@@ -3,10 +3,10 @@
 use super::reports::authority_text::render_rows;
 use super::reports::rights_text;
 use super::shipped::{self, FILES, Kind};
-use folkmoot_model::metrics::{PowerBalance, id};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::power_balance::authority_text::Authority;
-use folkmoot_study::power_balance::{DisputeRunner, ReplicateCount, Rights};
+use folkmoot_analysis::power::authority_text::Authority;
+use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, Rights};
+use folkmoot_engine::metrics::{PowerBalance, id};
+use folkmoot_engine::scenario::Scenario;
 use std::ffi::OsString;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;

@@ -1,7 +1,7 @@
 //! Finds where the shipped scenarios use a term of the catalogue, as examples for `folkmoot rules`.
 
 use super::shipped;
-use folkmoot_model::scenario::{Node, PRESETS, Preset, Term, entries, inline};
+use folkmoot_engine::scenario::{Node, PRESETS, Preset, Term, entries, inline};
 use serde::Serialize;
 use std::sync::LazyLock;
 use toml::de::{DeTable, DeValue};
@@ -103,8 +103,8 @@ fn find_at_path<'n, 't>(node: &'n Node<'t>, path: &[&str]) -> Option<(Vec<String
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::attack::MOVES;
-    use folkmoot_model::scenario::{CATALOGUE, MECHANISMS, Scenario};
+    use folkmoot_engine::scenario::{CATALOGUE, MECHANISMS, Scenario};
+    use folkmoot_scenario_file::attack::MOVES;
 
     #[test]
     #[ignore = "gate"]

@@ -4,7 +4,7 @@ use super::shipped::{self, Kind, SECTIONS};
 use folkmoot_base::rules::route;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, SourceId};
-use folkmoot_model::scenario::{Preset, Scenario};
+use folkmoot_engine::scenario::{Preset, Scenario};
 use folkmoot_workbench::edit::Tree;
 use folkmoot_workbench::start::{Answers, describe_questions};
 use serde_json::{Value, json};

@@ -3,8 +3,8 @@
 use super::run_options::{FolderArgs, on_own_threads};
 use super::sweep::execution;
 use super::{Failure, messages};
-use folkmoot_study::plan::{Overrides, Plan};
-use folkmoot_study::sweep::{Parts, SweepRequest};
+use folkmoot_runs::plan::{Overrides, Plan};
+use folkmoot_sweep::{Parts, SweepRequest};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -44,7 +44,7 @@ pub(crate) struct Args {
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     // A pattern such as `shards/*` also names what a file manager has left there.
     let is_litter = |path: &&PathBuf| {
-        args.folders.len() > 1 && path.file_name().is_some_and(folkmoot_study::folder::is_litter)
+        args.folders.len() > 1 && path.file_name().is_some_and(folkmoot_runs::folder::is_litter)
     };
     let folders: Vec<_> = args.folders.iter().filter(|path| !is_litter(path)).cloned().collect();
     let parts = on_own_threads(|| Parts::gather(&folders))??;

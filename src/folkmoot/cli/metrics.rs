@@ -1,8 +1,8 @@
 //! `folkmoot metrics`: lists the registered metrics, or the columns of one scenario.
 
 use super::{Failure, Output, number_format};
-use folkmoot_model::metrics::{self, Better, Column, Columns, Unit};
-use folkmoot_study::folder::{direction, unit, when};
+use folkmoot_engine::metrics::{self, Better, Column, Columns, Unit};
+use folkmoot_runs::folder::{direction, unit, when};
 use serde_json::Value;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -47,7 +47,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             always
                 .chain(metrics::optional().map(metric_entry))
                 .chain(metrics::optional_families().map(metric_entry))
-                .chain(folkmoot_model::metrics::staged_metrics().map(metric_entry))
+                .chain(folkmoot_engine::metrics::staged_metrics().map(metric_entry))
                 .collect()
         }
     };

@@ -9,8 +9,7 @@
 //!
 //! Shared code is in `arguments` (options, loading, usage errors), `reports` (text) and `terminal`
 //! (output, progress, signals, failures). The commands on voting records are in `records`.
-//! `workbench` holds the server and the web page behind `serve`, `shipped` the embedded scenarios,
-//! and `embedding` the entry points of the Python package.
+//! `shipped` holds the embedded scenarios, and `embedding` the entry points of the Python package.
 //!
 //! Data goes to standard output, and messages go to standard error.
 //!
@@ -51,8 +50,6 @@ mod terminal;
 mod trace;
 mod validate;
 mod verify;
-#[cfg(feature = "serve")]
-mod workbench;
 
 use crate::report::{command_line, number_format};
 use arguments::new_files::NewFiles;
@@ -62,8 +59,8 @@ use arguments::{
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
-use folkmoot_study::folder::{BUILD, Build};
-use folkmoot_study::runs::MODEL_VERSION;
+use folkmoot_runs::MODEL_VERSION;
+use folkmoot_runs::folder::{BUILD, Build};
 use output::Output;
 use records::{backtest, fit, import, recount};
 use reports::{balance_text, habits_text, run_summary, run_text, stage_table, trace_text};
@@ -162,7 +159,7 @@ pub fn main() -> ExitCode {
     embedding::record_commit(env!("FOLKMOOT_PACKAGED_COMMIT"));
     match parse_command_line() {
         Ok((verb, json)) => {
-            let run = || folkmoot_study::runs::with_shared_threads(|| verb.run());
+            let run = || folkmoot_runs::with_shared_threads(|| verb.run());
             report_panic(|| run().unwrap_or_else(|failure| failure.report(json)))
         }
         Err(error) => report_parse_error(&error),
@@ -173,7 +170,7 @@ pub fn main() -> ExitCode {
 /// thread of a pool.
 fn report_panic(command: impl FnOnce() -> ExitCode) -> ExitCode {
     catch_unwind(AssertUnwindSafe(command)).unwrap_or_else(|panic| {
-        let message = folkmoot_study::runs::panic_message(panic.as_ref());
+        let message = folkmoot_runs::panic_message(panic.as_ref());
         messages::say(&format!(
             "error: {message}\nhint: this is a bug in Folkmoot; please report it with the command and its files"
         ));

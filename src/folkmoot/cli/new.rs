@@ -3,9 +3,9 @@
 use super::shipped::{self, FILES, Kind, SECTIONS, Shipped};
 use super::trace_text::wrapped_after;
 use super::{Failure, NewFiles, messages, number_format};
-use folkmoot_model::scenario::{PRESETS, Preset, nearest_or_all};
-use folkmoot_study::folder::folder_and_name;
-use folkmoot_study::plan::STARTER;
+use folkmoot_engine::scenario::{PRESETS, Preset, nearest_or_all};
+use folkmoot_runs::folder::folder_and_name;
+use folkmoot_runs::plan::STARTER;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -116,7 +116,7 @@ fn is_missing(scenario: &Shipped, experiment: &Path) -> Result<bool, Failure> {
         ));
     }
     if path.is_file()
-        && !folkmoot_model::input::Limit::TOML
+        && !folkmoot_scenario_file::input::Limit::TOML
             .read(&path)
             .is_ok_and(|old| old == scenario.text().as_bytes())
     {

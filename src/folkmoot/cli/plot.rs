@@ -6,9 +6,9 @@ use super::{Failure, Output, messages, result_folders};
 use crate::cli::run_options::on_own_threads;
 use crate::report::stored_sweep::{stored_context, sweep_origin};
 use crate::report::{PlotReport, SkippedPlot, plot_data, rule_set_plots};
-use folkmoot_study::folder::{Kind, refuse_results, write_outputs};
-use folkmoot_study::plots::survey::SweepContext;
-use folkmoot_study::tables::Tables;
+use folkmoot_plots::survey::SweepContext;
+use folkmoot_runs::folder::{Kind, refuse_results, write_outputs};
+use folkmoot_runs::tables::Tables;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 

@@ -6,11 +6,11 @@ use super::trace_text::{self, TraceFilter};
 use super::{Failure, Output, messages, run_text};
 use crate::report::replay::{ReplayReport, find_run, locate_run};
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::folder::RUNS;
-use folkmoot_study::runs::Status;
-use folkmoot_study::sweep::origin::Origin;
-use folkmoot_study::sweep::verify::{Agreement, Difference};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Status;
+use folkmoot_runs::folder::RUNS;
+use folkmoot_sweep::origin::Origin;
+use folkmoot_sweep::verify::{Agreement, Difference};
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -1,7 +1,7 @@
 //! The TOML files under `scenarios/`, embedded by the build script so that an installed program has
 //! them.
 
-use folkmoot_model::scenario::Preset;
+use folkmoot_engine::scenario::Preset;
 
 /// An embedded file.
 pub(crate) struct Shipped {

@@ -5,11 +5,11 @@ use super::run_options::STOP;
 use super::terminal::environment_variable;
 use super::variant::Alternative;
 use super::{Failure, run_options};
-use folkmoot_model::input::{Limit, decode};
-use folkmoot_model::scenario::{Problem, Problems, Scenario, portable, unreadable};
-use folkmoot_study::form;
+use folkmoot_engine::scenario::{Problem, Problems, Scenario, portable, unreadable};
+use folkmoot_scenario_file::input::{Limit, decode};
 use folkmoot_workbench::edit::{TextFile, apply};
 use folkmoot_workbench::editor::MAX_NAMED_PROPOSALS;
+use folkmoot_workbench::page_files::FILES;
 use folkmoot_workbench::rejection::Rejection;
 use folkmoot_workbench::results::MAX_TRIALS;
 use folkmoot_workbench::take_home::{Extent, Page, Setup, Shell, check_size, read_page};
@@ -17,22 +17,6 @@ use std::io;
 use std::path::Path;
 use std::sync::OnceLock;
 use std::sync::atomic::Ordering;
-
-macro_rules! embedded {
-    ($($name:literal),*) => {
-        [("form.css", form::STYLE), $(($name, include_str!(concat!("workbench/web/", $name)))),*]
-    };
-}
-
-/// The styles and scripts of the page, which the server has too.
-#[rustfmt::skip]
-pub(crate) const FILES: &[(&str, &str)] = &embedded![
-    "base.css", "editor.css", "results.css", "pages.css", "meeting.css", "main.js", "api.js", "dom.js", "store.js", "controls.js",
-    "editor.js", "route.js", "results.js", "bars.js", "story.js", "toolbar.js", "dialogs.js", "start.js", "meeting.js", "map.js",
-    "what_ifs.js", "figures.js", "requests.js", "forms.js", "jobs.js", "link.js", "memory.js", "refusal.js", "offline.js", "page.js",
-    "form.js", "paging.js", "stored.js", "workers.js", "tables.css", "tables.js", "slides.css", "slides.js",
-    "requests.css", "clock.js", "frames.js", "saving.js", "lever.css", "lever.js", "autosave.js"
-];
 
 /// The WebAssembly module, compressed with gzip; empty if the build has none.
 const BUILT_ENGINE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/engine.wasm.gz"));

@@ -2,7 +2,7 @@
 
 use super::{BAD_REQUEST_EXIT_CODE, Failure, Output, number_format};
 use crate::report::validate::ValidateReport;
-use folkmoot_model::input::{Limit, TooLarge};
+use folkmoot_scenario_file::input::{Limit, TooLarge};
 use folkmoot_validate::{Mismatch, VectorError};
 use serde_json::Value;
 use std::path::PathBuf;

@@ -4,9 +4,9 @@ use super::number_format::{more_line, prefixed};
 use super::run_options::{self, STOP};
 use super::{BAD_REQUEST_EXIT_CODE, Failure, Output};
 use crate::report::verify::VerifyReport;
-use folkmoot_study::folder::Manifest;
-use folkmoot_study::sweep::origin::Origin;
-use folkmoot_study::sweep::verify::{Difference, Files, VerifyRequest};
+use folkmoot_runs::folder::Manifest;
+use folkmoot_sweep::origin::Origin;
+use folkmoot_sweep::verify::{Difference, Files, VerifyRequest};
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -1,11 +1,11 @@
 //! Reports of `folkmoot check`: a valid scenario's warnings and size, and its parameters that have
 //! no effect.
 
+use folkmoot_analysis::sensitivity::dead::{Baseline, Liveness, Variation, vary_all};
 use folkmoot_base::units::GroupId;
-use folkmoot_model::scenario::{Problem, Scenario, Severity};
-use folkmoot_study::error::Error;
-use folkmoot_study::execution::counterfactual;
-use folkmoot_study::sensitivity::dead::{Baseline, Liveness, Variation, vary_all};
+use folkmoot_engine::scenario::{Problem, Scenario, Severity};
+use folkmoot_runs::error::Error;
+use folkmoot_sweep::execution::counterfactual;
 use serde::{Serialize, Serializer};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -48,7 +48,7 @@ pub struct CheckReport {
 
 impl CheckReport {
     /// Completes the check of a scenario. The first three arguments are the result of
-    /// [`Scenario::review`].
+    /// [`drafting::review`].
     ///
     /// # Errors
     /// If the scenario is invalid without the rule that its question is about.

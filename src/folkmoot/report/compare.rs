@@ -2,14 +2,14 @@
 
 use super::json::{self, merge};
 use super::{Alternative, invalid, number_format::distinct};
-use folkmoot_model::metrics::{Column, Columns};
-use folkmoot_model::story::outcome_word;
-use folkmoot_study::comparison::compare::{Change, Comparison, Contrast, Pair};
-use folkmoot_study::comparison::finding::quoted;
-use folkmoot_study::comparison::view::{ComparedRuleSets, SignificanceTest, View, default_metrics};
-use folkmoot_study::error::Error;
-use folkmoot_study::form::ComparisonForm;
-use folkmoot_study::runs::MODEL_VERSION;
+use folkmoot_analysis::compare::comparison::{Change, Comparison, Contrast, Pair};
+use folkmoot_analysis::compare::finding::quoted;
+use folkmoot_analysis::compare::view::{ComparedRuleSets, SignificanceTest, View, default_metrics};
+use folkmoot_analysis::report::form::ComparisonForm;
+use folkmoot_engine::metrics::{Column, Columns};
+use folkmoot_explain::story::outcome_word;
+use folkmoot_runs::MODEL_VERSION;
+use folkmoot_runs::error::Error;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -21,7 +21,7 @@ pub struct CompareReport<'a> {
     pub replicates: u64,
     /// Whether the user gave that number, which then holds for the staged disputes too.
     pub has_given_replicates: bool,
-    /// What [`compare`](folkmoot_study::comparison::compare::compare) returned for their scenarios,
+    /// What [`compare`](folkmoot_analysis::compare::comparison::compare) returned for their scenarios,
     /// in the same order.
     pub comparison: Comparison,
     /// Whether the user chose the metrics; they then take the place of the headline metrics in the
@@ -57,7 +57,7 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
                 "--metrics",
                 &format!("`{id}`"),
                 &expected,
-                folkmoot_model::metrics::dispute_metric_hint(id)
+                folkmoot_engine::metrics::dispute_metric_hint(id)
                     .unwrap_or("`folkmoot metrics` lists them"),
             ));
         }

@@ -3,8 +3,8 @@
 
 use super::number_format::value;
 use folkmoot_base::stats::{Interval, Method, RankedSetting};
-use folkmoot_model::metrics::Unit;
-use folkmoot_model::scenario::shown;
+use folkmoot_engine::metrics::Unit;
+use folkmoot_engine::scenario::shown;
 
 /// The number of runs behind one metric at each setting.
 pub(crate) struct Evidence<'f> {

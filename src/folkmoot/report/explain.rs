@@ -1,10 +1,10 @@
 //! Reports of `folkmoot explain`: a rule set in plain English, and the differences between two rule
 //! sets.
 
-use folkmoot_model::scenario::{Problems, Scenario, SourcedValue};
-use folkmoot_model::story::constitution::{self, Chapter, Flowchart, Prospect, Redline, Shift};
-use folkmoot_study::form::ComparisonForm;
-use folkmoot_study::power_balance::authority_text::Authority;
+use folkmoot_analysis::power::authority_text::Authority;
+use folkmoot_analysis::report::form::ComparisonForm;
+use folkmoot_engine::scenario::{Problems, Scenario, SourcedValue};
+use folkmoot_explain::constitution::{self, Chapter, Flowchart, Prospect, Redline, Shift};
 use serde::Serialize;
 use std::path::Path;
 

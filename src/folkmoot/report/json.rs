@@ -1,7 +1,7 @@
 //! Parts of the JSON output that several reports share.
 
 use folkmoot_base::stats::{Paired, Summary};
-use folkmoot_study::folder::MeanEstimate;
+use folkmoot_runs::folder::MeanEstimate;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 

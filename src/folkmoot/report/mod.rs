@@ -29,18 +29,18 @@
 //! | `explain` | [`explain::ExplainReport`]; for two scenarios, [`explain::RuleDiffReport`] |
 //! | `fit` | [`folkmoot_records::Fit`] |
 //! | `import` | [`folkmoot_records::ImportSummary`] |
-//! | `metrics` | lists the registry [`folkmoot_model::metrics::all`], or a scenario's [`folkmoot_model::metrics::Columns`] |
+//! | `metrics` | lists the registry [`folkmoot_engine::metrics::all`], or a scenario's [`folkmoot_engine::metrics::Columns`] |
 //! | `plot` | [`PlotReport`] |
 //! | `power` | [`power::PowerReport`]; for weights and a quota, [`power::sheet::Sheet`] |
 //! | `recount` | [`folkmoot_records::Recount`] |
 //! | `replay` | [`replay::ReplayReport`] |
-//! | `rules` | lists and searches the registry [`folkmoot_model::scenario::CATALOGUE`] |
+//! | `rules` | lists and searches the registry [`folkmoot_engine::scenario::CATALOGUE`] |
 //! | `run` | [`RunReport`] |
 //! | `sensitivity` | [`SensitivityReport`] for a sweep; [`TornadoReport`] for a scenario; with `--rules`, [`RuleChangeReport`] |
 //! | `stress` | [`stress::StressReport`] |
 //! | `summarize` | [`SummaryReport`] |
 //! | `sweep` | [`SweepReport`]; with `--dry-run`, [`DryRunReport`] |
-//! | `trace` | a stream, not a report: [`folkmoot_model::story::Narrator`] gives each tick's events as sentences or JSON objects |
+//! | `trace` | a stream, not a report: [`folkmoot_explain::story::Narrator`] gives each tick's events as sentences or JSON objects |
 //! | `validate` | [`validate::ValidateReport`] |
 //! | `verify` | [`verify::VerifyReport`] |
 
@@ -71,7 +71,7 @@ pub mod validate;
 mod variant;
 pub mod verify;
 
-pub(crate) use folkmoot_study::command_line;
+pub(crate) use folkmoot_runs::command_line;
 
 pub(crate) use compare::form_of_rules;
 pub use compare::{CompareReport, compared_metrics};
@@ -87,7 +87,7 @@ pub use sweep::{DryRunReport, PointReport, SweepReport};
 pub use tornado::TornadoReport;
 pub use variant::Alternative;
 
-use folkmoot_study::error::{Error, refusal};
+use folkmoot_runs::error::{Error, refusal};
 
 /// Builds the error for invalid input: its place, the value found, what was expected and a
 /// suggested fix.

@@ -5,7 +5,7 @@ pub(crate) use folkmoot_base::format::distinct;
 
 use folkmoot_base::stats::RankedSetting;
 use folkmoot_base::{format, text};
-use folkmoot_model::metrics::Unit;
+use folkmoot_engine::metrics::Unit;
 
 /// Formats rows as a table with aligned columns. Overlong cells are shortened in the middle, except
 /// in the last column.
@@ -79,7 +79,7 @@ pub(crate) fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
         Some(Unit::Money) => {
             format::fixed(value, if value.abs() < 99.995 && value.fract() != 0.0 { 2 } else { 0 })
         }
-        Some(Unit::Score) => folkmoot_study::quantity::score_in_words(value),
+        Some(Unit::Score) => folkmoot_runs::quantity::score_in_words(value),
         unit => format::significant(unit.map_or(1.0, display_factor) * value),
     }
 }

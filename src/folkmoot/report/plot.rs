@@ -5,15 +5,15 @@ use super::stored_sweep::survey_of;
 use super::trade_off::{Objective, TradeOff};
 use super::{invalid, selection};
 use folkmoot_base::stats::quantile;
-use folkmoot_model::metrics::{BEGAN_DAY_OF, Milestone};
-use folkmoot_study::error::Error;
-use folkmoot_study::folder::Kind;
-use folkmoot_study::plots::survey::{
+use folkmoot_engine::metrics::{BEGAN_DAY_OF, Milestone};
+use folkmoot_plots::survey::{
     Front, Response, SAMPLED, Survey, SweepContext, Trend, is_relative, paired_intervals,
     shown_settings, value_label, value_words,
 };
-use folkmoot_study::plots::{Drawing, Head, RuleSetSummary};
-use folkmoot_study::tables::{
+use folkmoot_plots::{Drawing, Head, RuleSetSummary};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::Kind;
+use folkmoot_runs::tables::{
     Column, Levels, Question, Settings, Standing, Tables, course, scale, standings,
     summarise_metric,
 };
@@ -213,7 +213,7 @@ fn heading(tables: &Tables, settings: &Settings, days: Option<f64>, command: Str
         .about
         .model_version
         .as_ref()
-        .filter(|version| *version != folkmoot_study::runs::MODEL_VERSION);
+        .filter(|version| *version != folkmoot_runs::MODEL_VERSION);
     let model =
         other_model.map_or_else(String::new, |version| format!(", model version {version}"));
     let failed =
@@ -335,7 +335,7 @@ fn axis_trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Tr
         tables.metrics[metric].kind(values.iter().flatten().copied()),
     );
     let axes = tables.axes.iter().filter(|axis| axis.varies());
-    let trend = |axis: &folkmoot_study::tables::Axis| Trend {
+    let trend = |axis: &folkmoot_runs::tables::Axis| Trend {
         axis: axis.name.clone(),
         suffix: scale(axis).1,
         classes: if let Levels::Words(words, _) = &axis.levels {

@@ -1,10 +1,10 @@
 //! Report of `folkmoot replay`: finds one run in a result folder and repeats it.
 
 use super::command_line::Line;
-use folkmoot_study::error::{Error, refusal};
-use folkmoot_study::folder::{Manifest, RUNS, SHARDS};
-use folkmoot_study::sweep::origin::{Origin, each_line};
-use folkmoot_study::sweep::verify::{Agreement, RowCheck, RowVerifier, header};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{Manifest, RUNS, SHARDS};
+use folkmoot_sweep::origin::{Origin, each_line};
+use folkmoot_sweep::verify::{Agreement, RowCheck, RowVerifier, header};
 use serde::Serialize;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
@@ -209,7 +209,7 @@ fn result_folders(named: Option<&Path>) -> Result<Vec<PathBuf>, Error> {
 fn sorted_entries(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).into_iter().flatten();
     let entries =
-        entries.flatten().filter(|entry| !folkmoot_study::folder::is_litter(entry.file_name()));
+        entries.flatten().filter(|entry| !folkmoot_runs::folder::is_litter(entry.file_name()));
     let mut found: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     found.sort();
     found

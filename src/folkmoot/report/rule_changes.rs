@@ -2,13 +2,13 @@
 
 use super::number_format::{distinct, unit_suffix, value};
 use super::{invalid, json};
+use folkmoot_analysis::sensitivity::reform::{Reform, ReformRequest, Reforms, RuleEffect};
 use folkmoot_base::format;
-use folkmoot_model::metrics::{Better, Column, Columns, Unit, id, name};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::words::list;
-use folkmoot_study::error::Error;
-use folkmoot_study::runs::MODEL_VERSION;
-use folkmoot_study::sensitivity::reform::{Reform, ReformRequest, Reforms, RuleEffect};
+use folkmoot_engine::metrics::{Better, Column, Columns, Unit, id, name};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::words::list;
+use folkmoot_runs::MODEL_VERSION;
+use folkmoot_runs::error::Error;
 use serde::Serialize;
 
 /// The metrics reported for every change. The first is the default goal, because it cannot be
@@ -44,7 +44,7 @@ pub struct RuleChangeReport<'a> {
 }
 
 impl<'a> RuleChangeReport<'a> {
-    /// Reports what [`reforms`](folkmoot_study::sensitivity::reform::reforms) returned for a
+    /// Reports what [`reforms`](folkmoot_analysis::sensitivity::reform::reforms) returned for a
     /// request.
     pub fn new(request: &ReformRequest<'a>, found: Reforms) -> Self {
         let ReformRequest { scenario: Scenario { name, seed, .. }, metrics, replicates, .. } =

@@ -2,15 +2,15 @@
 //! set.
 
 use super::invalid;
+use folkmoot_analysis::compare::finding::attack_notice;
 use folkmoot_base::format::list;
 use folkmoot_base::stats::Summary;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::command_line::without_attack;
-use folkmoot_study::comparison::finding::attack_notice;
-use folkmoot_study::error::Error;
-use folkmoot_study::folder::{LEVEL, Manifest, MeanEstimate};
-use folkmoot_study::plots::{Picture, RuleSetSummary};
-use folkmoot_study::tables::Tables;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_plots::{Picture, RuleSetSummary};
+use folkmoot_runs::command_line::without_attack;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{LEVEL, Manifest, MeanEstimate};
+use folkmoot_runs::tables::Tables;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 

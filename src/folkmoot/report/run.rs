@@ -2,15 +2,15 @@
 
 use super::json;
 use super::stage_highlights::highlights;
+use folkmoot_analysis::power::Rights;
+use folkmoot_analysis::power::authority_text::Authority;
 use folkmoot_base::stats::Summary;
-use folkmoot_model::metrics::{Milestone, PowerBalance, StageTotals, timeline};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::power_notes;
-use folkmoot_study::execution::{Recovery, RunResults};
-use folkmoot_study::folder::{Finding, HonestMeans};
-use folkmoot_study::power_balance::Rights;
-use folkmoot_study::power_balance::authority_text::Authority;
-use folkmoot_study::runs::MODEL_VERSION;
+use folkmoot_engine::metrics::{Milestone, PowerBalance, StageTotals, timeline};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::power_scope::power_notes;
+use folkmoot_runs::MODEL_VERSION;
+use folkmoot_runs::folder::{Finding, HonestMeans};
+use folkmoot_sweep::execution::{Recovery, RunResults};
 use serde::{Serialize, Serializer};
 
 /// The results of one scenario over many runs.
@@ -79,7 +79,7 @@ fn serialize_metrics<S: Serializer>(
 }
 
 impl<'a> RunReport<'a> {
-    /// Reports the results that [`run_scenario`](folkmoot_study::execution::run_scenario) returned
+    /// Reports the results that [`run_scenario`](folkmoot_sweep::execution::run_scenario) returned
     /// for a scenario.
     pub fn new(scenario: &'a Scenario, results: &'a RunResults) -> Self {
         let summary =

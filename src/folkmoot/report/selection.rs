@@ -1,11 +1,11 @@
 //! Resolves the metrics and axes that a user names to those of the result tables.
 
 use super::{invalid, number_format::distinct};
-use folkmoot_model::metrics::{Better, dispute_metric_hint};
-use folkmoot_model::scenario::did_you_mean;
-use folkmoot_study::error::Error;
-use folkmoot_study::plan::REPORTED;
-use folkmoot_study::tables::{Settings, Tables};
+use folkmoot_engine::metrics::{Better, dispute_metric_hint};
+use folkmoot_engine::scenario::did_you_mean;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::plan::REPORTED;
+use folkmoot_runs::tables::{Settings, Tables};
 
 /// Returns the indices of the named metrics; `all` selects every metric.
 ///

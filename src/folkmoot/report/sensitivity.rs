@@ -2,16 +2,16 @@
 
 use super::number_format::{difference_suffix, value};
 use super::{evidence::missing_values_warning, json};
+use folkmoot_analysis::sensitivity::indices::{Dependence, Sensitivity};
 use folkmoot_base::stats::sensitivity::{Estimate, Measure};
-use folkmoot_model::metrics::Unit;
-use folkmoot_model::story::words::list;
-use folkmoot_study::plan::DesignKind;
-use folkmoot_study::sensitivity::indices::{Dependence, Sensitivity};
+use folkmoot_engine::metrics::Unit;
+use folkmoot_explain::words::list;
+use folkmoot_runs::plan::DesignKind;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 /// The inputs that each metric of a sweep depends on, as
-/// [`sensitivity`](folkmoot_study::sensitivity::indices::sensitivity) estimates them from a result
+/// [`sensitivity`](folkmoot_analysis::sensitivity::indices::sensitivity) estimates them from a result
 /// folder.
 pub struct SensitivityReport<'a>(pub &'a Sensitivity);
 

@@ -5,9 +5,9 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Mechanism, Next, Stage};
 use folkmoot_base::text::{capital, exact_part};
 use folkmoot_base::units::Ratio;
-use folkmoot_model::metrics::{StageCounts, StageTotals};
-use folkmoot_model::scenario::{Body, Scenario};
-use folkmoot_model::story::words::length;
+use folkmoot_engine::metrics::{StageCounts, StageTotals};
+use folkmoot_engine::scenario::{Body, Scenario};
+use folkmoot_explain::words::length;
 
 /// The share of a stage's proposals from which an obstacle is reported.
 const NOTABLE_SHARE: f64 = 0.2;

@@ -2,10 +2,10 @@
 //! alerts.
 
 use folkmoot_base::stats::mean;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::plots::survey::{Response, Survey, SweepContext};
-use folkmoot_study::sweep::origin::Origin;
-use folkmoot_study::tables::{Settings, Tables};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_plots::survey::{Response, Survey, SweepContext};
+use folkmoot_runs::tables::{Settings, Tables};
+use folkmoot_sweep::origin::Origin;
 use std::collections::BTreeMap;
 use std::path::Path;
 

@@ -1,11 +1,11 @@
 //! Reports of `folkmoot stress`: attacks and remedies, or the outcome of a file of limits.
 
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::MODEL_VERSION;
-use folkmoot_study::stress::{
+use folkmoot_analysis::stress::{
     Gate, Halt, LeftOut, PlanEvaluator, Remedies, Ruling, SearchOptions, StageBound,
     Vulnerabilities,
 };
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::MODEL_VERSION;
 use serde::Serialize;
 
 /// The settings of a stress test and its findings, which are [`Attacks`] or [`Limits`].

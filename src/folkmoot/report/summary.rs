@@ -3,9 +3,9 @@
 use super::evidence::{Evidence, coverage_warning};
 use super::json::{self, merge};
 use super::{invalid, selection};
-use folkmoot_model::scenario::quantity;
-use folkmoot_study::error::Error;
-use folkmoot_study::tables::{Answer, Question, Settings, Tables, summarise_metric};
+use folkmoot_engine::scenario::quantity;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::tables::{Answer, Question, Settings, Tables, summarise_metric};
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
 

@@ -2,8 +2,8 @@
 
 use super::json;
 use folkmoot_base::stats::Summary;
-use folkmoot_study::plan::Plan;
-use folkmoot_study::sweep::{Probe, SweepResults, probe};
+use folkmoot_runs::plan::Plan;
+use folkmoot_sweep::{Probe, SweepResults, probe};
 use serde::{Serialize, Serializer};
 
 /// The results of a sweep, by design point.
@@ -42,7 +42,7 @@ pub struct PointReport<'a> {
 }
 
 impl<'a> SweepReport<'a> {
-    /// Reports the results that [`sweep`](folkmoot_study::sweep::sweep) returned.
+    /// Reports the results that [`sweep`](folkmoot_sweep::sweep) returned.
     /// `model_version` is the plan's, or for a merge that of the shards.
     pub fn new(plan: &'a Plan, results: &'a SweepResults, model_version: &'a str) -> Self {
         let points =

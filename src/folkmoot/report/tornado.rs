@@ -2,10 +2,10 @@
 
 use super::json;
 use super::number_format::{difference_suffix, value};
+use folkmoot_analysis::sensitivity::tornado::{Outcome, Swing, SwingEnd, Tornado, TornadoRequest};
 use folkmoot_base::format;
-use folkmoot_model::metrics::Unit;
-use folkmoot_study::runs::MODEL_VERSION;
-use folkmoot_study::sensitivity::tornado::{Outcome, Swing, SwingEnd, Tornado, TornadoRequest};
+use folkmoot_engine::metrics::Unit;
+use folkmoot_runs::MODEL_VERSION;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 pub struct TornadoReport<'a> {
     /// The scenario, parameters and metrics.
     pub request: TornadoRequest<'a>,
-    /// What [`tornado`](folkmoot_study::sensitivity::tornado::tornado) returned for the request.
+    /// What [`tornado`](folkmoot_analysis::sensitivity::tornado::tornado) returned for the request.
     pub found: Tornado,
 }
 

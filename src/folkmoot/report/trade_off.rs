@@ -1,11 +1,11 @@
 //! Chooses the two metrics of the trade-off plot.
 
 use super::{invalid, selection};
-use folkmoot_model::metrics::{REQUEST_WAIT, SideAction, id, is_dispute_metric};
-use folkmoot_study::error::Error;
-use folkmoot_study::plots::RuleSetSummary;
-use folkmoot_study::plots::survey::THEFTS;
-use folkmoot_study::tables::Tables;
+use folkmoot_engine::metrics::{REQUEST_WAIT, SideAction, id, is_dispute_metric};
+use folkmoot_plots::RuleSetSummary;
+use folkmoot_plots::survey::THEFTS;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::tables::Tables;
 
 /// The waiting times that can stand for throughput. The number of decisions cannot, because it
 /// includes lapses, refusals and thefts.

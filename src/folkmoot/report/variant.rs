@@ -2,7 +2,7 @@
 
 use super::command_line::{Edit, Line, honest_edits, with_seed};
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{Parameter, Problem, Problems, Scenario};
+use folkmoot_engine::scenario::{Parameter, Problem, Problems, Scenario};
 use std::path::PathBuf;
 
 /// Keys that a comparison sets to keep its rule sets alike.

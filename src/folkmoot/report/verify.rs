@@ -1,9 +1,9 @@
 //! Report of `folkmoot verify`: whether a result folder matches its manifest and its scenario.
 
 use super::replay::replay_command;
-use folkmoot_study::error::Error;
-use folkmoot_study::runs::MODEL_VERSION;
-use folkmoot_study::sweep::verify::{Difference, Files, Verification, VerifyRequest, verify};
+use folkmoot_runs::MODEL_VERSION;
+use folkmoot_runs::error::Error;
+use folkmoot_sweep::verify::{Difference, Files, Verification, VerifyRequest, verify};
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
 

@@ -7,9 +7,10 @@
 use super::dashes::strokes;
 use super::frame::Frame;
 use super::style::{Font, Ink, LEADING, LineStyle, MARGIN, MAX_HEIGHT, WHITE};
-use crate::error::Error;
 use folkmoot_base::format;
 use folkmoot_base::text::{shortened, visible, visible_lines};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::fonts;
 use plotters::coord::Shift;
 use plotters::prelude::{
     Circle, DrawingArea, DrawingAreaErrorKind, FontStyle, IntoDrawingArea, IntoFont, PathElement,
@@ -39,8 +40,7 @@ const FONT_HEIGHT_PER_EM: f64 = 1.362;
 const MAX_TEXT_CHARS: usize = 1500;
 
 /// The typeface, regular and bold.
-pub(crate) const FONTS: [&[u8]; 2] =
-    [include_bytes!("../font/OpenSans-Regular.ttf"), include_bytes!("../font/OpenSans-Bold.ttf")];
+pub(crate) const FONTS: [&[u8]; 2] = [fonts::FONTS[0].1, fonts::FONTS[1].1];
 
 /// The horizontal alignment of a text relative to its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -341,7 +341,7 @@ pub(crate) fn fill_style(ink: Ink) -> ShapeStyle {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::plots::draw::style::NAME;
+    use crate::draw::style::NAME;
 
     const LOOK: Font = Font { size: 10.0, ..NAME };
 
@@ -385,7 +385,7 @@ mod tests {
                 canvas.text(text, (1.0, 1.0), Anchor::Middle, LOOK);
             });
             let svg = svg.unwrap_or_else(|error| panic!("{text:?}: {error}"));
-            assert!(crate::plots::draw::png(&svg).is_ok(), "{text:?}");
+            assert!(crate::draw::png(&svg).is_ok(), "{text:?}");
         }
     }
 }

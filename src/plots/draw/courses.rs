@@ -7,7 +7,7 @@ use super::over_time::{TimeAxes, last_day};
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
 use super::style::{BAND_OPACITIES, TEAL, THICK};
-use crate::plots::Course;
+use crate::Course;
 
 const PANEL_HEIGHT: f64 = 110.0;
 

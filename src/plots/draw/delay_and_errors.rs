@@ -18,7 +18,7 @@ use super::titles;
 use super::{Story, error_rates, ribbon};
 use folkmoot_base::stats::{Kind, Summary};
 use folkmoot_base::text::{capital, snake_case};
-use folkmoot_model::metrics::{WAIT_OF_KIND, id};
+use folkmoot_engine::metrics::{WAIT_OF_KIND, id};
 
 /// Heights of the two lower panels.
 const PANEL_HEIGHTS: [f64; 2] = [190.0, 90.0];

@@ -14,8 +14,8 @@ use super::multi_scenario_page;
 use super::style::{
     AMBER, Font, GREY, Ink, NAME, NOTE, PALE, PANEL, PLUM, TEAL, TEXT, THICK, VALUE,
 };
-use crate::error::Error;
-use crate::plots::{Arrow, Picture};
+use crate::{Arrow, Picture};
+use folkmoot_runs::error::Error;
 
 /// A row has room for two lines.
 const ROW_HEIGHT: f64 = 30.0;

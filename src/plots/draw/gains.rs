@@ -7,8 +7,8 @@ use super::effects::draw_lines;
 use super::frame::Frame;
 use super::multi_scenario_page;
 use super::style::{AMBER, GREY, Ink, NAME, PANEL, TEAL, THICK, THIN, WHITE};
-use crate::error::Error;
-use crate::plots::{GainRow, Picture};
+use crate::{GainRow, Picture};
+use folkmoot_runs::error::Error;
 
 const ROW_HEIGHT: f64 = 44.0;
 /// Space for a heading above the rows, for the axis below them, and for the words beside them.

@@ -2,7 +2,7 @@
 
 use super::canvas::{Anchor, Canvas, width_of};
 use super::style::{AMBER, BAND_OPACITIES, Ink, NOTE, SMALL, TEAL, THICK};
-use crate::tables::Over;
+use folkmoot_runs::tables::Over;
 
 /// The width of a legend symbol, in points.
 const SWATCH_WIDTH: f64 = 16.0;

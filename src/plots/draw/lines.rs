@@ -8,7 +8,7 @@ use super::over_time::{TimeAxes, last_day};
 use super::panel::Y_MARGIN;
 use super::phases::{self, Mark};
 use super::style::{LineStyle, OTHER_GROUPS_STYLE, THICK, THIN};
-use crate::folder::Date;
+use folkmoot_runs::folder::Date;
 
 /// The opacity of a band, which may overlap other bands.
 const BAND_OPACITY: f64 = 0.12;

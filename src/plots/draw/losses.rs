@@ -5,9 +5,9 @@ use super::effects::draw_lines;
 use super::frame::Frame;
 use super::multi_scenario_page;
 use super::style::{Ink, NAME, PLUM, STRONG, TEAL};
-use crate::error::Error;
-use crate::plots::{LossRow, Picture};
+use crate::{LossRow, Picture};
 use folkmoot_base::text::capital;
+use folkmoot_runs::error::Error;
 
 const BAR_HEIGHT: f64 = 17.0;
 const ROW_HEIGHT: f64 = 52.0;

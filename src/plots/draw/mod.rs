@@ -85,13 +85,13 @@ mod weight_and_power;
 pub(crate) use outlines::has_all_letters;
 pub(crate) use png::from_svg as png;
 
-pub(crate) use run_data::{RunValues, Story};
+pub use run_data::{RunValues, Story};
 
 use self::scenario_page::Page;
 use super::survey::Survey;
 use super::{Arrow, Chart, Head, Picture, Plots};
-use crate::error::Error;
-use crate::folder::Folder;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::Folder;
 use rayon::ThreadPool;
 use rayon::prelude::*;
 
@@ -151,7 +151,7 @@ const RUN_PLOTS: [(&str, PageBuilder); 5] = [
 ///
 /// # Errors
 /// Fails if a plot cannot be drawn or written.
-pub(crate) fn write_all(
+pub fn write_all(
     folder: &Folder,
     story: &Story,
     threads: &ThreadPool,
@@ -179,7 +179,7 @@ pub(crate) fn write_all(
 ///
 /// # Errors
 /// Fails if the plot cannot be drawn or written.
-pub(crate) fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
+pub fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
     write_files(folder, "levers", render_plots(plots, || survey::levers(survey))?)
 }
 
@@ -207,7 +207,7 @@ fn write_files(folder: &Folder, name: &str, files: Files) -> Result<(), Error> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::folder::Counts;
+    use folkmoot_runs::folder::Counts;
 
     #[test]
     #[ignore = "gate"]

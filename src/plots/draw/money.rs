@@ -7,8 +7,8 @@ use super::axis::Scale;
 use super::canvas::Canvas;
 use super::frame::Frame;
 use super::labels::{self, Label};
-use crate::quantity::attack_clause;
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
+use folkmoot_runs::quantity::attack_clause;
 
 use super::number::amount;
 use super::over_time::{TimeAxes, empty_reason, last_day};
@@ -18,7 +18,7 @@ use super::style::{
     AMBER, BLACK, GREEN, GREY, LineStyle, ORANGE, PALE, PURPLE, SKY, TEAL, THICK, THIN, WHITE,
 };
 use super::{Story, titles};
-use crate::folder::Date;
+use folkmoot_runs::folder::Date;
 
 /// Space for amounts left of an axis.
 const Y_LABEL_WIDTH: f64 = 62.0;

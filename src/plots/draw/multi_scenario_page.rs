@@ -4,8 +4,8 @@
 use super::canvas::{Canvas, height_of, render_svg, svg_description, wrap_text};
 use super::frame::Frame;
 use super::style::{HEAD, MARGIN, NOTE, QUESTION, WIDTH};
-use crate::error::Error;
-use crate::plots::Picture;
+use crate::Picture;
+use folkmoot_runs::error::Error;
 
 /// The vertical space between two rows, in points.
 const ROW_GAP: f64 = 24.0;

@@ -4,8 +4,8 @@
 use super::axis::{Scale, along, draw_y_axis};
 use super::canvas::Canvas;
 use super::frame::Frame;
-use crate::folder::Date;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
+use folkmoot_runs::folder::Date;
 
 /// The longest time axis that counts in days. Beyond it, months are easier to read.
 const MAX_DAYS_ON_DAY_AXIS: f64 = 150.0;

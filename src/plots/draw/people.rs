@@ -2,7 +2,7 @@
 
 use super::canvas::Canvas;
 use super::frame::Frame;
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
 
 use super::interval_rows::{self, Span, ValueAxis};
 use super::number::Notation;

@@ -9,7 +9,7 @@ use super::over_time::TimeAxes;
 use super::scenario_page::Page;
 use super::style::{GREY, LineStyle, MARGIN, SMALL, THIN, VALUE, WIDTH, WORD};
 use folkmoot_base::format;
-use folkmoot_model::metrics::Milestone;
+use folkmoot_engine::metrics::Milestone;
 
 /// The share of runs that must reach a change for it to be marked.
 const MIN_SHARE_OF_RUNS: f64 = 0.5;

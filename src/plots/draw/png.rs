@@ -3,7 +3,7 @@
 //! The image is rendered and written in bands, because a whole bitmap takes more memory than a run.
 
 use super::outlines::outline_text;
-use crate::error::Error;
+use folkmoot_runs::error::Error;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 use std::io::Write;

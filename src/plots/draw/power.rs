@@ -11,11 +11,11 @@ use super::power_bars::{self, FORMAL, INDIRECT, MONEY, Measure, Row};
 use super::scenario_page::Page;
 use super::style::{MARGIN, NAME, WIDTH};
 use super::{phases, side_rows, voting_power_bars};
-use crate::plots::RuleSetSummary;
+use crate::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{capital, verb_ending_after};
-use folkmoot_model::metrics::{self, id};
+use folkmoot_engine::metrics::{self, id};
 
 /// Height of the panel over time.
 const PLOT_HEIGHT: f64 = 150.0;

@@ -10,12 +10,12 @@ use super::number::{days, percent, typeset};
 use super::scenario_page::Page;
 use super::style::{Font, GREY, NAME, NOTE, STRONG, THICK, THIN, WHITE};
 use super::{panel, point_labels};
-use crate::folder::MeanEstimate;
-use crate::plots::RuleSetSummary;
+use crate::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::math::{exp, ln};
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
+use folkmoot_runs::folder::MeanEstimate;
 use std::f64::consts::LN_2;
 
 /// The widest name of a rule set and of a group, and the height of a line of a label.

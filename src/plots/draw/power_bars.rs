@@ -10,11 +10,11 @@ use super::number::percent;
 use super::style::{
     AMBER, Font, GREEN, GREY, GRID, Ink, NAME, NOTE, STRONG, TEAL, VALUE, WHITE, WORD,
 };
-use crate::plots::RuleSetSummary;
+use crate::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::stats::Method;
 use folkmoot_base::text::{capital, snake_case};
-use folkmoot_model::metrics::{GroupBalance, PowerBalance, id};
+use folkmoot_engine::metrics::{GroupBalance, PowerBalance, id};
 
 /// Height of a row, of the column headings and of the axis.
 const ROW_HEIGHT: f64 = 24.0;

@@ -18,9 +18,9 @@ use super::style::{
     AMBER, GAP, GREY, GRID, HEAD, Ink, LineStyle, MARGIN, NOTE, ORANGE, PALE, PANEL, SMALL, TEAL,
     THICK, THIN, WHITE, WIDTH,
 };
-use crate::error::Error;
-use crate::plots::survey::distinct;
-use crate::plots::{Peel, Picture, Region, Side, Spot};
+use crate::survey::distinct;
+use crate::{Peel, Picture, Region, Side, Spot};
+use folkmoot_runs::error::Error;
 
 /// Height of the panels of a box.
 const PLOT_HEIGHT: f64 = 180.0;

@@ -8,9 +8,9 @@ use super::style::{
     AMBER, BLACK, GREY, Ink, LIGHT_TEAL, NAME, NOTE, PALE, TEAL, THIN, VALUE, WHITE,
 };
 use super::{multi_scenario_page, panel};
-use crate::error::Error;
-use crate::plots::{Picture, RecountChart};
+use crate::{Picture, RecountChart};
 use folkmoot_base::text::shortened;
+use folkmoot_runs::error::Error;
 
 /// Decisions beyond this percentage of their quorum are drawn at it.
 const MAX_PERCENT: f64 = 300.0;

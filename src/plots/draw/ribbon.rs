@@ -7,7 +7,7 @@ use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel;
 use super::phases::{self, Mark};
 use super::style::{AMBER, BAND_OPACITIES, TEAL, THICK};
-use crate::folder::Date;
+use folkmoot_runs::folder::Date;
 
 /// Draws a ribbon with its axes and marks changes in it, or says why there is none.
 pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, dates: &[Date], why: &str, marks: &[Mark]) {

@@ -14,10 +14,10 @@ use super::multi_scenario_page;
 use super::style::{
     AMBER, Font, GREEN, GREY, LineStyle, MARGIN, STRONG, TEAL, THIN, WHITE, WIDTH, WORD,
 };
-use crate::error::Error;
-use crate::plots::Picture;
+use crate::Picture;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::story::constitution::{Arrow, Destination, Flowchart};
+use folkmoot_explain::constitution::{Arrow, Destination, Flowchart};
+use folkmoot_runs::error::Error;
 
 const CENTRE_X: f64 = WIDTH / 2.0 - 10.0;
 /// Half the width of a box.

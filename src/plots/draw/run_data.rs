@@ -1,22 +1,22 @@
 //! The data for the plots of a run, by metric id. Missing data is drawn as absent.
 
 use super::super::{Head, RuleSetSummary};
-use crate::folder::series::Spread;
-use crate::folder::{Counts, Date, Finding};
-use crate::power_balance::Rights;
-use crate::power_balance::authority::Authority;
-use crate::power_balance::authority::honest_runs::HonestRuns;
-use crate::quantity::attack_notice;
-use crate::requests::Waits;
+use folkmoot_analysis::power::Rights;
+use folkmoot_analysis::power::authority::Authority;
+use folkmoot_analysis::power::authority::honest_runs::HonestRuns;
 use folkmoot_base::format::with_noun;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
-use folkmoot_model::metrics::{Milestone, id, timeline};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{Milestone, id, timeline};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::folder::series::Spread;
+use folkmoot_runs::folder::{Counts, Date, Finding};
+use folkmoot_runs::quantity::attack_notice;
+use folkmoot_runs::requests::Waits;
 use std::collections::BTreeMap;
 
 /// The results of a scenario's runs, from which its plots are drawn.
-pub(crate) struct Story<'a> {
+pub struct Story<'a> {
     /// The scenario that was run.
     pub scenario: &'a Scenario,
     /// The command line that reproduces the results.
@@ -40,7 +40,7 @@ pub(crate) struct Story<'a> {
 impl<'a> Story<'a> {
     /// Creates a story from `findings`, which summarise whole runs, and `spreads`, which summarise
     /// each reporting date.
-    pub(crate) fn new(
+    pub fn new(
         scenario: &'a Scenario,
         command: &'a str,
         runs: Counts,
@@ -73,13 +73,13 @@ impl<'a> Story<'a> {
     }
 
     /// Adds who decides what, and what each side can do.
-    pub(crate) fn with_rules(self, authority: &'a Authority, rights: &'a Rights) -> Story<'a> {
+    pub fn with_rules(self, authority: &'a Authority, rights: &'a Rights) -> Story<'a> {
         let rights = (!rights.voting_power.holders.is_empty()).then_some(rights);
         Story { authority: Some(authority), rights, ..self }
     }
 
     /// Returns the story of the honest runs, with `self` attached as the story of the attack.
-    pub(crate) fn behind(self, runs: &'a HonestRuns, kept: &'a RunValues) -> Story<'a> {
+    pub fn behind(self, runs: &'a HonestRuns, kept: &'a RunValues) -> Story<'a> {
         let findings = runs.findings();
         let honest =
             Story::new(&runs.scenario, self.command, runs.counts, kept, &findings, &runs.spreads());
@@ -92,7 +92,7 @@ impl<'a> Story<'a> {
     }
 
     /// Returns the summary of a metric over all runs, if it has a value.
-    pub(crate) fn summary(&self, id: &str) -> Option<&Summary> {
+    pub fn summary(&self, id: &str) -> Option<&Summary> {
         self.summaries.get(id)
     }
 
@@ -159,10 +159,11 @@ pub(super) const ERROR_METRICS: [&str; 2] =
 
 /// One value per replicate of the metrics that are drawn run by run.
 #[derive(Default)]
-pub(crate) struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
+pub struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
 
 impl RunValues {
-    pub(crate) fn of_honest(runs: &HonestRuns) -> RunValues {
+    /// Collects the values of the runs in which nobody is dishonest.
+    pub fn of_honest(runs: &HonestRuns) -> RunValues {
         let mut kept = RunValues::default();
         runs.metrics
             .iter()
@@ -172,7 +173,7 @@ impl RunValues {
     }
 
     /// Stores the values of a metric if it is drawn run by run. NaN marks a run without a value.
-    pub(crate) fn keep(&mut self, id: &str, values: &[f64]) {
+    pub fn keep(&mut self, id: &str, values: &[f64]) {
         if let Some(id) = ERROR_METRICS.into_iter().find(|kept| *kept == id) {
             self.0.insert(
                 id,

@@ -6,8 +6,8 @@ use super::canvas::{Anchor, Canvas, height_of, width_of, wrap_text};
 use super::frame::Frame;
 use super::style::{BLACK, LINE_STYLES, LineStyle, MARGIN, NAME, THICK, THIN, VALUE, WHITE, WIDTH};
 use super::{multi_scenario_page, panel};
-use crate::error::Error;
-use crate::plots::{Picture, Plane};
+use crate::{Picture, Plane};
+use folkmoot_runs::error::Error;
 
 /// The width of the line sample or dot before a mark in the legend.
 const SIGN_WIDTH: f64 = 30.0;

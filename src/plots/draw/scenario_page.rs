@@ -16,8 +16,8 @@ use super::frame::Frame;
 use super::legend::{self, LegendEntry};
 use super::panel;
 use super::style::{HEAD, MARGIN, MAX_HEIGHT, NOTE, QUESTION, WIDTH};
-use crate::error::Error;
-use crate::plots::Head;
+use crate::Head;
+use folkmoot_runs::error::Error;
 
 /// Space between two rows.
 const ROW_GAP: f64 = 20.0;

@@ -15,8 +15,8 @@ use super::frame::Frame;
 use super::labels::shortened;
 use super::style::{AMBER, GREY, Ink, NAME, NOTE, PALE, SMALL, TEAL, TEXT, THICK, THIN, WHITE};
 use super::{multi_scenario_page, panel, point_labels};
-use crate::error::Error;
-use crate::plots::{Influence, Picture, Ranking, RankingDetail};
+use crate::{Influence, Picture, Ranking, RankingDetail};
+use folkmoot_runs::error::Error;
 
 /// The maximum number of inputs that are drawn.
 const MAX_ROWS: usize = 14;

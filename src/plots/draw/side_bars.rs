@@ -4,8 +4,8 @@ use super::canvas::{Anchor, Canvas};
 use super::frame::Frame;
 use super::labels::shortened;
 use super::style::{AMBER, Font, GREY, GRID, Ink, NAME, NOTE, PLUM, STRONG, TEAL};
-use crate::power_balance::authority::side_name;
-use crate::power_balance::{Rights, SideFigures, SidePower, SideRole};
+use folkmoot_analysis::power::authority::side_name;
+use folkmoot_analysis::power::{Rights, SideFigures, SidePower, SideRole};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::capital;
 

@@ -5,10 +5,12 @@ use super::canvas::{Anchor, Canvas, wrap_text};
 use super::frame::Frame;
 use super::side_bars::{describe, fitted};
 use super::style::{AMBER, GREY, GRID, Ink, NAME, STRONG, TEAL};
-use crate::power_balance::{Rights, SidePower, SideRole, describe_time_to_decide, leaving_verb};
+use folkmoot_analysis::power::{
+    Rights, SidePower, SideRole, describe_time_to_decide, leaving_verb,
+};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 const HEADING_HEIGHT: f64 = 24.0;
 const ROW_HEIGHT: f64 = 50.0;

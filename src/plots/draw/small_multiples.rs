@@ -9,7 +9,7 @@ use super::panel::{self, Y_MARGIN};
 use super::phases::{self, Mark};
 use super::ribbon;
 use super::style::{GREY, NAME, NOTE, SMALL, THIN};
-use crate::folder::Date;
+use folkmoot_runs::folder::Date;
 
 /// The largest number of panels that are drawn.
 pub(crate) const MAX_PANELS: usize = 12;

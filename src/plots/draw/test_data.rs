@@ -1,11 +1,11 @@
 //! Invented values for plot tests.
 
 use super::RunValues;
-use crate::folder::series::{Spread, spread};
-use crate::folder::{Finding, Statistics, known};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_model::metrics::{Column, Columns, Unit};
-use folkmoot_model::scenario::{Group, PRESETS, Scenario};
+use folkmoot_engine::metrics::{Column, Columns, Unit};
+use folkmoot_engine::scenario::{Group, PRESETS, Scenario};
+use folkmoot_runs::folder::series::{Spread, spread};
+use folkmoot_runs::folder::{Finding, Statistics, known};
 
 /// The number of reporting dates, which are two months apart.
 const DATES: u64 = 12;

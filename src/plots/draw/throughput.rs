@@ -2,7 +2,7 @@
 
 use super::frame::Frame;
 use super::legend::{self, LegendEntry, LegendSymbol};
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
 
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;

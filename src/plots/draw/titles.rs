@@ -3,10 +3,10 @@
 use super::Story;
 use super::number::with_places;
 
-use crate::quantity::Quantity;
 use folkmoot_base::format::{short, with_currency};
 use folkmoot_base::text::verb_ending_after;
-use folkmoot_model::metrics::{REQUEST_WAIT, id};
+use folkmoot_engine::metrics::{REQUEST_WAIT, id};
+use folkmoot_runs::quantity::Quantity;
 
 /// Returns the mean of a metric at the last reporting date that has one.
 pub(crate) fn last_mean(story: &Story, id: &str) -> Option<f64> {

@@ -12,8 +12,8 @@ use super::frame::Frame;
 use super::labels::shortened;
 use super::style::{BLACK, Font, NAME, NOTE, ORANGE, SMALL, TEAL, TEXT, THIN};
 use super::{multi_scenario_page, panel};
-use crate::error::Error;
-use crate::plots::{Bar, BarEnd, Picture, Ranking};
+use crate::{Bar, BarEnd, Picture, Ranking};
+use folkmoot_runs::error::Error;
 
 /// The largest number of bars in a panel.
 const MAX_BARS: usize = 12;

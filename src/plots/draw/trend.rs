@@ -10,7 +10,7 @@ use super::style::{
 };
 use folkmoot_base::format;
 use folkmoot_base::stats::Summary;
-use folkmoot_model::metrics::Unit;
+use folkmoot_engine::metrics::Unit;
 
 /// The opacity of the band that shows the mean's interval.
 const INTERVAL_OPACITY: f64 = 0.35;

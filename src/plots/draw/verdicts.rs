@@ -5,8 +5,8 @@ use super::effects::draw_wrapped;
 use super::frame::Frame;
 use super::multi_scenario_page;
 use super::style::{AMBER, BLACK, GRID, NAME, NOTE, PLUM, STRONG, TEAL, THIN};
-use crate::error::Error;
-use crate::plots::{FindingSpread, Picture};
+use crate::{FindingSpread, Picture};
+use folkmoot_runs::error::Error;
 
 const ROW_HEIGHT: f64 = 34.0;
 /// The widths of the names and of the verdicts.

@@ -4,11 +4,11 @@ use super::canvas::{Anchor, Canvas, width_of};
 use super::frame::Frame;
 use super::style::{BLACK, Font, Ink, NAME, PALE, PURPLE, STRONG, WHITE};
 use super::{multi_scenario_page, side_bars};
-use crate::error::Error;
-use crate::plots::Picture;
-use crate::power_balance::{N_COLOURS, Rights};
+use crate::Picture;
+use folkmoot_analysis::power::{N_COLOURS, Rights};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::capital;
+use folkmoot_runs::error::Error;
 
 const CAPTION: &str = "Who decides: voting power on the first day; it includes the right to ask. \
     Who pays: pledges and dues.";

@@ -10,12 +10,12 @@ use super::frame::Frame;
 use super::labels::shortened;
 use super::multi_scenario_page;
 use super::style::{NAME, NOTE, PLUM, STRONG, TEAL, VALUE, WORD};
-use crate::error::Error;
-use crate::plots::Picture;
-use crate::power_balance::authority::side_name;
-use crate::requests::{Waits, whole_days};
+use crate::Picture;
+use folkmoot_analysis::power::authority::side_name;
 use folkmoot_base::format::{whole_percent, with_noun};
 use folkmoot_base::text::capital;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::requests::{Waits, whole_days};
 
 const ROW_HEIGHT: f64 = 21.0;
 const BAR_HEIGHT: f64 = 13.0;

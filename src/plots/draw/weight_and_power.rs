@@ -17,10 +17,10 @@ use super::panel::Y_MARGIN;
 use super::style::{
     AMBER, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, SMALL, TEAL, THIN, VALUE, WHITE, WIDTH,
 };
-use crate::error::Error;
-use crate::plots::{Dot, Picture};
+use crate::{Dot, Picture};
 use folkmoot_base::format::with_noun;
 use folkmoot_base::sort::StableSort;
+use folkmoot_runs::error::Error;
 
 /// The side length of the square plot area.
 const PLOT_SIZE: f64 = 500.0;
@@ -233,7 +233,7 @@ fn draw_legend(canvas: &mut Canvas, frame: Frame) {
 mod tests {
     use super::super::png;
     use super::*;
-    use crate::plots::Chart;
+    use crate::Chart;
     use folkmoot_base::power::Estimate;
 
     fn picture(dots: Vec<Dot>) -> String {

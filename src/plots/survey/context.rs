@@ -4,25 +4,27 @@
 use super::failing::Outcomes;
 use super::lever::is_quorum;
 use super::power::Absentees;
-use crate::amendments::steps::{MoneyStep, meetings_path, money_steps, n_taking_part, veto_steps};
-use crate::amendments::two_digits;
-use crate::facts::do_facts_confirm_refusals;
-use crate::plan::{Plan, counts_thieves};
-use crate::power_balance::{
+use folkmoot_analysis::amendments::steps::{
+    MoneyStep, meetings_path, money_steps, n_taking_part, veto_steps,
+};
+use folkmoot_analysis::amendments::two_digits;
+use folkmoot_analysis::fit::do_facts_confirm_refusals;
+use folkmoot_analysis::power::{
     SideMeasure, describe_sides, describe_taking_part_in, exit_caveats, leaving_verb, side_measures,
 };
-use crate::quantity::failures::{
-    ENDED_WITHOUT_MONEY, LOCK_METRICS, MISSED_QUORUM, MeanOf, describe_failures,
-    describe_money_running_out,
-};
-use crate::quantity::{attack_clause, attack_notice, moves_money, quoted, rounded_money};
 use folkmoot_base::format::{count, distinct, list, whole_percent, with_noun};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
-use folkmoot_model::attack::Move;
-use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id};
-use folkmoot_model::scenario::{Scenario, split_path};
+use folkmoot_engine::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id};
+use folkmoot_engine::scenario::{Scenario, split_path};
+use folkmoot_runs::plan::{Plan, counts_thieves};
+use folkmoot_runs::quantity::failures::{
+    ENDED_WITHOUT_MONEY, LOCK_METRICS, MISSED_QUORUM, MeanOf, describe_failures,
+    describe_money_running_out,
+};
+use folkmoot_runs::quantity::{attack_clause, attack_notice, moves_money, quoted, rounded_money};
+use folkmoot_scenario_file::attack::Move;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// If a larger share of the good requests fails, a finding rests mainly on how readily members are

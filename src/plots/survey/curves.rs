@@ -7,8 +7,8 @@ use super::lever::OrderedValues;
 use super::{Response, SAMPLED, Survey, THEFTS, value_label};
 use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::metrics::{REQUEST_WAIT, is_dispute_metric};
-use folkmoot_model::scenario::NONE;
+use folkmoot_engine::metrics::{REQUEST_WAIT, is_dispute_metric};
+use folkmoot_engine::scenario::NONE;
 
 /// The most lines that a reader can tell apart, and the most level lines beside them.
 const MAX_LINES: usize = 6;

@@ -6,12 +6,12 @@
 //! nothing.
 
 use super::{Lever, Response, Survey, SweepContext, THEFTS, is_same_everywhere};
-use crate::quantity::{Scale, Threshold, note_of, score_in_words};
-use crate::tables::Measure;
 use folkmoot_base::format::{self, count_with};
 use folkmoot_base::stats::RankedSetting;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{Unit, id, is_dispute_metric, is_formal_power};
+use folkmoot_engine::metrics::{Unit, id, is_dispute_metric, is_formal_power};
+use folkmoot_runs::quantity::{Scale, Threshold, note_of, score_in_words};
+use folkmoot_runs::tables::Measure;
 use std::collections::BTreeSet;
 
 const MAX_NAMED_VALUES: usize = 3;
@@ -266,9 +266,9 @@ fn describe_scope(metrics: &[&Response]) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::plan::Role;
-    use crate::tables::Settings;
     use folkmoot_base::stats::{Kind, Summary, paired, rank_settings};
+    use folkmoot_runs::plan::Role;
+    use folkmoot_runs::tables::Settings;
 
     /// Describes a metric with these runs at the values 0, 1, ... of one lever.
     fn describe(id: &str, runs: &[&[f64]]) -> String {

@@ -5,11 +5,11 @@
 //! what happens at those settings, and the tables keep every figure.
 
 use super::{Response, SAMPLED, Survey};
-use crate::plan::Plan;
-use crate::quantity::failures::MeanOf;
 use folkmoot_base::stats::mean;
-use folkmoot_model::metrics::{REQUEST_WAIT, id};
-use folkmoot_model::scenario::{NONE, UNCHANGED};
+use folkmoot_engine::metrics::{REQUEST_WAIT, id};
+use folkmoot_engine::scenario::{NONE, UNCHANGED};
+use folkmoot_runs::plan::Plan;
+use folkmoot_runs::quantity::failures::MeanOf;
 use std::collections::BTreeMap;
 
 /// Hardly anything passes where less than this share of another setting's work gets done.

@@ -3,8 +3,8 @@
 use super::{Response, Survey, value_label};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::Method;
-use folkmoot_model::metrics::{NET_LOSS, id, is_dispute_metric};
-use folkmoot_model::scenario::{NONE, UNCHANGED};
+use folkmoot_engine::metrics::{NET_LOSS, id, is_dispute_metric};
+use folkmoot_engine::scenario::{NONE, UNCHANGED};
 
 /// The metrics of the money that an attack takes.
 pub const THEFTS: [&str; 3] = [id::DRAINED_SHARE, NET_LOSS, id::MONEY_DIVERTED];

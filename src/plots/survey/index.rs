@@ -2,10 +2,10 @@
 //! settings get the interval of their paired ratio to the base.
 
 use super::{Response, Survey};
-use crate::plots::RuleSetSummary;
-use crate::tables::{Settings, Values};
+use crate::RuleSetSummary;
 use folkmoot_base::stats::{Interval, RankedSetting, Summary};
-use folkmoot_model::metrics::{Unit, id};
+use folkmoot_engine::metrics::{Unit, id};
+use folkmoot_runs::tables::{Settings, Values};
 use std::collections::BTreeMap;
 
 /// By the id of each metric that is shown as an index, the result of [`paired_intervals`].

@@ -2,7 +2,7 @@
 
 use super::{distinct, value_words};
 use folkmoot_base::math::ln;
-use folkmoot_model::scenario::{NONE, Scale, quantity, split_path};
+use folkmoot_engine::scenario::{NONE, Scale, quantity, split_path};
 
 /// A lever of a sweep, prepared for use as the axis of a plot.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,7 +86,7 @@ impl OrderedValues {
 }
 
 /// Returns whether a path leads to a quorum, or into one.
-pub(crate) fn is_quorum(path: &str) -> bool {
+pub fn is_quorum(path: &str) -> bool {
     split_path(path).any(|(_, key)| key == "quorum" || key == "meeting_quorum")
 }
 

@@ -19,7 +19,7 @@
 //! threshold, which is the threshold that comparisons use.
 
 mod context;
-#[cfg(feature = "plots")]
+#[cfg(feature = "draw")]
 mod curves;
 mod effect;
 mod failing;
@@ -29,22 +29,22 @@ mod lever;
 mod power;
 
 pub use context::SweepContext;
-#[cfg(feature = "plots")]
+#[cfg(feature = "draw")]
 pub(crate) use curves::{Curve, Curves, Panel, Subject};
 pub use for_readers::THEFTS;
 pub use index::{IndexIntervals, is_relative, paired_intervals};
 pub use lever::Lever;
-pub(crate) use lever::is_quorum;
+pub use lever::is_quorum;
 
 use super::{Head, RuleSetSummary};
-use crate::folder::{Date, Kind};
-use crate::quantity::quoted;
-use crate::tables::{Measure, Over, Settings, Standing};
 use failing::Outcome;
 use folkmoot_base::format::{self, list};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{RankedSetting, Summary};
-use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
+use folkmoot_engine::scenario::{NONE, UNCHANGED, all_shown};
+use folkmoot_runs::folder::{Date, Kind};
+use folkmoot_runs::quantity::quoted;
+use folkmoot_runs::tables::{Measure, Over, Settings, Standing};
 
 /// The largest number of settings that are drawn one by one. More are treated as a sample.
 pub const SAMPLED: usize = 60;
@@ -121,7 +121,7 @@ pub struct Survey {
     pub front: Option<Front>,
     /// By setting, the changes in the order in which they typically begin; empty where nothing is
     /// drawn over time.
-    pub timelines: Vec<Vec<folkmoot_model::metrics::Milestone>>,
+    pub timelines: Vec<Vec<folkmoot_engine::metrics::Milestone>>,
     /// The settings as named rule sets, if the front is that of power balance and throughput; else
     /// empty.
     pub rule_sets: Vec<RuleSetSummary>,

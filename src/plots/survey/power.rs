@@ -2,13 +2,13 @@
 //! the fewest absentees who can stop a body.
 
 use super::{Response, SAMPLED, Survey, SweepContext};
-use crate::folder::LEVEL;
-use crate::plan::{Plan, ends_in};
-use crate::power_balance::absence::absentees_under_quorum;
-use crate::tables::Measure;
+use folkmoot_analysis::power::absence::absentees_under_quorum;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Summary, rank_settings};
-use folkmoot_model::metrics::{SideAction, Unit, is_dispute_metric};
+use folkmoot_engine::metrics::{SideAction, Unit, is_dispute_metric};
+use folkmoot_runs::folder::LEVEL;
+use folkmoot_runs::plan::{Plan, ends_in};
+use folkmoot_runs::tables::Measure;
 use std::collections::BTreeMap;
 
 /// The fewest absentees who can stop the body whose quorum a sweep varies.

@@ -18,7 +18,7 @@ use folkmoot_base::rules::quorum::{Quorum, QuorumBase, Rounding};
 use folkmoot_base::rules::weight::Curve;
 use folkmoot_base::rules::{Count, Facts, Side};
 use folkmoot_base::units::{Ratio, Weight};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// The largest sum that the engine is given.
 const MAX_UNITS: u128 = 1 << 62;

@@ -11,9 +11,9 @@ use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::{Mechanism, Vote};
 use folkmoot_base::written::{NonNegative, Positive};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::{Problems, Scenario};
 use rayon::prelude::*;
 
 /// Proposals that a run decides, on average. Voters read each proposal by itself, so only their

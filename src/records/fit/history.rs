@@ -7,7 +7,7 @@ use crate::record::{LeftOut, Proposal, Record};
 use crate::rule::Weights;
 use folkmoot_base::rules::weight::Curve;
 use folkmoot_base::sort::{StableSort, sort_numbers};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::BTreeMap;
 
 /// The most distinct thresholds that a scenario keeps apart for one kind of decision; more are

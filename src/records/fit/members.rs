@@ -7,7 +7,7 @@ use crate::ballot::Ballot;
 use crate::record::{ANONYMOUS, Proposal, Record};
 use crate::rule::Weights;
 use folkmoot_base::sort::{StableSort, sort_numbers};
-use folkmoot_model::scenario::repeated;
+use folkmoot_engine::scenario::repeated;
 use std::borrow::Cow;
 
 /// The most members that a fitted scenario gets, which is within the limits of a run.

@@ -37,7 +37,7 @@ use crate::record::{LeftOut, Record};
 use electorate::Electorate;
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::text::snake_case;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use forecast::{Behaviour, Forecaster};
 use history::{Class, Observed};
 use members::Members;

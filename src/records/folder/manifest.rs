@@ -4,8 +4,8 @@ use crate::amount::Amount;
 use crate::method::Method;
 use crate::record::{PollTerms, Proposal};
 use crate::{invalid, settings};
-use folkmoot_model::input::Limit;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::input::Limit;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
@@ -104,7 +104,7 @@ impl Manifest {
         let bytes = Limit::STORED
             .read(&path)
             .map_err(|error| settings::cannot_read(&path, &error, HINT))?;
-        let text = folkmoot_model::input::decode(bytes)
+        let text = folkmoot_scenario_file::input::decode(bytes)
             .map_err(|found| invalid(&name, "a manifest", &found, HINT))?
             .text;
 

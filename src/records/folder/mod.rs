@@ -5,7 +5,7 @@ mod manifest;
 pub(crate) use manifest::{Manifest, StoredPoll};
 
 use crate::record::Record;
-use folkmoot_model::input::interrupted::wait_for_writer;
+use folkmoot_scenario_file::input::interrupted::wait_for_writer;
 use std::path::Path;
 
 pub(crate) const PROPOSALS: &str = "proposals.csv";

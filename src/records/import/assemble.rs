@@ -15,7 +15,7 @@ use crate::ballot::{Answer, Choice};
 use crate::moment::Moment;
 use crate::record::Proposal;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{Problem, Problems};
+use folkmoot_engine::scenario::{Problem, Problems};
 use std::collections::BTreeSet;
 
 /// A contract's amounts that are all below 10^12 are votes, as with NFTs, rather than a token's

@@ -10,7 +10,7 @@ use crate::polls;
 use crate::record::{Discrepancy, Outcome, PollTerms, Proposal, Record};
 use folkmoot_base::rules::turnout::next_usual;
 use folkmoot_base::units::Ratio;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// The step to which a computed score is rounded: a millionth of a vote.
 const SCORE_STEP: u128 = Amount::ONE.0 / 1_000_000;

@@ -6,7 +6,7 @@ use super::options::names_several_options;
 use super::words::Meaning;
 use crate::ballot::{Answer, Choice};
 use crate::record::Proposal;
-use folkmoot_model::scenario::Problem;
+use folkmoot_engine::scenario::Problem;
 
 /// The meaning of a mark in a file: a cast ballot, an absence, or no membership.
 #[derive(Clone)]

@@ -5,7 +5,7 @@ use super::draft::Draft;
 use super::spreadsheet::listed;
 use crate::table::Table;
 use folkmoot_base::format::count_with;
-use folkmoot_model::scenario::{Problem, Problems};
+use folkmoot_engine::scenario::{Problem, Problems};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How a table was read.

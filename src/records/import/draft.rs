@@ -8,7 +8,7 @@ use crate::moment::Moment;
 use crate::record::{ANONYMOUS, Proposal};
 use crate::rule::Keys;
 use crate::table::Row;
-use folkmoot_model::scenario::Problem;
+use folkmoot_engine::scenario::Problem;
 use std::collections::{BTreeMap, BTreeSet};
 use unicode_normalization::UnicodeNormalization;
 

@@ -7,8 +7,8 @@ use super::read_file;
 use crate::record::Record;
 use crate::settings;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::input::Limit;
-use folkmoot_model::scenario::{Problem, Problems};
+use folkmoot_engine::scenario::{Problem, Problems};
+use folkmoot_scenario_file::input::Limit;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 

@@ -3,7 +3,7 @@
 use super::mapping::Mapping;
 use super::spreadsheet::{self, listed, mapped_headings};
 use crate::table::Table;
-use folkmoot_model::scenario::{Problem, did_you_mean};
+use folkmoot_engine::scenario::{Problem, did_you_mean};
 
 /// Explains why a file was not read: the column of the mapping that it lacks, or the columns that
 /// it has instead of known ones.

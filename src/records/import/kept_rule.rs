@@ -4,7 +4,7 @@ use super::Imported;
 use crate::invalid;
 use crate::polls;
 use crate::rule::Rules;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::path::Path;
 
 impl Imported {

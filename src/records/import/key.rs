@@ -2,7 +2,7 @@
 
 use crate::moment::Moment;
 use crate::table::{Row, Table};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use serde::{Deserialize, Deserializer, de::Error};
 use std::borrow::Cow;
 use std::path::Path;

@@ -5,7 +5,7 @@ pub(crate) use super::values::{Condition, Selection, Setting, Words, is_same_val
 use crate::method::Method;
 use crate::rule::Keys;
 use crate::settings;
-use folkmoot_model::scenario::{Document, Problems};
+use folkmoot_engine::scenario::{Document, Problems};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

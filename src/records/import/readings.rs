@@ -10,7 +10,7 @@ use super::spreadsheet::{Likeness, without_id};
 use super::words::Meaning;
 use crate::ballot::{Answer, Choice};
 use crate::record::Proposal;
-use folkmoot_model::scenario::Problem;
+use folkmoot_engine::scenario::Problem;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The meaning of each mark of a proposal, keyed by the mark's index in the draft.

@@ -13,7 +13,7 @@ use crate::amount::Amount;
 use crate::ballot::{Ballot, Choice};
 use crate::moment::Moment;
 use crate::table::plain_name;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// The fewest rows with one name for that name to count as a placeholder: first if it is on all
 /// rows of a proposal, then if it is on most.

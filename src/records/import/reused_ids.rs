@@ -5,7 +5,7 @@ use super::key::{DAY, FILE, text_of_token};
 use super::repeats::{Vote, is_later};
 use crate::moment::Moment;
 use crate::record::ANONYMOUS;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Ids with this many letters and digits in a row are hashes, which nobody uses twice.

@@ -7,8 +7,8 @@ use super::read_tables;
 use super::spreadsheet::listed;
 use crate::invalid;
 use crate::table::{Content, Notation, Score};
-use folkmoot_model::scenario::{Problem, Problems, TableText};
-use folkmoot_model::table::workbook::{self, Sheet, Workbook};
+use folkmoot_engine::scenario::{Problem, Problems, TableText};
+use folkmoot_scenario_file::table::workbook::{self, Sheet, Workbook};
 
 /// The number of rows at the top of a sheet that are searched for known headings.
 const HEADING_ROWS: usize = 20;

@@ -7,8 +7,8 @@ use super::readings::Readings;
 use crate::ballot::Choice;
 use crate::invalid;
 use crate::record::Proposal;
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::workbook::Workbook;
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::workbook::Workbook;
 
 /// The bytes to which any import may expand, however small its files are.
 const BASE_BYTES: usize = 300_000_000;

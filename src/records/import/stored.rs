@@ -12,9 +12,9 @@ use crate::record::{Discrepancy, Proposal, Record};
 use crate::rule::Rules;
 use crate::table::{Content, Notation, Row, Writer, decode_export};
 use crate::{invalid, settings};
-use folkmoot_model::input::Limit;
-use folkmoot_model::input::interrupted::read_whole;
-use folkmoot_model::scenario::{Problem, Problems};
+use folkmoot_engine::scenario::{Problem, Problems};
+use folkmoot_scenario_file::input::Limit;
+use folkmoot_scenario_file::input::interrupted::read_whole;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 

@@ -5,7 +5,7 @@ use crate::ballot::{Ballot, Choice};
 use crate::polls;
 use crate::record::{Discrepancy, Proposal, Record};
 use folkmoot_base::format::count_of;
-use folkmoot_model::scenario::Problem;
+use folkmoot_engine::scenario::Problem;
 use serde::Serialize;
 use std::collections::BTreeMap;
 

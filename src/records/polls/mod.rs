@@ -16,7 +16,7 @@ use crate::method::Method;
 use crate::record::{PollTerms, Proposal};
 use crate::rule::{Keys, Ranked, Rules};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use scores::Ballots;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

@@ -15,7 +15,7 @@ use folkmoot_base::rules::weight::Curve;
 use folkmoot_base::text::{Prose, at_least, exact_part};
 use folkmoot_base::units::{Ratio, Weight};
 use folkmoot_base::written::{Factor, Threshold};
-use folkmoot_model::scenario::{Document, Problems, Scenario};
+use folkmoot_engine::scenario::{Document, Problems, Scenario};
 use scenario::keys_of_scenario;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -352,7 +352,7 @@ impl Rules {
     ) -> Result<(), Problems> {
         if let Some(kind) = self.kinds.keys().find(|kind| !known.contains(kind.as_str())) {
             let known: Vec<_> = known.iter().copied().filter(|kind| !kind.is_empty()).collect();
-            let hint = folkmoot_model::scenario::nearest_or_all(kind, &known)
+            let hint = folkmoot_engine::scenario::nearest_or_all(kind, &known)
                 .filter(|_| !known.is_empty());
             let hint = hint.unwrap_or("the record's column `kind` is empty".to_owned());
             return Err(invalid(

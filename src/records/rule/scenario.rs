@@ -6,7 +6,7 @@ use crate::invalid;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Mechanism, Vote};
 use folkmoot_base::units::Weight;
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_engine::scenario::{Problems, Scenario};
 
 /// Returns the keys of a scenario's vote that bear on the count.
 pub(crate) fn keys_of_scenario(

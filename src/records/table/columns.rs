@@ -3,8 +3,10 @@
 
 use super::{Body, Row, Table, Writer};
 use crate::moment::{Moment, Orders, Written, Zone};
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::{ColumnNumbers, DecimalMark, Figure, THOUSANDS_HINT, is_missing};
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::{
+    ColumnNumbers, DecimalMark, Figure, THOUSANDS_HINT, is_missing,
+};
 use std::cell::{Cell, OnceCell};
 
 /// Rows after which a column's numbers are not examined further, if they agree.

@@ -1,8 +1,8 @@
 //! Refuses weights in several currencies, while the rows are read.
 
 use super::Row;
-use folkmoot_model::scenario::{Problem, Problems};
-use folkmoot_model::table::{CURRENCY_HINT, OneCurrency, currency_column};
+use folkmoot_engine::scenario::{Problem, Problems};
+use folkmoot_scenario_file::table::{CURRENCY_HINT, OneCurrency, currency_column};
 use std::cell::{OnceCell, RefCell};
 
 /// The currencies that the weights of a table have shown so far.

@@ -23,14 +23,14 @@ mod sections;
 mod skipped;
 mod times;
 
-pub(crate) use folkmoot_model::table::Score;
+pub(crate) use folkmoot_scenario_file::table::Score;
 pub(crate) use json::{parse_list, parse_objects};
 pub(crate) use row::Row;
 
 use crate::moment::Orders;
-use folkmoot_model::input::decode;
-use folkmoot_model::scenario::{Problem, Problems};
-use folkmoot_model::table::{Cells, DecimalMark, TableText, is_blank};
+use folkmoot_engine::scenario::{Problem, Problems};
+use folkmoot_scenario_file::input::decode;
+use folkmoot_scenario_file::table::{Cells, DecimalMark, TableText, is_blank};
 use std::cell::{Cell, OnceCell, RefCell};
 
 /// The number of notes on a table after which further skipped rows get none.

@@ -2,9 +2,9 @@
 
 use super::{Body, Table, Writer};
 use crate::amount::Amount;
-use folkmoot_model::input::MAX_CELL_BYTES;
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::{Figure, ROUNDED_HINT, is_missing, is_rounded_by_spreadsheet};
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::input::MAX_CELL_BYTES;
+use folkmoot_scenario_file::table::{Figure, ROUNDED_HINT, is_missing, is_rounded_by_spreadsheet};
 
 pub(crate) struct Row<'r> {
     pub(super) table: &'r Table<'r>,

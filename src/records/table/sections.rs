@@ -1,11 +1,13 @@
-//! The tables in delimited text, read by [`folkmoot_model::table`], and what only exports have:
+//! The tables in delimited text, read by [`folkmoot_scenario_file::table`], and what only exports have:
 //! Loomio's sections and Snapshot's unescaped reasons.
 
 use super::{Score, plain_name};
 use crate::invalid;
-use folkmoot_model::input::MAX_CELLS;
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::{Cells, MAX_COLUMNS, Rows, Scanner, TableText, Unreadable, width_hint};
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::input::MAX_CELLS;
+use folkmoot_scenario_file::table::{
+    Cells, MAX_COLUMNS, Rows, Scanner, TableText, Unreadable, width_hint,
+};
 
 /// The headings of the sections of a Loomio poll.
 const SECTIONS: [&str; 3] = ["poll", "poll_options", "votes"];
@@ -103,7 +105,7 @@ fn start_of_poll(mut scanner: Scanner) -> Option<Scanner> {
 impl<'t> Section<'t> {
     /// Returns a cell as a heading or an id.
     pub(crate) fn as_name<'c>(&self, cell: &'c str) -> &'c str {
-        if self.source.is_workbook { folkmoot_model::table::as_name(cell) } else { cell }
+        if self.source.is_workbook { folkmoot_scenario_file::table::as_name(cell) } else { cell }
     }
 
     fn new(mut rows: Rows<'t>, source: &'t TableText) -> Section<'t> {

@@ -1,7 +1,7 @@
 //! Recognises the rows of a record's table that hold no data. Its cells are mostly words, so a
 //! label alone is not enough.
 
-use folkmoot_model::table::{is_footnote, is_total_label};
+use folkmoot_scenario_file::table::{is_footnote, is_total_label};
 
 /// Columns that say whose row it is, as [`super::plain_name`] spells them.
 pub(crate) const LABEL_COLUMNS: [&str; 8] =

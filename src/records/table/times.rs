@@ -3,8 +3,8 @@
 use super::columns::Clock;
 use super::{Row, Writer, plain_name};
 use crate::moment::{Moment, Orders, Written, Zone, time_of_day};
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::Figure;
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::Figure;
 
 const FORMAT_HINT: &str = "write `2024-01-31 18:00`, or put its format at the top of the mapping: `time_format = \"%d/%m/%Y %H:%M\"`";
 

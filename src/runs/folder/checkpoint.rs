@@ -5,7 +5,7 @@
 use super::atomic_write;
 use super::lock::Lock;
 use crate::error::{Error, refusal};
-use crate::runs::seal;
+use crate::seal;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::fs::File;

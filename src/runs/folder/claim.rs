@@ -22,7 +22,7 @@ use super::{
     WITHOUT_HONEST, atomic_write, permissions,
 };
 use crate::error::{Error, refusal};
-use crate::runs::{Identity, identity};
+use crate::{Identity, identity};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
@@ -224,7 +224,7 @@ impl Folder {
     ///
     /// # Errors
     /// When I/O fails. The old files are then still there.
-    pub(crate) fn write_manifest_and_inputs(
+    pub fn write_manifest_and_inputs(
         &self,
         manifest: &Manifest,
         inputs: &[(&str, &[u8])],

@@ -3,7 +3,7 @@
 use super::file_names::{EARLIER, RUNS};
 use super::{Layout, atomic_write, journal};
 use crate::error::{Error, refusal};
-use crate::runs::{Run, Status, run_id, seal};
+use crate::{Run, Status, run_id, seal};
 use std::fs::File;
 use std::io::{BufRead, BufReader, BufWriter, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};

@@ -45,21 +45,21 @@ pub const WITHOUT: &str = "without.csv";
 
 /// The table of differences without and with the rule under study when nobody is dishonest, if the
 /// scenario has an adversary.
-pub(crate) const WITHOUT_HONEST: &str = "without_honest.csv";
+pub const WITHOUT_HONEST: &str = "without_honest.csv";
 
 /// The table of what an adversary changes.
-pub(crate) const WITHOUT_ATTACK: &str = "without_attack.csv";
+pub const WITHOUT_ATTACK: &str = "without_attack.csv";
 
 /// The table of how long it takes to recover from a change.
-pub(crate) const RECOVERY: &str = "recovery.csv";
+pub const RECOVERY: &str = "recovery.csv";
 
 /// The table of who decides what.
-pub(crate) const AUTHORITY: &str = "authority.csv";
+pub const AUTHORITY: &str = "authority.csv";
 /// The table of voting power by seat.
-pub(crate) const VOTING_POWER: &str = "say.csv";
+pub const VOTING_POWER: &str = "say.csv";
 
 /// The table of what each side can stop and withdraw.
-pub(crate) const SIDES: &str = "sides.csv";
+pub const SIDES: &str = "sides.csv";
 /// The table of what each stage did.
 pub const STAGES: &str = "stages.csv";
 

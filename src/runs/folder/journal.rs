@@ -7,7 +7,7 @@
 //!
 //! Every field is 8 bytes, little-endian. A missing value is NaN; no stored value ever is.
 
-use crate::runs::{Run, Status};
+use crate::{Run, Status};
 use folkmoot_base::random::Key;
 use std::io::{self, Read};
 

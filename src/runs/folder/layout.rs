@@ -5,8 +5,8 @@ use super::columns::{OF_RUNS, column_names};
 use super::journal::{self, KEY_FIELDS};
 use super::number::{cell, push_cell};
 use super::table;
-use crate::runs::{Dates, MODEL_VERSION, Run, Status, identity};
-use folkmoot_model::metrics::Column;
+use crate::{Dates, MODEL_VERSION, Run, Status, identity};
+use folkmoot_engine::metrics::Column;
 use std::ops::Range;
 
 /// The layout of an experiment's rows, in `runs.csv` and in the binary sidecar.
@@ -242,7 +242,7 @@ fn parse_number_cells(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()
 
 /// Returns the header line of `runs.csv`. `axes` are the names of the axes, as cells with a comma
 /// before each.
-pub(crate) fn header<'c>(columns: impl IntoIterator<Item = &'c Column>, axes: &str) -> String {
+pub fn header<'c>(columns: impl IntoIterator<Item = &'c Column>, axes: &str) -> String {
     let ids: String = columns.into_iter().map(|column| format!(",{}", column.id)).collect();
     format!("{}{axes}{ids}\n", column_names(OF_RUNS).collect::<Vec<String>>().join(","))
 }

@@ -15,7 +15,7 @@
 use super::atomic_write;
 use super::lock_holder::Holder;
 use crate::error::{Error, refusal};
-use crate::runs::seal;
+use crate::seal;
 use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind, Read, Seek, Write};
 use std::panic::AssertUnwindSafe;

@@ -5,9 +5,9 @@ use super::atomic_write;
 use super::file_names::{INPUT_COPIES, MANIFEST};
 use super::owned_files::{self, Hashes};
 use crate::error::{Error, refusal};
-use crate::runs::{Identity, MODEL_VERSION, Status, clock, identity};
-use folkmoot_model::input::Limit;
-use folkmoot_model::scenario::Scenario;
+use crate::{Identity, MODEL_VERSION, Status, clock, identity};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_scenario_file::input::Limit;
 use serde::{Deserialize, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
@@ -202,7 +202,7 @@ pub struct Manifest {
     pub value_unit: Option<f64>,
     /// The Unix modes of the replaced files whose permissions were not those of the manifest.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) permissions: BTreeMap<String, u32>,
+    pub permissions: BTreeMap<String, u32>,
 }
 
 impl Manifest {
@@ -248,7 +248,7 @@ impl Manifest {
     }
 
     /// Records the hashes of the copies of the inputs, by which a later edit is recognised.
-    pub(crate) fn record_inputs(&mut self, inputs: &[(&str, &[u8])]) {
+    pub fn record_inputs(&mut self, inputs: &[(&str, &[u8])]) {
         let Some(files) = &mut self.files else { return };
         for (name, bytes) in inputs {
             files.insert((*name).to_owned(), identity::sha256(bytes));

@@ -36,12 +36,12 @@ mod checkpoint;
 mod claim;
 mod column_blocks;
 mod column_type;
-pub(crate) mod columns;
+pub mod columns;
 mod existing_rows;
 mod file_names;
 mod file_stems;
 mod journal;
-pub(crate) mod layout;
+pub mod layout;
 mod litter;
 mod lock;
 mod lock_holder;
@@ -51,15 +51,15 @@ mod owned_files;
 #[cfg(feature = "parquet")]
 mod parquet;
 mod permissions;
-pub(crate) mod pooled;
-pub(crate) mod raw;
+pub mod pooled;
+pub mod raw;
 mod requested_outputs;
 mod rows;
-pub(crate) mod series;
-pub(crate) mod stages;
+pub mod series;
+pub mod stages;
 mod staging;
-pub(crate) mod summary;
-pub(crate) mod table;
+pub mod summary;
+pub mod table;
 mod table_format;
 mod version;
 mod writer;
@@ -73,9 +73,7 @@ pub use columns::{
     unit, unit_of, when,
 };
 pub use existing_rows::{ExistingRows, Lookup};
-pub(crate) use file_names::{
-    AUTHORITY, RECOVERY, SIDES, VOTING_POWER, WITHOUT_ATTACK, WITHOUT_HONEST,
-};
+pub use file_names::{AUTHORITY, RECOVERY, SIDES, VOTING_POWER, WITHOUT_ATTACK, WITHOUT_HONEST};
 pub use file_names::{
     CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, README, RUNS, SEED, SENSITIVITY,
     SERIES, SETTINGS, STAGES, SUMMARY, WITHOUT,
@@ -96,7 +94,7 @@ pub use summary::{
     Finding, HonestMeans, LEVEL, MeanEstimate, Statistics, known, read_back, read_honest_means,
 };
 pub use table::csv as csv_table;
-pub(crate) use table::csv_cell;
+pub use table::csv_cell;
 pub use table_format::{
     Format, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet,
 };

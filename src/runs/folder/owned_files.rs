@@ -11,7 +11,7 @@ use super::file_names::{
 };
 use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic_write};
 use crate::error::{Error, refusal};
-use crate::runs::identity;
+use crate::identity;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};

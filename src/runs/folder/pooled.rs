@@ -8,8 +8,8 @@
 use super::{LEVEL, Rows, Statistics};
 use crate::error::Error;
 use folkmoot_base::stats::{self, Interval};
-use folkmoot_model::metrics::{Column, Groups, id, imbalance};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{Column, Groups, id, imbalance};
+use folkmoot_engine::scenario::Scenario;
 use std::ops::Range;
 
 /// The metric that is pooled.
@@ -17,7 +17,7 @@ const IMBALANCE_METRIC: &str = id::POWER_IMBALANCE;
 
 /// Decisions in which each group was decisive, over the runs of one scenario.
 #[derive(Default)]
-pub(crate) struct Decisiveness {
+pub struct Decisiveness {
     fair_shares: Vec<f64>,
     /// The index of the column of `IMBALANCE_METRIC`.
     imbalance_column: Option<usize>,
@@ -34,7 +34,7 @@ pub(crate) struct Decisiveness {
 impl Decisiveness {
     /// Creates an empty pool. `columns` are the scenario's metrics, with their indices in the
     /// table.
-    pub(crate) fn new<'c>(
+    pub fn new<'c>(
         scenario: &Scenario,
         columns: impl IntoIterator<Item = (usize, &'c Column)>,
     ) -> Decisiveness {
@@ -64,14 +64,14 @@ impl Decisiveness {
 
     /// Adds a run's counts to the totals, in the first pass. `cells` are the columns from `first`
     /// on.
-    pub(crate) fn count(&mut self, first: usize, cells: &[f64]) {
+    pub fn count(&mut self, first: usize, cells: &[f64]) {
         if let Some(counts) = self.decisive_counts(first, cells) {
             self.decisive_totals.iter_mut().zip(counts).for_each(|(sum, count)| *sum += count);
         }
     }
 
     /// Records the imbalance without this run for the jackknife, in the second pass.
-    pub(crate) fn leave_out(&mut self, first: usize, cells: &[f64]) {
+    pub fn leave_out(&mut self, first: usize, cells: &[f64]) {
         let Some(counts) = self.decisive_counts(first, cells) else { return };
         let rest: Vec<f64> =
             self.decisive_totals.iter().zip(counts).map(|(sum, count)| sum - count).collect();
@@ -83,7 +83,7 @@ impl Decisiveness {
 
     /// Replaces the mean over runs by the pooled imbalance and its jackknife interval, if `column`
     /// is the imbalance metric's.
-    pub(crate) fn correct(&self, column: usize, answer: &mut Statistics) {
+    pub fn correct(&self, column: usize, answer: &mut Statistics) {
         let summary = answer.summary.as_mut().filter(|_| self.imbalance_column == Some(column));
         let (Some(summary), Some(estimate)) =
             (summary, imbalance(&self.decisive_totals, &self.fair_shares))
@@ -119,7 +119,7 @@ impl Decisiveness {
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub(crate) fn pool_runs(
+pub fn pool_runs(
     rows: &Rows,
     pools: &mut [Decisiveness],
     order: impl Fn(usize) -> usize,
@@ -139,7 +139,7 @@ pub(crate) fn pool_runs(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::metrics::Columns;
+    use folkmoot_engine::metrics::Columns;
 
     /// Returns the pooled imbalance of two groups, given how often each was decisive in each run of
     /// ten decisions.

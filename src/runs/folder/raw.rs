@@ -25,7 +25,7 @@ pub fn header(layout: &Layout) -> String {
 ///
 /// # Errors
 /// When the rows cannot be read or the disk refuses.
-pub(crate) fn write(
+pub fn write(
     folder: &Folder,
     rows: &Rows,
     order: &[u32],

@@ -10,8 +10,8 @@ use super::manifest::Manifest;
 use super::owned_files::{self, Hashes};
 use super::writer::{Existing, Writer};
 use crate::error::{Error, refusal};
-use crate::runs::identity;
-use folkmoot_model::input::Limit;
+use crate::identity;
+use folkmoot_scenario_file::input::Limit;
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -13,7 +13,7 @@ pub(crate) const QUANTILES: [f64; 5] = [0.05, 0.25, 0.5, 0.75, 0.95];
 
 /// The distribution of one metric over the runs at one reporting date.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Spread {
+pub struct Spread {
     /// The id of the metric.
     pub metric: String,
     /// Runs that have a value.
@@ -64,7 +64,7 @@ impl Date {
 ///
 /// # Errors
 /// When the sidecar cannot be read.
-pub(crate) fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, Error> {
+pub fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, Error> {
     let layout = rows.layout();
     let mut places = layout.stems[0]
         .dates
@@ -82,12 +82,12 @@ pub(crate) fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, E
 }
 
 /// Returns the spread of a metric's values on one day, ignoring NaN.
-pub(crate) fn spread(day: f64, metric: String, values: &[f64]) -> Spread {
+pub fn spread(day: f64, metric: String, values: &[f64]) -> Spread {
     Spread { metric, n: known(values).count(), date: Date::of(day, values) }
 }
 
 /// Returns the content of `series.csv`.
-pub(crate) fn to_csv(spreads: &[Spread]) -> Vec<u8> {
+pub fn to_csv(spreads: &[Spread]) -> Vec<u8> {
     table::csv(
         std::iter::once(column_names(OF_SERIES).collect())
             .chain(spreads.iter().map(|spread| row(spread).to_vec())),
@@ -95,7 +95,7 @@ pub(crate) fn to_csv(spreads: &[Spread]) -> Vec<u8> {
 }
 
 /// Formats a spread as a row, in the order of [`OF_SERIES`].
-pub(crate) fn row(spread: &Spread) -> [String; 9] {
+pub fn row(spread: &Spread) -> [String; 9] {
     let Date { day, mean, quantiles } = spread.date;
     let [q05, q25, q50, q75, q95] = quantiles.map_or([None; 5], |all| all.map(Some)).map(cell);
     [

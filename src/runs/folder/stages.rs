@@ -6,14 +6,14 @@ use super::{Folder, Rows, STAGES, cell, known, table};
 use crate::error::Error;
 use csv::StringRecord;
 use folkmoot_base::text::unguarded;
-use folkmoot_model::metrics::{StageCounts, StageTotals};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{StageCounts, StageTotals};
+use folkmoot_engine::scenario::Scenario;
 
 /// Returns the content of `stages.csv` for the finished runs of one scenario.
 ///
 /// # Errors
 /// When the sidecar cannot be read.
-pub(crate) fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error> {
+pub fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error> {
     let mut sums: Vec<u64> = Vec::new();
     rows.each_column(rows.layout().series().end..rows.layout().n_values(), |group| {
         sums.extend(
@@ -34,7 +34,7 @@ pub(crate) fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error>
 ///
 /// # Errors
 /// When it cannot be read.
-pub(crate) fn read(folder: &Folder) -> Result<Vec<StageTotals>, Error> {
+pub fn read(folder: &Folder) -> Result<Vec<StageTotals>, Error> {
     let path = folder.path().join(STAGES);
     let mut stages = Vec::new();
     if path.exists() {

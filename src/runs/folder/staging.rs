@@ -15,8 +15,10 @@
 use super::atomic_write::{exists, is_link, kept_path};
 use super::owned_files::is_as_written;
 use crate::error::{Error, refusal};
-use crate::runs::identity::sha256_of;
-use folkmoot_model::input::interrupted::{Change, OldFile, STAGING, journal_path, read_journal};
+use crate::identity::sha256_of;
+use folkmoot_scenario_file::input::interrupted::{
+    Change, OldFile, STAGING, journal_path, read_journal,
+};
 use std::fs::{self, File, Permissions};
 use std::io::{self, Write};
 use std::path::{Component, Path, PathBuf};

@@ -2,9 +2,10 @@
 
 use super::{Folder, SUMMARY, cell, columns, table};
 use crate::error::Error;
+use folkmoot_base::stats::Paired;
 use folkmoot_base::stats::{Interval, Kind, Method, Summary, quantile_interval};
-use folkmoot_model::metrics::{Column, Columns};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{Column, Columns};
+use folkmoot_engine::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::Path;
@@ -70,7 +71,7 @@ pub fn known(values: &[f64]) -> impl Iterator<Item = f64> {
 }
 
 /// Returns the content of `summary.csv` for one scenario, with any `honest` means after `mean`.
-pub(crate) fn to_csv<'a>(
+pub fn to_csv<'a>(
     answers: impl Iterator<Item = (&'a Column, &'a Statistics)>,
     honest: Option<&HonestMeans>,
 ) -> Vec<u8> {
@@ -104,12 +105,12 @@ fn honest_cells(estimate: Option<&MeanEstimate>) -> [String; 4] {
 }
 
 /// Formats a metric's row, in the order of [`columns::OF_SUMMARY`].
-pub(crate) fn row(metric: &Column, answer: &Statistics) -> Vec<String> {
+pub fn row(metric: &Column, answer: &Statistics) -> Vec<String> {
     cells(&metric.id, columns::unit(metric.unit), answer.summary.as_ref(), answer.median)
 }
 
 /// Formats a row of `summary.csv` for a metric of which only id and unit are known.
-pub(crate) fn cells(
+pub fn cells(
     id: &str,
     unit: &str,
     summary: Option<&Summary>,
@@ -156,7 +157,7 @@ pub fn read_back(folder: &Folder, scenario: &Scenario) -> Result<Vec<Finding>, E
 ///
 /// # Errors
 /// When it is not there or is no such table.
-pub(crate) fn each_answer(
+pub fn each_answer(
     folder: &Folder,
     before: usize,
     mut take: impl FnMut(&str, Statistics),
@@ -229,6 +230,21 @@ fn parse_statistics(row: &csv::StringRecord, before: usize) -> Option<Statistics
         q95: number(14)?,
     };
     Some(Statistics { summary: Some(summary), median: interval(11, 12, Method::OrderStatistics) })
+}
+
+/// Formats a paired difference as two groups of cells: the number of pairs, both means, the
+/// difference and its interval; then the variance ratio, and the raw and adjusted p values.
+pub fn paired_difference_cells(paired: Option<Paired>, p_holm: Option<f64>) -> [Vec<String>; 2] {
+    let of = |value: fn(&Paired) -> Option<f64>| cell(paired.as_ref().and_then(value));
+    let n = paired.map_or(0, |paired| paired.n).to_string();
+    let means = [
+        of(|paired| Some(paired.a)),
+        of(|paired| Some(paired.b)),
+        of(|paired| Some(paired.difference)),
+    ];
+    let ends = [of(|paired| Some(paired.interval?.low)), of(|paired| Some(paired.interval?.high))];
+    let probable = vec![of(|paired| paired.variance_ratio), of(|paired| paired.p), cell(p_holm)];
+    [std::iter::once(n).chain(means).chain(ends).collect(), probable]
 }
 
 #[cfg(test)]

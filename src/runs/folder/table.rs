@@ -6,7 +6,7 @@ use csv::{ByteRecord, StringRecord};
 use std::path::Path;
 
 pub use folkmoot_base::csv_writer::csv;
-pub(crate) use folkmoot_base::csv_writer::{csv_cell, push_csv_cell};
+pub use folkmoot_base::csv_writer::{csv_cell, push_csv_cell};
 
 /// Reads the names of a CSV table's columns, as bytes: another program may have written them.
 ///
@@ -22,7 +22,7 @@ pub(crate) fn header(path: &Path) -> Result<ByteRecord, Error> {
 ///
 /// # Errors
 /// When it is not there or is no such table.
-pub(crate) fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), Error> {
+pub fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), Error> {
     let read = |error: csv::Error| Error::io("read", path)(error.into());
     let mut reader = csv::Reader::from_path(path).map_err(read)?;
     let mut row = StringRecord::new();
@@ -33,7 +33,7 @@ pub(crate) fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Resu
 }
 
 /// Splits one line of CSV into its cells.
-pub(crate) fn cells(line: &str) -> Vec<String> {
+pub fn cells(line: &str) -> Vec<String> {
     let mut table =
         csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(line.as_bytes());
     let row = table.records().next().and_then(Result::ok);

@@ -112,7 +112,7 @@ fn table_column_types(stem: &str) -> Option<Axes> {
     use super::columns::definition::COUNT;
     use super::columns::fixed::{OF_STAGES, OF_WITHOUT};
     let (columns, counts) = match stem {
-        "stages" => (OF_STAGES, folkmoot_model::metrics::StageCounts::COLUMNS),
+        "stages" => (OF_STAGES, folkmoot_engine::metrics::StageCounts::COLUMNS),
         "without" => (OF_WITHOUT, &[][..]),
         _ => return None,
     };

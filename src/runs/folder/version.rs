@@ -1,8 +1,8 @@
 //! Which format a result folder has, and which model produced its rows.
 
 use super::manifest::{Manifest, UNKNOWN};
+use crate::MODEL_VERSION;
 use crate::error::{Error, refusal};
-use crate::runs::MODEL_VERSION;
 use std::path::Path;
 
 /// The commit of the release that wrote format 0. It called its model 0.1.0, but its results differ
@@ -25,7 +25,7 @@ impl Manifest {
 
     /// Identifies the model: its version, and the commit too where the version was not yet
     /// maintained.
-    pub(crate) fn model(&self) -> (&str, Option<&str>) {
+    pub fn model(&self) -> (&str, Option<&str>) {
         let is_versioned = match self.format() {
             0 => false,
             1 => self.commit.starts_with(FORMAT_1_COMMIT) || self.commit == UNKNOWN,
@@ -76,7 +76,7 @@ impl Manifest {
     }
 
     /// Returns the error for adding runs to a folder of another model.
-    pub(crate) fn model_mismatch_error(&self, folder: &Path) -> Error {
+    pub fn model_mismatch_error(&self, folder: &Path) -> Error {
         self.model_mismatch(folder, "add runs to this folder, or start a new one with `--out DIR`; the stored rows stay readable")
     }
 }
@@ -84,8 +84,8 @@ impl Manifest {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::runs::Identity;
-    use folkmoot_model::scenario::{PRESETS, Scenario};
+    use crate::Identity;
+    use folkmoot_engine::scenario::{PRESETS, Scenario};
 
     #[test]
     fn folders_without_a_format_version_are_recognised_by_their_commit() {

@@ -1,14 +1,14 @@
 //! The one way to write files that belong together, or to replace one: all or nothing, after a
 //! failure, after a kill, and beside another writer. `staging` has the steps, and
-//! `folkmoot_model::input::interrupted` the readers' side.
+//! `folkmoot_scenario_file::input::interrupted` the readers' side.
 
 use super::atomic_write::{exists, kept_path};
 use super::lock::Lock;
 use super::permissions;
 use super::staging::Staging;
 use crate::error::Error;
-use crate::runs::identity::sha256;
-use folkmoot_model::input::interrupted::{Change, LOCK, OldFile, STAGING};
+use crate::identity::sha256;
+use folkmoot_scenario_file::input::interrupted::{Change, LOCK, OldFile, STAGING};
 use std::fs::{self, Permissions};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};

@@ -6,7 +6,7 @@ use super::file::Experiment;
 use super::fixed_values::FixedValue;
 use super::value::removed_part;
 use folkmoot_base::rules::Stage;
-use folkmoot_model::scenario::{NONE, Scenario, split_path};
+use folkmoot_engine::scenario::{NONE, Scenario, split_path};
 
 /// Loads the first scenario without the parts that are on trial; `None` if there are none.
 pub(super) fn without_added_parts(experiment: &Experiment) -> Option<Scenario> {
@@ -52,14 +52,14 @@ fn takes_out(axis: &Axis, part: &str) -> bool {
 }
 
 /// Joins keys to a path. A name with a dot goes in quotes.
-pub(crate) fn path_of(keys: &[&str]) -> String {
+pub fn path_of(keys: &[&str]) -> String {
     let word =
         |key: &&str| if key.contains('.') { format!("\"{key}\"") } else { (*key).to_owned() };
     keys.iter().map(word).collect::<Vec<_>>().join(".")
 }
 
 /// Returns the path of a key of a group, which for the members of a team stands in its cell.
-pub(crate) fn group_path(scenario: &Scenario, group: &str, key: &str) -> String {
+pub fn group_path(scenario: &Scenario, group: &str, key: &str) -> String {
     if scenario.cells.iter().any(|cell| cell.name == group) {
         path_of(&["cells", group, "people", key])
     } else {

@@ -11,7 +11,7 @@
 use super::file::Experiment;
 use super::named;
 use super::point::Point;
-use folkmoot_model::scenario::{Problem, Problems, quantity};
+use folkmoot_engine::scenario::{Problem, Problems, quantity};
 use std::ops::Range;
 
 /// The analyses that an experiment file requests after its runs.

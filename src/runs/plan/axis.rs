@@ -15,7 +15,7 @@
 use super::dependent_bounds::{self, Between};
 use super::named;
 use super::value::{Notation, Value, round_decimal, stepped_values, value, value_at_quantile};
-use folkmoot_model::scenario::{
+use folkmoot_engine::scenario::{
     Distribution, DistributionSpec, Document, Node, Number, Positive, Problem, Problems, number,
     quantity,
 };

@@ -63,7 +63,7 @@ pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
 
 /// Names axes as [`called`] does. The names of a scenario's `parts` apply only where a path has a
 /// group, a body, a kind or a step, while those of an experiment apply to any of the `ends`.
-pub(crate) fn axis_names(
+pub fn axis_names(
     paths: &[&str],
     parts: &BTreeMap<String, String>,
     ends: &BTreeMap<String, String>,

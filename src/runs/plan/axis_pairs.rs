@@ -5,11 +5,11 @@ use super::experiment_plan::Plan;
 use super::file::{self, Experiment, Overrides};
 use super::point::Point;
 use super::value::Value;
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_engine::scenario::{Problems, Scenario};
 use std::path::Path;
 
 /// The design of a plan, from which further points can be loaded.
-pub(crate) struct AxisPairs<'e> {
+pub struct AxisPairs<'e> {
     experiment: &'e Experiment<'e>,
     levers: Vec<Vec<Value>>,
     worlds: Vec<Vec<Value>>,
@@ -17,7 +17,7 @@ pub(crate) struct AxisPairs<'e> {
 
 impl AxisPairs<'_> {
     /// Reads the experiment of a plan again, and passes its design to `visit`.
-    pub(crate) fn with<T>(
+    pub fn with<T>(
         plan: &Plan,
         path: &Path,
         visit: impl FnOnce(&AxisPairs) -> T,
@@ -34,7 +34,7 @@ impl AxisPairs<'_> {
 
     /// Loads a point as it is, and with another point's value of one axis. Both have one seed.
     /// Returns `None` if that value does not go with the point's other values.
-    pub(crate) fn load(&self, point: &Point, other: &Point, axis: usize) -> Option<[Scenario; 2]> {
+    pub fn load(&self, point: &Point, other: &Point, axis: usize) -> Option<[Scenario; 2]> {
         let own = self.values(point)?;
         let mut changed = own.clone();
         *changed.get_mut(axis)? = self.values(other)?[axis];

@@ -2,7 +2,7 @@
 
 use super::file::Experiment;
 use super::value::Value;
-use folkmoot_model::scenario::{Document, Problem, ambiguity_warnings};
+use folkmoot_engine::scenario::{Document, Problem, ambiguity_warnings};
 
 /// The warnings of all points that concern an axis, each once.
 #[derive(Default)]

@@ -7,7 +7,7 @@ use super::file::Experiment;
 use super::point::Point;
 use super::value::Value;
 use folkmoot_base::format::{distinct, money};
-use folkmoot_model::scenario::{NONE, Scenario, UNCHANGED};
+use folkmoot_engine::scenario::{NONE, Scenario, UNCHANGED};
 
 /// A warning on how to read a sweep's results, and its fix. Both are sentences without a capital or
 /// a full stop.

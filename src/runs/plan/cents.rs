@@ -5,7 +5,7 @@
 use super::axis::{Axis, Domain};
 use super::file::Experiment;
 use super::value::{Notation, Value};
-use folkmoot_model::scenario::Term;
+use folkmoot_engine::scenario::Term;
 
 /// The amount with which a key is probed if its axis has no typical value.
 const ANY_AMOUNT: f64 = 1_000.0;

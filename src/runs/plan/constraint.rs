@@ -2,7 +2,7 @@
 //! meet.
 
 use super::named;
-use folkmoot_model::scenario::{NONE, number};
+use folkmoot_engine::scenario::{NONE, number};
 
 /// An inequality between axes or numbers that every design point must satisfy.
 #[derive(Clone, Debug)]

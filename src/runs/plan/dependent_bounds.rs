@@ -10,7 +10,7 @@
 //! are then applied row by row.
 
 use super::value::{Notation, Value, stepped_values, value_at_quantile};
-use folkmoot_model::scenario::{Document, Node, Problem, Problems, number};
+use folkmoot_engine::scenario::{Document, Node, Problem, Problems, number};
 use toml::de::{DeTable, DeValue};
 
 /// A stepped range or a uniform distribution whose bounds can be the values of earlier axes.

@@ -335,7 +335,7 @@ mod tests {
     fn what_does_not_fit_is_refused() {
         let axes = [axis("a", &["1", "2"]), axis("b", &["x", "y", "z"])];
         let levels = Domain::Drawn(
-            folkmoot_model::scenario::Distribution::Fixed(1.0),
+            folkmoot_engine::scenario::Distribution::Fixed(1.0),
             crate::plan::value::Notation::default(),
         );
         let drawn = Axis { levels, ..axis("c", &[]) };

@@ -3,7 +3,7 @@
 use super::axis::{Axis, Domain};
 use super::file::{Experiment, Overrides};
 use super::value::Value;
-use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario, Term, report};
+use folkmoot_engine::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario, Term, report};
 
 /// Refuses an experiment that both varies the seed as an axis and sets one seed for all points.
 pub(crate) fn refuse_two_seeds(

@@ -5,9 +5,9 @@ use super::analysis::Analysis;
 use super::caveats::Caveat;
 use super::point::{AxisHead, Point};
 use super::replicates::Replicates;
-use crate::runs::{Identity, MODEL_VERSION};
-use folkmoot_model::metrics::{Column, Columns, is_staged_metric};
-use folkmoot_model::scenario::{Problem, Scenario};
+use crate::{Identity, MODEL_VERSION};
+use folkmoot_engine::metrics::{Column, Columns, is_staged_metric};
+use folkmoot_engine::scenario::{Problem, Scenario};
 use std::collections::BTreeMap;
 
 /// A checked experiment: its design points, each with its scenario, and the replicates and metrics
@@ -96,7 +96,7 @@ impl Plan {
     }
 
     /// Returns whether a column has rows in `summary.csv`.
-    pub(crate) fn is_summarised(&self, column: usize) -> bool {
+    pub fn is_summarised(&self, column: usize) -> bool {
         !self.has_short_summary || self.reported.contains(&column)
     }
 
@@ -169,12 +169,12 @@ impl Plan {
     }
 
     /// Returns the ids of the columns.
-    pub(crate) fn ids(&self) -> impl Iterator<Item = &String> {
+    pub fn ids(&self) -> impl Iterator<Item = &String> {
         self.columns.iter().map(|column| &column.id)
     }
 
     /// Returns the ids of the columns that take a staged dispute.
-    pub(crate) fn dispute_metrics(&self) -> Vec<&String> {
+    pub fn dispute_metrics(&self) -> Vec<&String> {
         self.ids().filter(|id| is_staged_metric(id)).collect()
     }
 

@@ -22,12 +22,12 @@ use super::section::{Section, read_section};
 use super::value::{Value, removed_part, value};
 use crate::command_line::{Line, honest_edits};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::input::read_toml;
-use folkmoot_model::metrics::{DISPUTE_METRICS, is_staged_metric};
-use folkmoot_model::scenario::{
+use folkmoot_engine::metrics::{DISPUTE_METRICS, is_staged_metric};
+use folkmoot_engine::scenario::{
     Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings,
     did_you_mean, entries, report, unreadable,
 };
+use folkmoot_scenario_file::input::read_toml;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use std::collections::BTreeMap;

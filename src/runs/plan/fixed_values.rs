@@ -7,7 +7,7 @@
 
 use super::key_places::{MOVE_TO_TOP, is_top_level};
 use super::value::value;
-use folkmoot_model::scenario::{Document, Node, Problems, Term, entries};
+use folkmoot_engine::scenario::{Document, Node, Problems, Term, entries};
 use std::ops::Range;
 
 /// A path of the scenario and the value that it has at every point.

@@ -1,6 +1,6 @@
 //! Says where a key belongs that stands in the wrong part of an experiment.
 
-use folkmoot_model::scenario::{Document, Problem, Term};
+use folkmoot_engine::scenario::{Document, Problem, Term};
 
 /// The keys at the top of an experiment, but for the tables of axes.
 const TOP_LEVEL_KEYS: &str = "schema question scenario replicates seed report_every metrics summary \

@@ -10,7 +10,7 @@
 use super::axis::{Axis, LinkedPath};
 use super::fixed_values::FixedValue;
 use super::named;
-use folkmoot_model::scenario::{Document, Problems};
+use folkmoot_engine::scenario::{Document, Problems};
 use std::collections::BTreeMap;
 use toml::Spanned;
 

@@ -8,10 +8,10 @@ use super::file::{self, Experiment, Overrides, unknown_metric_problem};
 use super::point::AxisHead;
 use super::replicates::Replicates;
 use super::{Role, analysis, axis_names, named, short, stored_inputs};
-use crate::runs::sha256;
+use crate::sha256;
 use folkmoot_base::format::distinct;
-use folkmoot_model::metrics::{Column, Columns, SideMembers, SideMetric, id, staged_metrics};
-use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, did_you_mean, report};
+use folkmoot_engine::metrics::{Column, Columns, SideMembers, SideMetric, id, staged_metrics};
+use folkmoot_engine::scenario::{Problem, Problems, Scenario, Severity, did_you_mean, report};
 use std::collections::BTreeMap;
 use std::path::Path;
 use toml::Spanned;
@@ -46,7 +46,7 @@ impl Plan {
 
     /// Reads a stored experiment as the releases up to model version 0.3.0 ran it: each point
     /// derives its own defaults.
-    pub(crate) fn load_with_defaults_per_point(path: &Path) -> Result<Plan, Problems> {
+    pub fn load_with_defaults_per_point(path: &Path) -> Result<Plan, Problems> {
         Plan::load_with(path, Overrides::default(), Defaults::PerPoint, false)
     }
 
@@ -66,7 +66,7 @@ impl Plan {
     }
 
     /// Reads the text of an experiment as if it stood at `path`. Problems call it `shown`.
-    pub(crate) fn load_draft(
+    pub fn load_draft(
         path: &Path,
         shown: &str,
         text: &str,

@@ -5,14 +5,14 @@
 use super::path_of;
 use crate::command_line::Edit;
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::{NONE, Problems, Scenario, split_path};
+use folkmoot_engine::scenario::{NONE, Problems, Scenario, split_path};
 
 /// A cost that no request has, in currency units.
 const OUT_OF_REACH: u64 = 1_000_000_000_000;
 
 /// Returns edits that keep all requests out of the steps which `edits` would delete; `None` if they
 /// delete none, or a request could still enter one.
-pub(crate) fn closing_instead_of_deleting(
+pub fn closing_instead_of_deleting(
     edits: &[Edit],
     load: &dyn Fn(&[Edit]) -> Result<Scenario, Problems>,
 ) -> Option<Vec<Edit>> {

@@ -1,7 +1,7 @@
 //! A design point, and the description of an axis that tables and plots show.
 
 use super::Role;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// The names and role of one axis of a plan.
 #[derive(Clone, Debug)]

@@ -50,7 +50,7 @@ impl Provenance {
     /// When the experiment cannot be read, its tables both have a design of their own, or the rows
     /// are not those of the design.
     pub fn of(path: &Path, seed: u64, rows: &[&[String]]) -> Result<Provenance, Error> {
-        let unread = |problems: folkmoot_model::scenario::Problems| {
+        let unread = |problems: folkmoot_engine::scenario::Problems| {
             let found =
                 problems.0.first().map_or_else(String::new, |problem| problem.message.clone());
             refusal(

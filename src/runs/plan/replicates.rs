@@ -10,7 +10,7 @@
 //! an interval that happens to be short once is not believed.
 
 use folkmoot_base::stats::{Kind, interval};
-use folkmoot_model::scenario::Positive;
+use folkmoot_engine::scenario::Positive;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};

@@ -14,7 +14,7 @@ pub struct Job {
 
 /// The runs of one round: replicate by replicate, each at every point that takes part.
 #[derive(Clone, Debug)]
-pub(crate) struct Round {
+pub struct Round {
     first_replicate: u64,
     end_replicate: u64,
     /// The runs of the first cycle, counted from replicate 0. Each later cycle repeats them,
@@ -48,7 +48,7 @@ impl Round {
     }
 
     /// Returns the number of runs in the round.
-    pub(crate) fn len(&self) -> u64 {
+    pub fn len(&self) -> u64 {
         let turns = (self.end_replicate - self.first_replicate) / self.replicates_per_cycle;
         let rest = (self.end_replicate - self.first_replicate) % self.replicates_per_cycle;
         turns * self.cycle_jobs.len() as u64
@@ -56,7 +56,7 @@ impl Round {
     }
 
     /// Returns the round's run at index `idx`.
-    pub(crate) fn job(&self, idx: u64) -> Job {
+    pub fn job(&self, idx: u64) -> Job {
         let n = self.cycle_jobs.len() as u64;
         let Job { point, replicate } = self.cycle_jobs[(idx % n) as usize];
         let replicate =

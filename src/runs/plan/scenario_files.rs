@@ -10,10 +10,10 @@
 
 use super::axis::{Axis, Domain};
 use super::value::Value;
-use folkmoot_model::input::read_toml;
-use folkmoot_model::scenario::{
+use folkmoot_engine::scenario::{
     Document, Node, Problem, Problems, Scenario, Severity, report, unreadable,
 };
+use folkmoot_scenario_file::input::read_toml;
 use std::io::ErrorKind;
 use std::ops::Range;
 use std::path::{Path, PathBuf};

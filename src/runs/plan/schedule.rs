@@ -7,7 +7,7 @@
 use super::replicates::{Look, Replicates};
 use super::round::{Job, Round};
 use super::{Plan, Shard};
-use crate::runs::Run;
+use crate::Run;
 use folkmoot_base::stats::Kind;
 
 impl Plan {
@@ -26,7 +26,7 @@ impl Plan {
 }
 
 /// The order and progress of the runs of a sweep, or of one shard.
-pub(crate) struct Schedule<'p> {
+pub struct Schedule<'p> {
     plan: &'p Plan,
     /// The column of the stopping rule's metric, and its statistical kind.
     target_column: Option<(usize, Kind)>,
@@ -48,7 +48,7 @@ pub(crate) struct Schedule<'p> {
 
 impl<'p> Schedule<'p> {
     /// Creates the schedule of a plan, or of one shard, at the start of its first round.
-    pub(crate) fn new(plan: &'p Plan, shard: Option<Shard>) -> Schedule<'p> {
+    pub fn new(plan: &'p Plan, shard: Option<Shard>) -> Schedule<'p> {
         let n = plan.points.len();
         let (first, target_column) = match &plan.replicates {
             Replicates::Fixed(n) => (*n, None),
@@ -82,17 +82,17 @@ impl<'p> Schedule<'p> {
     }
 
     /// Returns the plan that is being run.
-    pub(crate) fn plan(&self) -> &'p Plan {
+    pub fn plan(&self) -> &'p Plan {
         self.plan
     }
 
     /// Returns the current round.
-    pub(crate) fn round(&self) -> &Round {
+    pub fn round(&self) -> &Round {
         &self.current_round
     }
 
     /// Returns the number of finished runs of the current round.
-    pub(crate) fn done(&self) -> u64 {
+    pub fn done(&self) -> u64 {
         self.n_done_in_round
     }
 
@@ -102,35 +102,35 @@ impl<'p> Schedule<'p> {
     }
 
     /// Returns the design point of each row so far.
-    pub(crate) fn order(&self) -> &[u32] {
+    pub fn order(&self) -> &[u32] {
         &self.point_of_row
     }
 
     /// Returns the number of points whose interval stayed wider than the target.
-    pub(crate) fn not_reached(&self) -> usize {
+    pub fn not_reached(&self) -> usize {
         self.n_targets_missed
     }
 
     /// Returns the column of the stopping rule's metric; `None` for a fixed number of replicates.
-    pub(crate) fn target(&self) -> Option<usize> {
+    pub fn target(&self) -> Option<usize> {
         self.target_column.map(|(column, _)| column)
     }
 
     /// Records the next row as finished, given its point and its value of the stopping rule's
     /// metric.
-    pub(crate) fn see(&mut self, point: usize, target: Option<f64>) {
+    pub fn see(&mut self, point: usize, target: Option<f64>) {
         self.n_done_in_round += 1;
         self.point_of_row.push(point as u32);
         self.target_values[point].extend(target);
     }
 
     /// Records the next run as finished.
-    pub(crate) fn see_run(&mut self, run: &Run) {
+    pub fn see_run(&mut self, run: &Run) {
         self.see(run.point, self.target().and_then(|column| run.metrics[column]));
     }
 
     /// Returns whether a stored run is the next in the schedule, and if so records it as finished.
-    pub(crate) fn accept(&mut self, run: &Run) -> bool {
+    pub fn accept(&mut self, run: &Run) -> bool {
         let has_more = !self.is_round_done() || self.next_round();
         let is_due =
             |job: Job| job.point as usize == run.point && u64::from(job.replicate) == run.replicate;
@@ -142,7 +142,7 @@ impl<'p> Schedule<'p> {
     }
 
     /// Lays out the next round once this one is done; `false` if there is none.
-    pub(crate) fn next_round(&mut self) -> bool {
+    pub fn next_round(&mut self) -> bool {
         assert!(self.is_round_done(), "a round is looked at when it is done");
         let (Replicates::Until(target), Some((_, kind))) =
             (&self.plan.replicates, self.target_column)

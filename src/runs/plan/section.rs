@@ -6,7 +6,7 @@ use super::cents::round_to_cent;
 use super::design::{self, Design, MAX_AXES};
 use super::key_places::{MOVE_TO_TOP, design_key_hint, is_top_level};
 use super::value::Value;
-use folkmoot_model::scenario::{
+use folkmoot_engine::scenario::{
     Document, Node, PointTable, Problem, Problems, Severity, Term, entries, report,
 };
 use serde::Deserialize;

@@ -5,7 +5,7 @@ use super::file::{Experiment, seed_as_toml};
 use super::replicates::Replicates;
 use super::section::Section;
 use crate::command_line::honest_edits;
-use folkmoot_model::scenario::{Problems, Scenario, portable};
+use folkmoot_engine::scenario::{Problems, Scenario, portable};
 use toml_edit::{DocumentMut, Item, Value, value};
 
 /// The file name of the experiment in a result folder.

@@ -1,6 +1,6 @@
 //! The values of an axis: how they are read, generated from numbers and shown.
 
-use folkmoot_model::scenario::{Document, NONE, Node, Problems};
+use folkmoot_engine::scenario::{Document, NONE, Node, Problems};
 use serde::Deserialize;
 use std::ops::Range;
 use toml::de::ValueDeserializer;
@@ -29,7 +29,7 @@ impl Value {
 
 /// Returns the part of the scenario that a value removes, if any. Zero insiders or recruits remove
 /// the attack, which gives a sweep over their number its control.
-pub(crate) fn removed_part<'p>(path: &'p str, shown: &str) -> Option<&'p str> {
+pub fn removed_part<'p>(path: &'p str, shown: &str) -> Option<&'p str> {
     match (path, shown) {
         (_, NONE) => Some(path),
         (_, "0") if counts_thieves(path) => Some("adversary"),
@@ -38,7 +38,7 @@ pub(crate) fn removed_part<'p>(path: &'p str, shown: &str) -> Option<&'p str> {
 }
 
 /// Returns whether a path leads to the number of the insiders, or of some recruits.
-pub(crate) fn counts_thieves(path: &str) -> bool {
+pub fn counts_thieves(path: &str) -> bool {
     path == "adversary.insiders.seats"
         || path.starts_with("adversary.plan.") && path.ends_with(".recruit.seats")
 }

@@ -13,7 +13,7 @@ use super::design::Design;
 use super::file::Experiment;
 use super::section::Section;
 use super::value::Value;
-use crate::runs::sha256;
+use crate::sha256;
 use std::collections::BTreeMap;
 
 /// The number of hexadecimal digits in a seed. Every program that reads tables represents integers

@@ -3,7 +3,7 @@
 
 use super::criterion::Criterion;
 use super::{Role, STANDSTILL, Theme};
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
 
 pub(super) const THE: &str = "the ";
 pub(super) const SHARE_OF: &str = "the share of ";
@@ -23,7 +23,7 @@ pub(super) enum ThresholdRule {
 }
 
 /// How reports treat one metric, or a family of metrics.
-pub(crate) struct Entry {
+pub struct Entry {
     /// The id of the metric. With a final `*`, it stands for all ids that begin alike.
     pub(super) id: &'static str,
     /// Whether the runs behind a first screen measure the metric.
@@ -37,7 +37,7 @@ pub(crate) struct Entry {
     pub(super) threshold: ThresholdRule,
     /// The criterion whose rules of credit apply: the metric's own, or one that doing less improves
     /// in the same way.
-    pub(crate) credit_like: Option<Criterion>,
+    pub credit_like: Option<Criterion>,
 }
 
 impl Entry {
@@ -57,7 +57,7 @@ impl Entry {
 
     /// Returns the entry with exactly this id, or else the entry of the first family that includes
     /// the id, or else `Entry::OTHER`.
-    pub(crate) fn of(id: &str) -> &'static Entry {
+    pub fn of(id: &str) -> &'static Entry {
         let exact = CATALOGUE.iter().find(|entry| entry.id == id);
         exact
             .or_else(|| CATALOGUE.iter().find(|entry| entry.is_family_of(id)))
@@ -353,8 +353,8 @@ pub(super) const CATALOGUE: &[Entry] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::metrics::report_scope::ScopeMetric;
-    use folkmoot_model::metrics::{self};
+    use folkmoot_engine::metrics::report_scope::ScopeMetric;
+    use folkmoot_engine::metrics::{self};
 
     #[test]
     fn each_entry_names_a_metric_and_is_its_only_one() {

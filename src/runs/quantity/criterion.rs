@@ -1,8 +1,8 @@
 //! The criteria on which a brief compares rule sets.
 
 use crate::quantity::{Threshold, failures};
-use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::metrics::{OVERDUE_SHARE, REQUEST_WAIT, Unit, id};
+use folkmoot_engine::metrics::report_scope::ScopeMetric;
+use folkmoot_engine::metrics::{OVERDUE_SHARE, REQUEST_WAIT, Unit, id};
 
 /// A measure on which a brief compares rule sets. Less is better, except for [`Criterion::Work`],
 /// [`Criterion::Value`] and [`Criterion::Autonomy`].
@@ -59,8 +59,9 @@ pub enum Criterion {
     WaitByMoney,
 }
 
+/// Every criterion, in the order of its declaration.
 #[rustfmt::skip]
-pub(crate) const EVERY_CRITERION: [Criterion; 22] = [
+pub const EVERY_CRITERION: [Criterion; 22] = [
     Criterion::Taken, Criterion::Paid, Criterion::Harmful, Criterion::Stopped, Criterion::Open, Criterion::Unpaid, Criterion::Wait, Criterion::Long, Criterion::Failed,
     Criterion::Power, Criterion::Blockers, Criterion::Autonomy, Criterion::Dependence, Criterion::Value, Criterion::Left, Criterion::Shortfall, Criterion::RunsOut, Criterion::Quorum,
     Criterion::WaitInRun, Criterion::StoppedByMoney, Criterion::Work, Criterion::WaitByMoney,
@@ -142,7 +143,7 @@ impl Criterion {
     }
 
     /// Returns the id of the metric from which the criterion is computed.
-    pub(crate) fn metric_id(self) -> &'static str {
+    pub fn metric_id(self) -> &'static str {
         match self {
             Criterion::Taken => id::MONEY_DIVERTED,
             Criterion::Paid => id::HARM_PASSED_SHARE_ADVERSARY,
@@ -184,10 +185,10 @@ pub type Means = [Option<f64>; Criterion::ALL.len()];
 pub type Values = [Option<f64>; Criterion::COMPARED.len()];
 
 /// The value of each criterion, in the order of [`Criterion::EVERY`]; `None` where there is none.
-pub(crate) type EveryValue = [Option<f64>; EVERY_CRITERION.len()];
+pub type EveryValue = [Option<f64>; EVERY_CRITERION.len()];
 
 /// The metrics of what a control costs.
-pub(crate) const COSTS: [&str; 5] = [
+pub const COSTS: [&str; 5] = [
     id::EXITS,
     id::DISMISSED_INNOCENT,
     id::SUSPENDED_DAYS_INNOCENT,

@@ -6,15 +6,17 @@
 
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id, last_month};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::words::list;
+use folkmoot_engine::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id, last_month};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::words::list;
 
-pub(crate) const ENDED_WITHOUT_MONEY: &str = id::ENDED_WITHOUT_MONEY;
-pub(crate) const MISSED_QUORUM: &str = id::MISSED_QUORUM_SHARE;
+/// The id of the share of runs that end without money.
+pub const ENDED_WITHOUT_MONEY: &str = id::ENDED_WITHOUT_MONEY;
+/// The id of the share of meetings that miss their quorum.
+pub const MISSED_QUORUM: &str = id::MISSED_QUORUM_SHARE;
 
 /// The share of requests that a locked step refuses, and of runs that end with one.
-pub(crate) const LOCK_METRICS: [&str; 2] = [id::LOCKED_OUT_SHARE, id::ENDED_LOCKED];
+pub const LOCK_METRICS: [&str; 2] = [id::LOCKED_OUT_SHARE, id::ENDED_LOCKED];
 
 /// A smaller share of either would be printed as none.
 const MIN_LOCKED_SHARE: f64 = 0.005;
@@ -44,7 +46,7 @@ pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
 
 /// Returns the alerts that depend on the runs: that the money runs out, that quorums are missed,
 /// and that a step is locked.
-pub(crate) fn describe_failures(
+pub fn describe_failures(
     scenarios: &[&Scenario],
     names: &[String],
     include_attack: bool,
@@ -57,7 +59,7 @@ pub(crate) fn describe_failures(
 }
 
 /// Says that vacancies lock a step, and what that stops; `None` if it happens under no rule set.
-pub(crate) fn describe_locks(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
+pub fn describe_locks(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
     let notable = |set: usize, id: &str| mean(set, id).filter(|share| *share >= MIN_LOCKED_SHARE);
     let is_locked = |set: &usize| LOCK_METRICS.iter().any(|id| notable(*set, id).is_some());
     let sets: Vec<_> = (0..n_sets).filter(is_locked).collect();
@@ -138,7 +140,7 @@ fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Opt
 }
 
 /// Returns `under A and B `, or nothing if there are no names.
-pub(crate) fn under(sets: &[usize], names: &[String]) -> String {
+pub fn under(sets: &[usize], names: &[String]) -> String {
     match (names.len(), sets.len() == names.len()) {
         (0, _) => String::new(),
         (2, true) => "under both rule sets ".to_owned(),

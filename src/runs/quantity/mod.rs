@@ -1,30 +1,32 @@
 //! A metric as readers know it: its label, unit and denominator, and its levels in words.
 
-pub(crate) mod catalogue;
-pub(crate) mod criterion;
-pub(crate) mod failures;
+pub mod catalogue;
+pub mod criterion;
+mod criterion_labels;
+pub mod failures;
 mod threshold;
 mod words;
 
-pub(crate) use threshold::Threshold;
-pub(crate) use words::rounded_money;
+pub use threshold::Threshold;
+pub use words::rounded_money;
 
-pub(crate) use words::rounded;
+pub use words::rounded;
 pub use words::{attack_clause, attack_notice, duration_words, quoted, score_in_words};
 
 use catalogue::{CATALOGUE, Entry, NUMBER_OF, SHARE_OF, THE};
 use folkmoot_base::text::snake_case;
-use folkmoot_model::control::flows::asks_for_money;
-use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::metrics::{
+use folkmoot_engine::control::flows::asks_for_money;
+use folkmoot_engine::metrics::report_scope::ScopeMetric;
+use folkmoot_engine::metrics::{
     self, Columns, NET_LOSS, REQUEST_WAIT, Unit, WAIT_OF_KIND, id, waits_by_kind,
 };
-use folkmoot_model::scenario::{Pays, Scenario, Source};
-use folkmoot_model::story::words::decisions;
+use folkmoot_engine::scenario::{Pays, Scenario, Source};
+use folkmoot_explain::words::decisions;
 
 /// The id of the complement of `survived`.
-pub(crate) const STANDSTILL: &str = "standstill_share";
-pub(crate) const HOURS: &str = id::GOVERNANCE_HOURS_PER_DECISION;
+pub const STANDSTILL: &str = "standstill_share";
+/// The id of the hours of governance for each decision.
+pub const HOURS: &str = id::GOVERNANCE_HOURS_PER_DECISION;
 const VOTING_POWER_OF: &str = "formal_power_";
 
 /// The question that a quantity answers, in the order of a table.
@@ -88,18 +90,19 @@ pub struct Quantity {
     /// For the voting power of a group, the display name of that group.
     pub group: Option<String>,
     /// What goes before the label in a sentence.
-    pub(crate) article: &'static str,
-    pub(crate) unit: Unit,
+    pub article: &'static str,
+    /// The unit of the metric's values.
+    pub unit: Unit,
     /// The factor by which the size of a difference is weighted to tell how much is at stake;
     /// usually 1.
-    pub(crate) weight: f64,
+    pub weight: f64,
 }
 
 /// The weight of a kind of decision that moves no money, beside kinds that do.
 const WEIGHT_WITHOUT_MONEY: f64 = 0.5;
 
 /// Returns the denominator of a metric; empty if it needs none.
-pub(crate) fn note_of(id: &str) -> &'static str {
+pub fn note_of(id: &str) -> &'static str {
     Entry::of(id).note
 }
 
@@ -136,7 +139,7 @@ fn streams_of(scenario: &Scenario, kind: usize) -> impl Iterator<Item = &Source>
 
 /// Returns whether honest members ask for money under a kind of decision; `None` if they bring no
 /// proposals of that kind.
-pub(crate) fn moves_money(scenario: &Scenario, kind: usize) -> Option<bool> {
+pub fn moves_money(scenario: &Scenario, kind: usize) -> Option<bool> {
     let pays = |it: &Source| it.pays != Pays::Nothing && it.cost.moments().0 > 0.0;
     streams_of(scenario, kind).map(pays).reduce(|one, other| one || other)
 }
@@ -229,7 +232,7 @@ impl Quantity {
 
     /// Returns whether a report with a scope replaces this quantity by a finding on the scope, a
     /// row's figure or the voting power by seat.
-    pub(crate) fn is_replaced_by_scope(&self) -> bool {
+    pub fn is_replaced_by_scope(&self) -> bool {
         const OF_ALL_REQUESTS: [&str; 4] = [
             id::FORMAL_POWER_TOP,
             REQUEST_WAIT,
@@ -302,7 +305,8 @@ impl Quantity {
 }
 
 impl Scale {
-    pub(crate) fn of(unit: Unit, currency: &str) -> Scale {
+    /// Returns the scale on which values of a unit are written.
+    pub fn of(unit: Unit, currency: &str) -> Scale {
         match unit {
             Unit::Share | Unit::YesNo => Scale::Share,
             Unit::Days => Scale::Time("day"),

@@ -1,14 +1,15 @@
 //! The size from which a difference counts, in comparisons and in sweeps.
 
 use super::catalogue::{Entry, ThresholdRule};
-use folkmoot_model::metrics::Unit;
+use folkmoot_engine::metrics::Unit;
 
 /// The usual threshold: in points of a share, or else as a share of the larger mean.
 const USUAL_SHARE: f64 = 0.05;
 
 /// The largest difference that is too small to count.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Threshold {
+pub enum Threshold {
+    /// A fixed amount, in the quantity's unit.
     Absolute(f64),
     /// 5 % of the larger mean.
     Relative,
@@ -16,7 +17,7 @@ pub(crate) enum Threshold {
 
 impl Threshold {
     /// Returns the threshold of a metric. `paid_in` is the money paid into the organisation.
-    pub(crate) fn of(id: &str, unit: Unit, paid_in: f64) -> Threshold {
+    pub fn of(id: &str, unit: Unit, paid_in: f64) -> Threshold {
         match (Entry::of(id).threshold, unit) {
             (ThresholdRule::Absolute(size), _) => Threshold::Absolute(size),
             (ThresholdRule::OfMoneyPaidIn(share), _) => Threshold::Absolute(share * paid_in),
@@ -26,7 +27,7 @@ impl Threshold {
     }
 
     /// Returns the size of the threshold for two rule sets with the means `a` and `b`.
-    pub(crate) fn at(self, [a, b]: [f64; 2]) -> f64 {
+    pub fn at(self, [a, b]: [f64; 2]) -> f64 {
         match self {
             Threshold::Absolute(threshold) => threshold,
             Threshold::Relative => USUAL_SHARE * a.abs().max(b.abs()),

@@ -4,9 +4,9 @@ use super::{Quantity, Scale, Theme};
 use folkmoot_base::format::{self, distinct, verb_ending};
 use folkmoot_base::text::counted;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
-use folkmoot_model::attack::Move;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::plan_in_words;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::attack_plan::plan_in_words;
+use folkmoot_scenario_file::attack::Move;
 
 /// Puts the name of a rule set in quotation marks.
 pub fn quoted(name: &str) -> String {
@@ -38,7 +38,7 @@ pub fn attack_notice(scenarios: &[&Scenario]) -> String {
 
 /// Formats a number with about two significant digits and `further` more decimal places. Digits
 /// before the point are all kept.
-pub(crate) fn rounded(number: f64, further: i32) -> String {
+pub fn rounded(number: f64, further: i32) -> String {
     format::trimmed(number, format::places(number.abs(), &[9.95, 0.095]) + further as usize)
 }
 
@@ -52,7 +52,7 @@ pub fn score_in_words(score: f64) -> String {
 }
 
 /// Formats a sum that has been rounded. From ten million on, zeros are too many to count.
-pub(crate) fn rounded_money(currency: &str, sum: f64) -> String {
+pub fn rounded_money(currency: &str, sum: f64) -> String {
     let amount = match sum.abs() {
         1e9.. => format!("{} billion", format::trimmed(sum / 1e9, 3)),
         1e7.. => format!("{} million", format::trimmed(sum / 1e6, 3)),
@@ -67,7 +67,8 @@ impl Quantity {
         self.level_with(value, base, 0)
     }
 
-    pub(crate) fn level_with(&self, value: f64, base: Option<f64>, further: i32) -> String {
+    /// Formats a value with `further` more digits than usual. An index shows `base` as 100.
+    pub fn level_with(&self, value: f64, base: Option<f64>, further: i32) -> String {
         if self.scale == Scale::Share && self.theme == Theme::Power && further == 0 {
             return format::whole_percent(value);
         }
@@ -78,7 +79,7 @@ impl Quantity {
 impl Scale {
     /// Formats a value with two significant digits and `further` more. An index shows `base`
     /// as 100.
-    pub(crate) fn level(&self, value: f64, base: Option<f64>, further: i32) -> String {
+    pub fn level(&self, value: f64, base: Option<f64>, further: i32) -> String {
         match (self, base) {
             (Scale::Share, _) if further == 0 && !(0.0001..0.1).contains(&value) => {
                 format::whole_percent(value)
@@ -105,12 +106,12 @@ impl Scale {
     }
 
     /// Formats the number in a level of [`Scale::OfHundred`]: the `12` of `12 of 100`.
-    pub(crate) fn count_of_hundred(share: f64, further: i32) -> String {
+    pub fn count_of_hundred(share: f64, further: i32) -> String {
         format::fixed(100.0 * share, further as usize)
     }
 
     /// Formats the number in a level of [`Scale::Time`]: the `4` of `4 days`.
-    pub(crate) fn time_without_unit(time: f64, further: i32) -> String {
+    pub fn time_without_unit(time: f64, further: i32) -> String {
         rounded(time, further)
     }
 }

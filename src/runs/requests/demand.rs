@@ -1,8 +1,8 @@
 //! What honest members ask for in a band of cost, without a run.
 
 use folkmoot_base::math::sqrt;
-use folkmoot_model::control::CostBand;
-use folkmoot_model::scenario::{Pays, Scenario, Source};
+use folkmoot_engine::control::CostBand;
+use folkmoot_engine::scenario::{Pays, Scenario, Source};
 
 /// Moments are estimated from so many quantiles, since a heavy-tailed distribution may have none.
 const N_QUANTILES: u32 = 50;
@@ -12,8 +12,10 @@ const SHARE_OF_USUAL: f64 = 0.995;
 
 /// The expected number of honest requests per day, and their cost per day in major units.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct HonestDemand {
+pub struct HonestDemand {
+    /// The number of requests a day.
     pub requests: f64,
+    /// The money that is requested in a day, in major units.
     pub money: f64,
     /// The cost of the largest usual request.
     pub largest: f64,
@@ -25,7 +27,8 @@ pub(crate) struct HonestDemand {
 }
 
 impl HonestDemand {
-    pub(crate) fn of(rules: &Scenario, band: CostBand, includes: &dyn Fn(&Source) -> bool) -> Self {
+    /// Sums the honest streams that `includes` accepts, within a band of costs.
+    pub fn of(rules: &Scenario, band: CostBand, includes: &dyn Fn(&Source) -> bool) -> Self {
         let mut demand = HonestDemand::default();
         for source in rules.sources.iter().filter(|it| !it.is_attack() && includes(it)) {
             demand.add(HonestDemand::of_stream(source, band));
@@ -34,7 +37,7 @@ impl HonestDemand {
     }
 
     /// Returns the demand of some streams at any cost; `None` if they ask for no money.
-    pub(crate) fn of_money(rules: &Scenario, includes: impl Fn(&Source) -> bool) -> Option<Self> {
+    pub fn of_money(rules: &Scenario, includes: impl Fn(&Source) -> bool) -> Option<Self> {
         let demand = HonestDemand::of(rules, CostBand { above: None, at_most: None }, &includes);
         (demand.money > 0.0).then_some(demand)
     }
@@ -64,7 +67,8 @@ impl HonestDemand {
         demand
     }
 
-    pub(crate) fn add(&mut self, other: HonestDemand) {
+    /// Adds the demand of other streams.
+    pub fn add(&mut self, other: HonestDemand) {
         self.requests += other.requests;
         self.money += other.money;
         self.largest = self.largest.max(other.largest);
@@ -74,7 +78,7 @@ impl HonestDemand {
 
     /// Returns the mean money asked for in some days plus `margin` standard deviations. The result
     /// covers at least the largest usual request.
-    pub(crate) fn within(self, days: f64, margin: f64) -> f64 {
+    pub fn within(self, days: f64, margin: f64) -> f64 {
         let usual = self.money * days + self.one_of_each_date;
         (usual + margin * sqrt(self.variance * days)).max(self.largest)
     }

@@ -1,14 +1,14 @@
 //! Records what happens to each request in the first runs of a scenario.
 
 use super::{End, Place, Request, Stay};
-use crate::runs::Worker;
-use crate::runs::fates::Fates;
+use crate::Worker;
+use crate::fates::Fates;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, StageId, Tick};
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::Recorder;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::Recorder;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 use std::sync::atomic::AtomicBool;
 
 /// A log has about this many requests, from at most [`MAX_RUNS`] runs.

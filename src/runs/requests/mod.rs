@@ -4,7 +4,7 @@
 //!   runs --> Log --> Selection of rows --> Waits by column --> plots/throughput | the workbench
 //! ```
 
-pub(crate) mod demand;
+pub mod demand;
 mod log;
 mod request;
 mod selection;

@@ -1,13 +1,13 @@
 //! One logged request: where it stayed, and how it ended.
 
-use crate::runs::fates::{ProposalOutcome, StageResult};
+use crate::fates::{ProposalOutcome, StageResult};
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, Money, Tick};
-use folkmoot_model::event::Outcome;
-use folkmoot_model::metrics::History;
-use folkmoot_model::scenario::{Scenario, Source};
+use folkmoot_engine::event::Outcome;
+use folkmoot_engine::metrics::History;
+use folkmoot_engine::scenario::{Scenario, Source};
 use serde::Serialize;
 
 /// The logged history of one proposal other than a motion.

@@ -5,10 +5,10 @@ use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::{self, Visit};
 use folkmoot_base::text::capital;
-use folkmoot_model::control::CostBand;
-use folkmoot_model::metrics::report_scope::ScopeRow;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
+use folkmoot_engine::control::CostBand;
+use folkmoot_engine::metrics::report_scope::ScopeRow;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::{AuthorityTable, Row, describe_band};
 
 /// The largest number of rows that are listed by name. More rows are only counted.
 const MAX_NAMED_ROWS: usize = 2;

@@ -7,7 +7,7 @@ use super::{End, Log, Place, Request, Selection};
 use folkmoot_base::format::{distinct, fixed, whole_percent, with_noun};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::share_of;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
 const MAX_COLUMNS: usize = 6;

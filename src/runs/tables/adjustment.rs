@@ -17,7 +17,7 @@ use crate::plan::Role;
 use folkmoot_base::math;
 use folkmoot_base::stats::sensitivity::{correlations, take_out};
 use folkmoot_base::stats::{Paired, StandardError};
-use folkmoot_model::scenario::quantity;
+use folkmoot_engine::scenario::quantity;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 

@@ -3,7 +3,7 @@
 
 use crate::plan::Role;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{Scale, quantity};
+use folkmoot_engine::scenario::{Scale, quantity};
 use std::collections::BTreeSet;
 
 /// The values of an axis, point by point.

@@ -2,7 +2,7 @@
 
 use crate::folder::{Manifest, RUNS};
 use crate::plan::Design;
-use folkmoot_model::scenario::describe_value_unit;
+use folkmoot_engine::scenario::describe_value_unit;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -40,8 +40,9 @@ pub struct Metadata {
 impl Metadata {
     /// Reads the metadata of a result folder. Missing or invalid files give empty values.
     pub fn of(folder: &Path, manifest: Option<&Manifest>) -> Metadata {
-        let text =
-            |name: &str| Some(folkmoot_model::input::read_toml(&folder.join(name)).ok()?.text);
+        let text = |name: &str| {
+            Some(folkmoot_scenario_file::input::read_toml(&folder.join(name)).ok()?.text)
+        };
         let document = |name: &str| text(name).and_then(|text| text.parse::<toml::Table>().ok());
 
         // In a folder of runs of one scenario, an experiment file does not describe the results.

@@ -2,7 +2,7 @@
 //! registry.
 
 use folkmoot_base::stats::Kind;
-use folkmoot_model::metrics::{self, Better, Column, Unit, families};
+use folkmoot_engine::metrics::{self, Better, Column, Unit, families};
 
 /// The description of a metric in a result folder.
 #[derive(Clone, Debug, PartialEq)]
@@ -66,7 +66,7 @@ impl Measure {
 
     /// Returns the metric's display name.
     pub fn shown(&self) -> String {
-        folkmoot_model::metrics::name(&self.id)
+        folkmoot_engine::metrics::name(&self.id)
     }
 }
 

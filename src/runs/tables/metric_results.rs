@@ -8,7 +8,7 @@ use folkmoot_base::stats::{
     Interval, Kind, Paired, RankedSetting, Summary, holm, of_means, quantile_interval,
     rank_settings,
 };
-use folkmoot_model::metrics::Unit;
+use folkmoot_engine::metrics::Unit;
 use std::collections::BTreeMap;
 
 /// The baseline and the zone of indifference with which every metric is summarised.

@@ -4,7 +4,7 @@ use super::Tables;
 use crate::error::{Error, refusal};
 use csv::StringRecord;
 use folkmoot_base::text::unguarded;
-use folkmoot_model::scenario::did_you_mean;
+use folkmoot_engine::scenario::did_you_mean;
 use std::path::{Path, PathBuf};
 
 /// The most values that are held in memory at once, which take 128 MB.

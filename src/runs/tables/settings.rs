@@ -29,7 +29,7 @@ use folkmoot_base::stats::{
     Kind, Paired, StandardError, Summary, apart, apart_yes_no, are_yes_no, one_way, paired,
     paired_yes_no,
 };
-use folkmoot_model::scenario::{NONE, UNCHANGED, did_you_mean, quantity, shown};
+use folkmoot_engine::scenario::{NONE, UNCHANGED, did_you_mean, quantity, shown};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The sampling unit over which the mean of a setting is taken.

@@ -5,7 +5,7 @@ use super::{Axis, Levels, Tables};
 use crate::folder::LEVEL;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Summary, mean};
-use folkmoot_model::scenario::Scale;
+use folkmoot_engine::scenario::Scale;
 
 /// Up to this many distinct values of an axis, each value is a bin of its own.
 const MAX_DISTINCT: usize = 20;

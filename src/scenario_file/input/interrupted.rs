@@ -1,7 +1,7 @@
 //! Reads files that belong together, such as a record or a scenario with its table, while another
 //! process may replace them.
 //!
-//! The writer in `folkmoot-study` keeps a journal while it replaces several files. Readers take no
+//! The writer in `folkmoot-runs` keeps a journal while it replaces several files. Readers take no
 //! lock, because a folder may be read-only: they wait while the journal names their files, and read
 //! again if the files have changed meanwhile.
 

@@ -2,15 +2,15 @@
 //! common random numbers, and writes the differences as a table.
 
 use super::run_loop::{Progress, RunContext, RunRequest};
-use crate::comparison::compare::{
+use folkmoot_analysis::compare::comparison::{
     Changes, CompareRequest, Comparison, PairedReplicate, compare_columns, differences_table,
 };
-use crate::error::{Error, refusal};
-use crate::folder::{Folder, Rows, WITHOUT};
-use crate::runs::variants::{Halt, Variant};
-use crate::runs::{Status, Worker, in_order};
-use folkmoot_model::metrics::{Column, Columns, waits_by_kind};
-use folkmoot_model::scenario::{NONE, Scenario};
+use folkmoot_engine::metrics::{Column, Columns, waits_by_kind};
+use folkmoot_engine::scenario::{NONE, Scenario};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{Folder, Rows, WITHOUT};
+use folkmoot_runs::variants::{Halt, Variant};
+use folkmoot_runs::{Status, Worker, in_order};
 use std::path::Path;
 
 /// The most runs without the rule: intervals hardly narrow after some thousands, and their values

@@ -3,23 +3,23 @@
 
 use super::counterfactual::wait_metrics_of_rule;
 use super::run_loop::{RunContext, RunRequest};
-use crate::command_line::without_attack;
-use crate::comparison::compare::{
+use folkmoot_analysis::compare::comparison::{
     Comparison, compare_columns, differences_table, read_differences,
 };
-use crate::error::Error;
-use crate::folder::{Folder, Rows, WITHOUT_ATTACK, WITHOUT_HONEST};
-use crate::plots::Plots;
-use crate::power_balance::authority::honest_runs::HonestRuns;
-use crate::quantity::headline_metrics;
-use crate::runs::variants::Halt;
+use folkmoot_analysis::power::authority::honest_runs::HonestRuns;
+use folkmoot_plots::Plots;
+use folkmoot_runs::command_line::without_attack;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{Folder, Rows, WITHOUT_ATTACK, WITHOUT_HONEST};
+use folkmoot_runs::quantity::headline_metrics;
+use folkmoot_runs::variants::Halt;
 
 use folkmoot_base::stats::Paired;
-use folkmoot_model::metrics::{
+use folkmoot_engine::metrics::{
     Column, Columns, DECIDED_PER_YEAR, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, NO_MONEY_SHARE,
     PowerBalance, WAIT_OF_KIND, control_metrics, id,
 };
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// What the tables of differences have, besides the headline metrics and the costs of controls.
 const FURTHER_METRICS: [&str; 9] = [
@@ -58,7 +58,13 @@ pub(super) fn measure(
     let is_control = |id: &str| controls.contains(&id.replace("_honest", "_innocent").as_str());
     let known = Columns::of(&with);
     let dated = if request.how.plots == Plots::None { Vec::new() } else { plotted_series(&known) };
-    let runs = HonestRuns::simulate(request, with, known.all().cloned().collect(), dated, context)?;
+    let runs = super::honest_runs::simulate(
+        request,
+        with,
+        known.all().cloned().collect(),
+        dated,
+        context,
+    )?;
 
     let mut main: Vec<(&Column, &Vec<f64>)> = known.all().zip(&runs.values).collect();
     main.retain(|(it, _)| ids.contains(&it.id) || is_control(&it.id));
@@ -87,7 +93,8 @@ pub(super) fn measure(
         main.into_iter().filter(|(it, _)| is_compared(it)).unzip();
     let metrics = compared.iter().copied().cloned().collect();
     let without = Scenario { scope: None, ..without };
-    let others = HonestRuns::simulate(request, without, metrics, Vec::new(), context)?.values;
+    let others =
+        super::honest_runs::simulate(request, without, metrics, Vec::new(), context)?.values;
     let scored =
         (0..compared.len()).map(|at| compare_columns(compared[at], [&others[at], values[at]]));
     folder.write(

@@ -6,19 +6,19 @@
 //! which the change first began in each.
 
 use super::run_loop::{RunContext, RunRequest};
-use crate::comparison::compare::LEVEL;
-use crate::error::Error;
-use crate::folder::columns::{OF_RECOVERY, column_names};
-use crate::folder::{Folder, RECOVERY, cell, table};
-use crate::runs::variants::Halt;
-use crate::runs::{Status, Worker};
+use folkmoot_analysis::compare::comparison::LEVEL;
 use folkmoot_base::math;
 use folkmoot_base::stats::{mean, t_interval};
 use folkmoot_base::units::{ChangeId, DAYS_PER_MONTH, Tick, Ticks, distance_squared};
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::{Pays, Scenario};
-use folkmoot_model::world::World;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::{Pays, Scenario};
+use folkmoot_engine::world::World;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::columns::{OF_RECOVERY, column_names};
+use folkmoot_runs::folder::{Folder, RECOVERY, cell, table};
+use folkmoot_runs::variants::Halt;
+use folkmoot_runs::{Status, Worker};
 use serde::{Deserialize, Serialize};
 
 /// The metrics whose gap is followed.

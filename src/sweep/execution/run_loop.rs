@@ -2,15 +2,15 @@
 //! sweeps and merges.
 
 use super::worker_cache::{SharedDisputes, WorkerCache};
-use crate::error::Error;
-use crate::facts::WatchedRuns;
-use crate::folder::{Counts, ExistingRows, Folder, Format, Manifest, Mode, Rows, State};
-use crate::plan::Schedule;
-use crate::plots::Plots;
-use crate::runs::variants::{Halt, unless_interrupted};
-use crate::runs::{Order, Pool, Run, Stopwatch, in_order};
-use folkmoot_model::metrics::habits::HabitCounts;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_analysis::fit::WatchedRuns;
+use folkmoot_engine::metrics::habits::HabitCounts;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_plots::Plots;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{Counts, ExistingRows, Folder, Format, Manifest, Mode, Rows, State};
+use folkmoot_runs::plan::Schedule;
+use folkmoot_runs::variants::{Halt, unless_interrupted};
+use folkmoot_runs::{Order, Pool, Run, Stopwatch, in_order};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;

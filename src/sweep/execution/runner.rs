@@ -7,26 +7,26 @@ use super::run_loop::{
     Completion, Progress, RunContext, RunOptions, RunRequest, conclude, run_all,
 };
 use super::{honest_effect, stored};
-use crate::command_line::without_attack;
-use crate::comparison::compare::differences;
-use crate::error::Error;
-use crate::facts::WatchedRuns;
 use crate::final_tables::{finish, sweep};
-use crate::folder::columns::run_columns_csv;
-use crate::folder::{
+use folkmoot_analysis::compare::comparison::differences;
+use folkmoot_analysis::fit::WatchedRuns;
+use folkmoot_analysis::power::authority_text::Authority;
+use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, Rights};
+use folkmoot_base::stats::Paired;
+use folkmoot_engine::metrics::StageTotals;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
+use folkmoot_runs::command_line::without_attack;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::columns::run_columns_csv;
+use folkmoot_runs::folder::{
     Axes, Claim, Counts, ExistingRows, Finding, Folder, HonestMeans, Manifest, Rows,
     WITHOUT_ATTACK, WITHOUT_HONEST, add_parquet, forms, read_back, read_honest_means,
     refuse_format, refuse_missing_raw, refuse_more, stages, write_parquet,
 };
-use crate::plan::{Plan, SCENARIO, Schedule};
-use crate::power_balance::authority_text::Authority;
-use crate::power_balance::{DisputeRunner, ReplicateCount, Rights};
-use crate::runs::variants::Halt;
-use crate::runs::{Identity, Pool, Run, Stopwatch, with_shared_threads};
-use folkmoot_base::stats::Paired;
-use folkmoot_model::metrics::StageTotals;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_runs::plan::{Plan, SCENARIO, Schedule};
+use folkmoot_runs::variants::Halt;
+use folkmoot_runs::{Identity, Pool, Run, Stopwatch, with_shared_threads};
 use std::sync::atomic::AtomicBool;
 
 /// The result of [`run_scenario`]: a summary of each metric over the replicates.

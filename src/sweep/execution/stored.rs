@@ -1,13 +1,13 @@
 //! Adapts a plan to the tables of an existing result folder, which another build may have written
 //! with fewer metrics or another model.
 
-use crate::error::{Error, refusal};
-use crate::folder::columns::OF_RUNS;
-use crate::folder::{COLUMNS, Manifest, POINTS, RUNS, column_names, table};
-use crate::plan::{Plan, Point, Replicates};
 use folkmoot_base::text::unguarded;
-use folkmoot_model::input::Limit;
-use folkmoot_model::metrics::is_staged_metric;
+use folkmoot_engine::metrics::is_staged_metric;
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::columns::OF_RUNS;
+use folkmoot_runs::folder::{COLUMNS, Manifest, POINTS, RUNS, column_names, table};
+use folkmoot_runs::plan::{Plan, Point, Replicates};
+use folkmoot_scenario_file::input::Limit;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;

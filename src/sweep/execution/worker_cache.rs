@@ -1,10 +1,10 @@
 //! Per-thread state for running the points of a plan.
 
-use crate::plan::{Job, Plan, Point};
-use crate::power_balance::DisputeMetrics;
-use crate::runs::{Run, Worker};
-use folkmoot_model::event::Event;
-use folkmoot_model::world::World;
+use folkmoot_analysis::power::DisputeMetrics;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::world::World;
+use folkmoot_runs::plan::{Job, Plan, Point};
+use folkmoot_runs::{Run, Worker};
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, PoisonError};

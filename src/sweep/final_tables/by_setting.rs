@@ -1,11 +1,10 @@
 //! Tables derived from a result folder: results by setting, and differences from the baseline.
 
-use crate::folder::column_names;
-use crate::folder::columns::{OF_CONTRASTS, OF_SUMMARY, OF_WORST};
-use crate::folder::summary::cells;
-use crate::folder::{cell, table, unit};
-use crate::tables::{Answer, Settings, Tables};
-use folkmoot_base::stats::Paired;
+use folkmoot_runs::folder::column_names;
+use folkmoot_runs::folder::columns::{OF_CONTRASTS, OF_SUMMARY, OF_WORST};
+use folkmoot_runs::folder::summary::{cells, paired_difference_cells};
+use folkmoot_runs::folder::{cell, table, unit};
+use folkmoot_runs::tables::{Answer, Settings, Tables};
 
 /// Returns `summary.csv` as a sweep writes it, with a row per point and metric. Without axes, it
 /// has the form of a single scenario's summary. `settings` must group by all axes.
@@ -89,22 +88,4 @@ fn summary_cells(
         summary,
         answer.medians[setting],
     ))
-}
-
-/// Formats a paired difference as two groups of cells: the number of pairs, both means, the
-/// difference and its interval; then the variance ratio, and the raw and adjusted p values.
-pub(crate) fn paired_difference_cells(
-    paired: Option<Paired>,
-    p_holm: Option<f64>,
-) -> [Vec<String>; 2] {
-    let of = |value: fn(&Paired) -> Option<f64>| cell(paired.as_ref().and_then(value));
-    let n = paired.map_or(0, |paired| paired.n).to_string();
-    let means = [
-        of(|paired| Some(paired.a)),
-        of(|paired| Some(paired.b)),
-        of(|paired| Some(paired.difference)),
-    ];
-    let ends = [of(|paired| Some(paired.interval?.low)), of(|paired| Some(paired.interval?.high))];
-    let probable = vec![of(|paired| paired.variance_ratio), of(|paired| paired.p), cell(p_holm)];
-    [std::iter::once(n).chain(means).chain(ends).collect(), probable]
 }

@@ -1,13 +1,13 @@
 //! Builds the final tables and plots from the runs of one scenario.
 
 use super::sweep::{FinishedSweep, finish_raw, summarise_points};
-use crate::error::Error;
-use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
-use crate::power_balance::Rights;
-use crate::power_balance::authority::Authority;
-use crate::power_balance::authority::honest_runs::{HonestRuns, authority_of, mean_of_known};
-use folkmoot_model::metrics::StageLedger;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_analysis::power::Rights;
+use folkmoot_analysis::power::authority::Authority;
+use folkmoot_analysis::power::authority::honest_runs::{HonestRuns, authority_of, mean_of_known};
+use folkmoot_engine::metrics::StageLedger;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{Finding, Rows, STAGES, series, stages, summary};
 
 /// Writes `summary.csv`, `stages.csv`, `series.csv`, every run's time series if wanted, and the
 /// plots of a finished experiment whose plan has one point. `order` holds the point of each row.
@@ -47,7 +47,7 @@ pub(crate) fn finish(
 
     #[cfg(feature = "plots")]
     let undrawn = {
-        let mut kept = crate::plots::draw::RunValues::default();
+        let mut kept = folkmoot_plots::draw::RunValues::default();
         let mut columns = plan.columns.iter();
         rows.each_column(0..plan.columns.len(), |group| {
             group
@@ -55,7 +55,7 @@ pub(crate) fn finish(
                 .zip(&mut columns)
                 .for_each(|(values, column)| kept.keep(&column.id, values));
         })?;
-        let story = crate::plots::draw::Story::new(
+        let story = folkmoot_plots::draw::Story::new(
             &plan.base,
             command,
             rows.counts(),
@@ -64,17 +64,17 @@ pub(crate) fn finish(
             &spreads,
         );
 
-        let honest_values = honest.map(crate::plots::draw::RunValues::of_honest);
+        let honest_values = honest.map(folkmoot_plots::draw::RunValues::of_honest);
         let mut story = match honest.zip(honest_values.as_ref()) {
             Some((runs, values)) => story.behind(runs, values),
             None => story,
         };
-        if plots != crate::plots::Plots::None {
+        if plots != folkmoot_plots::Plots::None {
             // The threads still have the memory of the runs.
             story.waits = threads.install(|| waits_of(&story));
         }
         let rights = rules.with_stored_sides(folder, &plan.base, &authority)?;
-        crate::plots::draw::write_all(
+        folkmoot_plots::draw::write_all(
             folder,
             &story.with_rules(&authority, &rights),
             threads,
@@ -94,10 +94,10 @@ pub(crate) fn finish(
 /// Measures the waits of the requests in the first runs, by simulating them again. The folder is
 /// all but finished, so a signal does not stop this.
 #[cfg(feature = "plots")]
-fn waits_of(story: &crate::plots::draw::Story) -> crate::requests::Waits {
-    use crate::requests::{Selection, Waits};
+fn waits_of(story: &folkmoot_plots::draw::Story) -> folkmoot_runs::requests::Waits {
+    use folkmoot_runs::requests::{Selection, Waits};
 
-    let wait = story.summary(folkmoot_model::metrics::REQUEST_WAIT).map(|it| it.mean);
+    let wait = story.summary(folkmoot_engine::metrics::REQUEST_WAIT).map(|it| it.mean);
     // A run that failed would do so again, and without its time limit.
     let n_runs = if story.runs.failed() > 0 || wait.is_none() { 0 } else { story.runs.ok };
 

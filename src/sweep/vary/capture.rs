@@ -3,17 +3,17 @@
 use super::draft::{Draft, shown, toml_string};
 use super::rules::amount;
 use super::veto::Veto;
-use crate::amendments::steps::{MoneyStep, money_kinds, money_steps, paying_streams};
-use crate::amendments::values::{Unit, surrounding};
-use crate::command_line::Edit;
-use crate::power_balance::counts_of_step;
-use crate::stress::SteadyRing;
+use folkmoot_analysis::amendments::steps::{MoneyStep, money_kinds, money_steps, paying_streams};
+use folkmoot_analysis::amendments::values::{Unit, surrounding};
+use folkmoot_analysis::power::counts_of_step;
+use folkmoot_analysis::stress::SteadyRing;
 use folkmoot_base::format::list;
 use folkmoot_base::text::count;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{
     Adversary, Body, Kind, NONE, Problems, Scenario, UNCHANGED, number,
 };
+use folkmoot_runs::command_line::Edit;
 use toml::Value;
 
 /// The attack where seats do not tell who can pay: every month, work that costs twice what it

@@ -1,14 +1,14 @@
 //! An experiment while it is drafted. The scenario's own reader says which values are valid, and
 //! which mean the same, so `72 hours` and `3 days` make one point.
 
-use crate::command_line::{Edit, file_name, honest_edits};
-use crate::plan::{closing_instead_of_deleting, path_of, removed_part};
-use crate::plots::survey::is_quorum;
-use crate::power_balance::sweep_metrics;
-use crate::runs::Identity;
+use folkmoot_analysis::power::sweep_metrics;
 use folkmoot_base::format::joined;
-use folkmoot_model::metrics::{REQUEST_WAIT, SideAction, id};
-use folkmoot_model::scenario::{NONE, Problem, Problems, Scenario, UNCHANGED, number, split_path};
+use folkmoot_engine::metrics::{REQUEST_WAIT, SideAction, id};
+use folkmoot_engine::scenario::{NONE, Problem, Problems, Scenario, UNCHANGED, number, split_path};
+use folkmoot_plots::survey::is_quorum;
+use folkmoot_runs::Identity;
+use folkmoot_runs::command_line::{Edit, file_name, honest_edits};
+use folkmoot_runs::plan::{closing_instead_of_deleting, path_of, removed_part};
 use std::path::{Path, PathBuf};
 use toml::{Table, Value};
 

@@ -2,11 +2,11 @@
 
 use super::draft::Draft;
 use super::rules::{days, describe_funders};
-use crate::amendments::values::{Unit, surrounding};
-use crate::power_balance::longest_notice_in_run;
+use folkmoot_analysis::amendments::values::{Unit, surrounding};
+use folkmoot_analysis::power::longest_notice_in_run;
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_model::control::by_body::funding_groups;
-use folkmoot_model::scenario::{Group, Problems, Scenario};
+use folkmoot_engine::control::by_body::funding_groups;
+use folkmoot_engine::scenario::{Group, Problems, Scenario};
 
 /// The notice periods that a sweep tries.
 pub const NOTICE_DAYS: [u32; 4] = [30, 90, 180, 365];

@@ -19,11 +19,11 @@ pub use exit::NOTICE_DAYS;
 pub use quorum::QUORUM_PERCENTAGES;
 pub use veto::WINDOW_DAYS;
 
-use crate::command_line::honest_edits;
-use crate::plan::{Overrides, Plan, axis_names, is_experiment};
 use draft::Draft;
 use folkmoot_base::format::list;
-use folkmoot_model::scenario::{Problem, Problems, split_path};
+use folkmoot_engine::scenario::{Problem, Problems, split_path};
+use folkmoot_runs::command_line::honest_edits;
+use folkmoot_runs::plan::{Overrides, Plan, axis_names, is_experiment};
 use rules::NamedRule;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -42,36 +42,34 @@ struct Variations {
     axes: Vec<(String, Value)>,
 }
 
-impl Plan {
-    /// Drafts an experiment on a scenario file from the values of `--vary`, and loads it.
-    ///
-    /// `edited` replaces the file's text, and must name no other file.
-    ///
-    /// # Errors
-    /// When the scenario or a value is wrong, or the scenario has no such rule to vary.
-    pub fn vary(
-        file: &Path,
-        edited: Option<String>,
-        options: &[String],
-        instead: Overrides,
-        is_honest: bool,
-    ) -> Result<Plan, Problems> {
-        let variations = Variations::parse(options)?;
-        if is_experiment(file) {
-            let message = "expected a scenario beside `--vary`, found an experiment";
-            let problem = Problem::of_file(&file.display().to_string(), message);
-            return Err(problem.hint("name its scenario instead, or omit `--vary`").into());
-        }
-        if is_honest && variations.has_attack() {
-            let message = "expected an attack to vary, found `--honest`, which takes it out";
-            return Err(option_problem(message, "omit `--honest`"));
-        }
-
-        let draft = variations.draft(file, edited)?;
-        let path = file.with_file_name(format!("{}.toml", variations.experiment_name(file)));
-        let plan = Plan::load_draft(&path, DRAFT_NAME, &draft.text(), instead)?;
-        Ok(Plan { omits_attack: draft.omits_attack && !is_honest, ..plan })
+/// Drafts an experiment on a scenario file from the values of `--vary`, and loads it.
+///
+/// `edited` replaces the file's text, and must name no other file.
+///
+/// # Errors
+/// When the scenario or a value is wrong, or the scenario has no such rule to vary.
+pub fn vary(
+    file: &Path,
+    edited: Option<String>,
+    options: &[String],
+    instead: Overrides,
+    is_honest: bool,
+) -> Result<Plan, Problems> {
+    let variations = Variations::parse(options)?;
+    if is_experiment(file) {
+        let message = "expected a scenario beside `--vary`, found an experiment";
+        let problem = Problem::of_file(&file.display().to_string(), message);
+        return Err(problem.hint("name its scenario instead, or omit `--vary`").into());
     }
+    if is_honest && variations.has_attack() {
+        let message = "expected an attack to vary, found `--honest`, which takes it out";
+        return Err(option_problem(message, "omit `--honest`"));
+    }
+
+    let draft = variations.draft(file, edited)?;
+    let path = file.with_file_name(format!("{}.toml", variations.experiment_name(file)));
+    let plan = Plan::load_draft(&path, DRAFT_NAME, &draft.text(), instead)?;
+    Ok(Plan { omits_attack: draft.omits_attack && !is_honest, ..plan })
 }
 
 impl Variations {

@@ -3,12 +3,12 @@
 use super::draft::{Draft, shown};
 use super::rules::{amount, describe_deciders, percentage};
 use super::turnout::{PARTS_OF_THE_TURNOUT, simulate_turnouts, vary_attendance};
-use crate::amendments::steps::{MoneyStep, QuorumKey, StepQuorum, quorum_steps};
-use crate::amendments::values::{Unit, surrounding};
+use folkmoot_analysis::amendments::steps::{MoneyStep, QuorumKey, StepQuorum, quorum_steps};
+use folkmoot_analysis::amendments::values::{Unit, surrounding};
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::sort::sort_numbers;
-use folkmoot_model::scenario::{NONE, Problems, Scenario, number};
+use folkmoot_engine::scenario::{NONE, Problems, Scenario, number};
 use toml::Value;
 
 /// The quorums that a sweep tries.

@@ -2,11 +2,11 @@
 
 use super::draft::Draft;
 use super::{capture, exit, quorum, veto};
-use crate::amendments::steps::{MoneyStep, money_kinds};
-use crate::power_balance::{Side, SideRole};
+use folkmoot_analysis::amendments::steps::{MoneyStep, money_kinds};
+use folkmoot_analysis::power::{Side, SideRole};
 use folkmoot_base::format::{distinct, with_noun};
-use folkmoot_model::control::by_body::funding_groups;
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_engine::control::by_body::funding_groups;
+use folkmoot_engine::scenario::{Problems, Scenario};
 use toml::Value;
 
 #[derive(Clone, Copy, PartialEq)]

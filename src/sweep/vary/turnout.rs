@@ -2,15 +2,15 @@
 
 use super::draft::{Draft, shown};
 use super::rules::percentage;
-use crate::amendments::steps::{MoneyStep, QuorumKey, StepQuorum, meetings_path};
-use crate::plan::group_path;
+use folkmoot_analysis::amendments::steps::{MoneyStep, QuorumKey, StepQuorum, meetings_path};
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::units::share_of;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::{Scenario, number};
-use folkmoot_model::world::World;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::{Scenario, number};
+use folkmoot_engine::world::World;
+use folkmoot_runs::plan::group_path;
 
 /// The multiples of a crowd's usual turnout that a sweep tries as thresholds.
 pub(super) const PARTS_OF_THE_TURNOUT: [f64; 4] = [0.5, 0.75, 1.0, 1.25];

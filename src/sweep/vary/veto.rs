@@ -4,18 +4,18 @@
 use super::draft::{Draft, shown, toml_string};
 use super::rules::{amount, days, describe_deciders, describe_funders, percentage};
 use super::turnout::PARTS_OF_THE_TURNOUT;
-use crate::amendments::steps::{
+use folkmoot_analysis::amendments::steps::{
     MoneyStep, NewStep, add_step, money_kinds, money_steps, n_taking_part, named_stage, veto_steps,
 };
-use crate::amendments::values::{Unit, surrounding};
-use crate::command_line::Edit;
-use crate::plan::{group_path, path_of};
+use folkmoot_analysis::amendments::values::{Unit, surrounding};
 use folkmoot_base::format::{count_of, distinct};
 use folkmoot_base::rules::route;
 use folkmoot_base::units::{GroupId, Money};
-use folkmoot_model::control::by_body::funding_groups;
-use folkmoot_model::control::{CostBand, bands};
-use folkmoot_model::scenario::{Body, Kind, NONE, Problems, Scenario, UNCHANGED, number};
+use folkmoot_engine::control::by_body::funding_groups;
+use folkmoot_engine::control::{CostBand, bands};
+use folkmoot_engine::scenario::{Body, Kind, NONE, Problems, Scenario, UNCHANGED, number};
+use folkmoot_runs::command_line::Edit;
+use folkmoot_runs::plan::{group_path, path_of};
 use toml::{Table, Value};
 
 /// The times to object that a sweep tries.

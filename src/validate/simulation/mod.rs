@@ -20,9 +20,9 @@ use super::VectorError;
 use super::input::Input;
 use folkmoot_base::math;
 use folkmoot_base::stats;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::{Problems, Scenario};
 use serde_json::Value;
 
 /// The seed and the number of replicates of the validation runs.

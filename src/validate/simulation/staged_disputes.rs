@@ -6,9 +6,9 @@ use super::writer::{
 };
 use super::{Observations, Plan, mean_of, parse};
 use crate::input::Input;
-use folkmoot_model::metrics::id;
-use folkmoot_study::power_balance::DisputeMetrics;
-use folkmoot_study::runs::Worker;
+use folkmoot_analysis::power::DisputeMetrics;
+use folkmoot_engine::metrics::id;
+use folkmoot_runs::Worker;
 use serde_json::Value;
 use std::sync::atomic::AtomicBool;
 

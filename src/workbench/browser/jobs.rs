@@ -7,14 +7,14 @@ use crate::jobs::{JobKind, brief_files, goal};
 use crate::rejection::Rejection;
 use crate::session::Session;
 use crate::take_home::{Extent, Page, Setup, Shell};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::brief::analysis::{AnalysisOptions, BriefRequest, Priorities};
-use folkmoot_study::brief::page::html;
-use folkmoot_study::brief::page::report::{BriefReport, PageOptions};
-use folkmoot_study::facts::{Counter, Habits};
-use folkmoot_study::stress::tactics::find_tactics;
-use folkmoot_study::stress::words::{Wording, tactics};
-use folkmoot_study::stress::{Halt, PlanEvaluator, SearchOptions, Step, find_attacks, remedies};
+use folkmoot_analysis::fit::{Counter, Habits};
+use folkmoot_analysis::report::brief::analysis::{AnalysisOptions, BriefRequest, Priorities};
+use folkmoot_analysis::report::brief::page::html;
+use folkmoot_analysis::report::brief::page::report::{BriefReport, PageOptions};
+use folkmoot_analysis::stress::tactics::find_tactics;
+use folkmoot_analysis::stress::words::{Wording, tactics};
+use folkmoot_analysis::stress::{Halt, PlanEvaluator, SearchOptions, Step, find_attacks, remedies};
+use folkmoot_engine::scenario::Scenario;
 use serde_json::{Value, json};
 
 /// The number of runs of each rule set in a brief.

@@ -24,8 +24,9 @@ use crate::take_home::{
 };
 use base64::prelude::{BASE64_STANDARD, Engine};
 use folkmoot_base::format::count;
-use folkmoot_model::input::decode;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::drafting;
+use folkmoot_scenario_file::input::decode;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::path::Path;
@@ -187,7 +188,7 @@ impl Worker {
             }
             Request::Step(step) => self.advance(step),
             Request::Warnings { text, revision } => {
-                let (_, found, _) = Scenario::review_text(Path::new("rules.toml"), &text, &[])?;
+                let (_, found, _) = drafting::review_text(Path::new("rules.toml"), &text, &[])?;
                 Ok(json!({ "revision": revision, "problems": problems(&found, &text) }))
             }
             Request::Job { kind, setup, shell, date } => jobs::run(kind, &setup, &shell, &date, publish),

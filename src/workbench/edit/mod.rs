@@ -26,8 +26,8 @@ pub(crate) use tree::key_of;
 pub use tree::{Difference, Tree, differences, join, quoted};
 pub(crate) use words::replace_words;
 
-use folkmoot_model::scenario::{Problem, Problems, edited};
-use folkmoot_study::command_line::Edit;
+use folkmoot_engine::scenario::{Problem, Problems, edited};
+use folkmoot_runs::command_line::Edit;
 pub(crate) use restructure::move_above;
 
 /// The months, as a scenario names them.

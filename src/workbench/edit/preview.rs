@@ -2,7 +2,7 @@
 //! mentions an old value.
 
 use super::tree::{Tree, differences};
-use folkmoot_model::line_diff::{ChangedLine, changed_lines};
+use folkmoot_explain::line_diff::{ChangedLine, changed_lines};
 use serde::Serialize;
 
 /// The difference between two texts of a scenario.

@@ -5,7 +5,7 @@
 
 use super::transfer;
 use super::tree::{Tree, differences};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// Returns the text `corrected` with the changes that lead from `original` to `amended`.
 ///

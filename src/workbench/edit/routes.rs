@@ -1,7 +1,7 @@
 //! The paths of routes and their stages.
 
 use super::{Tree, join};
-use folkmoot_model::scenario::split_path;
+use folkmoot_engine::scenario::split_path;
 
 pub(crate) fn kind_path(kind: &str) -> String {
     join("decisions", kind)

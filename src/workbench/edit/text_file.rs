@@ -1,11 +1,11 @@
 //! A user's text file, which is written back with the permissions that it had, and in its code page
 //! if that can represent the new text.
 
-use folkmoot_model::input::interrupted::read_whole;
-use folkmoot_model::input::{Limit, decode, read_toml};
-use folkmoot_model::scenario::{Problem, Problems, unreadable};
-use folkmoot_study::error::{Error, refusal};
-use folkmoot_study::folder::{Existing, Writer, folder_and_name};
+use folkmoot_engine::scenario::{Problem, Problems, unreadable};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{Existing, Writer, folder_and_name};
+use folkmoot_scenario_file::input::interrupted::read_whole;
+use folkmoot_scenario_file::input::{Limit, decode, read_toml};
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};

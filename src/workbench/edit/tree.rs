@@ -1,7 +1,7 @@
 //! The content of a TOML text without its layout, and the differences between two such contents.
 
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{Document, Node, Problems, split_path};
+use folkmoot_engine::scenario::{Document, Node, Problems, split_path};
 use toml::de::{DeTable, DeValue};
 
 /// A TOML value. Equality ignores the style of quotes, `_` in numbers and the order of keys, but

@@ -1,6 +1,6 @@
 //! Replaces the words by which a scenario names things: in keys, in values and in dotted paths.
 
-use folkmoot_model::scenario::split_path;
+use folkmoot_engine::scenario::split_path;
 use toml_edit::{DocumentMut, Item, TableLike, Value};
 
 /// Keys whose values name no part of the scenario, whatever words they contain.

@@ -8,7 +8,7 @@ use crate::session::Pair;
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Judge;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{Body, Scenario, split_path};
+use folkmoot_engine::scenario::{Body, Scenario, split_path};
 use serde::Serialize;
 
 #[derive(Serialize)]

@@ -5,8 +5,8 @@ use crate::edit::{Difference, Tree, differences, join};
 use crate::roles::describe_event;
 use crate::session::{Pair, Session};
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{NONE, Scenario, split_path};
-use folkmoot_study::command_line::{Edit, Line};
+use folkmoot_engine::scenario::{NONE, Scenario, split_path};
+use folkmoot_runs::command_line::{Edit, Line};
 use serde::Serialize;
 
 /// The top-level scenario keys that do not affect a simulation.

@@ -6,7 +6,7 @@ use crate::edit::{Tree, apply, differences, rewrite, route_path, transfer};
 use crate::rejection::Rejection;
 use crate::session::events::{describe_exit_terms, leaves_alone};
 use folkmoot_base::text::capital;
-use folkmoot_study::command_line::Edit;
+use folkmoot_runs::command_line::Edit;
 
 use crate::session::levers::LeverRule;
 use crate::session::what_ifs::{
@@ -15,7 +15,7 @@ use crate::session::what_ifs::{
 };
 use crate::session::{Pair, Session, Settings, Side};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{NONE, Problems, Scenario, split_path};
+use folkmoot_engine::scenario::{NONE, Problems, Scenario, split_path};
 use serde::Serialize;
 
 /// A what-if (a ready-made amendment or event) as the page lists it, with its current values.

@@ -7,7 +7,7 @@ use crate::session::Pair;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_base::written::Length;
-use folkmoot_model::scenario::{Basis, MECHANISMS, Scenario, Term, number, split_path};
+use folkmoot_engine::scenario::{Basis, MECHANISMS, Scenario, Term, number, split_path};
 use serde::{Deserialize, Serialize};
 
 /// The scenario tables that hold assumptions about the world rather than rules, with their labels.

@@ -7,10 +7,10 @@ use crate::editor::correct;
 use crate::rejection::Rejection;
 use crate::session::TRIALS_BEFORE_CHECK;
 use crate::session::{Session, Side};
+use folkmoot_analysis::fit::{Counter, Habits, Rate, check_against_rules, fit_to_facts};
 use folkmoot_base::format::plain;
 use folkmoot_base::text::{capital, visible};
-use folkmoot_model::scenario::{Problems, Scenario, number};
-use folkmoot_study::facts::{Counter, Habits, Rate, check_against_rules, fit_to_facts};
+use folkmoot_engine::scenario::{Problems, Scenario, number};
 
 /// The period, in years, over which a fact is stated if its event may be rarer than once a year,
 /// such as a special meeting.

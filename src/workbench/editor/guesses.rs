@@ -8,7 +8,7 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
 use folkmoot_base::written::Length;
-use folkmoot_model::scenario::Body;
+use folkmoot_engine::scenario::Body;
 use serde::Serialize;
 
 /// The scenario template that the form of six questions fills in.

@@ -7,7 +7,7 @@ use crate::edit::{Tree, apply, join, quoted, rewrite};
 use crate::rejection::Rejection;
 use crate::session::levers::Lever;
 use crate::session::{Pair, Session, Side};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// The value that identifies the lever table's row for the unchanged baseline. That row is needed
 /// where the draft changes more than the lever.

@@ -9,8 +9,8 @@ use folkmoot_base::format;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{Body, Group, Scenario};
-use folkmoot_model::story::authority::{AuthorityTable, describe_step};
+use folkmoot_engine::scenario::{Body, Group, Scenario};
+use folkmoot_explain::authority::{AuthorityTable, describe_step};
 use serde::Serialize;
 
 /// The most parts that a row of the map shows before it folds the rest away.

@@ -9,7 +9,7 @@ use crate::rejection::Rejection;
 use crate::roles::describe_changed_rows;
 use crate::session::{NamedProposal, Pair, Session, Settings};
 use folkmoot_base::text::visible;
-use folkmoot_study::command_line::Edit;
+use folkmoot_runs::command_line::Edit;
 use serde::Serialize;
 
 /// The most amendments that can be kept under a name.

@@ -54,9 +54,9 @@ use controls::{Form, Scope};
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{MECHANISMS, Scenario};
-use folkmoot_model::story::constitution::flowcharts;
-use folkmoot_study::runs::sha256;
+use folkmoot_engine::scenario::{MECHANISMS, Scenario};
+use folkmoot_explain::constitution::flowcharts;
+use folkmoot_runs::sha256;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

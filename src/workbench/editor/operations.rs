@@ -10,8 +10,8 @@ use crate::rejection::Rejection;
 use crate::roles::funders_step;
 use crate::session::what_ifs::usual_objections;
 use crate::session::{Session, Settings};
-use folkmoot_model::scenario::{MECHANISMS, Problems, quantity, split_path};
-use folkmoot_study::command_line::Edit;
+use folkmoot_engine::scenario::{MECHANISMS, Problems, quantity, split_path};
+use folkmoot_runs::command_line::Edit;
 
 /// The body of `POST /api/edit`.
 #[derive(serde::Deserialize)]

@@ -5,12 +5,12 @@ use crate::edit::{Tree, amount_as_toml, apply, join, kind_path, quoted, read_amo
 use crate::rejection::Rejection;
 use crate::roles::{funders, gives_money, main_kind, pledged, with_article};
 use crate::session::{Session, Side};
+use folkmoot_analysis::amendments::steps::{NewStep, must_go_first};
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{is_hidden, snake_case, visible};
-use folkmoot_model::scenario::{MECHANISMS, Problems, split_path};
-use folkmoot_study::amendments::steps::{NewStep, must_go_first};
-use folkmoot_study::command_line::Edit;
+use folkmoot_engine::scenario::{MECHANISMS, Problems, split_path};
+use folkmoot_runs::command_line::Edit;
 use serde::Deserialize;
 
 const MAX_NAME_LENGTH: usize = 60;

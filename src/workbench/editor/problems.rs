@@ -3,7 +3,7 @@
 use crate::edit::{Tree, join, part_names};
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{Document, Node, Problem, Severity, entries};
+use folkmoot_engine::scenario::{Document, Node, Problem, Severity, entries};
 use serde_json::{Value, json};
 
 /// Returns `problems` as JSON for the page. A problem that has a place in `text`, the draft, gets

@@ -3,7 +3,7 @@
 
 use crate::edit::{Tree, amount_as_toml, quoted, read_amount};
 use folkmoot_base::format;
-use folkmoot_model::scenario::{Scenario, Term, shown, split_path};
+use folkmoot_engine::scenario::{Scenario, Term, shown, split_path};
 
 /// Looks up a dotted path in the catalogue of scenario keys. Names in the path may be quoted.
 pub(crate) fn term_at(path: &str) -> Option<&'static Term> {

@@ -1,4 +1,4 @@
-// The grids of the comparison form. `templates/form.html` of the crate `folkmoot-study` has the same markup for the brief and for readers without scripts.
+// The grids of the comparison form. `templates/form.html` of the crate `folkmoot-analysis` has the same markup for the brief and for readers without scripts.
 
 /** @import { Grid, GridCell } from './types' */
 import { h } from './dom.js'

@@ -1,13 +1,13 @@
 //! Runs trials, and records each run's money and missed quorums for the meeting view.
 
+use folkmoot_analysis::report::brief::analysis::Trials;
+use folkmoot_analysis::stress::Halt;
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Recorder, id};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
-use folkmoot_study::brief::analysis::Trials;
-use folkmoot_study::runs::{Pool, Run, Worker};
-use folkmoot_study::stress::Halt;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::{Recorder, id};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
+use folkmoot_runs::{Pool, Run, Worker};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 

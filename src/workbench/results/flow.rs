@@ -1,13 +1,13 @@
 //! The throughput of the route diagram: how many requests reach each step and take each arrow, and
 //! how long they stay.
 
+use folkmoot_analysis::report::brief::page::numbers::{duration_words, format_wait};
 use folkmoot_base::format;
 use folkmoot_base::rules::Ending;
 use folkmoot_base::units::DAYS_PER_MONTH;
-use folkmoot_model::event::Outcome;
-use folkmoot_model::scenario::{Kind, Scenario};
-use folkmoot_study::brief::page::numbers::{duration_words, format_wait};
-use folkmoot_study::requests::{Log, Request};
+use folkmoot_engine::event::Outcome;
+use folkmoot_engine::scenario::{Kind, Scenario};
+use folkmoot_runs::requests::{Log, Request};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

@@ -3,9 +3,9 @@
 use super::cache::Cache;
 use super::{Depth, Halt};
 use crate::session::Staged;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::form::{ComparisonForm, SimulatedForm};
+use folkmoot_analysis::report::form::{ComparisonForm, SimulatedForm};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
 use std::sync::atomic::AtomicBool;
 
 /// The display name of a draft that the user has not saved as a named amendment.

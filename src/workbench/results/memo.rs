@@ -2,8 +2,8 @@
 //! waits for that result instead of computing it too.
 
 use super::Halt;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::sha256;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::sha256;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, TryLockError};
 

@@ -2,16 +2,17 @@
 
 use crate::rejection::Rejection;
 use crate::session::Pair;
+use folkmoot_analysis::report::brief::page::numbers::format_wait;
 use folkmoot_base::format;
 use folkmoot_base::rules::{Ending, Stage};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, Tick};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Outcome;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::{Focus, Narrator, ended, words};
-use folkmoot_study::brief::page::numbers::format_wait;
-use folkmoot_study::requests::{Log, LoggedRun, Request};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Outcome;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::story::{Focus, Narrator, ended};
+use folkmoot_explain::words;
+use folkmoot_runs::requests::{Log, LoggedRun, Request};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

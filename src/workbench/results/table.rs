@@ -4,8 +4,8 @@ use super::MAX_TRIALS;
 use super::course::run_trials;
 use crate::rejection::Rejection;
 use crate::session::Pair;
-use folkmoot_study::brief::analysis::Criterion;
-use folkmoot_study::folder::csv_table;
+use folkmoot_analysis::report::brief::analysis::Criterion;
+use folkmoot_runs::folder::csv_table;
 use std::sync::atomic::AtomicBool;
 
 /// Runs `MAX_TRIALS` trials of the baseline and the draft, and returns a CSV file with a row per

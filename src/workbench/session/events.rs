@@ -8,13 +8,13 @@ use crate::roles::{
     MANY_MEMBERS, gives_money, groups_of, in_sentence, is_team, paid_by, payers, pledged,
     usual_steps, with_verb,
 };
+use folkmoot_analysis::power::leaving_edit;
+use folkmoot_analysis::report::brief::page::numbers::duration_words;
 use folkmoot_base::format;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{Group, Scenario};
-use folkmoot_study::brief::page::numbers::duration_words;
-use folkmoot_study::command_line::Edit;
-use folkmoot_study::power_balance::leaving_edit;
+use folkmoot_engine::scenario::{Group, Scenario};
+use folkmoot_runs::command_line::Edit;
 
 /// Returns the edits by which a tenth of each paying group of `MANY_MEMBERS` or more gives notice,
 /// a quarter of the way through the run. Returns `None` if there is no such group, or the scenario

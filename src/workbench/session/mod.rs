@@ -31,9 +31,9 @@ use crate::edit::{Preview, TextFile, Tree};
 use crate::opened_folder::{self, Stamps};
 use crate::rejection::Rejection;
 
-use folkmoot_model::scenario::{Problem, Problems, Scenario};
-use folkmoot_study::command_line::{Edit, with_seed};
-use folkmoot_study::runs::sha256;
+use folkmoot_engine::scenario::{Problem, Problems, Scenario};
+use folkmoot_runs::command_line::{Edit, with_seed};
+use folkmoot_runs::sha256;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};

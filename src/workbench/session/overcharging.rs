@@ -4,10 +4,10 @@ use super::Side;
 use crate::edit::quoted;
 use crate::roles::{committee, groups_of, in_sentence, main_kind, pledged, usual_steps};
 use folkmoot_base::format;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::{Group, Scenario};
-use folkmoot_study::command_line::Edit;
-use folkmoot_study::runs::Worker;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::{Group, Scenario};
+use folkmoot_runs::Worker;
+use folkmoot_runs::command_line::Edit;
 use std::sync::atomic::AtomicBool;
 
 /// The replicates of the pilot runs that rank the overcharging plans. They lie apart from the

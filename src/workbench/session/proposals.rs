@@ -9,14 +9,14 @@ use crate::roles::{
     MANY_MEMBERS, Step, committee, funders_step, groups_of, main_kind, only_advises, paid_by,
     pledged, usual_steps,
 };
+use folkmoot_analysis::amendments::steps::{money_steps, quorum_key};
 use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::StageId;
-use folkmoot_model::scenario::{Body, Group, NONE, Scenario, number};
-use folkmoot_study::amendments::steps::{money_steps, quorum_key};
-use folkmoot_study::command_line::Edit;
-use folkmoot_study::sweep::QUORUM_PERCENTAGES;
+use folkmoot_engine::scenario::{Body, Group, NONE, Scenario, number};
+use folkmoot_runs::command_line::Edit;
+use folkmoot_sweep::QUORUM_PERCENTAGES;
 
 pub(super) fn step_path(scenario: &Scenario, (stage, _): Step) -> Option<String> {
     Some(stage_path(&main_kind(scenario)?.name, &stage.name))

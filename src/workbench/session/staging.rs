@@ -4,9 +4,9 @@ use super::what_ifs::{ASSUMED_ATTACK, ATTACK, OVERCHARGING};
 use super::{Pair, Session, Settings, Side, what_ifs};
 use crate::edit::{apply, rebase};
 use crate::rejection::Rejection;
-use folkmoot_model::scenario::{Problems, Scenario};
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::command_line::honest_edits;
+use folkmoot_engine::scenario::{Problems, Scenario};
+use folkmoot_explain::authority::AuthorityTable;
+use folkmoot_runs::command_line::honest_edits;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 

@@ -7,9 +7,9 @@ use super::what_ifs::Field;
 use crate::edit::{amount_as_toml, join, quoted, read_amount};
 use crate::roles::{Step, are_all_payers_members, funders, only_advises, usual_steps};
 use folkmoot_base::format::with_noun;
-use folkmoot_model::scenario::{Body, number};
-use folkmoot_study::command_line::Edit;
-use folkmoot_study::sweep::{NOTICE_DAYS, WINDOW_DAYS};
+use folkmoot_engine::scenario::{Body, number};
+use folkmoot_runs::command_line::Edit;
+use folkmoot_sweep::{NOTICE_DAYS, WINDOW_DAYS};
 use serde_json::json;
 
 /// Returns a single menu of `options`, whose default is the second option.

@@ -9,8 +9,8 @@ pub(crate) use super::proposals::{limit_option, moves_other_steps, own_limit, us
 use super::{Side, events, overcharging, proposals, terms};
 use crate::edit::Tree;
 use crate::roles::{are_all_payers_members, committee, with_verb};
-use folkmoot_model::scenario::Body;
-use folkmoot_study::command_line::Edit;
+use folkmoot_engine::scenario::Body;
+use folkmoot_runs::command_line::Edit;
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@ use crate::rejection::Rejection;
 use crate::session::overcharging;
 use crate::session::what_ifs::usual_objections;
 use folkmoot_base::format;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 const TEMPLATE: &str = include_str!("template.toml");
 const TEMPLATE_KEYS: [&str; 6] =
@@ -223,6 +223,7 @@ mod tests {
     use super::super::questions::FIELDS;
     use super::*;
     use crate::edit::Tree;
+    use folkmoot_explain::drafting;
 
     fn written(changed: &[(&str, &str)]) -> Result<String, String> {
         let mut answers = Answers::first();
@@ -254,7 +255,7 @@ mod tests {
             );
             for text in texts {
                 let (_, warnings, _) =
-                    Scenario::review_text(std::path::Path::new("answers"), &text, &[]).expect(id);
+                    drafting::review_text(std::path::Path::new("answers"), &text, &[]).expect(id);
                 // That one funder has to wait for a meeting is a flaw of the answer.
                 let warnings = warnings
                     .iter()
@@ -280,7 +281,7 @@ mod tests {
             assert!(warnings.is_empty(), "{requests}, {teams}: {}", warnings[0].message);
         }
         let text = written(&[("small", "0")]).expect("valid answers");
-        let (_, warnings, _) = Scenario::review_text(std::path::Path::new("answers"), &text, &[])
+        let (_, warnings, _) = drafting::review_text(std::path::Path::new("answers"), &text, &[])
             .expect("a valid scenario");
         assert!(warnings.is_empty(), "{}", warnings[0].message);
     }

@@ -2,7 +2,7 @@
 
 use crate::rejection::Rejection;
 use folkmoot_base::format::count;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use std::ops::Range;
 use toml_edit::{Document, Item};
 

@@ -13,8 +13,8 @@ use crate::session::{NamedProposal, Session, SessionContent, Settings, Side};
 use crate::start::{Answers, scenario_text};
 use folkmoot_base::format::list;
 use folkmoot_base::text::visible;
-use folkmoot_model::scenario::{Problems, former_defaults, portable};
-use folkmoot_study::runs::MODEL_VERSION;
+use folkmoot_engine::scenario::{Problems, former_defaults, portable};
+use folkmoot_runs::MODEL_VERSION;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

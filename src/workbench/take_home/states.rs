@@ -5,8 +5,8 @@ use crate::editor::{Meeting, assume, choose_all};
 use crate::rejection::Rejection;
 use crate::results::{LeverTable, RequestPicture, Runner, Summary};
 use crate::session::{NamedProposal, Session, Settings};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::Worker;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Worker;
 use serde::Serialize;
 use serde_json::Value;
 use std::sync::atomic::AtomicBool;
@@ -151,7 +151,7 @@ pub fn metrics(text: &str, replicate: u64) -> Result<Value, Rejection> {
     let scenario = Scenario::parse("rules", text)?;
     let never = AtomicBool::new(false);
     let run = Worker::new(&scenario, &never).without_series().run(replicate);
-    let columns = folkmoot_model::metrics::Columns::of(&scenario);
+    let columns = folkmoot_engine::metrics::Columns::of(&scenario);
     let values = run.into_iter().flat_map(|run| run.metrics);
     Ok(columns.all().map(|column| column.id.clone()).zip(values).collect::<Value>())
 }

@@ -2,10 +2,10 @@
 
 use crate::support::{WINDOW, command, folkmoot, form, load, printed};
 use expect_test::expect;
-use folkmoot_model::event::Outcome;
-use folkmoot_model::metrics::Unit;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::comparison::compare::{CompareRequest, Comparison, compare};
+use folkmoot_analysis::compare::comparison::{CompareRequest, Comparison, compare};
+use folkmoot_engine::event::Outcome;
+use folkmoot_engine::metrics::Unit;
+use folkmoot_engine::scenario::Scenario;
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
@@ -27,7 +27,7 @@ fn compared(scenarios: &[Scenario], metrics: &[&str], replicates: u64) -> Compar
 #[test]
 fn a_rule_set_does_not_differ_from_itself() {
     let same = [load(PARTNERSHIP, &[]), load(PARTNERSHIP, &[])];
-    let ids: Vec<&str> = folkmoot_model::metrics::all().map(|metric| metric.id).collect();
+    let ids: Vec<&str> = folkmoot_engine::metrics::all().map(|metric| metric.id).collect();
     let verdict = compared(&same, &ids, 6);
     let pair = &verdict.pairs[0];
     assert!(
@@ -126,8 +126,7 @@ fn every_change_is_counted_once_and_its_example_can_be_traced() {
                     "{example}\n{story}"
                 );
             }
-            let end =
-                outcome.map_or("still open at the end", folkmoot_model::story::words::outcome);
+            let end = outcome.map_or("still open at the end", folkmoot_explain::words::outcome);
             assert!(plain.contains(end), "{end}\n{story}");
         }
     }
@@ -425,7 +424,7 @@ fn a_folder_holds_tables_and_a_picture() {
     let contrasts = read("contrasts.csv");
     assert!(
         contrasts.lines().count()
-            == 1 + folkmoot_model::metrics::all().count() + 4 + 2 * 9 + N_SCOPE_FINDINGS
+            == 1 + folkmoot_engine::metrics::all().count() + 4 + 2 * 9 + N_SCOPE_FINDINGS
             && contrasts.contains("partnership,day,harm_passed_share")
     );
     assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));

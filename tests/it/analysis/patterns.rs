@@ -2,7 +2,7 @@
 //! runs. The first of their worlds shows the pattern, the others are its controls.
 
 use crate::engine::people::mean;
-use folkmoot_study::plan::{Overrides, Plan};
+use folkmoot_runs::plan::{Overrides, Plan};
 use std::path::Path;
 
 /// What the first world of a pattern shows, its controls must not.

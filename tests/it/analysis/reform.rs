@@ -2,8 +2,8 @@
 
 use crate::engine::turnout::association;
 use crate::support::{Place, code, stdout};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::{allowances, single_changes};
+use folkmoot_analysis::stress::{allowances, single_changes};
+use folkmoot_engine::scenario::Scenario;
 use serde_json::{Value, json};
 use std::fs;
 

@@ -1,13 +1,13 @@
 //! `folkmoot stress` where the answer is known. How good its search is, planted holes judge:
-//! `src/study/tests`.
+//! `src/analysis/tests`.
 
 use crate::engine::attack::PLAIN;
 use crate::support::{Place, code, edited, stderr, stdout};
-use folkmoot_model::scenario::AdversaryFile;
-use folkmoot_study::folder::{Checkpoint, Subject};
-use folkmoot_study::stress::{
+use folkmoot_analysis::stress::{
     Episode, Goal, Halt, PlanEvaluator, SearchOptions, Step, find_attacks,
 };
+use folkmoot_engine::scenario::AdversaryFile;
+use folkmoot_runs::folder::{Checkpoint, Subject};
 use serde_json::{Value, json};
 use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};

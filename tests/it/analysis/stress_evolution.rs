@@ -2,11 +2,11 @@
 //! the rules are sound.
 
 use crate::support::edited;
-use folkmoot_base::units::Money;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::{
+use folkmoot_analysis::stress::{
     Attack, PlanEvaluator, SearchOptions, Vulnerabilities, bounds, find_attacks, remedies,
 };
+use folkmoot_base::units::Money;
+use folkmoot_engine::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
 const AMENDABLE: &str = include_str!("../../../scenarios/parts/amend_then_steal.toml");

@@ -1,6 +1,6 @@
 //! `folkmoot stress` shows each answer when it is known, and keeps it if it is interrupted.
 
-use crate::study::stress::place;
+use crate::analysis::stress::place;
 use crate::support::{assert_same, code, stdout};
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;

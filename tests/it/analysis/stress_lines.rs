@@ -1,13 +1,13 @@
 //! `stress` reads from the rules who can pay, and chooses its remedy by rule.
 
 use crate::support::{Place, edited, form};
-use folkmoot_model::control::procedures;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::TheftBasis::{Deception, Rules, Search, Silence, ThinMeeting};
-use folkmoot_study::stress::{
+use folkmoot_analysis::stress::TheftBasis::{Deception, Rules, Search, Silence, ThinMeeting};
+use folkmoot_analysis::stress::{
     LineComparison, PlanEvaluator, Remedies, Remedy, Row, SearchOptions, TheftBasis, TheftLine,
     Vulnerabilities, find_attacks, remedies,
 };
+use folkmoot_engine::control::procedures;
+use folkmoot_engine::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
 /// A treasurer pays bills alone, and three of five trustees approve projects. The gardeners decide nothing.

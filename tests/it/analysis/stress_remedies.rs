@@ -2,7 +2,7 @@
 
 use super::stress_lines::recommended;
 use crate::support::{Place, edited, parse};
-use folkmoot_study::stress::{TheftBasis, TheftLine};
+use folkmoot_analysis::stress::{TheftBasis, TheftLine};
 
 /// Two directors sign everything. They may ask only for their own small claims.
 const FIRM: &str = r#"schema = 1

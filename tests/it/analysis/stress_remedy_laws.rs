@@ -2,7 +2,7 @@
 
 use super::stress_lines::{prescribed, recommended};
 use crate::support::{edited, parse};
-use folkmoot_study::stress::{Remedy, TheftBasis};
+use folkmoot_analysis::stress::{Remedy, TheftBasis};
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 

@@ -2,8 +2,8 @@
 
 use crate::engine::attack::PLAIN;
 use crate::support::{Place, edited};
-use folkmoot_model::scenario::{AdversaryFile, Scenario};
-use folkmoot_study::stress::{Goal, PlanEvaluator, bounds};
+use folkmoot_analysis::stress::{Goal, PlanEvaluator, bounds};
+use folkmoot_engine::scenario::{AdversaryFile, Scenario};
 use serde_json::Value;
 use std::sync::atomic::AtomicBool;
 

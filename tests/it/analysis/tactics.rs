@@ -2,9 +2,9 @@
 
 use crate::engine::blocs::{A_QUARTER, five_poor_teams, five_teams, jury, two_camps};
 use crate::support::{Place, assert_same, code, edited, load, stdout};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::PlanEvaluator;
-use folkmoot_study::stress::tactics::{Tactics, find_tactics};
+use folkmoot_analysis::stress::PlanEvaluator;
+use folkmoot_analysis::stress::tactics::{Tactics, find_tactics};
+use folkmoot_engine::scenario::Scenario;
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 use std::sync::atomic::AtomicBool;

@@ -2,8 +2,8 @@
 
 use crate::engine::people::mean;
 use crate::support::{Place, edited, load, shipped_scenarios, stdout};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::Worker;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Worker;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 
@@ -98,7 +98,7 @@ fn three_weeks_more_or_less_do_not_change_what_a_veto_costs_in_the_library() {
 fn following_the_requests_changes_no_other_metric() {
     let scenario = load(PARTNERSHIP, &[("horizon", "200 days")]);
     let never = AtomicBool::new(false);
-    let columns = folkmoot_model::metrics::Columns::of(&scenario);
+    let columns = folkmoot_engine::metrics::Columns::of(&scenario);
     let mut ids: Vec<String> = columns.all().map(|column| column.id.clone()).collect();
     let mut all = Worker::new(&scenario, &never).run(0).unwrap().metrics;
 

@@ -2,9 +2,9 @@
 
 use crate::engine::random;
 use crate::support::{Place, form, parse};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
 
 const CLUB: &str = r#"
 schema   = 1

@@ -3,8 +3,8 @@
 
 use crate::support::{Place, copy};
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::execution::counterfactual;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_sweep::execution::counterfactual;
 use serde_json::Value;
 use std::path::Path;
 
@@ -175,8 +175,7 @@ fn a_stored_sweep_with_a_unit_for_each_point_opens_with_a_warning() {
             .exits("summarize pieces", 0)
             .contains("warning: the design points have different units of value")
     );
-    let origin =
-        folkmoot_study::sweep::origin::Origin::of(&place.path("pieces")).expect("it opens");
+    let origin = folkmoot_sweep::origin::Origin::of(&place.path("pieces")).expect("it opens");
     assert_eq!(
         origin.plan.hash, origin.manifest.scenario_hash,
         "its runs are repeated as they were made"

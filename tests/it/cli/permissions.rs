@@ -2,7 +2,7 @@
 //! these tests start the program under another user id. They read no file of the project, because
 //! the gate also runs them as that user.
 
-use crate::study::folders::assert_answers_without_writing;
+use crate::runs::folders::assert_answers_without_writing;
 use crate::support::{Place, code, stderr};
 use expect_test::expect;
 use std::collections::BTreeMap;

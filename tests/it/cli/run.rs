@@ -4,11 +4,11 @@
 use crate::support::{Place, assert_same, code, kill, load, refused, signal, stderr, stdout};
 use expect_test::expect;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_model::metrics::{self, Columns};
-use folkmoot_study::execution::{Completion, Progress, RunOptions, RunRequest, run_scenario};
-use folkmoot_study::folder::Mode;
-use folkmoot_study::plots::Plots;
-use folkmoot_study::runs::Order;
+use folkmoot_engine::metrics::{self, Columns};
+use folkmoot_plots::Plots;
+use folkmoot_runs::Order;
+use folkmoot_runs::folder::Mode;
+use folkmoot_sweep::execution::{Completion, Progress, RunOptions, RunRequest, run_scenario};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};

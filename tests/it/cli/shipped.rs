@@ -2,7 +2,7 @@
 //! and manual pages.
 
 use crate::support::{Place, code, load, stderr, stdout};
-use folkmoot_study::plan::{Overrides, Plan};
+use folkmoot_runs::plan::{Overrides, Plan};
 use std::fs;
 use std::path::{Path, PathBuf};
 

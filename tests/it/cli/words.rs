@@ -2,7 +2,7 @@
 //! text cannot do to whatever shows it.
 
 use crate::support::{Place, code, stderr, stdout};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use std::fs;
 
 const SMALL: &str = r#"schema   = 1

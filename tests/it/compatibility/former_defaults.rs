@@ -2,7 +2,7 @@
 
 use super::stored::{V0_7, release};
 use crate::support::Place;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::take_home::Setup;
 use serde_json::json;
 
@@ -81,7 +81,7 @@ fn only_a_meeting_of_an_older_model_gets_the_former_defaults() {
     for (model, expected) in [
         (None, with_former_defaults()),
         (Some("0.13.0"), with_former_defaults()),
-        (Some(folkmoot_study::runs::MODEL_VERSION), resolved(RULES)),
+        (Some(folkmoot_runs::MODEL_VERSION), resolved(RULES)),
     ] {
         let named = json!([{ "name": "Kept", "texts": [RULES, RULES] }]);
         let stored = json!({ "texts": [RULES, RULES], "events": {}, "named": named, "model_version": model });

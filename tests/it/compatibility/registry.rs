@@ -3,9 +3,9 @@
 
 use crate::engine::golden::published::{FAMILIES, METRICS};
 use folkmoot_base::random::Purpose;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::{self, Column, Columns, Recorder, Unit};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::{self, Column, Columns, Recorder, Unit};
+use folkmoot_engine::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::fs;
 

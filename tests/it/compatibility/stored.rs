@@ -2,10 +2,10 @@
 //! those with other metrics.
 
 use crate::support::{Place, Row, assert_same, copy};
-use folkmoot_study::execution::{Completion, RunOptions};
-use folkmoot_study::plan::{Overrides, Plan};
-use folkmoot_study::runs::{MODEL_VERSION, sha256};
-use folkmoot_study::sweep::{SweepRequest, sweep};
+use folkmoot_runs::plan::{Overrides, Plan};
+use folkmoot_runs::{MODEL_VERSION, sha256};
+use folkmoot_sweep::execution::{Completion, RunOptions};
+use folkmoot_sweep::{SweepRequest, sweep};
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
@@ -46,7 +46,7 @@ pub fn release(commit: &str) -> Place {
 
 /// Whether this build has the model of a release.
 pub fn is_current(release: &Place) -> bool {
-    folkmoot_study::folder::Manifest::read(&release.path("run"))
+    folkmoot_runs::folder::Manifest::read(&release.path("run"))
         .expect("it can be read")
         .expect("it is there")
         .is_current_model()
@@ -468,7 +468,7 @@ fn an_interrupted_sweep_without_a_new_metric_keeps_its_rows() {
         .expect("it is valid");
     let out = place.path("old");
     let how = RunOptions {
-        mode: folkmoot_study::folder::Mode::Resume,
+        mode: folkmoot_runs::folder::Mode::Resume,
         ..RunOptions::new("folkmoot sweep w.toml", &out)
     };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };

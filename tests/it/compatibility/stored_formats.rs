@@ -4,10 +4,10 @@
 use super::json_keys::words;
 use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
 use crate::support::Place;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Scenario, former_defaults};
-use folkmoot_study::plan::{Overrides, Plan};
-use folkmoot_study::runs::Identity;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Scenario, former_defaults};
+use folkmoot_runs::Identity;
+use folkmoot_runs::plan::{Overrides, Plan};
 use std::path::Path;
 
 /// The last release of version 0.1.0. It alone has samples of some formats.

@@ -4,7 +4,7 @@ use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use folkmoot_model::scenario::former_defaults;
+use folkmoot_engine::scenario::former_defaults;
 use serde_json::{Value, json};
 
 /// Returns what a page holds: its `setup`, and the stored `states`.

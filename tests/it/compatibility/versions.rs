@@ -7,8 +7,8 @@
 
 use crate::engine::golden::{GOLDEN, GOLDEN_NEUTRAL, shipped};
 use crate::support::{Place, stdout};
-use folkmoot_study::folder::FORMAT_VERSION;
-use folkmoot_study::runs::{Identity, MODEL_VERSION, seal};
+use folkmoot_runs::folder::FORMAT_VERSION;
+use folkmoot_runs::{Identity, MODEL_VERSION, seal};
 use std::fs;
 
 fn current_record() -> String {
@@ -53,7 +53,7 @@ fn violations(before: &str, now: &str) -> Vec<String> {
             (true, true) => None,
             (_, false) => Some(format!("{}: the results changed; raise MODEL_VERSION", now[0])),
             (false, _) => Some(format!(
-                "{}: the point id changed; see src/parser/syntax/later_keys.rs",
+                "{}: the point id changed; see src/scenario_file/syntax/later_keys.rs",
                 now[0]
             )),
         }

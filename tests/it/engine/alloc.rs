@@ -4,9 +4,9 @@
 #![allow(unsafe_code, reason = "a global allocator cannot be written without it")]
 
 use crate::support::load;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::{Status, Worker};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::{Status, Worker};
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 use std::sync::atomic::AtomicBool;

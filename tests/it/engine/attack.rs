@@ -3,8 +3,8 @@
 
 use crate::support::edited;
 use folkmoot_base::units::ProposalId;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Ballot, Event, Outcome};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Ballot, Event, Outcome};
 
 /// Three in an office ask, three on a board who see through everything vote for two days. An
 /// insider costs 2 000, a request 50.

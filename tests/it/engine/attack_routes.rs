@@ -2,7 +2,7 @@
 
 use super::attack::{MORE, PLAIN, UNSEEN, WORK, live};
 use crate::support::{Place, edited};
-use folkmoot_model::event::{Event, Outcome};
+use folkmoot_engine::event::{Event, Outcome};
 
 const SECOND_KIND: (&str, &str) =
     ("decisions.travel", "{ limit.request = 400, route = [{ timelock.delay = '1 day' }] }");

@@ -2,9 +2,9 @@
 
 use crate::engine::people::mean;
 use crate::support::{Place, edited, try_edited};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
 
 const WORLD: &str = r#"
 schema = 1
@@ -112,7 +112,7 @@ fn counts<const N: usize>(scenario: &Scenario, kinds: [&dyn Fn(&Event) -> bool; 
 fn pass_rate(scenario: &Scenario) -> f64 {
     let [passed, all] = counts(
         scenario,
-        [&|it| matches!(it, Event::Decided(_, folkmoot_model::event::Outcome::Executed)), &|it| {
+        [&|it| matches!(it, Event::Decided(_, folkmoot_engine::event::Outcome::Executed)), &|it| {
             matches!(it, Event::Decided(..) | Event::KeptBack(_))
         }],
     );
@@ -194,7 +194,7 @@ fn two_of_five_stop_a_meeting_by_staying_away_unless_it_is_reconvened() {
             ("report_every", "90 days"),
         ];
         let passed =
-            |it: &Event| matches!(it, Event::Decided(_, folkmoot_model::event::Outcome::Executed));
+            |it: &Event| matches!(it, Event::Decided(_, folkmoot_engine::event::Outcome::Executed));
         counts(
             &edited(&world(&directors), &edits),
             [&passed, &|it| matches!(it, Event::StayedAway(..))],

@@ -4,11 +4,11 @@
 use crate::engine::accountability::{Edit, Run, runs};
 use crate::support::{edited, try_edited};
 use folkmoot_base::units::{BodyId, PartyId, ProposalId, StageId};
-use folkmoot_model::control;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::control;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 
 /// Six regulars who always come and six absentees who never do; a board of four with a chair and a
 /// vice-chair. Nobody resigns.

@@ -6,8 +6,8 @@ use crate::engine::bylaws::CLUB;
 use crate::support::{edited, try_edited};
 use folkmoot_base::rules::route::Ending;
 use folkmoot_base::units::{BodyId, PartyId, StageId};
-use folkmoot_model::event::{Ballot, Event, Outcome, Reason};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::{Ballot, Event, Outcome, Reason};
+use folkmoot_engine::scenario::Scenario;
 
 const BOARD: BodyId = BodyId(1);
 const NO_QUORUM: Edit = ("bodies.members.meets.quorum", "0");

@@ -3,8 +3,9 @@
 use crate::support::{Place, stderr, stdout};
 use folkmoot::report::power::PowerReport;
 use folkmoot_base::rules::Flaw;
-use folkmoot_model::control::NO_MEMBERS;
-use folkmoot_model::scenario::{Problem, Scenario};
+use folkmoot_engine::control::NO_MEMBERS;
+use folkmoot_engine::scenario::{Problem, Scenario};
+use folkmoot_explain::drafting;
 use serde_json::json;
 
 /// Six trustees, of whom four decide, a chair, and a crew that is not there at first.
@@ -59,7 +60,7 @@ fn scenario(case: &str) -> Scenario {
 fn warnings(case: &str) -> Vec<Problem> {
     let place = Place::new();
     place.write("trust.toml", TRUST);
-    Scenario::review(&place.path("trust.toml"), &edits(case))
+    drafting::review(&place.path("trust.toml"), &edits(case))
         .unwrap_or_else(|problems| panic!("{case}\n{problems}"))
         .1
 }

@@ -2,9 +2,9 @@
 //! report them.
 
 use crate::support::{Place, edited};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
 use serde_json::Value;
 use std::collections::BTreeMap;
 

@@ -5,10 +5,10 @@ use crate::support::parse;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::route::Ending;
 use folkmoot_base::units::{PartyId, ProposalId};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Funders with little time, some of whom leave, choose among what waits once a month.

@@ -1,9 +1,9 @@
 //! No draw shifts another: something inserted at the front of the file, on the first day, leaves
 //! everybody else's story alone.
 
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
 
 /// Two cells and a council that reviews them, each proposal with the reader's full attention; the
 /// council meets, but nothing is dealt with there. So nothing couples the proposals but the random

@@ -4,7 +4,8 @@
 use crate::support::Place;
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::rules::Flaw::*;
-use folkmoot_model::scenario::{Problem, Problems, Scenario};
+use folkmoot_engine::scenario::{Problem, Problems, Scenario};
+use folkmoot_explain::drafting;
 
 /// A board of six decides on a team's work, which costs 10 000 about 18 times in a run.
 pub const CHARITY: &str = r#"schema = 1
@@ -176,7 +177,7 @@ pub fn edits(case: &str) -> Vec<(String, String)> {
 fn each_flawed_control_gets_one_warning_and_its_sound_counterpart_none() {
     let place = Place::new();
     place.write("charity.toml", CHARITY);
-    let review = |case: &str| match Scenario::review(&place.path("charity.toml"), &edits(case)) {
+    let review = |case: &str| match drafting::review(&place.path("charity.toml"), &edits(case)) {
         Ok((_, warnings, _)) => warnings,
         Err(Problems(errors)) => errors,
     };

@@ -2,10 +2,10 @@
 
 use crate::support::load;
 use folkmoot_base::units::Money;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Means, Outcome};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Means, Outcome};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 
 const REPLICATES: u64 = 200;
 

@@ -2,10 +2,10 @@
 //! waits and delivered value.
 
 use crate::support::{Place, parse, stdout};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_study::brief::analysis::{Criterion, Trials};
+use folkmoot_analysis::report::brief::analysis::{Criterion, Trials};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::metrics::{Columns, Recorder};
 use std::sync::atomic::AtomicBool;
 
 /// A board that decides on one stream of requests; `more` adds to its last table and may add

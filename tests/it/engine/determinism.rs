@@ -1,9 +1,9 @@
 //! Same scenario, seed and version: same bytes, whatever ran before and whoever observes.
 
 use super::golden::{in_turn, shipped};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
 
 /// A buffer that carries anything from one run into the next shows here: which replicates a thread
 /// has lived before depends on how many threads there are.

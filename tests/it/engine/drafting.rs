@@ -4,9 +4,10 @@
 use crate::support::{Place, stderr, stdout};
 use expect_test::expect;
 use folkmoot_base::rules::{Ending, Flaw};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::{Problem, Problems, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::{Problem, Problems, Scenario};
+use folkmoot_explain::drafting;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -216,7 +217,7 @@ fn review(case: &str) -> (Scenario, Vec<Problem>) {
         (format!("{route}{}", path.trim()), value.trim().to_owned())
     };
     let sets: Vec<(String, String)> = parts.map(edit).collect();
-    let (scenario, warnings, _) = Scenario::review(&place.path("club.toml"), &sets)
+    let (scenario, warnings, _) = drafting::review(&place.path("club.toml"), &sets)
         .unwrap_or_else(|wrong| panic!("{case}\n{wrong}"));
     (scenario, warnings.into_iter().filter(|warning| warning.flaw.is_some()).collect())
 }
@@ -325,7 +326,7 @@ fn the_probability_of_a_quorum_is_that_of_the_engine() {
 fn futile_objections_stop_nothing_in_the_engine() {
     let stops: fn(&Event) -> _ = |event| {
         if let Event::Decided(_, how) = event {
-            Some(*how == folkmoot_model::event::Outcome::Rejected)
+            Some(*how == folkmoot_engine::event::Outcome::Rejected)
         } else {
             None
         }
@@ -442,7 +443,7 @@ fn every_warning_on_a_shipped_scenario_is_answered_there() {
         }
         n_scenarios += 1;
         let (_, warnings, _) =
-            Scenario::review(&path, &[]).unwrap_or_else(|wrong| panic!("{wrong}"));
+            drafting::review(&path, &[]).unwrap_or_else(|wrong| panic!("{wrong}"));
         let is_answered = |warning: &Problem| {
             let answer =
                 format!("# check warns ({}): ", warning.json()["kind"].as_str().unwrap_or("load"));

@@ -5,8 +5,9 @@ use crate::engine::accountability::{Edit, Run, runs, values};
 use crate::support::{edited, owned, try_edited};
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::units::{BodyId, PartyId};
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::drafting;
 use std::collections::BTreeSet;
 
 /// Twenty members elect five of six volunteers every 100 days. Nobody resigns.
@@ -96,7 +97,7 @@ fn seats_of_rivals(variant: &[Edit]) -> BTreeSet<usize> {
 fn warnings(edits: &[Edit], flaw: Flaw) -> Vec<String> {
     let edits = owned(edits);
     let review =
-        Scenario::review_text("test".as_ref(), ASSOCIATION, &edits).expect("a valid scenario");
+        drafting::review_text("test".as_ref(), ASSOCIATION, &edits).expect("a valid scenario");
     review
         .1
         .iter()

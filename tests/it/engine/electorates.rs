@@ -5,7 +5,7 @@ use crate::engine::accountability::{Edit, Run, runs};
 use crate::support::{edited, try_edited};
 use folkmoot_base::rules::Ending;
 use folkmoot_base::units::{PartyId, ProposalId};
-use folkmoot_model::event::{Ballot, Event, Outcome};
+use folkmoot_engine::event::{Ballot, Event, Outcome};
 
 /// Two of three must sign. One signs everything at once, and is sent away on day 20.
 const SAFE: &str = r#"
@@ -327,7 +327,7 @@ fn a_stage_can_have_a_quorum_of_its_own() {
 
 /// The board's elections on day 100 need the consent of the committee, which meets on days 119, 149
 /// and 179.
-fn with_confirmation(more: &[Edit]) -> folkmoot_model::scenario::Scenario {
+fn with_confirmation(more: &[Edit]) -> folkmoot_engine::scenario::Scenario {
     let common = [
         ("decisions.appointment", "{ route = [{ vote = { body = 'committee' } }] }"),
         ("bodies.board.elected.confirmed", "{ body = 'committee', kind = 'appointment' }"),
@@ -453,8 +453,8 @@ fn a_board_that_confirms_its_own_members_and_can_be_emptied_gets_a_warning() {
         .replace("terms = 1,", "terms = 1, confirmed = { body = 'board', kind = 'appointment' },")
         + route;
     let is_warned = |text: &str| {
-        let (_, warnings) =
-            folkmoot_model::scenario::Scenario::parse_with("test", text, &[]).expect("it is valid");
+        let (_, warnings) = folkmoot_engine::scenario::Scenario::parse_with("test", text, &[])
+            .expect("it is valid");
         warnings.iter().any(|warning| format!("{warning:?}").contains("stays empty for good"))
     };
     assert!(is_warned(&text) && !is_warned(&text.replace("terms = 1,", "")));

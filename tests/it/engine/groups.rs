@@ -1,9 +1,9 @@
 //! Metrics by group and kind through the engine, against what is known by hand. Each check also
 //! runs on a scenario with one thing changed, where it must fail.
 
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
 use std::collections::BTreeMap;
 
 /// The columns of one replicate: at the end, and at the last reporting date.

@@ -3,9 +3,9 @@
 use crate::engine::accountability::{Edit, Run, money, runs, values};
 use crate::support::{Place, code, edited, stderr, stdout, try_edited};
 use folkmoot_base::units::{BodyId, Money, PartyId};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Means};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Means};
+use folkmoot_engine::scenario::Scenario;
 
 /// Twenty members pay twelve times 60, which makes 14 400. The treasurer changes every 100 days,
 /// and signs alone.

@@ -3,9 +3,9 @@
 
 use crate::support::board::{READERS, board, group, veto, vote};
 use crate::support::parse;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
 
 /// How every proposal of one replicate ended, in order of submission; `None` while it is open.
 fn fates(text: &str, replicate: u64) -> Vec<Option<Outcome>> {

@@ -3,9 +3,9 @@
 use crate::engine::people::mean;
 use crate::support::edited;
 use folkmoot_base::rules::optimistic::Ground;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
 use std::collections::BTreeSet;
 
 /// A board of five decides on the grants that applicants ask for.

@@ -3,9 +3,9 @@
 
 use crate::support::{load, owned};
 use folkmoot_base::units::PartyId;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
 use std::collections::BTreeMap;
 
 /// What is counted over some replicates of a scenario.
@@ -822,8 +822,8 @@ fn what_they_say_is_written_out_and_read_again() {
         let again = Scenario::parse(&scenario.name, &scenario.resolved)
             .unwrap_or_else(|problems| panic!("{problems}"));
         assert_eq!(
-            crate::parser::scenario::meaning(&scenario),
-            crate::parser::scenario::meaning(&again),
+            crate::scenario_file::scenario::meaning(&scenario),
+            crate::scenario_file::scenario::meaning(&again),
             "{}",
             path.display()
         );

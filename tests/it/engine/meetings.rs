@@ -3,9 +3,9 @@
 
 use crate::support::owned;
 use folkmoot_base::units::{BodyId, Money, Ticks};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
 
 /// Ten members who judge without error. Only the three enthusiasts gain from what they propose; a
 /// board of three is against it.

@@ -2,9 +2,9 @@
 //! the desk.
 
 use folkmoot_base::units::PartyId;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
 use std::collections::BTreeMap;
 
 /// A board that meets every quarter, and whose first seat signs what a team asks for.

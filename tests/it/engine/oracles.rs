@@ -6,9 +6,9 @@
 
 use crate::support::board::{NEUTRAL, NOBODY_LEAVES};
 use folkmoot_base::math;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
 
 /// What a check compares: a mean over independent observations.
 #[derive(Debug, Default)]

@@ -4,11 +4,11 @@
 use crate::support::board::{NEUTRAL, NOBODY_LEAVES};
 use crate::support::parse;
 use folkmoot_base::units::Money;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Ballot, Event};
-use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::{PRESETS, Scenario};
-use folkmoot_study::runs::Worker;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Ballot, Event};
+use folkmoot_engine::metrics::Columns;
+use folkmoot_engine::scenario::{PRESETS, Scenario};
+use folkmoot_runs::Worker;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 

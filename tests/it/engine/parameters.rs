@@ -6,8 +6,8 @@
 //! option, in eight replicates under the same random numbers. What a scenario says is tried before
 //! what it could say besides.
 
-use folkmoot_model::scenario::{Variation, places};
-use folkmoot_study::sensitivity::dead::{Baseline, Liveness};
+use folkmoot_analysis::sensitivity::dead::{Baseline, Liveness};
+use folkmoot_engine::scenario::{Variation, places};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;

@@ -1,9 +1,9 @@
 //! Salience, rally and the majority by margin, in whole runs.
 
 use folkmoot_base::rules::Count;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
 
 /// The three ways in which members come to vote, each with a turnout of about 30 %.
 const READERS: [&str; 3] =
@@ -61,7 +61,7 @@ fn run(scenario: &Scenario) -> (Vec<(Count, u32)>, usize) {
         for event in simulation.events() {
             match event {
                 Event::Rallied(_, proposal) => rallied[proposal.idx()] += 1,
-                Event::Decided(_, folkmoot_model::event::Outcome::Executed) => n_passed += 1,
+                Event::Decided(_, folkmoot_engine::event::Outcome::Executed) => n_passed += 1,
                 _ => {}
             }
         }

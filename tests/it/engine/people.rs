@@ -3,10 +3,10 @@
 
 use crate::engine::random::Choices;
 use crate::support::{edited, load};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::Worker;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::Columns;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Worker;
 use std::sync::atomic::AtomicBool;
 
 /// The mean of a metric over so many replicates.

@@ -25,11 +25,11 @@ use folkmoot_base::rules::hat::lifts;
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::{Tick, Weight};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::{Run, Worker};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::metrics::Columns;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::{Run, Worker};
 use std::sync::atomic::AtomicBool;
 
 /// How every proposal of a replicate ended, and when it was submitted.

@@ -1,8 +1,8 @@
 //! A turnout that is set is the turnout of runs.
 
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::{Problem, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::{Problem, Scenario};
 
 const ASSOCIATION: &str = r#"
 schema = 1

@@ -1,14 +1,14 @@
 //! A caller's own voting behaviour.
 
 use crate::engine::golden::shipped;
+use folkmoot_analysis::power::DisputeMetrics;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{GroupId, Tick};
-use folkmoot_model::agents::{Reading, Response, Voter};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Ballot, Event};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::power_balance::DisputeMetrics;
-use folkmoot_study::runs::Worker;
+use folkmoot_engine::agents::{Reading, Response, Voter};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Ballot, Event};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Worker;
 use std::sync::atomic::AtomicBool;
 
 const RESPONSES: [Response; 5] =

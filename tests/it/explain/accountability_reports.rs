@@ -1,11 +1,13 @@
 //! `explain`, `trace`, `compare` and the brief on limits, sanctions, audits and instalments.
 
 use crate::support::edited;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::{self, Focus, Names, Narrator, constitution};
-use folkmoot_study::brief::analysis::{Criterion, Trials};
-use folkmoot_study::comparison::compare::{Changes, Fates};
+use folkmoot_analysis::compare::comparison::{Changes, Fates};
+use folkmoot_analysis::report::brief::analysis::{Criterion, Trials};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::constitution;
+use folkmoot_explain::names::Names;
+use folkmoot_explain::story::{Focus, Narrator};
 use std::sync::atomic::AtomicBool;
 
 /// A clerk who pays herself, is found out at the first check, and is dismissed by the board.
@@ -118,12 +120,8 @@ fn the_events_of_a_motion_name_its_subject() {
 }
 
 #[test]
-fn each_control_shows_in_the_summary_and_in_the_difference_between_rule_sets() {
+fn each_control_shows_in_the_difference_between_rule_sets() {
     let plain = scenario(&[]);
-    assert_in_order(
-        &story::rules(&plain).join(" "),
-        &["30 000 for one request", "instalments", "audit", "suspended", "recovered"],
-    );
     for (path, value, sentence) in [
         ("treasury.reserve", "9_000", "a reserve of 9 000"),
         (

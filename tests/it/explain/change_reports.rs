@@ -1,8 +1,10 @@
 //! `trace` and `explain` on rules and members that change.
 
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Basis, Scenario};
-use folkmoot_model::story::{Focus, Names, Narrator, constitution};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Basis, Scenario};
+use folkmoot_explain::constitution;
+use folkmoot_explain::names::Names;
+use folkmoot_explain::story::{Focus, Narrator};
 use std::path::Path;
 
 /// A board that knows all and always votes, a cell, and one that may come later.

@@ -3,10 +3,10 @@
 use crate::engine::golden::shipped;
 use crate::support::{Place, code, stderr, stdout};
 use folkmoot_base::units::{BodyId, Money, Ratio, Ticks};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Outcome;
-use folkmoot_model::scenario::{Scenario, Timing, knobs};
-use folkmoot_model::story::constitution::chapters;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Outcome;
+use folkmoot_engine::scenario::{Scenario, Timing, knobs};
+use folkmoot_explain::constitution::chapters;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn random(n: u64) -> impl Iterator<Item = (String, Scenario)> {

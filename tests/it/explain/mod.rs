@@ -1,4 +1,4 @@
-//! The crate `folkmoot-model`: rule sets and runs in words.
+//! The crate `folkmoot-explain`: rule sets and runs in words.
 
 mod accountability_reports;
 mod change_reports;

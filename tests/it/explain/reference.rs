@@ -3,10 +3,10 @@
 
 use crate::support::{Place, code, stderr, stdout};
 use folkmoot_base::rules::Ending;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::{Basis, Scenario, knobs};
-use folkmoot_model::story::constitution::{Destination, flowcharts};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::{Basis, Scenario, knobs};
+use folkmoot_explain::constitution::{Destination, flowcharts};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 

@@ -7,10 +7,12 @@ use folkmoot_base::rules::route::Ending;
 use folkmoot_base::units::{
     BodyId, CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick,
 };
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Ballot, Event, Means, Outcome, Reason};
-use folkmoot_model::metrics::{self, Recorder};
-use folkmoot_model::story::{self, Focus, Names, Narrator, Scene, Tallies, words};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Ballot, Event, Means, Outcome, Reason};
+use folkmoot_engine::metrics::{self, Recorder};
+use folkmoot_explain::names::Names;
+use folkmoot_explain::story::{Focus, Narrator, Scene, Tallies};
+use folkmoot_explain::{story, words};
 use serde_json::Value;
 use std::collections::BTreeSet;
 

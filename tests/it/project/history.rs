@@ -2,8 +2,8 @@
 //! out: `docs/validation.md`.
 
 use crate::support::edited;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
 
 const VETO: &str =
     r#"{ optimistic = { body = "guardian", window = "2 days", objections = { seats = 3 } } }"#;

@@ -3,7 +3,7 @@
 //! builds the packages themselves.
 
 use expect_test::expect_file;
-use folkmoot_model::scenario::PRESETS;
+use folkmoot_engine::scenario::PRESETS;
 use std::fs;
 
 fn original(path: &str) -> String {

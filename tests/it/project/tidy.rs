@@ -55,7 +55,7 @@ fn rules_draw_no_random_numbers_and_neither_they_nor_power_do_io() {
 /// Tallies, thresholds, payments and weights are exact.
 #[test]
 fn money_and_votes_are_counted_in_integers() {
-    for place in ["src/base/rules", "src/parser/attack"] {
+    for place in ["src/base/rules", "src/scenario_file/attack"] {
         forbid(place, &["f64", "f32"]);
     }
     let treasury = code(Path::new("src/engine/world/finance/treasury.rs"));
@@ -140,7 +140,7 @@ fn only_its_own_folder_writes_a_part_of_the_world() {
 #[test]
 fn only_the_engine_and_the_world_change_the_world() {
     for folder in
-        ["src/engine/agents", "src/engine/metrics", "src/engine/scenario", "src/model/story"]
+        ["src/engine/agents", "src/engine/metrics", "src/engine/scenario", "src/explain/story"]
     {
         forbid(folder, &["&mut World", "Simulation"]);
     }
@@ -242,8 +242,8 @@ fn screens_and_guides_use_no_retired_term() {
         "docs/clauses",
         "docs/guides",
         "docs/reference",
-        "src/folkmoot/cli/workbench/web",
-        "src/study/templates",
+        "src/workbench/page",
+        "src/analysis/templates",
         "src/workbench/templates",
     ] {
         let entries = fs::read_dir(folder).expect("the folder exists");
@@ -318,12 +318,15 @@ fn separate_values_get_a_let_each() {
 #[test]
 fn the_modules_of_a_crate_form_no_cycle() {
     for folder in [
+        "src/analysis",
         "src/base",
         "src/engine",
-        "src/model",
-        "src/parser",
+        "src/explain",
+        "src/plots",
+        "src/runs",
+        "src/scenario_file",
         "src/records",
-        "src/study",
+        "src/sweep",
         "src/workbench",
     ] {
         let mut names: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
@@ -356,7 +359,7 @@ fn the_modules_of_a_crate_form_no_cycle() {
 /// A crate with `test = false` would otherwise ignore its unit tests without a word.
 #[test]
 fn the_unit_tests_of_the_engine_are_compiled_by_another_crate() {
-    let manifest = fs::read_to_string("src/model/Cargo.toml").expect("a manifest is text");
+    let manifest = fs::read_to_string("src/explain/Cargo.toml").expect("a manifest is text");
     assert!(manifest.contains("[[test]]\nname = \"engine\"\npath = \"../engine/lib.rs\"\n"));
 }
 
@@ -379,7 +382,7 @@ fn only_one_rule_asks_for_objections() {
     assert_eq!(
         rules,
         ["optimistic.rs"],
-        "these files know a veto only as `optimistic`: src/study/amendments/steps.rs, and in \
+        "these files know a veto only as `optimistic`: src/analysis/amendments/steps.rs, and in \
          src/workbench editor/{{bodies,authority/word,authority/write/routes}}.rs and \
          session/{{proposals,terms,levers/rights}}.rs"
     );

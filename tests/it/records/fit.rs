@@ -4,8 +4,8 @@ use super::{json, refusal, rows, with_files};
 use crate::support::Place;
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
 
 const N_VOTERS: usize = 20;
 const QUORUM: f64 = 100.0;

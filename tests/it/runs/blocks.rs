@@ -5,7 +5,7 @@ use crate::support::Place;
 use folkmoot::report::{DiscoveryReport, SummaryReport};
 use folkmoot_base::discovery::{Criterion, PeelOptions, Search};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_study::tables::Tables;
+use folkmoot_runs::tables::Tables;
 
 const N_BLOCKS: usize = 32;
 const N_INPUTS: usize = 4;

@@ -1,7 +1,7 @@
 //! Sweeps on a file system that is really full, or read-only. Mounting one needs root, or
 //! `unshare --map-root-user --mount`.
 
-use crate::study::robust::{place, swept};
+use crate::analysis::robust::{place, swept};
 use crate::support::{assert_same, code, stderr};
 use expect_test::expect;
 use std::fs;

@@ -1,9 +1,9 @@
 //! The copies of the inputs in an unfinished result folder: an edit of one is never lost.
 
 use crate::support::{Place, WINDOW};
-use folkmoot_study::execution::{Completion, Progress, RunOptions};
-use folkmoot_study::plan::{Overrides, Plan};
-use folkmoot_study::sweep::{SweepRequest, sweep};
+use folkmoot_runs::plan::{Overrides, Plan};
+use folkmoot_sweep::execution::{Completion, Progress, RunOptions};
+use folkmoot_sweep::{SweepRequest, sweep};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 const SWEEP: &str = "sweep w.toml --plots none --out out";

@@ -2,9 +2,9 @@
 //! scenario. Both must give the same id.
 
 use crate::support::{Place, load, owned, shipped_scenarios};
-use folkmoot_model::scenario::{Scenario, identifying_text};
-use folkmoot_study::plan::{Overrides, Plan};
-use folkmoot_study::runs::Identity;
+use folkmoot_engine::scenario::{Scenario, identifying_text};
+use folkmoot_runs::Identity;
+use folkmoot_runs::plan::{Overrides, Plan};
 use std::path::Path;
 
 #[track_caller]

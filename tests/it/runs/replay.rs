@@ -185,7 +185,7 @@ fn the_seed_decides_which_rows_are_made_again() {
 fn results_of_another_version_are_compared_by_value_and_said_to_be_so() {
     let place = swept();
     let path = place.path("output/what/manifest.json");
-    let ours = format!("\"model_version\": \"{}\"", folkmoot_study::runs::MODEL_VERSION);
+    let ours = format!("\"model_version\": \"{}\"", folkmoot_runs::MODEL_VERSION);
     let text = fs::read_to_string(&path)
         .expect("there is a manifest")
         .replace(&ours, "\"model_version\": \"0.0.1\"");

@@ -2,10 +2,10 @@
 
 use crate::engine::turnout::association;
 use crate::support::{Place, code, stderr, stdout};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{StageLedger, StageTotals};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::{StageLedger, StageTotals};
+use folkmoot_engine::scenario::Scenario;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,7 +1,7 @@
 //! `folkmoot edit` changes a file as `--set` changes a scenario, and keeps everything else.
 
 use crate::support::{Place, code, stderr, stdout};
-use folkmoot_model::scenario::{Scenario, knobs};
+use folkmoot_engine::scenario::{Scenario, knobs};
 use std::fs;
 
 const WEEK: &str = "decisions.operational.route.review.optimistic.window=\"7 days\"";

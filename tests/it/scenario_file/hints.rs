@@ -1,6 +1,6 @@
 //! Hints for the mistakes of somebody who types in bylaws: each leads to the rule that was meant.
 
-use folkmoot_model::scenario::{Problem, Scenario};
+use folkmoot_engine::scenario::{Problem, Scenario};
 
 /// Each `#NAME` is a place at which a test writes a line.
 const CLUB: &str = r#"schema = 1

@@ -1,7 +1,7 @@
 //! What the columns of a table of members mean, and whose rows belong together.
 
 use crate::support::{Place, owned};
-use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, portable};
+use folkmoot_engine::scenario::{Problem, Problems, Scenario, Severity, portable};
 
 const FUNDERS: &str = r#"archetype = "institutional_funder", seats = ["assembly"]"#;
 const MEMBERS: &str = r#"archetype = "community_member", seats = ["assembly"]"#;

@@ -1,4 +1,4 @@
-//! The crate `folkmoot-parser`: scenario files and tables as people write them.
+//! The crate `folkmoot-scenario-file`: scenario files and tables as people write them.
 
 mod edit;
 mod hints;

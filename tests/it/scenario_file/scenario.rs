@@ -2,7 +2,7 @@
 
 use crate::support::owned;
 use expect_test::expect;
-use folkmoot_model::scenario::{PRESETS, Problems, Scenario, json_schema};
+use folkmoot_engine::scenario::{PRESETS, Problems, Scenario, json_schema};
 use std::fs;
 
 const SMALL: &str = include_str!("../support/partners.toml");
@@ -436,7 +436,7 @@ fn a_route_may_take_longer_than_anybody_counts() {
 
 #[test]
 fn a_key_that_is_documented_in_currency_units_is_known_to_be_money() {
-    let terms = folkmoot_model::scenario::CATALOGUE.descendants();
+    let terms = folkmoot_engine::scenario::CATALOGUE.descendants();
     let documented: Vec<_> =
         terms.iter().filter(|term| term.meaning.contains("currency units")).collect();
     assert!(documented.len() > 30);

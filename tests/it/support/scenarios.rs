@@ -1,6 +1,6 @@
 //! Loads scenarios, with edits as `--set` takes them.
 
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use std::path::{Path, PathBuf};
 
 /// Returns edits in the form that the library takes.

@@ -851,9 +851,9 @@ fn a_sampled_value_is_never_called_ambiguous() {
 
 #[test]
 fn sixteen_threads_give_the_bytes_of_one() {
-    use folkmoot_study::execution::RunOptions;
-    use folkmoot_study::plan::{Overrides, Plan};
-    use folkmoot_study::sweep::{SweepRequest, sweep};
+    use folkmoot_runs::plan::{Overrides, Plan};
+    use folkmoot_sweep::execution::RunOptions;
+    use folkmoot_sweep::{SweepRequest, sweep};
 
     let place = Place::new();
     let experiment = r#"
@@ -870,7 +870,7 @@ fn sixteen_threads_give_the_bytes_of_one() {
 
     let [one, sixteen] = [1, 16].map(|threads| {
         let out = place.path(&format!("out{threads}"));
-        let plots = folkmoot_study::plots::Plots::None;
+        let plots = folkmoot_plots::Plots::None;
         let how = RunOptions { threads, plots, ..RunOptions::new("", &out) };
         let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
         sweep(&request, &std::sync::atomic::AtomicBool::new(false), &mut |_| {}).unwrap();

@@ -1,8 +1,8 @@
 //! Experiments over a list of scenarios, and values that an experiment sets in all of them.
 
 use crate::support::{Place, assert_same, owned};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::plan::{Overrides, Plan};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::plan::{Overrides, Plan};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;

@@ -9,7 +9,7 @@ const METRIC: &str = "harm_passed_share";
 /// Returns a place with `wide.toml`, which samples so many assumptions at 20 points.
 fn place_with(top: &str, n_axes: usize) -> Place {
     let place = Place::new().with_plots("none");
-    let scenario = folkmoot_model::scenario::Scenario::load(place.path("small.toml"))
+    let scenario = folkmoot_engine::scenario::Scenario::load(place.path("small.toml"))
         .expect("a valid scenario");
     let mut text = format!(
         "schema = 1\nquestion = \"How large?\"\nscenario = \"small.toml\"\nreplicates = 3\n\

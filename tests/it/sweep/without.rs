@@ -1,8 +1,8 @@
 //! The rule that a question is about, beside its absence.
 
 use crate::support::{Place, assert_same, code, load, stderr, stdout};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::execution::{Completion, Progress, RunOptions, RunRequest, run_scenario};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_sweep::execution::{Completion, Progress, RunOptions, RunRequest, run_scenario};
 use serde_json::Value;
 use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};

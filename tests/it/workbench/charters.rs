@@ -3,7 +3,7 @@
 use super::map::post;
 use super::tables::{Page, list, text_of};
 use super::what_ifs::open;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::browser::Worker;
 use folkmoot_workbench::session::Session;
 use serde_json::{Value, json};

@@ -211,7 +211,7 @@ fn renamed_parts_of_shipped_scenarios_keep_their_rules_and_their_order() {
     let mut n_new_ids = 0;
     for path in shipped_scenarios(&Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios")) {
         let text = std::fs::read_to_string(&path).unwrap();
-        let text = folkmoot_model::scenario::portable(&text, &load(&path, &[]).resolved);
+        let text = folkmoot_engine::scenario::portable(&text, &load(&path, &[]).resolved);
         n_new_ids += assert_renaming_keeps_the_rules(&text, &path.to_string_lossy());
     }
     assert!(n_new_ids > 100, "{n_new_ids}");

@@ -3,7 +3,7 @@
 use super::tables::{Page, WORKSHOP};
 use super::what_ifs::{edit, meeting, open, run_texts};
 use crate::support::Place;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::results::Runner;
 use folkmoot_workbench::session::Session;
 use folkmoot_workbench::take_home::{Presenter, Setup};

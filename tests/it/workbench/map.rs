@@ -217,7 +217,7 @@ fn setting_any_value_and_setting_it_back_restores_the_text() {
 
 #[test]
 fn the_map_and_the_what_ifs_fit_other_shapes() {
-    let shape = |name: &str| open(&format!("tests/it/study/advice/auditor/shapes/{name}.toml"));
+    let shape = |name: &str| open(&format!("tests/it/analysis/advice/auditor/shapes/{name}.toml"));
     let offers = |session: &Session, id| meeting(session).what_ifs.iter().any(|it| it.id == id);
     assert!(steps(&shape("token_community"))[1].ends_with("elected by the community"));
     assert!(offers(&shape("pooled_fund"), "more_meetings"));

@@ -3,7 +3,7 @@
 use super::slides::{row, slide};
 use super::tables::{Page, text_of};
 use super::what_ifs::{edit, meeting, run_texts, summary};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::take_home::{Presenter, Setup};
 use serde_json::json;
 

@@ -3,8 +3,8 @@
 use super::tables::{Page, list};
 use super::what_ifs::{edit, open, scenarios_below};
 use crate::support::form;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
 use folkmoot_workbench::results::Runner;
 use folkmoot_workbench::session::Session;
 use serde_json::{Value, json};

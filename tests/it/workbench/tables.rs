@@ -3,7 +3,7 @@
 use super::map::post;
 use super::what_ifs::{edit, open, scenarios_below, summary};
 use crate::support::{Place, stderr, stdout};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::browser::Worker;
 use folkmoot_workbench::edit::Tree;
 use folkmoot_workbench::editor::{Operation, Selection, view};

@@ -2,8 +2,8 @@
 //! home. `tests/browser` tests the page itself.
 
 use crate::support::{Place, code, stderr, stdout};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::form::{ComparisonForm, FormLine};
+use folkmoot_analysis::report::form::{ComparisonForm, FormLine};
+use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::editor::{Meeting, Operation, Selection};
 use folkmoot_workbench::results::Summary;
 use folkmoot_workbench::session::Session;
@@ -54,7 +54,7 @@ pub(super) fn scenarios_below(folder: &Path) -> Vec<PathBuf> {
     files
         .filter(|path| {
             path.extension().is_some_and(|it| it == "toml")
-                && !folkmoot_study::plan::is_experiment(path)
+                && !folkmoot_runs::plan::is_experiment(path)
         })
         // The file for `stress --gate` is no scenario.
         .filter(|path| !path.ends_with("limits.toml"))

@@ -3,13 +3,13 @@
 
 use super::{Amendment, approved_by, paying_kinds, rounded_up};
 use crate::amendments::steps::{appended, named_stage};
-use crate::command_line::Edit;
 use folkmoot_base::format::{self, distinct, list};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::text::is_plural;
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::scenario::{BodyKind, Kind, Limit, NONE, Scenario};
+use folkmoot_engine::scenario::{BodyKind, Kind, Limit, NONE, Scenario};
+use folkmoot_runs::command_line::Edit;
 
 /// A limit replaces one that allows all the money if it allows at most this share of that at once.
 const MAX_SHARE_AT_ONCE: f64 = 0.75;

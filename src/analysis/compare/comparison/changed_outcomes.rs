@@ -1,11 +1,12 @@
 //! Proposals whose outcome differs between two rule sets, matched by source and arrival number and
 //! submitted under both.
 
-use crate::runs::fates::{ProposalOutcome, StageResult};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::event::Outcome;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::{ended, outcome_word, words};
+use folkmoot_engine::event::Outcome;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::story::{ended, outcome_word};
+use folkmoot_explain::words;
+use folkmoot_runs::fates::{ProposalOutcome, StageResult};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;

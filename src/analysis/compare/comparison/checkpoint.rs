@@ -1,9 +1,9 @@
 //! The state that a comparison saves in its [`Checkpoint`]: one round per replicate.
 
 use super::{CompareRequest, PairedReplicate};
-use crate::error::Error;
-use crate::folder::{CHECKPOINT, Checkpoint, Subject};
-use crate::runs::{Identity, MODEL_VERSION, Status, sha256};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{CHECKPOINT, Checkpoint, Subject};
+use folkmoot_runs::{Identity, MODEL_VERSION, Status, sha256};
 use std::path::Path;
 
 impl CompareRequest<'_> {

@@ -2,11 +2,11 @@
 //! `run` when the scenario names a rule under study.
 
 use super::Comparison;
-use crate::comparison::robustness::Robustness;
-use crate::error::Error;
-use crate::final_tables::by_setting::paired_difference_cells;
-use crate::folder::{Folder, WITHOUT, cell, columns, table};
+use crate::compare::robustness::Robustness;
 use folkmoot_base::stats::{Interval, Method, Paired};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::summary::paired_difference_cells;
+use folkmoot_runs::folder::{Folder, WITHOUT, cell, columns, table};
 use std::path::Path;
 
 /// Returns the differences and their verdicts as CSV, with a row for each pair of rule sets and
@@ -23,7 +23,7 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
 }
 
 /// Returns the CSV table of [`contrasts`] without the columns of the verdicts.
-pub(crate) fn differences_table(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
+pub fn differences_table(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
     table::csv(rows(verdict, labels))
 }
 
@@ -62,7 +62,7 @@ pub fn differences(folder: &Folder) -> Result<Vec<(String, Paired)>, Error> {
 }
 
 /// Reads paired differences as [`differences`] does, from the table at `path`.
-pub(crate) fn read_differences(path: &Path) -> Result<Vec<(String, Paired)>, Error> {
+pub fn read_differences(path: &Path) -> Result<Vec<(String, Paired)>, Error> {
     let mut found = Vec::new();
     let take = |row: &csv::StringRecord| {
         found.extend(parse_paired_row(row).map(|paired| (row[2].to_owned(), paired)))

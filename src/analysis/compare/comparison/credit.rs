@@ -1,14 +1,14 @@
 //! Marks the differences of a comparison that earn no credit, by the same rules as in a brief.
 
 use super::{LEVEL, Pair};
-use crate::comparison::credit::{Evidence, Funding, criterion_like};
-use crate::comparison::{Criterion, significant_increase};
-use crate::power_balance::watched_rows::{has_quorum, steps_in_scope};
-use crate::quantity::failures::LOCK_METRICS;
-use crate::runs::variants::Sample;
+use crate::compare::credit::{Evidence, Funding, criterion_like};
+use crate::compare::{Criterion, significant_increase};
+use crate::power::watched_rows::{has_quorum, steps_in_scope};
 use folkmoot_base::stats::{Kind, mean};
-use folkmoot_model::metrics::{Column, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{Column, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::failures::LOCK_METRICS;
+use folkmoot_runs::variants::Sample;
 
 /// Returns the metrics that decide what earns credit, and the month in which the money runs out.
 /// Every comparison measures them.

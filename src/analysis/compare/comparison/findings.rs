@@ -1,13 +1,13 @@
 //! Turns the contrasts of a comparison into findings.
 
 use super::Comparison;
-use crate::comparison::Criterion;
-use crate::comparison::finding::{AUDIT_FEES, Finding, Findings, Role, loss_metric};
-use crate::comparison::metrics::DELIVERY_DELAY;
-use crate::comparison::significance::SignificanceTest;
-use crate::power_balance::differ_in_time_to_retract;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::Scenario;
+use crate::compare::Criterion;
+use crate::compare::finding::{AUDIT_FEES, Finding, Findings, Role, loss_metric};
+use crate::compare::metrics::DELIVERY_DELAY;
+use crate::compare::significance::SignificanceTest;
+use crate::power::differ_in_time_to_retract;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::Scenario;
 
 /// The ids of the metrics that count members who leave.
 const DEPARTURES: [&str; 2] = [id::EXITS, id::FUNDERS_LEFT_SHARE];

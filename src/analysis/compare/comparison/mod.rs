@@ -19,24 +19,24 @@ mod findings;
 mod robustness;
 
 pub use super::LEVEL;
-pub use crate::runs::fates::{Fates, ProposalOutcome, StageResult};
 pub use changed_outcomes::{Change, Changes, Example};
 pub use contrasts::{contrasts, differences};
-pub(crate) use contrasts::{differences_table, read_differences};
+pub use contrasts::{differences_table, read_differences};
 pub(crate) use credit::evidence_metrics;
+pub use folkmoot_runs::fates::{Fates, ProposalOutcome, StageResult};
 pub use robustness::RangeCheck;
 
 use super::NoCredit;
 use super::power_balance::balance_of;
 use super::robustness::{Coverage, FirstQuestion, Robustness};
-use crate::error::Error;
-use crate::power_balance::Rights;
-use crate::power_balance::authority_text::Authority;
-use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
-use crate::runs::{Pool, Run, Status, Worker, in_order};
+use crate::power::Rights;
+use crate::power::authority_text::Authority;
 use folkmoot_base::stats::{self, Paired, Summary};
-use folkmoot_model::metrics::{Column, Columns, PowerBalance, id, is_formal_power};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{Column, Columns, PowerBalance, id, is_formal_power};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
+use folkmoot_runs::{Pool, Run, Status, Worker, in_order};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
@@ -56,7 +56,7 @@ pub struct CompareRequest<'a> {
 impl CompareRequest<'_> {
     /// Returns the ids of the values in a [`PairedReplicate`]: the metrics, those that decide what
     /// earns credit, and those of each balance of power if formal power is compared.
-    pub(crate) fn kept_metrics(&self) -> Vec<String> {
+    pub fn kept_metrics(&self) -> Vec<String> {
         let balances =
             self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
         let further: BTreeSet<String> = balances
@@ -196,7 +196,7 @@ impl Comparison {
 
     /// Assembles the results of [`compare_columns`] for two rule sets; what only whole runs can
     /// tell stays empty.
-    pub(crate) fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
+    pub fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
         let (standings, family): (Vec<Scores>, Vec<Option<Paired>>) = metrics.into_iter().unzip();
         let contrast = |(metric, (paired, p_holm))| Contrast {
             metric,
@@ -222,7 +222,7 @@ impl Comparison {
 }
 
 /// Compares one metric under two rule sets, given its values by replicate; NaN stands for no value.
-pub(crate) fn compare_columns(metric: &Column, columns: [&[f64]; 2]) -> (Scores, Option<Paired>) {
+pub fn compare_columns(metric: &Column, columns: [&[f64]; 2]) -> (Scores, Option<Paired>) {
     let run = |value: &f64| (Status::Ok, vec![Some(*value).filter(|value| !value.is_nan())]);
     let samples = columns.map(|values| Sample {
         metrics: vec![metric.id.clone()],

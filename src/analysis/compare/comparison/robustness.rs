@@ -1,14 +1,12 @@
 //! Gives each difference of a comparison its verdict across the plausible assumptions.
 
 use super::{CompareRequest, Comparison};
-use crate::comparison::robustness::{
-    Batch, Checker, SampleSize, StatedDifference, Threshold, Worlds,
-};
-use crate::comparison::significance::SignificanceTest;
-use crate::runs::variants::{Evaluator, Halt};
+use crate::compare::robustness::{Batch, Checker, SampleSize, StatedDifference, Threshold, Worlds};
+use crate::compare::significance::SignificanceTest;
 use folkmoot_base::stats::mean;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::{Evaluator, Halt};
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 

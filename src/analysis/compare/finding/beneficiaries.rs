@@ -2,9 +2,9 @@
 
 use super::{Finding, Findings};
 use folkmoot_base::format::whole_percent;
-use folkmoot_model::metrics::benefit_id;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::blocs::describe_groups;
+use folkmoot_engine::metrics::benefit_id;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::blocs::describe_groups;
 
 /// Returns the ids of the benefit of each group that all of these scenarios have.
 pub fn benefit_metrics(scenarios: &[&Scenario]) -> Vec<String> {

@@ -1,10 +1,10 @@
 //! The findings on two rule sets, in the order of what is at stake.
 
 use super::{Finding, Remark, Role, STANDSTILL};
-use crate::comparison::robustness::{FirstQuestion, Verdict};
+use crate::compare::robustness::{FirstQuestion, Verdict};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
 
 /// The loss of useful work, in thresholds, above which a finding is ranked before any gain. It
 /// equals a fifth of the work.
@@ -115,7 +115,7 @@ impl Findings {
 mod tests {
     use super::*;
     use folkmoot_base::stats::paired;
-    use folkmoot_model::scenario::{PRESETS, Scenario};
+    use folkmoot_engine::scenario::{PRESETS, Scenario};
 
     const WAIT: &str = id::REQUEST_WAIT_DAYS;
     const WORK: &str = "followed_value_per_month";

@@ -11,25 +11,25 @@ mod list;
 mod remark;
 mod words;
 
-use crate::power_balance::authority_text::MeanOf;
-use crate::quantity::STANDSTILL;
-pub use crate::quantity::{
+use crate::power::authority_text::MeanOf;
+pub use beneficiaries::benefit_metrics;
+use folkmoot_base::units::share_of;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::metrics::report_scope::{RowSum, ScopeMetric};
+use folkmoot_runs::quantity::STANDSTILL;
+pub use folkmoot_runs::quantity::{
     Quantity, Role, Scale, Theme, attack_clause, attack_notice, headline_metrics, loss_metric,
     quoted, scope_metrics,
 };
-pub use beneficiaries::benefit_metrics;
-use folkmoot_base::units::share_of;
-use folkmoot_model::metrics::id;
-use folkmoot_model::metrics::report_scope::{RowSum, ScopeMetric};
 pub use list::Findings;
 pub use remark::Remark;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
-use crate::comparison::robustness::{Robustness, Threshold, Verdict};
-use crate::comparison::{LEVEL, NoCredit, bounds};
+use crate::compare::robustness::{Robustness, Threshold, Verdict};
+use crate::compare::{LEVEL, NoCredit, bounds};
 use folkmoot_base::stats::{Interval, Paired};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// The id of the metric for the cost of audits.
 pub const AUDIT_FEES: &str = id::CONTROL_COST;

@@ -1,7 +1,7 @@
 //! The five wordings of a verdict, which every screen and page uses.
 
 use super::{Finding, Scale};
-use crate::comparison::robustness::Verdict;
+use crate::compare::robustness::Verdict;
 use serde::Serialize;
 
 /// What a report says of a difference between two rule sets.

@@ -1,7 +1,7 @@
 //! Findings in words.
 
 use super::{Finding, Scale, Theme};
-use crate::comparison::bounds;
+use crate::compare::bounds;
 use folkmoot_base::format;
 
 /// The most digits that are added so that two levels read differently.

@@ -3,15 +3,15 @@
 use super::questions::{is_known, key_of, question_of, with_owner};
 use super::ranges::{AMPLIFIERS, Spread, default_range};
 use super::span::{Number, Position, Scale, Span, magnitude_of};
-use crate::comparison::questions::{SHARE, can_matter, matches_pattern};
-use crate::error::Error;
-use crate::facts::countable_keys;
-use crate::runs::variants::Variant;
+use crate::compare::questions::{SHARE, can_matter, matches_pattern};
+use crate::fit::countable_keys;
 use crate::stated_ranges::{Dimension, Override, is_below};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::math::ln;
 use folkmoot_base::units::Ticks;
-use folkmoot_model::scenario::{Parameter, Problems, Scenario, did_you_mean};
+use folkmoot_engine::scenario::{Parameter, Problems, Scenario, did_you_mean};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::variants::Variant;
 use std::collections::BTreeMap;
 
 /// In a group up to this size, all members may be insiders.

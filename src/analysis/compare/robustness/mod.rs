@@ -29,21 +29,21 @@ mod span;
 mod tipping_points;
 mod verdict;
 
-pub(crate) use crate::quantity::Threshold;
 pub(crate) use crate::stated_ranges::is_below;
 pub use assumptions::{ListedRange, Ranges};
+pub(crate) use folkmoot_runs::quantity::Threshold;
 pub use verdict::{Cause, FirstQuestion, Robustness, SecondHalf, Verdict};
 
-use crate::comparison::LEVEL;
-use crate::facts::{Counter, KnownFacts};
-use crate::plan::cube::{Source, latin_hypercube};
-use crate::runs::variants::{Halt, Sample};
-use crate::runs::{Pool, in_order};
+use crate::compare::LEVEL;
+use crate::fit::{Counter, KnownFacts};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
 use folkmoot_base::stats::{Kind, Paired};
+use folkmoot_runs::plan::cube::{Source, latin_hypercube};
+use folkmoot_runs::variants::{Halt, Sample};
+use folkmoot_runs::{Pool, in_order};
 
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_engine::scenario::{Problems, Scenario};
 use span::Position;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;

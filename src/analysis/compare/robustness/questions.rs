@@ -3,11 +3,11 @@
 //! The brief's questions serve, except for those below. In these, `{who}` makes each group or body
 //! an assumption of its own, because rule sets differ in who decides; all cells count as one group.
 
-use crate::comparison::questions::{
+use crate::compare::questions::{
     KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, RATES, SHARE, matches_pattern, member,
 };
 use folkmoot_base::text::is_plural;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 #[rustfmt::skip]
 const REFINED: &[Question] = &[

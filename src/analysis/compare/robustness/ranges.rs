@@ -1,6 +1,6 @@
 //! The plausible range of every assumption, with its reason. The ranges are assumed too.
 
-use crate::comparison::questions::matches_pattern;
+use crate::compare::questions::matches_pattern;
 
 /// How far a number may lie from its stated value.
 #[derive(Clone, Copy, Debug, PartialEq)]

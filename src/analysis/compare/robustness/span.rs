@@ -4,7 +4,7 @@ use crate::stated_ranges::{Dimension, magnitude};
 use folkmoot_base::format;
 use folkmoot_base::math::{exp, ln};
 use folkmoot_base::written::Length;
-use folkmoot_model::scenario::Parameter;
+use folkmoot_engine::scenario::Parameter;
 
 /// Returns a parameter's value as a plain number, share, days or rate per day, with that dimension.
 pub(super) fn magnitude_of(parameter: &Parameter) -> Option<(f64, Dimension)> {

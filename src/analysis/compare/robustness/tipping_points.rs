@@ -5,7 +5,7 @@ use super::assumptions::Assumption;
 use super::span::Position;
 use super::verdict::Gap;
 use super::{Batch, Cause, Checker, MAX_CAUSES, Robustness, StatedDifference, Verdict, Worlds};
-use crate::runs::variants::{Halt, Variant};
+use folkmoot_runs::variants::{Halt, Variant};
 
 /// Runs of each rule set at each value that is tried.
 const RUNS_PER_STEP: u64 = 64;

@@ -2,12 +2,14 @@
 //! the voting power by seat, for each rule set.
 
 use super::{Authority, RowFigures, Segment};
-use crate::error::Error;
-use crate::folder::columns::{OF_AUTHORITY, OF_VOTING_POWER};
-use crate::folder::{AUTHORITY, Folder, VOTING_POWER, cell, column_names, csv_table, table};
 use csv::StringRecord;
 use folkmoot_base::text::unguarded;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::columns::{OF_AUTHORITY, OF_VOTING_POWER};
+use folkmoot_runs::folder::{
+    AUTHORITY, Folder, VOTING_POWER, cell, column_names, csv_table, table,
+};
 
 /// The index of the first column of figures in `authority.csv`.
 const FIRST_FIGURE: usize = 6;
@@ -67,7 +69,7 @@ impl Authority {
 
     /// Reads the table of one scenario from a results folder. The table has no figures if the
     /// folder lacks either CSV file, as older folders do.
-    pub(crate) fn read(folder: &Folder, scenario: &Scenario) -> Result<Authority, Error> {
+    pub fn read(folder: &Folder, scenario: &Scenario) -> Result<Authority, Error> {
         let mut authority = Authority::of_rules(&[scenario]);
         let [rows, say] = [AUTHORITY, VOTING_POWER].map(|name| folder.path().join(name));
         if !rows.is_file() || !say.is_file() {

@@ -2,17 +2,17 @@
 //! voting power by seat.
 
 mod files;
-pub(crate) mod honest_runs;
+pub mod honest_runs;
 mod voting_power;
 
 pub(crate) use voting_power::others_of;
 pub use voting_power::{Bar, Segment};
 
 use folkmoot_base::units::share_of;
-use folkmoot_model::metrics::CountedPeriod;
-use folkmoot_model::metrics::report_scope::{ReportScope, RowSum, ScopeMetric};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, Row};
+use folkmoot_engine::metrics::CountedPeriod;
+use folkmoot_engine::metrics::report_scope::{ReportScope, RowSum, ScopeMetric};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::{AuthorityTable, Row};
 use serde::Serialize;
 
 const DAYS_PER_YEAR: f64 = 365.0;
@@ -162,7 +162,7 @@ impl RowFigures {
     }
 
     /// Returns the wait in days, if reports show it.
-    pub(crate) fn shown_wait(&self) -> Option<f64> {
+    pub fn shown_wait(&self) -> Option<f64> {
         if self.has_enough_requests() { self.wait_days } else { None }
     }
 

@@ -3,11 +3,11 @@
 
 use super::MeanOf;
 use folkmoot_base::text::is_plural;
-use folkmoot_model::metrics::report_scope::{
+use folkmoot_engine::metrics::report_scope::{
     PartMeasure, ReportScope, ScopeMetric, ScopeSeat, SeatPart,
 };
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::seat_name;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::seat_name;
 use serde::Serialize;
 
 /// The least share for which a segment is shown. Smaller shares disappear in whole percentages.

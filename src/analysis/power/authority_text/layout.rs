@@ -1,12 +1,12 @@
 //! Chooses the rows of the table that fit a screen or a page, and words their figures.
 
 use super::{Authority, RowFigures, side_name};
-use crate::power_balance::authority::MIN_NOTABLE_FAILURES;
-use crate::quantity::criterion::Criterion;
-use crate::quantity::rounded;
+use crate::power::authority::MIN_NOTABLE_FAILURES;
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{count, counted};
-use folkmoot_model::story::authority::{BodyLine, Cell};
+use folkmoot_explain::authority::{BodyLine, Cell};
+use folkmoot_runs::quantity::criterion::Criterion;
+use folkmoot_runs::quantity::rounded;
 use serde::Serialize;
 
 pub(crate) const DASH: &str = "\u{2013}";

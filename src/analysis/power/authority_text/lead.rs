@@ -2,10 +2,10 @@
 //! approves.
 
 use super::{Authority, side_name};
-use crate::quantity::criterion::Criterion;
-use crate::quantity::rounded;
 use folkmoot_base::format::with_noun;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::criterion::Criterion;
+use folkmoot_runs::quantity::rounded;
 
 impl Authority {
     /// Says for each changed row how its wait differs from that under the first rule set. Skips a

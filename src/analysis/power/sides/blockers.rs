@@ -7,12 +7,12 @@ use super::lone_member::TableRow;
 use super::seats::groups_of;
 use super::shown::is_stop_share_settled;
 use super::side::{Side, SideRole, versions};
-use crate::power_balance::row_games::{Blocking, RowGames};
+use crate::power::row_games::{Blocking, RowGames};
 use folkmoot_base::format::{count, distinct};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::control::by_body::payment_per_member;
-use folkmoot_model::control::step_seats::StageSeats;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::control::by_body::payment_per_member;
+use folkmoot_engine::control::step_seats::StageSeats;
+use folkmoot_engine::scenario::Scenario;
 use std::collections::BTreeMap;
 
 /// The most rows of a table that are tried in one step, the heaviest first. A lighter row can block

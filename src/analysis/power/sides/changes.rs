@@ -4,13 +4,13 @@ use super::add;
 use super::blockers::Blockers;
 use super::seats::{groups_of, spends};
 use super::side::{Side, SideRole};
-use crate::power_balance::largest_funder::LargestFunder;
-use folkmoot_model::control::step_seats::seeded;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::row_way::RowWay;
-use folkmoot_model::story::authority::seating::Seating;
-use folkmoot_model::story::authority::{AuthorityTable, Row};
+use crate::power::largest_funder::LargestFunder;
+use folkmoot_engine::control::step_seats::seeded;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::row_way::RowWay;
+use folkmoot_explain::authority::seating::Seating;
+use folkmoot_explain::authority::{AuthorityTable, Row};
 use std::collections::BTreeSet;
 
 /// A changed row that pays or refills, under each rule set that has it.

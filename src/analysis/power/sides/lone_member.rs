@@ -1,7 +1,7 @@
 //! Finds the member who acts alone for a group, under each rule set.
 
 use folkmoot_base::units::PartyId;
-use folkmoot_model::scenario::Group;
+use folkmoot_engine::scenario::Group;
 
 /// One row of a table of members.
 #[derive(Clone, Debug, PartialEq)]
@@ -13,7 +13,7 @@ pub(crate) struct TableRow {
 }
 
 impl TableRow {
-    pub(in crate::power_balance) fn of(group: &Group, place: usize) -> TableRow {
+    pub(in crate::power) fn of(group: &Group, place: usize) -> TableRow {
         let name = group.members.get(place).map(|row| &row.name);
         let n_namesakes = group.members.iter().filter(|row| Some(&row.name) == name).count();
         let name = name.filter(|name| !name.is_empty() && n_namesakes == 1);
@@ -29,13 +29,13 @@ impl TableRow {
         (place < group.count as usize).then_some(place)
     }
 
-    pub(in crate::power_balance) fn member_in(&self, group: &Group) -> Option<PartyId> {
+    pub(in crate::power) fn member_in(&self, group: &Group) -> Option<PartyId> {
         Some(PartyId::at(group.first.idx() + self.place_in(group)?))
     }
 }
 
 /// Returns the row of a table that pledges more than any of the others; `None` without one.
-pub(in crate::power_balance) fn largest_row(group: &Group) -> Option<TableRow> {
+pub(in crate::power) fn largest_row(group: &Group) -> Option<TableRow> {
     let (usual, _) = group.pledge.moments();
     let pledges: Vec<f64> = group.members.iter().map(|it| it.pledge.unwrap_or(usual)).collect();
 

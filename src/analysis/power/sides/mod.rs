@@ -30,7 +30,7 @@ pub(crate) use shown::{is_stop_share_settled, must_approve_everything};
 pub(super) use side::StaffPart;
 pub use side::{Side, SideRole};
 
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 impl Side {
     /// Returns the sides of one rule set, or of a comparison. A group is on a side if it is under

@@ -3,7 +3,7 @@
 use super::seats::deciding_body_ids;
 use super::side::{Side, SideRole, are_same, names_where, versions};
 use folkmoot_base::format::{distinct, list};
-use folkmoot_model::scenario::{Body, Scenario};
+use folkmoot_engine::scenario::{Body, Scenario};
 
 /// The most groups or bodies that the name of a side lists.
 const MAX_LISTED_NAMES: usize = 3;
@@ -136,7 +136,7 @@ pub(super) fn make_unique(sides: &mut [Side], sets: &[&Scenario]) {
 }
 
 /// Returns the display name of a group, from the first rule set that has the group.
-pub(in crate::power_balance) fn group_name(sets: &[&Scenario], key: &str) -> String {
+pub(in crate::power) fn group_name(sets: &[&Scenario], key: &str) -> String {
     let name = |set: &&Scenario| Some(set.people(set.groups.iter().position(|it| it.name == key)?));
     sets.iter().find_map(name).unwrap_or_default()
 }

@@ -2,10 +2,10 @@
 
 use super::lone_member::{TableRow, largest_row, lone_member};
 use super::side::{Side, SideRole, versions};
-use crate::power_balance::authority::others_of;
+use crate::power::authority::others_of;
 use folkmoot_base::format::distinct;
-use folkmoot_model::metrics::one_member_of;
-use folkmoot_model::scenario::{Followers, Scenario};
+use folkmoot_engine::metrics::one_member_of;
+use folkmoot_engine::scenario::{Followers, Scenario};
 
 impl Side {
     /// Returns the side of the member who stands for a group: see [`lone_member`]. A row that

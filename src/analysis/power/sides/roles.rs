@@ -4,11 +4,11 @@
 use super::names::filled_body;
 use super::seats::{objecting_groups, seated_groups};
 use super::side::{Side, SideRole, names_where};
-use crate::power_balance::largest_funder::LargestFunder;
+use crate::power::largest_funder::LargestFunder;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_model::control::by_body::funding_groups;
-use folkmoot_model::scenario::{Group, Scenario};
+use folkmoot_engine::control::by_body::funding_groups;
+use folkmoot_engine::scenario::{Group, Scenario};
 
 impl Side {
     /// Returns the side with a unique role, which may have no groups. Its staff include the

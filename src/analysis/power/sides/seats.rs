@@ -5,8 +5,8 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route::{self, Decider, Judge};
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, GroupId};
-use folkmoot_model::control::bands;
-use folkmoot_model::scenario::{Pays, Scenario, Source};
+use folkmoot_engine::control::bands;
+use folkmoot_engine::scenario::{Pays, Scenario, Source};
 
 /// A body on the route of any spending.
 struct DecidingBody {
@@ -84,9 +84,7 @@ pub(super) fn may_anybody_object(scenario: &Scenario) -> bool {
     deciding_bodies(scenario).iter().any(|body| body.may_object)
 }
 
-pub(in crate::power_balance) fn deciding_body_ids(
-    scenario: &Scenario,
-) -> impl Iterator<Item = BodyId> {
+pub(in crate::power) fn deciding_body_ids(scenario: &Scenario) -> impl Iterator<Item = BodyId> {
     deciding_bodies(scenario).into_iter().map(|body| body.id)
 }
 

@@ -6,8 +6,8 @@ use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{self, Ending, Route, Step};
 use folkmoot_base::rules::{self, Asks, Facts, Stage, Verdict};
 use folkmoot_base::units::{Money, Ticks, Weight};
-use folkmoot_model::control::bands;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::control::bands;
+use folkmoot_engine::scenario::Scenario;
 
 /// Marks what a report on these rule sets shows of each side.
 pub(super) fn mark(sides: &mut [Side], sets: &[&Scenario]) {

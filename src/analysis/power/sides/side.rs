@@ -3,11 +3,11 @@
 use super::lone_member::{TableRow, lone_member};
 use super::names::{name_by_elected_bodies, name_of};
 use super::parts::id_of_row;
-use crate::power_balance::largest_funder::payment_of;
+use crate::power::largest_funder::payment_of;
 use folkmoot_base::units::{GroupId, PartyId};
-use folkmoot_model::control::by_body::money_by_group;
-use folkmoot_model::scenario::{Followers, Group, Scenario};
-use folkmoot_model::story::words::has_proper_name;
+use folkmoot_engine::control::by_body::money_by_group;
+use folkmoot_engine::scenario::{Followers, Group, Scenario};
+use folkmoot_explain::words::has_proper_name;
 use serde::Serialize;
 
 /// The part that a side plays in a dispute.

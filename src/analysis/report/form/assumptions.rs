@@ -2,14 +2,14 @@
 
 use super::results::Results;
 use super::{FormSection, RECORDS};
-use crate::comparison::alerts::describe_suppositions;
-use crate::power_balance::watched_rows::steps_in_scope;
-use crate::power_balance::{TakingPart, differ_in_time_to_retract};
+use crate::compare::alerts::describe_suppositions;
+use crate::power::watched_rows::steps_in_scope;
+use crate::power::{TakingPart, differ_in_time_to_retract};
 use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
-use folkmoot_model::control::by_body::funding_groups;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::control::by_body::funding_groups;
+use folkmoot_engine::scenario::Scenario;
 
 /// The index of the note on the simulated habits. That note is empty until they have been counted.
 const PLACE_OF_RECORDS: usize = 1;

@@ -3,16 +3,16 @@
 
 use super::results::Results;
 use super::{FormCell, FormLine, FormSection, Subject};
-use crate::comparison::finding::{Quantity, attack_clause, loss_metric};
-use crate::power_balance::{Side, SideFigures, SidePower, SideRole, describe_time_to_decide};
-use crate::quantity::duration_words;
+use crate::compare::finding::{Quantity, attack_clause, loss_metric};
+use crate::power::{Side, SideFigures, SidePower, SideRole, describe_time_to_decide};
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::GroupId;
-use folkmoot_model::attack::Role;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::duration_words;
+use folkmoot_scenario_file::attack::Role;
 
 /// The least difference in a share that marks a line as differing. Staged disputes have few runs,
 /// so smaller differences are noise.

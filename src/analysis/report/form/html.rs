@@ -6,7 +6,7 @@ use folkmoot_base::format::with_unbroken_numbers;
 use folkmoot_base::text::visible_lines;
 
 /// The style sheet of the markup. A page sets the size of the type on `.form`.
-pub const STYLE: &str = include_str!("../templates/form.css");
+pub const STYLE: &str = include_str!("../../templates/form.css");
 
 #[derive(Template)]
 #[template(path = "form.html")]

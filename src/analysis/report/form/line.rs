@@ -3,9 +3,9 @@
 use super::Grid;
 use super::verdict::FormVerdict;
 use crate::grid::Subject;
-use crate::power_balance::standing::Standing;
+use crate::power::standing::Standing;
 use folkmoot_base::units::Money;
-use folkmoot_model::story::authority::Row;
+use folkmoot_explain::authority::Row;
 use serde::Serialize;
 
 /// The lines and notes under one title.

@@ -43,19 +43,19 @@ mod verdict;
 mod workload;
 
 pub use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
-pub use crate::power_balance::standing::Standing;
+pub use crate::power::standing::Standing;
 pub use event::SimulatedForm;
 pub use html::STYLE;
 pub use line::{Clause, FormCell, FormLine, FormSection};
 pub use verdict::FormVerdict;
 
-use crate::comparison::finding::Remark;
-use crate::comparison::view::ComparedRuleSets;
-use crate::power_balance::Rights;
-use crate::power_balance::authority::side_name;
+use crate::compare::finding::Remark;
+use crate::compare::view::ComparedRuleSets;
+use crate::power::Rights;
+use crate::power::authority::side_name;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
 use grids::steps::RowResults;
 use results::Results;
 use serde::Serialize;

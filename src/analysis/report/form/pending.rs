@@ -1,11 +1,11 @@
 //! A form whose simulations are still running. It has all its lines, so a page can reserve them.
 
 use super::{ComparisonForm, FormCell};
-use crate::comparison::compare::Comparison;
-use crate::comparison::finding::Remark;
-use crate::comparison::view::{ComparedRuleSets, SignificanceTest};
-use crate::power_balance::Rights;
-use folkmoot_model::scenario::Scenario;
+use crate::compare::comparison::Comparison;
+use crate::compare::finding::Remark;
+use crate::compare::view::{ComparedRuleSets, SignificanceTest};
+use crate::power::Rights;
+use folkmoot_engine::scenario::Scenario;
 
 pub(super) const PENDING: &str = "\u{2026}";
 
@@ -51,7 +51,7 @@ impl ComparisonForm {
 
     /// Returns the heading of each column, in quotation marks.
     pub(crate) fn sides(&self) -> Vec<String> {
-        self.columns.iter().map(|column| crate::quantity::quoted(&column.side)).collect()
+        self.columns.iter().map(|column| folkmoot_runs::quantity::quoted(&column.side)).collect()
     }
 
     fn simulated_cells(&mut self) -> impl Iterator<Item = &mut FormCell> {

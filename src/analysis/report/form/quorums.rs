@@ -2,15 +2,15 @@
 
 use super::results::{Results, mark_differences};
 use super::{FormCell, FormLine, Subject};
-use crate::power_balance::describe_taking_part_in;
-use crate::power_balance::watched_rows::{
+use crate::power::describe_taking_part_in;
+use crate::power::watched_rows::{
     WatchedRows, bodies_with_changed_period, has_quorum, steps_in_scope,
 };
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::rules::Next;
 use folkmoot_base::text::{capital, verb_ending_after};
-use folkmoot_model::metrics::id::MISSED_QUORUM_SHARE;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::id::MISSED_QUORUM_SHARE;
+use folkmoot_engine::scenario::Scenario;
 
 /// Returns a line for the meetings and for the written votes of each body that needs a quorum.
 pub(super) fn lines(results: &Results) -> Vec<FormLine> {

@@ -1,16 +1,16 @@
 //! Turns the findings of paired runs into the cells of a form.
 
 use super::{FormCell, FormLine, FormVerdict, Subject};
-use crate::comparison::compare::Comparison;
-use crate::comparison::finding::{Finding, Findings, Quantity, attack_clause};
-use crate::comparison::view::ComparedRuleSets;
-use crate::power_balance::Rights;
-use crate::power_balance::authority::Authority;
-use crate::power_balance::watched_rows::WatchedRows;
-use crate::quantity::STANDSTILL;
+use crate::compare::comparison::Comparison;
+use crate::compare::finding::{Finding, Findings, Quantity, attack_clause};
+use crate::compare::view::ComparedRuleSets;
+use crate::power::Rights;
+use crate::power::authority::Authority;
+use crate::power::watched_rows::WatchedRows;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::units::BodyId;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::STANDSTILL;
 
 /// The least difference in a watched share that counts. Smaller ones can be noise.
 const MIN_WATCHED_DIFFERENCE: f64 = 0.05;

@@ -3,18 +3,18 @@
 use super::results::Results;
 use super::workload::describe_workload;
 use super::{ASSUMED, FormCell, FormLine, FormSection, Subject, USEFUL_WORK, quorums};
-use crate::comparison::Criterion;
-use crate::comparison::finding::{Quantity, Remark, Scale};
-use crate::power_balance::authority_text::DASH;
-use crate::power_balance::watched_rows::{WatchedRows, do_teams_means_differ};
-use crate::quantity::failures::describe_locks;
-use crate::quantity::{STANDSTILL, duration_words};
+use crate::compare::Criterion;
+use crate::compare::finding::{Quantity, Remark, Scale};
+use crate::power::authority_text::DASH;
+use crate::power::watched_rows::{WatchedRows, do_teams_means_differ};
 use folkmoot_base::format::count_of;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::Cell;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::Cell;
+use folkmoot_runs::quantity::failures::describe_locks;
+use folkmoot_runs::quantity::{STANDSTILL, duration_words};
 
 pub(super) fn section(results: &Results) -> FormSection {
     let mut lines = waits(results);

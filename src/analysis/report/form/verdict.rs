@@ -1,6 +1,6 @@
 //! The verdict beside a simulated figure.
 
-use crate::comparison::finding::{Finding, Remark};
+use crate::compare::finding::{Finding, Remark};
 use serde::Serialize;
 
 /// How a figure differs from that of the first rule set.

@@ -1,12 +1,12 @@
 //! How many requests some rows of who decides what have in the runs, and how long they wait.
 
 use super::Subject;
-use crate::power_balance::authority::{Authority, MIN_REQUESTS};
-use crate::power_balance::authority_text::count_in_words;
+use crate::power::authority::{Authority, MIN_REQUESTS};
+use crate::power::authority_text::count_in_words;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::units::{Money, share_of};
-use folkmoot_model::scenario::{Pays, Scenario};
-use folkmoot_model::story::authority::Row;
+use folkmoot_engine::scenario::{Pays, Scenario};
+use folkmoot_explain::authority::Row;
 
 #[derive(Clone, Copy)]
 pub(super) struct Workload {

@@ -1,11 +1,11 @@
 //! The attacks that a candidate faces: the scenario's own, and weekly requests at each of its cost
 //! limits, because a change can open a loophole that the scenario's plan does not use.
 
-use crate::runs::variants::Variant;
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::units::Money;
-use folkmoot_model::attack::{Move, Role};
-use folkmoot_model::scenario::{Kind, NONE, Scenario};
+use folkmoot_engine::scenario::{Kind, NONE, Scenario};
+use folkmoot_runs::variants::Variant;
+use folkmoot_scenario_file::attack::{Move, Role};
 
 /// The share that is stolen of a request at a cost limit, unless the plan has a steady theft of its
 /// own.

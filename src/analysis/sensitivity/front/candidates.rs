@@ -1,9 +1,9 @@
 //! The rule sets that the search tries, and which of them no other beats.
 
 use crate::amendments::{Amendment, deep_cuts, single_changes};
-use crate::comparison::robustness::is_below;
+use crate::compare::robustness::is_below;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{Length, Scenario};
+use folkmoot_engine::scenario::{Length, Scenario};
 
 /// A rule set that the search has measured, with its gains over the present rules.
 pub(super) struct Candidate {

@@ -15,20 +15,20 @@ mod screening;
 pub mod words;
 
 use crate::amendments::Amendment;
-use crate::comparison::robustness::{
+use crate::compare::robustness::{
     Batch, Checker, Coverage, Ranges, Robustness, SampleSize, StatedDifference, Threshold, Verdict,
     is_below,
 };
-use crate::comparison::{Criterion, LEVEL};
-use crate::error::refusal;
-use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
+use crate::compare::{Criterion, LEVEL};
 use attacks::{Attack, attacks};
 use candidates::{Candidate, front};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Paired, Summary, mean};
+use folkmoot_runs::error::refusal;
+use folkmoot_runs::variants::{Evaluator, Halt, Sample, Variant};
 
-use folkmoot_model::metrics::{Column, Columns, NET_LOSS, PowerBalance, id};
-use folkmoot_model::scenario::{NONE, Scenario, knobs};
+use folkmoot_engine::metrics::{Column, Columns, NET_LOSS, PowerBalance, id};
+use folkmoot_engine::scenario::{NONE, Scenario, knobs};
 use screening::{MAX_CANDIDATES, Screening};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -171,7 +171,7 @@ impl Measurement {
             sample.runs.iter_mut().zip(ranked.iter().take(1).flat_map(|(_, it)| &it.runs))
         {
             own.1[0] = lost[0];
-            own.0 = if own.0 == crate::runs::Status::Ok { *status } else { own.0 };
+            own.0 = if own.0 == folkmoot_runs::Status::Ok { *status } else { own.0 };
         }
         Ok(Measurement { sample, attacks: ranked.into_iter().map(|(attack, _)| attack).collect() })
     }
@@ -363,6 +363,6 @@ fn judge(
     };
     Ok((
         sets.iter().enumerate().map(finalist).collect(),
-        worlds.as_ref().map(crate::comparison::robustness::Worlds::coverage),
+        worlds.as_ref().map(crate::compare::robustness::Worlds::coverage),
     ))
 }

@@ -3,13 +3,13 @@
 use super::candidates::{Candidate, front, open_changes};
 use super::{FrontRequest, Measurement, OPEN, threshold_of};
 use crate::amendments::Amendment;
-use crate::runs::variants::{Halt, Sample, Variant};
-use crate::runs::{Pool, in_order};
 use crate::stress::Rings;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::mean;
-use folkmoot_model::metrics::Column;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::Column;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::{Halt, Sample, Variant};
+use folkmoot_runs::{Pool, in_order};
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 

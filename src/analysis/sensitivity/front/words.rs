@@ -1,11 +1,11 @@
 //! The rule sets of a front in figures and words.
 
 use super::{Finalist, Front, FrontRequest, HOURS, LONG_WAIT};
-use crate::comparison::finding::{Finding, Findings, Quantity};
-use crate::comparison::robustness::Robustness;
+use crate::compare::finding::{Finding, Findings, Quantity};
+use crate::compare::robustness::Robustness;
 use folkmoot_base::format;
 use folkmoot_base::stats::Paired;
-use folkmoot_model::metrics::{Column, NET_LOSS, id};
+use folkmoot_engine::metrics::{Column, NET_LOSS, id};
 
 /// Returns the mean of a metric under a rule set.
 pub fn mean(set: &Finalist, id: &str) -> Option<f64> {

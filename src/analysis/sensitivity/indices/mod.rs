@@ -13,19 +13,19 @@ mod sweep_tables;
 
 pub use sweep_tables::SweepTables;
 
-use crate::error::{Error, refusal};
-use crate::plan::{
-    AxisHead, DesignKind, EXPERIMENT, Group, Plan, Provenance, REPORTED, short, two_words,
-};
-use crate::tables::Measure as Column;
 use folkmoot_base::random::{Key, RandomSource};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::mean;
 use folkmoot_base::stats::sensitivity::{
     self as stats, BLOCKS, Cell, Estimate, Input, Luck, Measure, ROWS, WALKS,
 };
-use folkmoot_model::metrics::{Unit, dispute_metric_hint};
-use folkmoot_model::scenario::{did_you_mean, number};
+use folkmoot_engine::metrics::{Unit, dispute_metric_hint};
+use folkmoot_engine::scenario::{did_you_mean, number};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::plan::{
+    AxisHead, DesignKind, EXPERIMENT, Group, Plan, Provenance, REPORTED, short, two_words,
+};
+use folkmoot_runs::tables::Measure as Column;
 use std::collections::BTreeSet;
 use std::path::Path;
 

@@ -1,8 +1,8 @@
 //! Loads a finished Folkmoot sweep's tables and manifest.
 
-use crate::error::{Error, refusal};
-use crate::folder::{Manifest, State};
-use crate::tables::Tables;
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{Manifest, State};
+use folkmoot_runs::tables::Tables;
 use std::path::{Path, PathBuf};
 
 /// The manifest, tables and design of a finished sweep.

@@ -12,12 +12,12 @@ mod perturbations;
 
 pub use perturbations::{Direction, moved_together};
 
-use crate::runs::Pool;
-use crate::runs::variants::{Evaluator, Halt, Sample, holm_adjusted};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{self, Kind, Paired};
-use folkmoot_model::metrics::{Column, Columns};
-use folkmoot_model::scenario::{Parameter, Scenario};
+use folkmoot_engine::metrics::{Column, Columns};
+use folkmoot_engine::scenario::{Parameter, Scenario};
+use folkmoot_runs::Pool;
+use folkmoot_runs::variants::{Evaluator, Halt, Sample, holm_adjusted};
 use perturbations::{Perturbation, perturbations};
 use std::sync::atomic::AtomicBool;
 

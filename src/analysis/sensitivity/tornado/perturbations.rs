@@ -1,8 +1,8 @@
 //! A parameter's range in a tornado analysis: its plausible range if it has one, else half to
 //! double, or as near as the scenario allows.
 
-use crate::runs::variants::Variant;
-use folkmoot_model::scenario::{Parameter, Scenario};
+use folkmoot_engine::scenario::{Parameter, Scenario};
+use folkmoot_runs::variants::Variant;
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 
 /// The direction in which a tornado analysis moves a parameter.
@@ -108,7 +108,7 @@ fn scaled_candidates(parameter: &Parameter, factor: f64) -> [f64; 3] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::scenario::PRESETS;
+    use folkmoot_engine::scenario::PRESETS;
 
     #[test]
     fn numbers_are_moved_as_far_as_the_scenario_allows() {

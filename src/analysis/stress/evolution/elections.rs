@@ -9,12 +9,12 @@ use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::units::{GroupId, Ticks, Weight};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{
+use folkmoot_engine::scenario::{Body, Scenario};
+use folkmoot_engine::world::World;
+use folkmoot_scenario_file::attack::{
     Chamber, Move, Pick, Role, borrow_weight::BorrowWeight, buy_weight::BuyWeight,
     recruit::Recruit, sybil::Sybil,
 };
-use folkmoot_model::scenario::{Body, Scenario};
-use folkmoot_model::world::World;
 
 /// The parts of all tokens that are bought, in percent.
 const PURCHASES: [u64; 4] = [2, 8, 25, 52];

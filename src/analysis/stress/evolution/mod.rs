@@ -12,7 +12,7 @@ pub(crate) use openings::{Family, Opening, add_openings};
 pub(crate) use phases::Phase;
 pub(crate) use safeguards::{is_overwritten, safeguards};
 
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// Returns whether a scenario has changes, or a group that newcomers can join.
 pub fn has_changes_or_open_groups(scenario: &Scenario) -> bool {

@@ -8,9 +8,9 @@ use crate::stress::attack_surface::AttackSurface;
 use crate::stress::plan_parameters::Scaler;
 use folkmoot_base::units::{GroupId, Money, Ratio, Ticks};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Move, Role, amend::Amend, join::Join, self_deal::SelfDeal};
-use folkmoot_model::scenario::{Kind, Scenario, Variation, knobs};
-use folkmoot_model::world::World;
+use folkmoot_engine::scenario::{Kind, Scenario, Variation, knobs};
+use folkmoot_engine::world::World;
+use folkmoot_scenario_file::attack::{Move, Role, amend::Amend, join::Join, self_deal::SelfDeal};
 
 /// The kinds of opening. Each gets its own share of the runs, however many openings the others
 /// have.

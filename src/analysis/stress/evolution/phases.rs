@@ -2,7 +2,7 @@
 
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{ChangeId, GroupId, Ticks};
-use folkmoot_model::scenario::{ChangeSet, Conditions, Effect, Movement, Scenario};
+use folkmoot_engine::scenario::{ChangeSet, Conditions, Effect, Movement, Scenario};
 
 /// The rules once a change and its prerequisites have begun; or those of day 0.
 pub(crate) struct Phase<'s> {

@@ -4,8 +4,8 @@
 use crate::amendments::amendment::{Amendment, is_held_by};
 use crate::stress::Plan;
 use folkmoot_base::units::GroupId;
-use folkmoot_model::attack::Move;
-use folkmoot_model::scenario::{BodyKind, NONE, Scenario};
+use folkmoot_engine::scenario::{BodyKind, NONE, Scenario};
+use folkmoot_scenario_file::attack::Move;
 
 /// Waiting times before a newcomer may vote, in days.
 const WAITING_DAYS: [u32; 2] = [60, 180];

@@ -5,7 +5,7 @@ use crate::amendments::amendment::{ALTERNATIVE_RULE_EDITS, moved_limit};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{DAY_MS, Money, Ratio};
 use folkmoot_base::written::Length;
-use folkmoot_model::scenario::{Edits, Kind, NONE, Scenario, Variation};
+use folkmoot_engine::scenario::{Edits, Kind, NONE, Scenario, Variation};
 
 /// An edit of the rules that an adversary may propose. The scenario may refuse it.
 pub(crate) struct Weakening {

@@ -4,7 +4,7 @@
 //! totals that has one on each row bounds the ring, and the cheapest such set is the bound.
 
 use folkmoot_base::units::Money;
-use folkmoot_model::control::{CostBand, Total, Totals};
+use folkmoot_engine::control::{CostBand, Total, Totals};
 
 /// The most sets of totals that are tried. After that, the cheapest so far is used, which is still
 /// a bound.

@@ -9,11 +9,11 @@ use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Space};
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::{BodyId, Money, PartyId};
-use folkmoot_model::attack::recruit::Recruit;
-use folkmoot_model::attack::{Chamber, Move, Pick};
-use folkmoot_model::control::{Payment, Totals};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::world::World;
+use folkmoot_engine::control::{Payment, Totals};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::world::World;
+use folkmoot_scenario_file::attack::recruit::Recruit;
+use folkmoot_scenario_file::attack::{Chamber, Move, Pick};
 use std::cmp::Reverse;
 
 /// The number of runs in which a cast is checked. Members who are drawn by lot may hold the right
@@ -240,7 +240,7 @@ fn allows_as_much(totals: &Totals, other: &Totals) -> bool {
 mod tests {
     use super::super::rings::Rings;
     use super::*;
-    use folkmoot_model::scenario::Scenario;
+    use folkmoot_engine::scenario::Scenario;
 
     /// The trustees may ask too, but only from a small account of their own.
     const BOARD_WITH_A_WALLET: &str = r#"schema = 1

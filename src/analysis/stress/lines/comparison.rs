@@ -6,8 +6,8 @@ use crate::stress::attack_search::money_at_stake;
 use crate::stress::words::{Wording, row_label};
 use crate::stress::{Halt, PlanEvaluator, Row, SearchOptions};
 use folkmoot_base::format::distinct;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
 use std::sync::atomic::AtomicBool;
 
 /// A ring with more than this share of all seats on the way earns no row of its own: that it can

@@ -6,9 +6,9 @@
 
 use super::rings::{Ring, Rings};
 use folkmoot_base::units::Money;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
 use rayon::prelude::*;
 
 /// The cost of each request. A body's limit allows two of them.

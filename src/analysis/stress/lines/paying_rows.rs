@@ -6,9 +6,9 @@ use super::seats;
 use crate::stress::own_money::refundable_pledge;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money, PartyId};
-use folkmoot_model::control::{CostBand, Payers, Payment, Totals, bands};
-use folkmoot_model::scenario::{Kind, SpendingControl};
-use folkmoot_model::world::World;
+use folkmoot_engine::control::{CostBand, Payers, Payment, Totals, bands};
+use folkmoot_engine::scenario::{Kind, SpendingControl};
+use folkmoot_engine::world::World;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 

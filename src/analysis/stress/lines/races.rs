@@ -16,10 +16,10 @@ use crate::stress::{Attack, Halt, Plan, PlanEvaluator, Row, SearchOptions};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::attack::{Move, Role};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Body, BodyKind, Prices, Scenario};
-use folkmoot_model::story::members_in_words;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Body, BodyKind, Prices, Scenario};
+use folkmoot_explain::attack_plan::members_in_words;
+use folkmoot_scenario_file::attack::{Move, Role};
 
 /// The heats of a race: the further runs of each plan, and the plans that stay. What honest members
 /// let pass varies more than what a ring pays itself.

@@ -5,11 +5,11 @@ use folkmoot_base::format::{distinct, list};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::count;
 use folkmoot_base::units::{BodyId, PartyId};
-use folkmoot_model::control::{Payers, Payment};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::members_in_words;
-use folkmoot_model::story::words::has_proper_name;
-use folkmoot_model::world::World;
+use folkmoot_engine::control::{Payers, Payment};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
+use folkmoot_explain::attack_plan::members_in_words;
+use folkmoot_explain::words::has_proper_name;
 use std::collections::BTreeSet;
 
 /// Members of more groups than this are named after their body.

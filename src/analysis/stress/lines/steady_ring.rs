@@ -4,7 +4,6 @@
 use super::casts::Casting;
 use super::rings::{Ring, Rings};
 use crate::amendments::two_digits;
-use crate::runs::Worker;
 use crate::stress::Plan;
 use crate::stress::attack_target::{is_office, n_seats};
 use crate::stress::plan_evaluator::PreparedRules;
@@ -12,10 +11,11 @@ use crate::stress::plan_space::Space;
 use crate::stress::rows::MIN_RISE;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Move, self_deal::SelfDeal};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::{InsidersFile, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::{InsidersFile, Scenario};
+use folkmoot_runs::Worker;
+use folkmoot_scenario_file::attack::{Move, self_deal::SelfDeal};
 use std::sync::atomic::AtomicBool;
 
 /// The smallest ring is drafted that takes this share of the money paid in, so that a safeguard has
@@ -35,7 +35,7 @@ const KEPT: Ratio = Ratio::percent(50);
 const MONTH_DAYS: f64 = 30.0;
 
 /// A ring's plan, and the part of the ring whose size a sweep varies.
-pub(crate) struct SteadyRing {
+pub struct SteadyRing {
     /// The plan of the ring that can pay against all others, as far as there is one.
     pub plan: Plan,
     /// The ring's largest part.
@@ -47,7 +47,7 @@ pub(crate) struct SteadyRing {
 }
 
 /// The insiders of a plan, or the recruits from one body.
-pub(crate) struct RingPart {
+pub struct RingPart {
     /// The key path of their number.
     pub path: String,
     /// Their group or body, as people call it.
@@ -60,7 +60,7 @@ pub(crate) struct RingPart {
 impl SteadyRing {
     /// Finds the smallest ring that takes enough in a few runs, or else the ring that takes most.
     /// Returns `None` where seats do not tell who can pay, or money is not limited.
-    pub(crate) fn of(rules: &Scenario) -> Option<SteadyRing> {
+    pub fn of(rules: &Scenario) -> Option<SteadyRing> {
         let start = Simulation::new(rules, 0);
         let money = start.world().ledger().funds.0.saturating_add(rules.expected_revenue().0);
         if money == 0 || rules.too_large.is_some() {

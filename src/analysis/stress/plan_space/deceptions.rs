@@ -6,8 +6,8 @@ use super::{AttackSurface, Cast, Plan, Space};
 use crate::amendments::two_digits;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
-use folkmoot_model::attack::{Move, Role, pace::Pace, quit::Quit};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_scenario_file::attack::{Move, Role, pace::Pace, quit::Quit};
 use std::cmp::Reverse;
 
 const DAYS_BETWEEN_REQUESTS: u64 = 30;

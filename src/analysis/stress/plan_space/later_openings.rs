@@ -3,7 +3,7 @@
 use super::{AttackSurface, Plan, Space, key_insider_counts};
 use crate::stress::evolution::{Family, Opening};
 use folkmoot_base::format::distinct;
-use folkmoot_model::attack::Move;
+use folkmoot_scenario_file::attack::Move;
 
 impl Space {
     /// Returns the starting plans that wait for a phase, amend the rules, pack a body and win an

@@ -16,7 +16,7 @@ use crate::stress::rows::Row;
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{
+use folkmoot_scenario_file::attack::{
     MOST_AT_ONCE, Move, Role, below_limit::BelowLimit, quit::Quit, self_deal::SelfDeal,
     split::Split,
 };

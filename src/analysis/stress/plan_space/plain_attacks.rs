@@ -8,8 +8,8 @@ use super::{Plan, Space};
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{MOST_AT_ONCE, Move};
-use folkmoot_model::scenario::Period;
+use folkmoot_engine::scenario::Period;
+use folkmoot_scenario_file::attack::{MOST_AT_ONCE, Move};
 
 /// The most requests with which a total is used up on the first day of its period.
 const MAX_BURST: u64 = 20;

@@ -6,7 +6,7 @@ use crate::stress::Plan;
 use crate::stress::plan_parameters::Scaler;
 use folkmoot_base::math;
 use folkmoot_base::random::Stream;
-use folkmoot_model::attack::Move;
+use folkmoot_scenario_file::attack::Move;
 use std::collections::BTreeSet;
 
 impl Space {

@@ -13,12 +13,12 @@ use crate::stress::attack_target::is_office;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::{Length, Rate};
-use folkmoot_model::attack::{
+use folkmoot_engine::control::{CostBand, Totals};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Body, BodyKind, Scenario};
+use folkmoot_scenario_file::attack::{
     MOST_AT_ONCE, Move, Role, ambush::Ambush, flood::Flood, self_deal::SelfDeal, split::Split,
 };
-use folkmoot_model::control::{CostBand, Totals};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Body, BodyKind, Scenario};
 
 /// How many days before a total is renewed a theft may begin. One of these values is about as long
 /// as the route takes.

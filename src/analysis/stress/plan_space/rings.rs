@@ -3,7 +3,7 @@
 use super::{AttackSurface, Plan, Space};
 use crate::stress::rows::{Row, is_purchase, n_members};
 use folkmoot_base::format::distinct;
-use folkmoot_model::attack::{Chamber, Move, Pick, recruit::Recruit};
+use folkmoot_scenario_file::attack::{Chamber, Move, Pick, recruit::Recruit};
 
 /// The most members of one group who are tried together.
 const MAX_INSIDERS: u32 = 12;

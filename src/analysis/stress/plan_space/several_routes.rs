@@ -3,7 +3,7 @@
 
 use super::{AttackSurface, Plan, Space};
 use folkmoot_base::format::distinct;
-use folkmoot_model::attack::{Chamber, Move, Pick, recruit::Recruit};
+use folkmoot_scenario_file::attack::{Chamber, Move, Pick, recruit::Recruit};
 
 /// The most recruits in one further body.
 const MAX_ASKERS: u32 = 12;

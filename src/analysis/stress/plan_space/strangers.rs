@@ -4,7 +4,7 @@ use super::named_attacks::{emptying, splitting};
 use super::{AttackSurface, Plan, Space};
 use folkmoot_base::units::Weight;
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{
+use folkmoot_scenario_file::attack::{
     MOST_AT_ONCE, Move, Pick, borrow_weight::BorrowWeight, buy_weight::BuyWeight,
 };
 

@@ -4,7 +4,7 @@ use super::several_routes::with_kinds_of;
 use super::{Plan, Space};
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Move, Role, self_deal::SelfDeal};
+use folkmoot_scenario_file::attack::{Move, Role, self_deal::SelfDeal};
 
 impl Space {
     /// Returns plans in which the people of `plan`, or their whole group, ask for all that each

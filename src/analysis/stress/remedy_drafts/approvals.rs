@@ -13,7 +13,7 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::text::count;
 use folkmoot_base::units::{BodyId, GroupId, Money};
-use folkmoot_model::scenario::{Body, BodyKind, Kind};
+use folkmoot_engine::scenario::{Body, BodyKind, Kind};
 use std::ops::RangeInclusive;
 
 /// The range of seats with which a body is small enough to look at each payment.

@@ -5,7 +5,6 @@ use super::Drafter;
 use super::approvals::{SMALL, approval_stage};
 use crate::amendments::Amendment;
 use crate::amendments::steps::{StepQuorum, money_steps, named_stage, prepended, quorum_key};
-use crate::requests::demand::HonestDemand;
 use crate::stress::attack_target::n_seats;
 use crate::stress::lines::rings::Ring;
 use folkmoot_base::format::{distinct, joined, list};
@@ -15,9 +14,10 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{counted, is_plural};
 use folkmoot_base::units::{BodyId, Ratio};
-use folkmoot_model::control::{CostBand, bands};
-use folkmoot_model::scenario::{BodyKind, Scenario, number};
-use folkmoot_model::story::authority::describe_band;
+use folkmoot_engine::control::{CostBand, bands};
+use folkmoot_engine::scenario::{BodyKind, Scenario, number};
+use folkmoot_explain::authority::describe_band;
+use folkmoot_runs::requests::demand::HonestDemand;
 
 impl Drafter<'_> {
     /// Drafts the recusal of the proposer in every stage where the askers of these rings vote on

@@ -4,7 +4,7 @@ use super::Drafter;
 use crate::amendments::Amendment;
 use crate::amendments::controls::{Instalments, RollingTotals, audit, fits, large_sum};
 use crate::stress::lines::rings::Rings;
-use folkmoot_model::scenario::{Kind, Scenario};
+use folkmoot_engine::scenario::{Kind, Scenario};
 
 /// The days of a total, and the standard deviations by which it exceeds what honest members ask
 /// for.

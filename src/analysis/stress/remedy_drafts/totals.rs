@@ -14,7 +14,7 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::scenario::{BodyKind, Kind};
+use folkmoot_engine::scenario::{BodyKind, Kind};
 
 /// Returns the rings of up to twelve whose limits allow half of the money or more. The rules do not
 /// say what a refilled wallet holds, so a ring that has only such a wallet is not among them.

@@ -6,7 +6,7 @@ use crate::amendments::{Amendment, identity_checks};
 use crate::stress::Attack;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::weight::Measure;
-use folkmoot_model::scenario::{Kind, knobs};
+use folkmoot_engine::scenario::{Kind, knobs};
 
 const DAYS_BEFORE_VOTE: u32 = 7;
 

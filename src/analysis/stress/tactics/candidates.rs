@@ -1,6 +1,6 @@
 //! The blocs that are tried: sets of groups, each in the order of the scenario.
 
-use crate::power_balance::absence::absence_stops;
+use crate::power::absence::absence_stops;
 use folkmoot_base::format::distinct;
 use folkmoot_base::power::passes;
 use folkmoot_base::random::Key;
@@ -8,9 +8,9 @@ use folkmoot_base::rules::route::Judge;
 use folkmoot_base::rules::{Asks, GameForm, Side, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Bloc, Group, Scenario};
-use folkmoot_model::world::World;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Bloc, Group, Scenario};
+use folkmoot_engine::world::World;
 
 const MAX_BLOCS: usize = 24;
 

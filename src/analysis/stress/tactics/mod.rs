@@ -19,11 +19,11 @@ pub use remedies::TacticRemedy;
 pub use tactic::Tactic;
 
 use super::{Halt, Mean, PlanEvaluator};
-use crate::command_line::Edit;
-use crate::error::{Error, refusal};
-use crate::runs::variants::Variant;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{NONE, Pays, Scenario};
+use folkmoot_engine::scenario::{NONE, Pays, Scenario};
+use folkmoot_runs::command_line::Edit;
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::variants::Variant;
 use rounds::{Search, Setting};
 use serde::Serialize;
 use std::collections::BTreeMap;

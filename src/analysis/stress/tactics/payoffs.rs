@@ -1,13 +1,13 @@
 //! What the groups get in each run of an edited scenario, and how two such samples differ.
 
-use crate::command_line::Edit;
-use crate::runs::variants::{Sample, Variant};
 use crate::stress::attack_summary::LEVEL;
 use crate::stress::{Episode, Halt, Mean, PlanEvaluator};
 use folkmoot_base::random::Key;
 use folkmoot_base::stats::{Paired, mean, paired};
-use folkmoot_model::metrics::{benefit_id, id};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{benefit_id, id};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::command_line::Edit;
+use folkmoot_runs::variants::{Sample, Variant};
 use std::ops::Range;
 
 /// The most edited scenarios that are in memory at once. One with many versions takes megabytes.

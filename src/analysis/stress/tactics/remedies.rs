@@ -9,10 +9,10 @@ use super::payoffs::Payoffs;
 use super::rounds::{Search, Setting, round};
 use super::{Outcome, Tactic};
 use crate::amendments::candidate_changes::against_tactics;
-use crate::command_line::Edit;
-use crate::comparison::finding::Findings;
+use crate::compare::finding::Findings;
 use crate::stress::{Amendment, Halt, Mean};
 use folkmoot_base::sort::StableSort;
+use folkmoot_runs::command_line::Edit;
 use serde::Serialize;
 
 /// The number of changes that survive each round. The bloc adapts its tactic to the last survivors.

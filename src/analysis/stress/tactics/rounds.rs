@@ -6,13 +6,13 @@
 
 use super::payoffs::{Payoffs, Yardstick};
 use super::{Outcome, Reply, Tactic};
-use crate::command_line::Edit;
 use crate::stress::attack_summary::LEVEL;
 use crate::stress::successive_halving::shared_replicates;
 use crate::stress::{Halt, PlanEvaluator};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::blocs::describe_groups;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::blocs::describe_groups;
+use folkmoot_runs::command_line::Edit;
 use std::collections::BTreeSet;
 use std::ops::Range;
 

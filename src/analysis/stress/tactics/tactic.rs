@@ -1,8 +1,8 @@
 //! The tactics that a bloc tries, and the edit of a scenario that declares them.
 
-use crate::command_line::Edit;
-use folkmoot_model::scenario::{Bias, Scenario};
-use folkmoot_model::story::blocs::{describe_groups, describe_tactic};
+use folkmoot_engine::scenario::{Bias, Scenario};
+use folkmoot_explain::blocs::{describe_groups, describe_tactic};
+use folkmoot_runs::command_line::Edit;
 use serde::Serialize;
 
 /// Half a standard deviation of merit.

@@ -12,7 +12,7 @@ use crate::stress::lines::ring_sizes::SizeRow;
 use crate::stress::{Remedies, Remedy, Row, TheftLine, Vulnerabilities};
 use folkmoot_base::format::{distinct, list, whole_percent};
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
 
 /// The most lines of rings of three or more.
 const MAX_LARGER_RINGS: usize = 3;

@@ -10,8 +10,8 @@ use crate::stress::rows::is_purchase;
 use crate::stress::{Attack, TheftBasis, TheftLine, Vulnerabilities};
 use folkmoot_base::format::{self, list, whole_percent};
 use folkmoot_base::units::Money;
-use folkmoot_model::attack::Move;
-use folkmoot_model::control::Silence;
+use folkmoot_engine::control::Silence;
+use folkmoot_scenario_file::attack::Move;
 
 /// The most lines of rings that are shown, unless more have a ring of one or two.
 const MAX_RING_LINES: usize = 6;

@@ -28,12 +28,12 @@ pub use lines::{describe_condition, describe_takers, leading_line};
 pub use summary::{Section, ShownAttack, Summary};
 
 use super::{Attack, Goal, Mean, Row, SearchOptions, two_digits};
-use crate::comparison::finding::{Finding, Findings};
+use crate::compare::finding::{Finding, Findings};
 use folkmoot_base::format::{self, list, percent, short, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::Scenario;
 
 /// If an attack works in less than this share of the runs, the report says how often it works.
 const USUALLY: f64 = 0.9;
@@ -160,7 +160,7 @@ impl Wording<'_> {
     pub fn approx(&self, major: f64) -> String {
         let sum = Money(two_digits(major * Money::MAJOR as f64));
         if sum.0.is_multiple_of(Money::MAJOR) {
-            crate::quantity::rounded_money(&self.scenario.currency, sum.major())
+            folkmoot_runs::quantity::rounded_money(&self.scenario.currency, sum.major())
         } else {
             self.fmt_money(sum)
         }

@@ -3,7 +3,6 @@
 
 use super::Wording;
 use super::lines::leading_line;
-use crate::quantity::duration_words;
 use crate::stress::lines::bound::Bound;
 use crate::stress::lines::largest;
 use crate::stress::rows::MIN_RISE;
@@ -11,7 +10,8 @@ use crate::stress::{Remedy, TheftBasis, TheftLine, Vulnerabilities};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
-use folkmoot_model::story::period_in_words;
+use folkmoot_explain::limit_words::period as period_in_words;
+use folkmoot_runs::quantity::duration_words;
 
 /// The most members who can pay alone that the opening names.
 const MAX_NAMED: usize = 2;

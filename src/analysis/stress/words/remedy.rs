@@ -2,8 +2,7 @@
 
 use super::summary::leading;
 use super::{Wording, row_label};
-use crate::power_balance::authority_text::{Authority, ShownTable};
-use crate::quantity::quoted;
+use crate::power::authority_text::{Authority, ShownTable};
 use crate::stress::lines::bound::Allowance;
 use crate::stress::lines::largest;
 use crate::stress::lines::rings::MAX_RING;
@@ -14,7 +13,8 @@ use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::math::sqrt;
 use folkmoot_base::text::{capital, count};
 use folkmoot_base::units::Money;
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
+use folkmoot_runs::quantity::quoted;
 
 /// A remedy is said to stop a row's honest requests if the share that fails rises by at least this
 /// much.

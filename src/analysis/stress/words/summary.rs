@@ -3,14 +3,14 @@
 
 use super::{Wording, leading_line, row_label};
 use crate::grid::Grid;
-use crate::power_balance::authority_text::ShownTable;
-use crate::quantity::quoted;
+use crate::power::authority_text::ShownTable;
 use crate::stress::remedy_drafts::removes_thieves;
 use crate::stress::rows::{MIN_RISE, attack_of};
 use crate::stress::{Attack, Goal, Remedies, Remedy, Row, Vulnerabilities};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
+use folkmoot_runs::quantity::quoted;
 
 /// Lost income is reported if it is at least this share of the money at stake.
 const MIN_LOST_INCOME: f64 = 0.05;

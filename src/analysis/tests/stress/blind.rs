@@ -1,12 +1,12 @@
 //! On the shipped scenarios the search is no worse than random plans with ten times its runs.
 
 use crate::{Duel, asked, best_of, brief, duel, lab, plan, random};
+use folkmoot_analysis::stress::{Episode, Goal, SearchOptions, find_attacks, under_attack};
 use folkmoot_base::math;
 use folkmoot_base::random::Stream;
 use folkmoot_base::units::Money;
-use folkmoot_model::attack::MOVES;
-use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{Episode, Goal, SearchOptions, find_attacks, under_attack};
+use folkmoot_engine::scenario::{AdversaryFile as Plan, Scenario};
+use folkmoot_scenario_file::attack::MOVES;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 

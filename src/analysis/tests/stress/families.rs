@@ -5,7 +5,7 @@
 //! every seat does not work.
 
 use crate::{plan, random};
-use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
+use folkmoot_engine::scenario::{AdversaryFile as Plan, Scenario};
 
 /// A scenario, all plans of its grid, and what the best of them must look like if the hole is where
 /// it was put.

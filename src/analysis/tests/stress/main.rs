@@ -13,11 +13,11 @@ mod planted;
 mod remedies;
 mod written;
 
+use folkmoot_analysis::stress::{Attack, Episode, Goal, Mean, PlanEvaluator, Row, Vulnerabilities};
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::stats::Kind;
-use folkmoot_model::attack::Move;
-use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{Attack, Episode, Goal, Mean, PlanEvaluator, Row, Vulnerabilities};
+use folkmoot_engine::scenario::{AdversaryFile as Plan, Scenario};
+use folkmoot_scenario_file::attack::Move;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 

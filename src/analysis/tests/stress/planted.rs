@@ -2,8 +2,8 @@
 
 use crate::families::{Planted, planted};
 use crate::{Duel, best_of, brief, duel, lab, mean};
+use folkmoot_analysis::stress::{SearchOptions, find_attacks};
 use folkmoot_base::units::Money;
-use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::ops::Range;
 
 /// The grid may take clearly more than the search on one seed in this many, and never by over a

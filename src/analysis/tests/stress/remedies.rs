@@ -1,10 +1,12 @@
 //! The default search for remedies is short, and what it reports survives a longer attack.
 
 use crate::{lab, mean, seeds};
+use folkmoot_analysis::stress::{
+    Attack, Goal, Row, SearchOptions, TheftLine, find_attacks, remedies,
+};
 use folkmoot_base::units::Ratio;
-use folkmoot_model::attack::Move;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::{Attack, Goal, Row, SearchOptions, TheftLine, find_attacks, remedies};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_scenario_file::attack::Move;
 
 const SHIPPED_SEED: u64 = 7;
 const MAX_RUNS: u64 = 30_000;

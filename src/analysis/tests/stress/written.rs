@@ -1,8 +1,8 @@
 //! On the shipped scenarios the search comes within a fifth of the plans in `written.toml`.
 
 use crate::{Duel, duel, lab};
-use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{SearchOptions, find_attacks};
+use folkmoot_analysis::stress::{SearchOptions, find_attacks};
+use folkmoot_engine::scenario::{AdversaryFile as Plan, Scenario};
 use std::collections::BTreeMap;
 
 #[test]

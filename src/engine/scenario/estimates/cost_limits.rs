@@ -15,7 +15,7 @@ impl Scenario {
     ///
     /// * `is_thorough`: whether also to report unlikely costs above a limit, and costs that pass
     ///   fewer stages than both smaller and larger ones.
-    pub(crate) fn cost_gap_defects(&self, is_thorough: bool) -> Vec<Defect> {
+    pub fn cost_gap_defects(&self, is_thorough: bool) -> Vec<Defect> {
         let mut found = Vec::new();
         for (idx, kind) in self.kinds.iter().enumerate() {
             let mut limits: Vec<Money> =
@@ -77,7 +77,7 @@ impl Kind {
     /// Reports each stage that takes over larger costs from another stage, but whose range begins
     /// before the other's ends. A stage that adds a further approval is not reported, nor are two
     /// whose limits each meet those of a third.
-    pub(crate) fn overlap_defects(&self, currency: &str) -> Vec<Defect> {
+    pub fn overlap_defects(&self, currency: &str) -> Vec<Defect> {
         let route = &self.route;
         let begins_at = |limit| route.iter().any(|stage| stage.guard.cost_above == Some(limit));
         let ends_at = |limit| route.iter().any(|stage| stage.guard.cost_at_most == Some(limit));

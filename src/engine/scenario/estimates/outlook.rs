@@ -48,7 +48,7 @@ impl Scenario {
 
     /// Estimates the honest requests for work and purchases plus the fixed costs of a run, in major
     /// units, if each change begins at its earliest.
-    pub(crate) fn expected_requests(&self) -> f64 {
+    pub fn expected_requests(&self) -> f64 {
         let periods = self.spending_periods(&self.earliest_starts());
         let ends =
             periods.iter().skip(1).map(|(from, _)| *from).chain([self.clock.days(self.horizon)]);
@@ -216,7 +216,7 @@ impl Scenario {
 
     /// Returns the dues that a group is expected to pay within the horizon, in major units, if
     /// whoever leaves is replaced and all pay up.
-    pub(crate) fn expected_dues(&self, id: GroupId) -> f64 {
+    pub fn expected_dues(&self, id: GroupId) -> f64 {
         let Some(dues) = self.planned_dues(id) else { return 0.0 };
         let n_payments = |from: Ticks| {
             dues.every.n_within(Ticks(self.horizon.0.saturating_sub(from.0)), self.clock)
@@ -230,7 +230,7 @@ impl Scenario {
 
     /// Returns the pledged money that a group is expected to pay in within the horizon, in major
     /// units. Members who replace others are not counted.
-    pub(crate) fn expected_contribution(&self, group: &Group) -> f64 {
+    pub fn expected_contribution(&self, group: &Group) -> f64 {
         let (mean, _) = group.pledge.moments();
         let listed: f64 = group.members.iter().map(|member| member.pledge.unwrap_or(mean)).sum();
         let whole = if group.members.is_empty() { f64::from(group.count) * mean } else { listed };

@@ -31,7 +31,7 @@ impl Scenario {
 
     /// Returns the rules while these changes are in force; those of day 0 if they never are
     /// together.
-    pub(crate) fn rules_under(&self, in_force: ChangeSet) -> &Scenario {
+    pub fn rules_under(&self, in_force: ChangeSet) -> &Scenario {
         self.version_under(in_force).map_or(self, |version| self.version(version))
     }
 
@@ -72,7 +72,7 @@ impl Scenario {
     }
 
     /// Returns how many members a change brings to a group each time that it begins.
-    pub(crate) fn n_brought(&self, change: &Change, group: GroupId) -> u32 {
+    pub fn n_brought(&self, change: &Change, group: GroupId) -> u32 {
         let count = self.groups[group.idx()].count;
         let brought = change.effects.iter().map(|effect| match *effect {
             Effect::Joins(joining) if joining.group == group => joining.count.unwrap_or(count),
@@ -83,26 +83,26 @@ impl Scenario {
     }
 
     /// Returns whether a group has no members on day 0.
-    pub(crate) fn is_absent(&self, group: GroupId) -> bool {
+    pub fn is_absent(&self, group: GroupId) -> bool {
         let group = &self.groups[group.idx()];
         group.membership.later || group.count == 0
     }
 
     /// Returns whether a body has no members on day 0; always `false` unless the scenario's rules
     /// or membership can change.
-    pub(crate) fn is_unstaffed(&self, body: BodyId) -> bool {
+    pub fn is_unstaffed(&self, body: BodyId) -> bool {
         self.evolves() && self.bodies[body.idx()].groups.iter().all(|group| self.is_absent(*group))
     }
 
     /// Returns whether a stream lacks members to propose or to do the work on day 0; always `false`
     /// unless the scenario's rules or membership can change.
-    pub(crate) fn is_dormant(&self, source: SourceId) -> bool {
+    pub fn is_dormant(&self, source: SourceId) -> bool {
         let source = &self.sources[source.idx()];
         self.is_unstaffed(source.body) || self.is_unstaffed(source.own_body)
     }
 
     /// Returns the change whose motions a stream carries.
-    pub(crate) fn change_moved_by(&self, source: SourceId) -> Option<&Change> {
+    pub fn change_moved_by(&self, source: SourceId) -> Option<&Change> {
         self.changes.iter().find(|change| change.proposed == Some(source))
     }
 
@@ -119,7 +119,7 @@ impl Change {
     }
 
     /// Returns whether the change makes members join, leave or move between cells.
-    pub(crate) fn moves_members(&self) -> bool {
+    pub fn moves_members(&self) -> bool {
         self.effects.iter().any(|effect| {
             matches!(effect, Effect::Joins(_) | Effect::Leaves(_) | Effect::Splits { .. })
         })

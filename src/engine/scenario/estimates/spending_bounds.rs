@@ -3,12 +3,12 @@
 use crate::scenario::{Approvers, Pays, Scenario, Source, SpendingControl};
 use folkmoot_base::rules::route::{self, Ending, Step};
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_parser::defaults::median_of_mixture;
+use folkmoot_scenario_file::defaults::median_of_mixture;
 use std::collections::BTreeSet;
 
 impl Scenario {
     /// Returns the streams of honest proposals that pay out money, and the adversary's if it does.
-    pub(crate) fn paying_sources(&self) -> impl Iterator<Item = &Source> + Clone {
+    pub fn paying_sources(&self) -> impl Iterator<Item = &Source> + Clone {
         self.sources
             .iter()
             .filter(|it| it.pays != Pays::Nothing && (it.per_day > 0.0 || it.is_attack()))
@@ -59,7 +59,7 @@ impl Scenario {
     /// Returns the most that one proposal of a source can be paid if it takes the stages for this
     /// cost, and the limit or wallet that sets that amount. Returns `None` if some way to
     /// acceptance has no such bound, or there is no way. The reserve is ignored.
-    pub(crate) fn largest_payment(
+    pub fn largest_payment(
         &self,
         source: &Source,
         cost: Money,
@@ -93,7 +93,7 @@ impl Scenario {
 
     /// Returns whether budgets, refills or its own funders can raise a body's wallet above its
     /// `amount`.
-    pub(crate) fn wallet_can_exceed_amount(&self, body: BodyId) -> bool {
+    pub fn wallet_can_exceed_amount(&self, body: BodyId) -> bool {
         let gets_budgets = self.cells.iter().any(|cell| cell.body == body)
             && self.sources.iter().any(|it| it.pays == Pays::Budgets && it.refills.is_none());
         gets_budgets || self.is_refilled_by_decision(body) || self.has_own_funders(body)
@@ -105,21 +105,21 @@ impl Scenario {
     }
 
     /// Returns all money that is expected to be paid in during a run, in major units.
-    pub(crate) fn expected_funds(&self) -> f64 {
+    pub fn expected_funds(&self) -> f64 {
         self.groups.iter().map(|group| self.expected_contribution(group)).sum::<f64>()
             + self.expected_revenue().major()
             + self.opening_balance().major()
     }
 
     /// Returns the reserve, unless every kind of decision that pays may spend it.
-    pub(crate) fn binding_reserve(&self) -> Option<Money> {
+    pub fn binding_reserve(&self) -> Option<Money> {
         let is_bound = |source: &Source| !self.kinds[source.kind.idx()].uses_reserve;
         self.organisation.treasury.reserve.filter(|_| self.paying_sources().any(is_bound))
     }
 
     /// Returns the part of [`Scenario::expected_funds`] that is above the reserve, in major units.
     /// The reserve is ignored if every kind of decision that pays may spend it.
-    pub(crate) fn spendable_funds(&self) -> f64 {
+    pub fn spendable_funds(&self) -> f64 {
         (self.expected_funds() - self.binding_reserve().unwrap_or_default().major()).max(0.0)
     }
 }

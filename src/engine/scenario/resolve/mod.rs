@@ -21,7 +21,7 @@
 //! Resolution never stops at a problem: an unknown name is reported and given the first id, so one
 //! pass finds everything. The scenario is valid only if no problem is an error. Checks that count
 //! members or streams run only if the whole file could be parsed. Checks that take long belong in
-//! the crate's `drafting` module.
+//! `drafting`, in the crate `folkmoot-explain`.
 
 mod accountability;
 mod admission;

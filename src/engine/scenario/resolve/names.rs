@@ -7,7 +7,7 @@ use crate::scenario::result_tables::Tables;
 use crate::scenario::{Scenario, error_messages};
 use folkmoot_base::text::snake_case;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, KindId};
-use folkmoot_parser::edits::SECTIONS;
+use folkmoot_scenario_file::edits::SECTIONS;
 use std::collections::BTreeSet;
 
 /// All names of a file, in the order of their ids.

@@ -10,7 +10,7 @@ use crate::scenario::declared::{Declared, declared_changes};
 use crate::scenario::document::Document;
 use crate::scenario::file::{AdversaryFile, ScenarioFile};
 use crate::scenario::result_tables::Tables;
-use folkmoot_parser::versions::{VersionFiles, with_rules_of};
+use folkmoot_scenario_file::versions::{VersionFiles, with_rules_of};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// Returns a cache key of everything in an adversary that shapes the rest of a scenario: its

@@ -11,8 +11,8 @@ use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::result_tables::Tables;
 use folkmoot_base::units::Ratio;
-use folkmoot_parser::versions::declared::declared_changes;
-use folkmoot_parser::versions::{VersionFiles, at_change, with_rules_of};
+use folkmoot_scenario_file::versions::declared::declared_changes;
+use folkmoot_scenario_file::versions::{VersionFiles, at_change, with_rules_of};
 
 /// Resolves a scenario file and every version of the rules that its declared changes can produce.
 /// Returns the scenario and the problems found. `complete` is whether the whole file was parsed.

@@ -1,17 +1,17 @@
 //! The topics of groups and bodies: their sizes, seats, meetings, limits and offices.
 
-use super::super::meetings::who_must_attend;
 use super::{Owner, TextRenderer, Topic, without};
-use crate::scenario::{Meetings, Scenario};
-use crate::story::authority::Account;
-use crate::story::words::list;
+use crate::authority::Account;
+use crate::constitution::meetings::who_must_attend;
+use crate::words::list;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::text::{Prose, counted, exact_part, verb_ending_after};
 use folkmoot_base::units::{BodyId, GroupId, SourceId};
+use folkmoot_engine::scenario::{Meetings, Scenario};
 
 /// Returns what the line of a body in the table of who decides what leaves out.
-pub(in crate::story) fn body_details(scenario: &Scenario, id: BodyId) -> Prose {
+pub(crate) fn body_details(scenario: &Scenario, id: BodyId) -> Prose {
     let text = TextRenderer { scenario };
     let meets = scenario.bodies[id.idx()].meets.as_ref();
     text.plain_seats(id)

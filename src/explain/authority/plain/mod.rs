@@ -8,16 +8,16 @@ mod organisation;
 mod rule;
 mod steps;
 
-pub(in crate::story) use bodies::body_details;
+pub(crate) use bodies::body_details;
 pub use organisation::{LaterChange, later_changes};
-pub(in crate::story) use steps::changed_details;
+pub(crate) use steps::changed_details;
 pub use steps::{PlainWay, way};
 
-use super::TextRenderer;
-use crate::scenario::Scenario;
-use crate::story::authority::Account;
+use crate::authority::Account;
+use crate::constitution::TextRenderer;
 use folkmoot_base::text::{Prose, capital};
 use folkmoot_base::units::BodyId;
+use folkmoot_engine::scenario::Scenario;
 
 /// All that a rule set says on one subject other than the steps of a request.
 #[derive(Clone, Debug)]
@@ -110,7 +110,7 @@ pub fn topics(scenario: &Scenario, states_exit: bool) -> Vec<Topic> {
 }
 
 /// Returns each account that has any terms, with those terms in words.
-pub(in crate::story) fn accounts(scenario: &Scenario) -> Vec<(Account, Vec<String>)> {
+pub(crate) fn accounts(scenario: &Scenario) -> Vec<(Account, Vec<String>)> {
     let text = TextRenderer { scenario };
 
     let mut accounts = Vec::new();

@@ -1,14 +1,14 @@
 //! The topics that belong to no group or body: requests, payments, exit, sanctions and changes.
 
 use super::{Owner, TextRenderer, Topic, without};
-use crate::scenario::{Change, Kind, Scenario};
-use crate::story::authority::Account;
-use crate::story::plan_in_words;
-use crate::story::words::decisions;
+use crate::attack_plan::plan_in_words;
+use crate::authority::Account;
+use crate::words::decisions;
 use folkmoot_base::format;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::KindId;
+use folkmoot_engine::scenario::{Change, Kind, Scenario};
 
 /// A change that can begin during a run.
 pub struct LaterChange<'s> {

@@ -1,7 +1,7 @@
 //! The rule of one stage as one sentence, and the details that this sentence leaves out.
 
 use super::{TextRenderer, without};
-use crate::story::rule_summary::with_article;
+use crate::rule_summary::with_article;
 use folkmoot_base::format::verb_ending;
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::optimistic::{Bites, Objections};

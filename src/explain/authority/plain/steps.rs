@@ -3,13 +3,13 @@
 //! A step's details, such as a casting vote, follow its sentence unless all rule sets share them.
 
 use super::{TextRenderer, without};
-use crate::scenario::Scenario;
-use crate::story::authority::{Course, Row, Waypoint};
-use crate::story::words::list;
+use crate::authority::{Course, Row, Waypoint};
+use crate::words::list;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Next, Stage, Step};
 use folkmoot_base::text::{Prose, is_plural, verb_ending_after};
 use folkmoot_base::units::{BodyId, KindId, Money, StageId};
+use folkmoot_engine::scenario::Scenario;
 
 /// A kind of decision under one rule set.
 type KindIn<'s> = (&'s Scenario, KindId);
@@ -93,7 +93,7 @@ fn limit_texts(scenario: &Scenario) -> Vec<String> {
 
 /// Returns the details of a stage that its counterpart for requests of the same cost lacks; `None`
 /// if it has no counterpart.
-pub(in crate::story) fn changed_details(
+pub(crate) fn changed_details(
     own: KindIn,
     id: StageId,
     other: KindIn,

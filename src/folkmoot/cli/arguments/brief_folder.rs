@@ -3,9 +3,9 @@
 
 use crate::cli::Failure;
 use crate::cli::variant::Alternative;
-use folkmoot_model::input::Limit;
-use folkmoot_study::folder::refuse_results;
-use folkmoot_study::runs::sha256;
+use folkmoot_runs::folder::refuse_results;
+use folkmoot_runs::sha256;
+use folkmoot_scenario_file::input::Limit;
 use std::path::{Path, PathBuf};
 
 const DEFAULT_FOLDER: &str = "output/brief";

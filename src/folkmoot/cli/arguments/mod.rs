@@ -12,7 +12,7 @@ pub(super) mod short_help;
 pub(super) mod usage_errors;
 pub(super) mod variant;
 
-use folkmoot_model::scenario::{Scale, quantity};
+use folkmoot_engine::scenario::{Scale, quantity};
 
 /// Parses a share from 0 to 1, written as `0.05` or `5%`.
 pub(crate) fn parse_share(text: &str) -> Option<f64> {

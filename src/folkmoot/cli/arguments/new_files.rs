@@ -1,8 +1,8 @@
 //! Files that a command may replace only with `--force`.
 
 use crate::cli::result_folders::report_set_aside;
-use folkmoot_study::error::Error;
-use folkmoot_study::folder::{Existing, Writer, refuse_old};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{Existing, Writer, refuse_old};
 use std::path::{Path, PathBuf};
 
 /// The files that a command is about to create in one folder. Their names are checked before the

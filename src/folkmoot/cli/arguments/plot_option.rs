@@ -3,7 +3,7 @@
 //! It applies to the whole process, because one subcommand may finish by calling another, as
 //! `sweep` calls `sensitivity`.
 
-use folkmoot_study::plots::Plots;
+use folkmoot_plots::Plots;
 use std::sync::OnceLock;
 
 static CHOSEN_PLOTS: OnceLock<PlotsArg> = OnceLock::new();

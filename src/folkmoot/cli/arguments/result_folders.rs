@@ -2,15 +2,15 @@
 
 use crate::cli::{Failure, messages, plot_option};
 use folkmoot_base::text::quoted;
-use folkmoot_model::input::interrupted::wait_for_writer;
-use folkmoot_model::scenario::{Problems, unreadable};
-use folkmoot_study::error::Error;
-use folkmoot_study::folder::{
+use folkmoot_engine::scenario::{Problems, unreadable};
+use folkmoot_plots::{Drawing, Plots};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{
     Delivery, Manifest, RUNS, State, Writer, refuse_old, refuse_results, write_outputs,
 };
-use folkmoot_study::plots::{Drawing, Plots};
-use folkmoot_study::sweep::origin::has_mixed_value_units;
-use folkmoot_study::tables::Tables;
+use folkmoot_runs::tables::Tables;
+use folkmoot_scenario_file::input::interrupted::wait_for_writer;
+use folkmoot_sweep::origin::has_mixed_value_units;
 use std::path::{Path, PathBuf};
 
 /// Returns the default result folder for a scenario or experiment. Captions of plots name this
@@ -138,7 +138,7 @@ pub(crate) fn ensure_unused(
     refuse_results(folder)?;
     let beginning = folder.join(checkpoint);
     if beginning.exists() && !resume && !force {
-        folkmoot_study::folder::refuse_open_checkpoint(folder, checkpoint)?;
+        folkmoot_runs::folder::refuse_open_checkpoint(folder, checkpoint)?;
         let hint = "`--resume` continues it, `--force` replaces it, `--out DIR` writes elsewhere";
         return Err(Failure::wrong(
             &beginning.display().to_string(),
@@ -183,7 +183,7 @@ pub(crate) fn plot_files(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(Stri
 /// Says once that a PNG cannot show all letters of this SVG, if that is so.
 pub(crate) fn warn_of_lacking_letters(svg: &[u8]) {
     static WARNING: std::sync::Once = std::sync::Once::new();
-    if !WARNING.is_completed() && folkmoot_study::plots::lacks_letters(svg) {
+    if !WARNING.is_completed() && folkmoot_plots::lacks_letters(svg) {
         WARNING.call_once(|| messages::say("warning: the PNG plots have question marks for letters that their font lacks; use the SVG plots"));
     }
 }

@@ -4,11 +4,11 @@ use crate::cli::plot_option::{self, PlotsArgs};
 use crate::cli::progress::Bar;
 use crate::cli::terminal::environment_variable;
 use crate::cli::{Failure, messages};
-use folkmoot_study::error::Error;
-use folkmoot_study::execution::{Completion, RunOptions};
-use folkmoot_study::folder::{Counts, Format, Mode};
-use folkmoot_study::runs::Pool;
-use folkmoot_study::sweep::{SweepRequest, SweepResults, sweep};
+use folkmoot_runs::Pool;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{Counts, Format, Mode};
+use folkmoot_sweep::execution::{Completion, RunOptions};
+use folkmoot_sweep::{SweepRequest, SweepResults, sweep};
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::process::ExitCode;
@@ -175,7 +175,7 @@ pub(crate) fn catch_panic<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
     IS_CATCHING_PANIC.store(true, Ordering::Relaxed);
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(piece));
     IS_CATCHING_PANIC.store(false, Ordering::Relaxed);
-    done.map_err(|payload| folkmoot_study::runs::panic_message(payload.as_ref()))
+    done.map_err(|payload| folkmoot_runs::panic_message(payload.as_ref()))
 }
 
 /// Runs a sweep with a progress bar, and reports failed runs. Also returns whether the folder was

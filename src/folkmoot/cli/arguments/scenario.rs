@@ -3,7 +3,7 @@
 use crate::cli::{Failure, messages};
 use crate::report::command_line::honest_edits;
 use clap::{Arg, ArgAction, ArgMatches, Command};
-use folkmoot_model::scenario::{Problem, Scenario};
+use folkmoot_engine::scenario::{Problem, Scenario};
 use std::path::Path;
 
 pub(crate) use crate::report::command_line::{Edit, with_seed};

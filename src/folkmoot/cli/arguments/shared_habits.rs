@@ -2,11 +2,11 @@
 
 use super::variant::Alternative;
 use crate::cli::{Failure, habits_text};
+use folkmoot_analysis::fit::{Habits, carried_values, check_against_rules, match_special_meetings};
+use folkmoot_analysis::power::authority::Authority;
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::text::name;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::facts::{Habits, carried_values, check_against_rules, match_special_meetings};
-use folkmoot_study::power_balance::authority::Authority;
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 use std::num::NonZeroUsize;
 

@@ -129,7 +129,7 @@ fn unknown_command(word: &str) -> Failure {
         None => {
             let verbs = <crate::cli::CommandLine as clap::CommandFactory>::command();
             let verbs: Vec<&str> = verbs.get_subcommands().map(clap::Command::get_name).collect();
-            folkmoot_model::scenario::nearest_or_all(word, &verbs).unwrap_or_default()
+            folkmoot_engine::scenario::nearest_or_all(word, &verbs).unwrap_or_default()
         }
     };
     Failure::unknown("command", word, &hint)

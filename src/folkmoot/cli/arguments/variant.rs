@@ -3,8 +3,8 @@
 use crate::cli::number_format::distinct;
 use crate::cli::scenario::{self, Edit};
 use crate::cli::{Failure, messages};
-use folkmoot_study::comparison::robustness::Ranges;
-use folkmoot_study::folder::Manifest;
+use folkmoot_analysis::compare::robustness::Ranges;
+use folkmoot_runs::folder::Manifest;
 use std::fmt;
 use std::path::{Path, PathBuf};
 

@@ -4,11 +4,13 @@ use super::robustness::{self, Depth};
 use crate::cli::run_options::STOP;
 use crate::cli::terminal::comparison_bar::ComparisonBar;
 use crate::report::{Alternative, CompareReport};
-use folkmoot_study::comparison::compare::{CompareRequest, Comparison, PairedReplicate, compare};
-use folkmoot_study::comparison::view::{finding_metrics, honest_rule_sets};
-use folkmoot_study::folder::Checkpoint;
-use folkmoot_study::power_balance::{DisputeRunner, ReplicateCount, Rights};
-use folkmoot_study::stress::Halt;
+use folkmoot_analysis::compare::comparison::{
+    CompareRequest, Comparison, PairedReplicate, compare,
+};
+use folkmoot_analysis::compare::view::{finding_metrics, honest_rule_sets};
+use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, Rights};
+use folkmoot_analysis::stress::Halt;
+use folkmoot_runs::folder::Checkpoint;
 
 /// The passes over the rule sets, and how far they have come.
 pub(super) struct Passes<'a> {

@@ -6,11 +6,11 @@ use crate::cli::number_format::aligned_table;
 use crate::cli::reports::form_text::{render_columns, render_grids};
 use crate::cli::trace_text::wrapped;
 use crate::report::CompareReport;
+use folkmoot_analysis::compare::finding::Finding;
+use folkmoot_analysis::compare::view::{View, heading};
+use folkmoot_analysis::report::form::ComparisonForm;
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::message_line;
-use folkmoot_study::comparison::finding::Finding;
-use folkmoot_study::comparison::view::{View, heading};
-use folkmoot_study::form::ComparisonForm;
 
 /// Renders the part that needs no runs, for a reader who waits at a terminal.
 pub(super) fn render_rules(form: &ComparisonForm, all: bool) -> String {

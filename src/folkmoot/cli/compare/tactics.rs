@@ -5,13 +5,13 @@ use crate::cli::progress;
 use crate::cli::run_options::STOP;
 use crate::cli::trace_text::wrapped;
 use crate::report::CompareReport;
+use folkmoot_analysis::compare::comparison::{CompareRequest, compare};
+use folkmoot_analysis::compare::finding::{Finding, quoted};
+use folkmoot_analysis::compare::view::ComparedRuleSets;
+use folkmoot_analysis::stress::tactics::{Tactics, find_tactics};
+use folkmoot_analysis::stress::words::tactics as words;
+use folkmoot_analysis::stress::{Halt, PlanEvaluator};
 use folkmoot_base::text::{message_line, visible};
-use folkmoot_study::comparison::compare::{CompareRequest, compare};
-use folkmoot_study::comparison::finding::{Finding, quoted};
-use folkmoot_study::comparison::view::ComparedRuleSets;
-use folkmoot_study::stress::tactics::{Tactics, find_tactics};
-use folkmoot_study::stress::words::tactics as words;
-use folkmoot_study::stress::{Halt, PlanEvaluator};
 use serde_json::{Value, json};
 
 /// The number of leading findings of each pair that are repeated under the tactics.

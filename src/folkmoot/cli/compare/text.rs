@@ -7,10 +7,10 @@ use crate::cli::balance_text;
 use crate::cli::number_format::{aligned_table, display_factor, in_currency, value, with_unit};
 use crate::cli::trace_text::wrapped;
 use crate::report::{Alternative, CompareReport};
+use folkmoot_analysis::compare::comparison::{Change, Contrast, Pair};
 use folkmoot_base::format::{self, count_of};
-use folkmoot_model::metrics::Unit;
-use folkmoot_model::story::words;
-use folkmoot_study::comparison::compare::{Change, Contrast, Pair};
+use folkmoot_engine::metrics::Unit;
+use folkmoot_explain::words;
 
 /// The most kinds of changed outcome that are listed one by one.
 const MAX_LISTED_CHANGES: usize = 6;

@@ -4,8 +4,8 @@ use crate::report::{DiscoveryReport, discovery::inputs, number_format::prefixed}
 use folkmoot_base::discovery::{FinalBox, InputValues, Limit};
 use folkmoot_base::format::percent;
 use folkmoot_base::text::capital;
-use folkmoot_study::plots::{Chart, Peel, Picture, Region, Side, Spot};
-use folkmoot_study::tables::{Axis, Levels, scale};
+use folkmoot_plots::{Chart, Peel, Picture, Region, Side, Spot};
+use folkmoot_runs::tables::{Axis, Levels, scale};
 
 /// Prepares the plot of at least one box; `command` goes into its caption.
 pub(crate) fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
@@ -38,7 +38,7 @@ fn plot_title(report: &DiscoveryReport) -> String {
     let id = &report.tables.metrics[report.condition.metric].id;
     let condition = capital(&report.condition.shown.replacen(
         id.as_str(),
-        &folkmoot_model::metrics::name(id),
+        &folkmoot_engine::metrics::name(id),
         1,
     ));
     let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), percent);

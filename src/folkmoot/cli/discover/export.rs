@@ -5,9 +5,9 @@ use crate::cli::Output;
 use crate::report::DiscoveryReport;
 use crate::report::discovery::inputs::{admitted_values, limit_ends};
 use folkmoot_base::discovery::{FinalBox, Holdout, Limit};
-use folkmoot_model::scenario::Scale;
-use folkmoot_study::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
-use folkmoot_study::tables::Levels;
+use folkmoot_engine::scenario::Scale;
+use folkmoot_runs::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
+use folkmoot_runs::tables::Levels;
 
 /// The file name of the table of boxes and their limits.
 pub(crate) const BOXES: &str = "boxes.csv";

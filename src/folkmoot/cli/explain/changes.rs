@@ -5,9 +5,9 @@ use crate::cli::Output;
 use crate::cli::reports::form_text::render_grids;
 use crate::report::explain::RuleDiffReport;
 use folkmoot_base::format;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::constitution::{PowerShift, Redline, Shift};
-use folkmoot_model::story::words::{decisions, list};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::constitution::{PowerShift, Redline, Shift};
+use folkmoot_explain::words::{decisions, list};
 
 const POWER_NOTE: &str = "Power is a group's share of the voting power across all steps (the Shapley-Shubik index), if everybody takes part.";
 const SCOPE_NOTE: &str = "Only the rules are compared here, not how people behave or what an adversary does; `folkmoot compare` runs both.";

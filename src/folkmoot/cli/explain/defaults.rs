@@ -4,7 +4,7 @@
 use super::layout::hanging;
 use crate::cli::number_format::{distinct, prefixed};
 use folkmoot_base::format::count_with;
-use folkmoot_model::scenario::{Basis, SourcedValue};
+use folkmoot_engine::scenario::{Basis, SourcedValue};
 
 /// Returns the defaults that apply to this scenario.
 fn applicable_defaults(all: &[SourcedValue]) -> impl Iterator<Item = &SourcedValue> {

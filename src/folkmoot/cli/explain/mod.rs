@@ -11,10 +11,10 @@ use super::command_line::Line;
 use super::scenario::{EditOptions, load};
 use super::{Failure, Output};
 use crate::report::explain::ExplainReport;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::constitution::{mermaid, render_markdown};
-use folkmoot_study::folder::MANIFEST;
-use folkmoot_study::plots::{Chart, Picture};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::constitution::{mermaid, render_markdown};
+use folkmoot_plots::{Chart, Picture};
+use folkmoot_runs::folder::MANIFEST;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -147,7 +147,7 @@ fn render_documents<'a>(
         (args.markdown, "constitution.md", constitution),
         (args.annex.mermaid, "routes.mmd", routes),
         (args.annex.defaults, "defaults.txt", defaults::render_all(values) + ranges),
-        (args.annex.odd, "odd.md", folkmoot_model::odd::describe(scenario, values, nested)),
+        (args.annex.odd, "odd.md", folkmoot_explain::odd::describe(scenario, values, nested)),
     ] {
         if is_selected {
             output.text.clone_from(&text);

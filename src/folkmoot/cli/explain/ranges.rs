@@ -2,9 +2,9 @@
 
 use super::layout::hanging;
 use crate::cli::number_format::distinct;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::comparison::robustness::{ListedRange, Ranges};
-use folkmoot_study::error::Error;
+use folkmoot_analysis::compare::robustness::{ListedRange, Ranges};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::error::Error;
 
 /// The most numbers that are listed under one question with one reason.
 const MAX_LISTED: usize = 50;

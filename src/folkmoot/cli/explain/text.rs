@@ -3,8 +3,8 @@
 use super::layout::hanging;
 use crate::cli::reports::authority_text::render_rules;
 use crate::report::explain::ExplainReport;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::blocs::describe_blocs;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::blocs::describe_blocs;
 
 use folkmoot_base::text::capital;
 
@@ -37,7 +37,7 @@ pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> Strin
             consequences.flat_map(|found| &found.shifts).map(super::changes::describe_consequences),
         );
     }
-    let insiders = folkmoot_model::story::describe_insiders(scenario)
+    let insiders = folkmoot_explain::attack_plan::describe_insiders(scenario)
         .map(|who| format!("The scenario tests these rules against {who}."));
     let blocs = describe_blocs(scenario)
         .into_iter()

@@ -9,9 +9,9 @@ use crate::report::power::{PowerReport, PowerUnderChange, routes::RoutePower};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::power::{Estimate, Method};
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::NONE;
-use folkmoot_study::folder::{csv_table, folder_and_name, refuse_results, stems};
-use folkmoot_study::plots::{Chart, Dot, Picture};
+use folkmoot_engine::scenario::NONE;
+use folkmoot_plots::{Chart, Dot, Picture};
+use folkmoot_runs::folder::{csv_table, folder_and_name, refuse_results, stems};
 use std::path::Path;
 
 /// The cells of a table, the header first.

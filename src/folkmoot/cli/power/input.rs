@@ -6,7 +6,7 @@ use crate::cli::{Failure, scenario::warn};
 use folkmoot_base::power::{Acts, BigUint, Body, Form, Game};
 use folkmoot_base::random::Key;
 use folkmoot_base::units::common_measure;
-use folkmoot_model::scenario::{
+use folkmoot_engine::scenario::{
     Problem, Problems, Register, Repeats, Severity, TokenAmount, has_two_meanings, is_thousands,
     repeated, rounded_down,
 };

@@ -27,11 +27,11 @@ use super::run_options::{self, STOP};
 use super::scenario::{self, EditOptions};
 use super::{Failure, Output, messages};
 use crate::report::power::PowerReport;
-use folkmoot_model::scenario::{Repeats, Scenario};
-use folkmoot_study::comparison::measure_power;
-use folkmoot_study::execution::BESIDE;
-use folkmoot_study::power_balance::{DisputeRunner, ReplicateCount, Rights};
-use folkmoot_study::stress::Halt;
+use folkmoot_analysis::compare::measure_power;
+use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, Rights};
+use folkmoot_analysis::stress::Halt;
+use folkmoot_engine::scenario::{Repeats, Scenario};
+use folkmoot_sweep::execution::BESIDE;
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -3,7 +3,7 @@
 use super::sheet::format_decimal;
 use crate::cli::Failure;
 use folkmoot_base::power::BigUint;
-use folkmoot_model::scenario::{TokenAmount, has_two_meanings, ratio_of};
+use folkmoot_engine::scenario::{TokenAmount, has_two_meanings, ratio_of};
 
 /// A unit of weight, as a decimal number of votes.
 pub(crate) struct VoteUnit {

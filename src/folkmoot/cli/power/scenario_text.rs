@@ -7,14 +7,14 @@ use crate::cli::reports::rights_text;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::report::power::routes::{ElectionPower, GamePower, MotionSubject, Player, RoutePower};
 use crate::report::power::{PowerReport, PowerUnderChange, stages::AtRest};
+use folkmoot_analysis::stress::bounds;
 use folkmoot_base::format::{count_of, exact_money, whole_percent};
 use folkmoot_base::power::{Estimate, Method};
 use folkmoot_base::text::{message_line, visible};
 use folkmoot_base::units::Money;
-use folkmoot_model::control::ABOVE_LIMIT;
-use folkmoot_model::scenario::{CaseMotion, Scenario};
-use folkmoot_model::story::words::{decisions, list};
-use folkmoot_study::stress::bounds;
+use folkmoot_engine::control::ABOVE_LIMIT;
+use folkmoot_engine::scenario::{CaseMotion, Scenario};
+use folkmoot_explain::words::{decisions, list};
 use std::cmp::Reverse;
 
 const COALITION_NOTE: &str = "A coalition can carry a request if the request passes even when all other members vote against it and \

@@ -3,7 +3,7 @@
 use super::sheet::Sheet;
 use crate::cli::number_format::{aligned_table, header_row};
 use folkmoot_base::power::BigUint;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// Most rows of a table; of more seats only the heaviest are shown.
 const MAX_ROWS: usize = 40;

@@ -2,7 +2,7 @@
 
 use crate::cli::signals::STOP;
 use crate::cli::{Failure, terminal::environment_variable};
-use folkmoot_study::runs::Stopwatch;
+use folkmoot_runs::Stopwatch;
 use std::env::consts::OS;
 use std::ffi::OsString;
 use std::io;

@@ -9,8 +9,8 @@ pub(crate) use browser::Browsers;
 
 use crate::cli::{Failure, messages, result_folders};
 use browser::{BROWSER_VARIABLE, BrowserError};
-use folkmoot_study::error::{Error, refusal};
-use folkmoot_study::folder::{Terms, folder_and_name, write_outputs_on};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::folder::{Terms, folder_and_name, write_outputs_on};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};

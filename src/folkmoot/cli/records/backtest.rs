@@ -4,7 +4,7 @@ use super::{RecordArgs, SimulationArgs, estimates_line, left_out_line, paragraph
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::{Failure, Output};
 use folkmoot_base::format::{fixed, whole_percent};
-use folkmoot_model::story::words::list;
+use folkmoot_explain::words::list;
 use folkmoot_records::{Backtest, Comparison, Drift, Score, backtest};
 use std::process::ExitCode;
 

@@ -8,7 +8,7 @@ use crate::cli::{Failure, NewFiles, Output, messages};
 use folkmoot_base::format::{count_of, percent};
 use folkmoot_base::text::quoted;
 use folkmoot_records::{Fit, fit};
-use folkmoot_study::folder::folder_and_name;
+use folkmoot_runs::folder::folder_and_name;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 

@@ -6,7 +6,7 @@ use crate::cli::{Failure, NewFiles, Output};
 use folkmoot_base::format::{count_of, percent, trimmed};
 use folkmoot_base::text::shortened;
 use folkmoot_records::{DifferingResult, ImportSummary, Record, import};
-use folkmoot_study::folder::{is_edited, refuse_results};
+use folkmoot_runs::folder::{is_edited, refuse_results};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 

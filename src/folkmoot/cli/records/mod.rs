@@ -25,7 +25,7 @@ use super::trace_text::wrapped;
 use super::{Failure, messages, run_options};
 use folkmoot_base::format::{count_with, whole_percent};
 use folkmoot_base::math;
-use folkmoot_model::scenario::Problem;
+use folkmoot_engine::scenario::Problem;
 use folkmoot_records::{Estimates, FitOptions, LeftOut, Record, Support};
 use std::num::NonZeroUsize;
 use std::path::PathBuf;

@@ -6,7 +6,7 @@ use crate::cli::plot_option::PlotsArgs;
 use crate::cli::result_folders::default_folder;
 use crate::cli::{Failure, Output};
 use folkmoot_records::{Rules, recount};
-use folkmoot_study::folder::refuse_results;
+use folkmoot_runs::folder::refuse_results;
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -3,9 +3,9 @@
 use super::recount_text::{headline, leaders, ties};
 use crate::cli::Output;
 use crate::cli::number_format::header_row;
+use folkmoot_plots::{Chart, Picture, RecountChart};
 use folkmoot_records::{Cause, Counted, Decision, Recount};
-use folkmoot_study::folder::{cell, csv_table};
-use folkmoot_study::plots::{Chart, Picture, RecountChart};
+use folkmoot_runs::folder::{cell, csv_table};
 
 /// The most decisive voters are drawn as bars, up to this number.
 const MAX_BARS: usize = 8;

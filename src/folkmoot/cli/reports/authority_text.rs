@@ -2,9 +2,9 @@
 
 use super::lines::{lines_of, padded};
 use crate::cli::trace_text::{wrapped, wrapped_after};
+use folkmoot_analysis::power::authority_text::{Authority, ShownRow, ShownTable};
 use folkmoot_base::text::{visible, width};
-use folkmoot_model::story::authority::Cell;
-use folkmoot_study::power_balance::authority_text::{Authority, ShownRow, ShownTable};
+use folkmoot_explain::authority::Cell;
 
 const LINE_WIDTH: usize = 100;
 const MAX_LABEL_WIDTH: usize = 22;

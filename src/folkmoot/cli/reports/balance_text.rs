@@ -4,9 +4,9 @@ use crate::cli::number_format::{aligned_table, more_line};
 use crate::cli::trace_text::wrapped;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{capital, message_line, visible};
-use folkmoot_model::metrics::{GroupBalance, PowerBalance};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::plan_in_words;
+use folkmoot_engine::metrics::{GroupBalance, PowerBalance};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::attack_plan::plan_in_words;
 
 /// The most groups in a table.
 pub(crate) const MAX_GROUPS: usize = 15;

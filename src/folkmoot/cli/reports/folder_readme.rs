@@ -1,6 +1,6 @@
 //! The file `README.txt` of a result folder: the first screen of `run`, and where its figures are.
 
-use folkmoot_study::folder::{README, read_honest_means, write_outputs};
+use folkmoot_runs::folder::{README, read_honest_means, write_outputs};
 use std::fs;
 use std::path::Path;
 

@@ -3,9 +3,9 @@
 
 use super::lines::{lines_of, padded};
 use crate::cli::trace_text::wrapped_after;
+use folkmoot_analysis::report::form::{ComparisonForm, FROM_THE_RULES, Grid, GridCell};
 use folkmoot_base::format::words;
 use folkmoot_base::text::{visible, width};
-use folkmoot_study::form::{ComparisonForm, FROM_THE_RULES, Grid, GridCell};
 
 const LINE_WIDTH: usize = 100;
 /// The spaces between two columns.

@@ -4,15 +4,15 @@ use crate::cli::number_format::aligned_table;
 use crate::cli::run_options::{self, STOP};
 use crate::cli::trace_text::wrapped;
 use crate::cli::{Failure, messages};
+use folkmoot_analysis::amendments::steps::money_steps;
+use folkmoot_analysis::fit::{Counter, Habits, check_against_rules};
+use folkmoot_analysis::report::form::RECORDS;
 use folkmoot_base::format::count_of;
 use folkmoot_base::text::{message_line, visible};
-use folkmoot_model::metrics::habits::objection_stage;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::amendments::steps::money_steps;
-use folkmoot_study::facts::{Counter, Habits, check_against_rules};
-use folkmoot_study::form::RECORDS;
-use folkmoot_study::plan::Plan;
-use folkmoot_study::runs::MODEL_VERSION;
+use folkmoot_engine::metrics::habits::objection_stage;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::MODEL_VERSION;
+use folkmoot_runs::plan::Plan;
 use std::num::NonZeroUsize;
 
 /// The most rows in the table of facts. Facts that the simulation contradicts come first.

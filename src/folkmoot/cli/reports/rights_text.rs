@@ -3,12 +3,12 @@
 use super::lines::lines_of;
 use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::wrapped;
-use folkmoot_base::format::{count, distinct, whole_percent};
-use folkmoot_base::text::{capital, message_line, name, shortened, verb_ending_after, visible};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::power_balance::{
+use folkmoot_analysis::power::{
     Holder, Rights, SidePower, SideRole, describe_blocked_budgets, leaving_verb,
 };
+use folkmoot_base::format::{count, distinct, whole_percent};
+use folkmoot_base::text::{capital, message_line, name, shortened, verb_ending_after, visible};
+use folkmoot_engine::scenario::Scenario;
 
 const HEADING: &str = "Power balance";
 

@@ -3,18 +3,18 @@
 use super::run_text::metric_mean;
 use crate::cli::trace_text::wrapped;
 use crate::report::RunReport;
+use folkmoot_analysis::compare::comparison::LEVEL;
+use folkmoot_analysis::compare::finding::{
+    Finding, Findings, Quantity, Role, Theme, attack_clause, loss_metric, quoted,
+};
+use folkmoot_analysis::report::brief::page::alerts::describe_alerts_of;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::stats::{Paired, holm};
 use folkmoot_base::text::{capital, message_line};
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::{CaptureConditions, Scenario};
-use folkmoot_model::story::words::list;
-use folkmoot_study::brief::page::alerts::describe_alerts_of;
-use folkmoot_study::comparison::compare::LEVEL;
-use folkmoot_study::comparison::finding::{
-    Finding, Findings, Quantity, Role, Theme, attack_clause, loss_metric, quoted,
-};
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::{CaptureConditions, Scenario};
+use folkmoot_explain::words::list;
 
 /// Returns the findings that screens show in a table of differences, with Holm's adjustment.
 fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Scenario) -> Findings {

@@ -5,16 +5,16 @@ use super::timeline_text::{render_recovery, render_timeline};
 use super::{authority_text, balance_text, rights_text, rule_effect};
 use crate::cli::trace_text::wrapped;
 use crate::report::RunReport;
+use folkmoot_analysis::compare::finding::Quantity;
+use folkmoot_analysis::power::authority_text::Authority;
+use folkmoot_analysis::report::brief::page::alerts::describe_alerts_of;
+use folkmoot_analysis::report::brief::page::numbers::duration_words;
 use folkmoot_base::format::{count_of, trimmed, with_noun};
 use folkmoot_base::text::{message_line, visible};
-use folkmoot_model::control::flows::asks_for_money;
-use folkmoot_model::metrics::{DECIDED_PER_YEAR, PowerBalance, REQUEST_WAIT, id};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::brief::page::alerts::describe_alerts_of;
-use folkmoot_study::brief::page::numbers::duration_words;
-use folkmoot_study::comparison::finding::Quantity;
-use folkmoot_study::folder::README;
-use folkmoot_study::power_balance::authority_text::Authority;
+use folkmoot_engine::control::flows::asks_for_money;
+use folkmoot_engine::metrics::{DECIDED_PER_YEAR, PowerBalance, REQUEST_WAIT, id};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::folder::README;
 use std::path::Path;
 
 /// The lines that the summary may fill with optional parts. With the three lines of `render_ending`

@@ -8,7 +8,7 @@ use crate::cli::number_format::{
 };
 use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
-use folkmoot_study::execution::RunResults;
+use folkmoot_sweep::execution::RunResults;
 
 use crate::report::RunReport;
 use folkmoot_base::format::{count_of, list, whole_percent};
@@ -16,10 +16,10 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::stats::{Interval, Method, Summary};
 use folkmoot_base::text::message_line;
 use folkmoot_base::units::GroupId;
-use folkmoot_model::metrics::{Column, Topic, Unit, id, is_formal_power};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::words::length;
-use folkmoot_study::folder::Finding;
+use folkmoot_engine::metrics::{Column, Topic, Unit, id, is_formal_power};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::words::length;
+use folkmoot_runs::folder::Finding;
 
 /// Metrics that are broken down by cause: the id, the opening words, and the metric and name of
 /// each cause.
@@ -104,7 +104,7 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
     const MIN_SHORTAGE_SHARE: f64 = 0.1;
 
     let notable = |id| mean(id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(whole_percent);
-    let undecided = notable(folkmoot_model::metrics::OVERDUE_SHARE).map(|share| {
+    let undecided = notable(folkmoot_engine::metrics::OVERDUE_SHARE).map(|share| {
         share + " of all requests are never decided, which can make waits and errors look better."
     });
     let no_quorum = notable(id::MISSED_QUORUM_SHARE)
@@ -115,7 +115,7 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
         || scenario.bodies.iter().any(|body| body.limit.is_some());
     let or_limit = if has_limit { " or because of a spending limit" } else { "" };
     let unfunded =
-        mean(folkmoot_model::metrics::NO_MONEY_SHARE).filter(|share| *share >= MIN_SHORTAGE_SHARE);
+        mean(folkmoot_engine::metrics::NO_MONEY_SHARE).filter(|share| *share >= MIN_SHORTAGE_SHARE);
     let unfunded = unfunded.map(|share| {
         format!("{} of all requests fail for lack of money{or_limit}.", whole_percent(share))
     });
@@ -276,8 +276,8 @@ fn format_interval(unit: Unit, summary: &Summary) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::metrics::Columns;
-    use folkmoot_study::folder::Statistics;
+    use folkmoot_engine::metrics::Columns;
+    use folkmoot_runs::folder::Statistics;
 
     #[test]
     fn what_made_it_so_is_reported_by_the_runs_in_which_it_did() {

@@ -8,8 +8,8 @@ use crate::report::stage_highlights::{
 };
 use folkmoot_base::format;
 use folkmoot_base::rules::{Asks, Next, Stage};
-use folkmoot_model::metrics::{StageCounts, StageTotals};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::{StageCounts, StageTotals};
+use folkmoot_engine::scenario::Scenario;
 
 /// The fewest decisions, over all runs, of which a share is reported.
 const MIN_DECISIONS_FOR_SHARE: u64 = 10;

@@ -3,7 +3,7 @@
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::report::evidence::{Evidence, coverage_warning};
 use folkmoot_base::text::visible;
-use folkmoot_study::plots::survey::Survey;
+use folkmoot_plots::survey::Survey;
 
 /// Renders what the levers do to a metric, and a warning if some runs have no value.
 pub(crate) fn render_effect(sentence: &str, evidence: &Evidence) -> String {

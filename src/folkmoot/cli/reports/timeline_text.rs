@@ -4,10 +4,10 @@ use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::wrapped;
 use crate::report::RunReport;
 use folkmoot_base::format::{self, count_of, count_with};
-use folkmoot_model::metrics::Milestone;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::words::joined;
-use folkmoot_study::execution::{Recovery, RecoveryStatus};
+use folkmoot_engine::metrics::Milestone;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::words::joined;
+use folkmoot_sweep::execution::{Recovery, RecoveryStatus};
 
 /// Renders the timeline; it is empty without changes, and if no run finished.
 pub(crate) fn render_timeline(scenario: &Scenario, report: &RunReport) -> String {

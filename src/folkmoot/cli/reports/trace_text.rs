@@ -5,9 +5,11 @@ use crate::cli::Failure;
 use crate::cli::run_options::catch_panic;
 use folkmoot_base::text::quoted;
 use folkmoot_base::units::Tick;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Problem, Problems, Scenario};
-use folkmoot_model::story::{Focus, Names, Narrator, words};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::{Problem, Problems, Scenario};
+use folkmoot_explain::names::Names;
+use folkmoot_explain::story::{Focus, Narrator};
+use folkmoot_explain::words;
 use textwrap::Options;
 
 /// What of a run is told.

@@ -3,9 +3,9 @@
 use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::wrapped;
 use folkmoot_base::format::whole_percent;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::{Scenario, Term};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::{Scenario, Term};
 
 /// An office whose requests one member can veto. The first sentence of [`render`] describes it.
 const SCENARIO: &str = r#"

@@ -2,7 +2,7 @@
 //! `tests/it/project/manual/experiments.rs` compares them with those that the reader accepts.
 
 use crate::cli::trace_text::wrapped;
-use folkmoot_model::scenario::Term;
+use folkmoot_engine::scenario::Term;
 use std::sync::LazyLock;
 
 /// The first word of every path, which tells these keys from a scenario's.

@@ -8,8 +8,8 @@ mod text;
 
 use super::key_examples::{self, KeyExample};
 use super::{Failure, Output, number_format};
-use folkmoot_model::scenario::{CATALOGUE, Term, nearest_or_all};
-use folkmoot_model::story::words::joined;
+use folkmoot_engine::scenario::{CATALOGUE, Term, nearest_or_all};
+use folkmoot_explain::words::joined;
 use serde::Serialize;
 use std::process::ExitCode;
 

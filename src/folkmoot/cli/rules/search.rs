@@ -2,7 +2,7 @@
 //! be modelled, and the descriptions of the keys.
 
 use crate::cli::number_format::distinct;
-use folkmoot_model::scenario::{CATALOGUE, Term};
+use folkmoot_engine::scenario::{CATALOGUE, Term};
 
 /// Everyday words, separated by commas, and the paths of the keys that model them. `STAGE` is short
 /// for any stage of a route.

@@ -7,7 +7,7 @@ use super::search::Matches;
 use crate::cli::key_examples::{self, KeyExample};
 use crate::cli::number_format::{distinct, prefixed};
 use crate::cli::trace_text::{wrapped, wrapped_after};
-use folkmoot_model::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
+use folkmoot_engine::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
 
 /// The path of a route's stages in the catalogue of keys.
 const STAGES_PATH: &str = "decisions.*.route";

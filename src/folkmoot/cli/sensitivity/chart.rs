@@ -2,12 +2,12 @@
 
 use super::text;
 use crate::cli::number_format::{difference_suffix, display_factor, prefixed};
+use folkmoot_analysis::sensitivity::indices::{Dependence, Sensitivity};
 use folkmoot_base::stats::sensitivity::Measure;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::name;
-use folkmoot_study::plan::DesignKind;
-use folkmoot_study::plots::{Chart, Influence, Picture, Ranking, RankingDetail};
-use folkmoot_study::sensitivity::indices::{Dependence, Sensitivity};
+use folkmoot_engine::metrics::name;
+use folkmoot_plots::{Chart, Influence, Picture, Ranking, RankingDetail};
+use folkmoot_runs::plan::DesignKind;
 
 /// The most metrics that get a panel in the plot.
 const MAX_PLOTTED_OUTCOMES: usize = 6;

@@ -7,12 +7,12 @@ use crate::cli::run_options::on_own_threads;
 use crate::cli::sweep::notices::{count_habits, report_caveats, report_doubts};
 use crate::cli::{Failure, Output, messages, plot_option, run_options};
 use crate::report::SensitivityReport;
-use folkmoot_study::execution::RunOptions;
-use folkmoot_study::folder::{Mode, SENSITIVITY};
-use folkmoot_study::plan::{Overrides, Plan};
-use folkmoot_study::sensitivity::estimates::sensitivity as table;
-use folkmoot_study::sensitivity::indices::{foresee, sensitivity};
-use folkmoot_study::sweep::SweepRequest;
+use folkmoot_analysis::sensitivity::estimates::sensitivity as table;
+use folkmoot_analysis::sensitivity::indices::{foresee, sensitivity};
+use folkmoot_runs::folder::{Mode, SENSITIVITY};
+use folkmoot_runs::plan::{Overrides, Plan};
+use folkmoot_sweep::SweepRequest;
+use folkmoot_sweep::execution::RunOptions;
 use std::path::Path;
 use std::process::ExitCode;
 

@@ -9,22 +9,22 @@ use crate::cli::number_format::aligned_table;
 use crate::cli::progress::with_variant_bar;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::cli::{Failure, Output, run_options, scenario};
-use folkmoot_study::sensitivity::estimates;
-use folkmoot_study::sensitivity::front::words::{findings, largest_veto_share, mean, rows};
-use folkmoot_study::sensitivity::front::{
+use folkmoot_analysis::sensitivity::estimates;
+use folkmoot_analysis::sensitivity::front::words::{findings, largest_veto_share, mean, rows};
+use folkmoot_analysis::sensitivity::front::{
     FINAL_RUNS, Finalist, Front, FrontRequest, HOURS, LONG_WAIT, SCREENING_RUNS, goals, search,
 };
-use folkmoot_study::sensitivity::reform::{Reform, Reforms, RuleEffect};
+use folkmoot_analysis::sensitivity::reform::{Reform, Reforms, RuleEffect};
 
 use crate::report::json;
+use folkmoot_analysis::report::brief::page::alerts::describe_alerts_of;
 use folkmoot_base::format::{self, count_of, count_with};
 use folkmoot_base::stats::Paired;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::NET_LOSS;
-use folkmoot_study::brief::page::alerts::describe_alerts_of;
-use folkmoot_study::folder::SENSITIVITY;
-use folkmoot_study::plots::{Picture, RuleSetSummary};
-use folkmoot_study::runs::MODEL_VERSION;
+use folkmoot_engine::metrics::NET_LOSS;
+use folkmoot_plots::{Picture, RuleSetSummary};
+use folkmoot_runs::MODEL_VERSION;
+use folkmoot_runs::folder::SENSITIVITY;
 
 use serde_json::{Value, json};
 use std::process::ExitCode;

@@ -13,8 +13,8 @@ pub(crate) use folder::analyse_sweep;
 
 use super::Failure;
 use super::scenario::EditOptions;
-use folkmoot_model::scenario::MOST_RUNS;
-use folkmoot_study::plan::is_experiment;
+use folkmoot_engine::scenario::MOST_RUNS;
+use folkmoot_runs::plan::is_experiment;
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -9,14 +9,14 @@ use crate::cli::{Failure, Output, run_options, scenario};
 use crate::report::{
     RuleChangeReport, TornadoReport, rule_change_metrics, selection::suggest_similar,
 };
-use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::{Parameter, Scenario};
-use folkmoot_study::comparison::priced_change::Pricing;
-use folkmoot_study::folder::{SENSITIVITY, WRITTEN};
-use folkmoot_study::plan::REPORTED;
-use folkmoot_study::sensitivity::estimates;
-use folkmoot_study::sensitivity::reform::{FINAL_FACTOR, ReformRequest, reforms};
-use folkmoot_study::sensitivity::tornado::{TornadoRequest, tornado};
+use folkmoot_analysis::compare::priced_change::Pricing;
+use folkmoot_analysis::sensitivity::estimates;
+use folkmoot_analysis::sensitivity::reform::{FINAL_FACTOR, ReformRequest, reforms};
+use folkmoot_analysis::sensitivity::tornado::{TornadoRequest, tornado};
+use folkmoot_engine::metrics::Columns;
+use folkmoot_engine::scenario::{Parameter, Scenario};
+use folkmoot_runs::folder::{SENSITIVITY, WRITTEN};
+use folkmoot_runs::plan::REPORTED;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -145,7 +145,7 @@ pub(crate) fn output_folder(
     let Ok(entries) = std::fs::read_dir(&out) else { return Ok(out) };
     let mut names: Vec<String> =
         entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
-    names.retain(|name| !folkmoot_study::folder::is_litter(name));
+    names.retain(|name| !folkmoot_runs::folder::is_litter(name));
     names.sort();
 
     let has_table = names.iter().any(|name| name == SENSITIVITY);

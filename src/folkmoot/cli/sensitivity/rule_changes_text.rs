@@ -7,10 +7,10 @@ use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::report::rule_changes::{
     RuleChangeReport, describe_drawbacks, describe_shift, format_value,
 };
+use folkmoot_analysis::sensitivity::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
 use folkmoot_base::format::{self, count_of};
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{Column, Unit};
-use folkmoot_study::sensitivity::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
+use folkmoot_engine::metrics::{Column, Unit};
 
 /// Renders the report; `again` is the command that reproduces it.
 pub(crate) fn render(request: &ReformRequest, report: &RuleChangeReport, again: &str) -> String {
@@ -91,7 +91,7 @@ fn goal_row(metric: &Column, effect: RuleEffect) -> [String; 4] {
 
     [
         "   goal".to_owned(),
-        folkmoot_model::metrics::name(&metric.id),
+        folkmoot_engine::metrics::name(&metric.id),
         describe_shift(metric.unit, effect),
         interval.unwrap_or_default(),
     ]

@@ -4,11 +4,11 @@ use crate::cli::number_format::{
     aligned_table, difference_suffix, distinct, more_line, prefixed, value,
 };
 use crate::report::sensitivity::{describe_finding, finding_warnings, interval_text};
+use folkmoot_analysis::sensitivity::indices::{Dependence, Sensitivity};
 use folkmoot_base::format;
 use folkmoot_base::stats::sensitivity::{Estimate, Measure};
-use folkmoot_model::metrics::Unit;
-use folkmoot_study::plan::DesignKind;
-use folkmoot_study::sensitivity::indices::{Dependence, Sensitivity};
+use folkmoot_engine::metrics::Unit;
+use folkmoot_runs::plan::DesignKind;
 
 /// The most inputs that are listed for each metric.
 const MAX_LISTED_INPUTS: usize = 30;

@@ -3,11 +3,10 @@
 use super::tornado_text::describe_runs;
 use crate::cli::number_format::{difference_suffix, display_factor, prefixed, with_unit};
 use crate::report::TornadoReport;
+use folkmoot_analysis::sensitivity::tornado::{Direction, Outcome, Swing, SwingEnd};
 use folkmoot_base::text::capital;
-use folkmoot_study::plan::called;
-use folkmoot_study::plots;
-use folkmoot_study::plots::{BarEnd, Chart, Picture, Ranking};
-use folkmoot_study::sensitivity::tornado::{Direction, Outcome, Swing, SwingEnd};
+use folkmoot_plots::{BarEnd, Chart, Picture, Ranking};
+use folkmoot_runs::plan::called;
 
 /// The most metrics that get a panel in the plot.
 const MAX_PLOTTED_OUTCOMES: usize = 6;
@@ -27,7 +26,7 @@ pub(crate) fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'
             is_double: end.side == Direction::Double,
         };
 
-        let bar = |bar: &Swing| plots::Bar {
+        let bar = |bar: &Swing| folkmoot_plots::Bar {
             name: format!(
                 "{} = {}",
                 parameter_name(report, bar),
@@ -40,7 +39,7 @@ pub(crate) fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'
             .base
             .map_or_else(String::new, |base| format!(", {} as it is", with_unit(unit, base)));
         Ranking {
-            heading: format!("{}{base}", folkmoot_model::metrics::name(&outcome.metric.id)),
+            heading: format!("{}{base}", folkmoot_engine::metrics::name(&outcome.metric.id)),
             note: outcome.metric.definition.clone(),
             what: format!(
                 "difference to the scenario as it is{}",
@@ -63,7 +62,7 @@ fn plot_title(report: &TornadoReport) -> String {
     let Some((outcome, bar)) = most else {
         return "Nothing that is assumed moves what comes out".to_owned();
     };
-    let metric = capital(&folkmoot_model::metrics::name(&outcome.metric.id));
+    let metric = capital(&folkmoot_engine::metrics::name(&outcome.metric.id));
     format!("{metric}: hangs most on \u{2018}{}\u{2019}", parameter_name(report, bar))
 }
 

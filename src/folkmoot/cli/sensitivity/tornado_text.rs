@@ -3,10 +3,10 @@
 use crate::cli::number_format::{aligned_table, difference_suffix, more_line, prefixed, with_unit};
 use crate::cli::trace_text::wrapped;
 use crate::report::tornado::{TornadoReport, describe_finding, signed_value};
+use folkmoot_analysis::sensitivity::tornado::{Outcome, SwingEnd, Tornado, TornadoRequest};
 use folkmoot_base::format::count_of;
 use folkmoot_base::stats::Interval;
-use folkmoot_model::metrics::Unit;
-use folkmoot_study::sensitivity::tornado::{Outcome, SwingEnd, Tornado, TornadoRequest};
+use folkmoot_engine::metrics::Unit;
 
 /// The most parameters that are listed for each metric.
 const MAX_LISTED_BARS: usize = 12;

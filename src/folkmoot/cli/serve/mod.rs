@@ -1,5 +1,8 @@
 //! `folkmoot serve`: opens the workbench in a browser.
 
+#[cfg(feature = "serve")]
+mod server;
+
 use super::Failure;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
@@ -55,7 +58,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(out) = &args.out {
         return write_page(args, out, threads);
     }
-    super::workbench::run(&args.path, args.port.unwrap_or(0), !args.no_open, threads)
+    server::run(&args.path, args.port.unwrap_or(0), !args.no_open, threads)
         .map(|()| ExitCode::SUCCESS)
 }
 
@@ -95,8 +98,10 @@ fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<Exit
             let scenario = scenario::load(path, &[])?;
             check_size(&[&scenario])
                 .map_err(|it| take_home::failure(&path.display().to_string(), it))?;
-            let text =
-                folkmoot_model::scenario::portable(&TextFile::read(path)?.text, &scenario.resolved);
+            let text = folkmoot_engine::scenario::portable(
+                &TextFile::read(path)?.text,
+                &scenario.resolved,
+            );
             Some(Setup::new([&text, &text], Vec::new()))
         }
     };
@@ -106,7 +111,7 @@ fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<Exit
         .transpose();
     let page =
         page.map_err(|rejection| take_home::failure(&args.path.display().to_string(), rejection))?;
-    folkmoot_study::folder::write_new(
+    folkmoot_runs::folder::write_new(
         out,
         page.map_or_else(|| shell.start_page(), |page| page.html).as_bytes(),
     )?;

@@ -2,10 +2,10 @@
 
 use super::text::{Renderer, paragraph};
 use crate::cli::number_format::aligned_table;
+use folkmoot_analysis::stress::words::{row_label, verb};
+use folkmoot_analysis::stress::{Remedies, Remedy, Row, Vulnerabilities};
 use folkmoot_base::format::count_of;
 use folkmoot_base::text::capital;
-use folkmoot_study::stress::words::{row_label, verb};
-use folkmoot_study::stress::{Remedies, Remedy, Row, Vulnerabilities};
 
 /// Returns the present rules, labelled `now`, and then every remedy with its letter.
 pub(crate) fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> + Clone {

@@ -4,10 +4,10 @@ use super::tables;
 use super::text::{Renderer, describe_success, not_simulated, paragraph};
 use crate::cli::Output;
 use crate::report::stress::{Limits, StressReport};
+use folkmoot_analysis::stress::words::{plan_text, verb, with_interval};
+use folkmoot_analysis::stress::{LimitState, Ruling, SearchOptions};
 use folkmoot_base::format::{self, percent};
 use folkmoot_base::text::number;
-use folkmoot_study::stress::words::{plan_text, verb, with_interval};
-use folkmoot_study::stress::{LimitState, Ruling, SearchOptions};
 use std::process::ExitCode;
 
 /// Exit code where a limit is broken, or not shown to hold.

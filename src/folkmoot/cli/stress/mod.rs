@@ -1,6 +1,6 @@
 //! `folkmoot stress`: what dishonest members and a stranger can take, and which change helps most.
 //!
-//! The searches are in `folkmoot_study::stress`; this folder drives them and lays out their
+//! The searches are in `folkmoot_analysis::stress`; this folder drives them and lays out their
 //! results. Start with `run` below, which picks one of three modes:
 //!
 //! - By default, `steps` searches for attacks and then for *remedies*: changes of the rules that
@@ -32,15 +32,15 @@ use super::command_line::Line;
 use super::scenario::{self, EditOptions};
 use super::{Failure, habits_text};
 use crate::report::stress::check_limits;
-use folkmoot_model::attack::MOVES;
-use folkmoot_study::error::{Error, refusal};
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_scenario_file::attack::MOVES;
 use indicatif::ProgressBar;
 use session::Session;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use folkmoot_analysis::stress::{Gate, Goal, PlanEvaluator, SearchOptions};
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::{MOST_MONEY, Scenario, has_two_meanings, unambiguous_form};
-use folkmoot_study::stress::{Gate, Goal, PlanEvaluator, SearchOptions};
+use folkmoot_engine::scenario::{MOST_MONEY, Scenario, has_two_meanings, unambiguous_form};
 use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;

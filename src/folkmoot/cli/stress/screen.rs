@@ -7,12 +7,12 @@ use crate::cli::reports::authority_text::render_rows;
 use crate::cli::reports::form_text::render_grids;
 use crate::cli::{Output, habits_text};
 use crate::report::stress::{Attacks, StressReport};
+use folkmoot_analysis::stress::stress_html;
+use folkmoot_analysis::stress::words::{Section, ShownAttack, Summary, leading_line};
+use folkmoot_analysis::stress::{LeftOut, Remedies, Vulnerabilities};
 use folkmoot_base::format::{count, count_of};
 use folkmoot_base::text::capital;
-use folkmoot_study::brief::page::stress_html;
-use folkmoot_study::plots::{Chart, LossRow, Picture};
-use folkmoot_study::stress::words::{Section, ShownAttack, Summary, leading_line};
-use folkmoot_study::stress::{LeftOut, Remedies, Vulnerabilities};
+use folkmoot_plots::{Chart, LossRow, Picture};
 
 impl<'a> Renderer<'a> {
     /// Returns the finished report with its files.

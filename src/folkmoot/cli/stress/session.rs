@@ -4,10 +4,10 @@
 use super::{Args, CHECKPOINT_FILE};
 use crate::cli::run_options::{self, STOP};
 use crate::cli::{Failure, progress, result_folders};
-use folkmoot_model::scenario::{Scenario, identifying_text};
-use folkmoot_study::folder::{Checkpoint, Subject};
-use folkmoot_study::runs::{MODEL_VERSION, sha256};
-use folkmoot_study::stress::{Halt, JournalEntry, PlanEvaluator};
+use folkmoot_analysis::stress::{Halt, JournalEntry, PlanEvaluator};
+use folkmoot_engine::scenario::{Scenario, identifying_text};
+use folkmoot_runs::folder::{Checkpoint, Subject};
+use folkmoot_runs::{MODEL_VERSION, sha256};
 use indicatif::ProgressBar;
 use serde_json::{Value, json};
 use std::path::PathBuf;

@@ -6,11 +6,11 @@ use super::text::{Renderer, paragraph};
 use crate::cli::supervisor::report_cards;
 use crate::cli::{Failure, Output, messages};
 use crate::report::stress::{Attacks, StressReport, build_report};
-use folkmoot_base::format::list;
-use folkmoot_study::stress::words::Summary;
-use folkmoot_study::stress::{
+use folkmoot_analysis::stress::words::Summary;
+use folkmoot_analysis::stress::{
     self, Attack, Halt, PlanEvaluator, Remedies, Step, Vulnerabilities, bounds, find_attacks,
 };
+use folkmoot_base::format::list;
 use indicatif::ProgressBar;
 use std::cell::RefCell;
 

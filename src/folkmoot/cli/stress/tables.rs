@@ -5,9 +5,9 @@ use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::header_row;
 use crate::report::stress::StressReport;
-use folkmoot_study::folder::csv_table;
-use folkmoot_study::stress::words::plan_text;
-use folkmoot_study::stress::{Attack, Mean, Remedies, Remedy, TheftLine, Vulnerabilities};
+use folkmoot_analysis::stress::words::plan_text;
+use folkmoot_analysis::stress::{Attack, Mean, Remedies, Remedy, TheftLine, Vulnerabilities};
+use folkmoot_runs::folder::csv_table;
 use serde_json::json;
 use std::path::Path;
 
@@ -200,7 +200,7 @@ pub(crate) fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]
 /// Removes the files of an earlier search that this one does not replace, so that they are not
 /// mistaken for its results.
 pub(crate) fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
-    let read = |name| folkmoot_model::input::Limit::SMALL.read_text(&folder.join(name));
+    let read = |name| folkmoot_scenario_file::input::Limit::SMALL.read_text(&folder.join(name));
     let Ok(older) = read(ATTACKS) else { return output };
     let older = older + &read(LINES).unwrap_or_default();
 

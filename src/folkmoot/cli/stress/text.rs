@@ -7,15 +7,15 @@ use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::wrapped_after;
 use crate::report::stress::{Attacks, StressReport};
+use folkmoot_analysis::stress::words::{Wording, plan_text};
+use folkmoot_analysis::stress::{
+    Attack, Coalition, Goal, Row, SearchOptions, StageBound, Vulnerabilities,
+};
 use folkmoot_base::format::{self, percent, short};
 use folkmoot_base::text::{capital, count, number};
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::words::list;
-use folkmoot_study::stress::words::{Wording, plan_text};
-use folkmoot_study::stress::{
-    Attack, Coalition, Goal, Row, SearchOptions, StageBound, Vulnerabilities,
-};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::words::list;
 
 /// The context for rendering a stress report as text and plots.
 pub(crate) struct Renderer<'a> {
@@ -27,7 +27,7 @@ pub(crate) struct Renderer<'a> {
     /// The reproducing command without the scenario's folder, as printed on plots.
     pub plot_command: &'a str,
     /// The simulated habits, which are printed after "Check against your records:".
-    pub habits: &'a folkmoot_study::facts::Habits,
+    pub habits: &'a folkmoot_analysis::fit::Habits,
     pub json: bool,
     /// Whether everything is printed, not one screen.
     pub all: bool,

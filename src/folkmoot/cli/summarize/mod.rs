@@ -7,10 +7,10 @@ use super::{Failure, Output, habits_text, messages, result_folders};
 use crate::cli::run_options::on_own_threads;
 use crate::report::stored_sweep::{stored_context, sweep_origin};
 use crate::report::summary::{SummaryReport, summarize_metrics};
-use folkmoot_study::final_tables::by_setting;
-use folkmoot_study::folder::{CONTRASTS, SETTINGS, SUMMARY};
-use folkmoot_study::plots::survey::SweepContext;
-use folkmoot_study::tables::{Question, Settings};
+use folkmoot_plots::survey::SweepContext;
+use folkmoot_runs::folder::{CONTRASTS, SETTINGS, SUMMARY};
+use folkmoot_runs::tables::{Question, Settings};
+use folkmoot_sweep::final_tables::by_setting;
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -10,11 +10,11 @@ use crate::report::stored_sweep::survey_of;
 use folkmoot_base::format;
 use folkmoot_base::stats::RankedSetting;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::Unit;
-use folkmoot_model::story::words::list;
-use folkmoot_study::folder::MeanEstimate;
-use folkmoot_study::plots::survey::{Response, SweepContext, shown_settings};
-use folkmoot_study::tables::{Answer, Measure, Over};
+use folkmoot_engine::metrics::Unit;
+use folkmoot_explain::words::list;
+use folkmoot_plots::survey::{Response, SweepContext, shown_settings};
+use folkmoot_runs::folder::MeanEstimate;
+use folkmoot_runs::tables::{Answer, Measure, Over};
 
 /// Renders the report.
 pub(crate) fn render(report: &SummaryReport, context: SweepContext) -> String {

@@ -4,9 +4,9 @@
 use super::text::describe_design;
 use crate::cli::number_format::{aligned_table, more_line};
 use folkmoot_base::format::{self, count_of};
-use folkmoot_model::scenario::in_bytes;
-use folkmoot_study::plan::Plan;
-use folkmoot_study::sweep::{ENOUGH, Probe};
+use folkmoot_engine::scenario::in_bytes;
+use folkmoot_runs::plan::Plan;
+use folkmoot_sweep::{ENOUGH, Probe};
 
 /// The most design points that are listed.
 const MAX_LISTED_POINTS: usize = 20;

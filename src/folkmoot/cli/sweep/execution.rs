@@ -16,14 +16,15 @@ use crate::cli::{
 use crate::report::SweepReport;
 use crate::report::discovery::condition::Condition;
 use crate::report::trade_off::reported_power;
-use folkmoot_model::metrics::Unit;
-use folkmoot_study::facts::Habits;
-use folkmoot_study::final_tables::sweep::SweepSummary;
-use folkmoot_study::folder::{Kind, Mode};
-use folkmoot_study::plan::Plan;
-use folkmoot_study::plots::Plots;
-use folkmoot_study::plots::survey::{SAMPLED, Survey};
-use folkmoot_study::sweep::{SweepRequest, SweepResults};
+use folkmoot_analysis::fit::Habits;
+use folkmoot_engine::metrics::Unit;
+use folkmoot_plots::Plots;
+use folkmoot_plots::survey::SAMPLED;
+use folkmoot_runs::folder::{Kind, Mode};
+use folkmoot_runs::plan::Plan;
+use folkmoot_sweep::final_tables::sweep::SweepSummary;
+use folkmoot_sweep::final_tables::sweep::survey_of;
+use folkmoot_sweep::{SweepRequest, SweepResults};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -101,7 +102,7 @@ fn analyse(
 ) -> Result<String, Failure> {
     let plan = request.plan;
     let folder = request.how.out;
-    let survey = &Survey::of_sweep(plan, summary, again, finished.runs).for_readers();
+    let survey = &survey_of(plan, summary, again, finished.runs).for_readers();
     let context = || Some(survey.context.clone());
 
     let asked = &plan.asked;

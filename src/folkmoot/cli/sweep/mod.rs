@@ -54,12 +54,12 @@ use super::run_options::{self, WorkArgs};
 use super::scenario::Edit;
 use super::{EXIT_CODES, Failure, Output, messages};
 use crate::report::DryRunReport;
-use folkmoot_model::scenario::{MOST_RUNS, Scenario, portable};
-use folkmoot_study::execution::RunOptions;
-use folkmoot_study::folder::{Mode, SHARDS, refuse_format};
-use folkmoot_study::plan::{Overrides, Plan, Shard, is_experiment};
-use folkmoot_study::runs::Stopwatch;
-use folkmoot_study::sweep::{self, SweepRequest};
+use folkmoot_engine::scenario::{MOST_RUNS, Scenario, portable};
+use folkmoot_runs::Stopwatch;
+use folkmoot_runs::folder::{Mode, SHARDS, refuse_format};
+use folkmoot_runs::plan::{Overrides, Plan, Shard, is_experiment};
+use folkmoot_sweep::SweepRequest;
+use folkmoot_sweep::execution::RunOptions;
 use folkmoot_workbench::edit::{TextFile, apply};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -222,7 +222,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .print();
     }
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
-    match sweep::ensure_shards_of_current_model(&whole) {
+    match folkmoot_sweep::ensure_shards_of_current_model(&whole) {
         Err(_) if args.running.folder_options.force => {
             messages::say(
                 "warning: this folder has shards from another model version; run all of them again before `merge`",
@@ -235,12 +235,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         let how = args.running.how("", &whole);
         execution::ensure_series(&plan, how.raw)?;
         refuse_format(how.format)?;
-        sweep::refuse_other_numbers(&whole, Shard { number: 0, of: parts })?;
+        folkmoot_sweep::refuse_other_numbers(&whole, Shard { number: 0, of: parts })?;
         slurm::write(args, &plan.name, &whole, parts)?;
         return Ok(ExitCode::SUCCESS);
     }
     if let Some(shard) = args.shard {
-        sweep::refuse_other_numbers(&whole, shard)?;
+        folkmoot_sweep::refuse_other_numbers(&whole, shard)?;
     }
     let out = args.shard.map_or(whole.clone(), |shard| whole.join(SHARDS).join(shard.folder()));
     let command = Line::sweep(&file_name(&args.experiment), args.seed, args.replicates)
@@ -272,7 +272,13 @@ fn load_plan(args: &Args) -> Result<Plan, Failure> {
     let overrides = Overrides { seed: args.seed, replicates: args.replicates };
     if !args.vary.is_empty() {
         let edited = edited_scenario(&args.experiment, &args.set)?;
-        return Ok(Plan::vary(&args.experiment, edited, &args.vary, overrides, args.honest)?);
+        return Ok(folkmoot_sweep::vary(
+            &args.experiment,
+            edited,
+            &args.vary,
+            overrides,
+            args.honest,
+        )?);
     }
 
     let load = if args.honest { Plan::load_honest } else { Plan::load };

@@ -3,17 +3,17 @@
 use crate::cli::reports::sweep_findings::render_paragraph;
 use crate::cli::run_options::STOP;
 use crate::cli::{Failure, habits_text, messages};
+use folkmoot_analysis::fit::Habits;
+use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, describe_other_cases};
 use folkmoot_base::text::{capital, visible};
-use folkmoot_study::facts::Habits;
-use folkmoot_study::plan::{Caveat, Plan};
-use folkmoot_study::plots::survey::Survey;
-use folkmoot_study::power_balance::{DisputeRunner, ReplicateCount, describe_other_cases};
-use folkmoot_study::runs::MODEL_VERSION;
-use folkmoot_study::sweep::idle_axes::describe_idle_axes;
-use folkmoot_study::sweep::notices::{
+use folkmoot_plots::survey::Survey;
+use folkmoot_runs::MODEL_VERSION;
+use folkmoot_runs::plan::{Caveat, Plan};
+use folkmoot_sweep::idle_axes::describe_idle_axes;
+use folkmoot_sweep::notices::{
     describe_rare_steps, invalid_disputes, missing_sides, overloaded_teams, unshared_values,
 };
-use folkmoot_study::sweep::{SweepRequest, SweepResults};
+use folkmoot_sweep::{SweepRequest, SweepResults};
 use std::num::NonZeroUsize;
 
 /// Warns of settings that do not mean what they say, which is known before the first run. With

@@ -1,7 +1,7 @@
 //! Parses `sweep --shard I/N`, and `env/N` for schedulers that number their jobs.
 
 use crate::cli::terminal::environment_variable;
-use folkmoot_study::plan::Shard;
+use folkmoot_runs::plan::Shard;
 
 /// The environment variables in which schedulers give a job's index: HyperQueue, Slurm, Kubernetes
 /// and AWS Batch. HyperQueue comes first, because its workers may be jobs of another scheduler.

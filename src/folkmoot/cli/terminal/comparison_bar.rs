@@ -2,9 +2,9 @@
 //! figures of those runs are shown during the wait, without a verdict or advice.
 
 use super::{messages, progress};
+use folkmoot_analysis::compare::robustness::SampleSize;
+use folkmoot_analysis::power::authority_text::Authority;
 use folkmoot_base::text::message_line;
-use folkmoot_study::comparison::robustness::SampleSize;
-use folkmoot_study::power_balance::authority_text::Authority;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::IsTerminal;
 

@@ -2,11 +2,11 @@
 //! four parts.
 
 use crate::cli::{BAD_REQUEST_EXIT_CODE, run_options};
+use folkmoot_analysis::stress::Halt;
 use folkmoot_base::text::{message, visible_lines};
-use folkmoot_model::scenario::Problems;
-use folkmoot_study::error::Error;
-use folkmoot_study::stress::Halt;
-use folkmoot_study::sweep::origin::OriginError;
+use folkmoot_engine::scenario::Problems;
+use folkmoot_runs::error::Error;
+use folkmoot_sweep::origin::OriginError;
 use serde_json::{Value, json};
 use std::io::{self, ErrorKind, IsTerminal};
 
@@ -89,7 +89,7 @@ impl From<Error> for Failure {
                 Failure::wrong(&refusal.place, &refusal.found, &refusal.expected, &refusal.hint)
             }
             Error::Io { doing, path, source } => {
-                if let Some(size) = folkmoot_model::input::TooLarge::of(&source) {
+                if let Some(size) = folkmoot_scenario_file::input::TooLarge::of(&source) {
                     return Failure::wrong(
                         &path.display().to_string(),
                         &size.found,

@@ -39,7 +39,7 @@ pub(crate) fn warn_of_gaps(gaps: &[impl AsRef<str>]) {
 }
 
 /// Writes a message to standard error without escaping it. The text must be safe already and may
-/// have colours, like that of [`Problem::render`](folkmoot_model::scenario::Problem::render).
+/// have colours, like that of [`Problem::render`](folkmoot_engine::scenario::Problem::render).
 pub(crate) fn say_rendered(text: &str) {
     if embedding::has_parent() {
         return say_json(&json!({ "message": text }));

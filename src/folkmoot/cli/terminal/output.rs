@@ -8,8 +8,8 @@
 //! ```
 
 use crate::cli::{Failure, NewFiles, messages, plot_option, result_folders};
-use folkmoot_study::folder::{Manifest, Terms, write_outputs_on};
-use folkmoot_study::plots::{Picture, Plots};
+use folkmoot_plots::{Picture, Plots};
+use folkmoot_runs::folder::{Manifest, Terms, write_outputs_on};
 use serde::Serialize;
 use std::path::Path;
 use std::process::ExitCode;

@@ -3,8 +3,8 @@
 
 use crate::cli::{messages, result_folders, supervisor};
 use crate::report::replay;
-use folkmoot_study::execution::Progress;
-use folkmoot_study::runs::{Status, run_id};
+use folkmoot_runs::{Status, run_id};
+use folkmoot_sweep::execution::Progress;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::IsTerminal;
 use std::path::Path;

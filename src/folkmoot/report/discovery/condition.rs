@@ -1,11 +1,11 @@
 //! `discover --where "METRIC > VALUE"`: defines which runs are cases.
 
 use crate::report::{invalid, selection::suggest_similar};
-use folkmoot_model::metrics::Unit;
-use folkmoot_model::scenario::{
+use folkmoot_engine::metrics::Unit;
+use folkmoot_engine::scenario::{
     Problem, Problems, Scale, has_two_meanings, quantity, unambiguous_form,
 };
-use folkmoot_study::sweep::origin::OriginError;
+use folkmoot_sweep::origin::OriginError;
 use std::ops::Range;
 
 /// Compares a value with the number of a condition.

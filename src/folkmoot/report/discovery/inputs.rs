@@ -3,7 +3,7 @@
 use super::condition::Condition;
 use folkmoot_base::discovery::{Cases, Input, InputValues, Limit};
 use folkmoot_base::format;
-use folkmoot_study::tables::{Axis, Levels, Tables, scale};
+use folkmoot_runs::tables::{Axis, Levels, Tables, scale};
 
 /// An axis with at most this many distinct values is treated as discrete.
 const MAX_DISCRETE_LEVELS: usize = 12;
@@ -98,7 +98,7 @@ pub(crate) fn admitted_values<'a>(axis: &'a Axis, limit: &Limit) -> Vec<&'a str>
     let holds = |cell: &&String| match limit {
         Limit::Free => true,
         Limit::Between { low, high } => {
-            folkmoot_model::scenario::quantity(cell).is_some_and(|(_, number)| {
+            folkmoot_engine::scenario::quantity(cell).is_some_and(|(_, number)| {
                 low.is_none_or(|low| number >= low) && high.is_none_or(|high| number <= high)
             })
         }
@@ -159,7 +159,7 @@ fn list_alternatives(words: &[&str]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_study::plan::Role;
+    use folkmoot_runs::plan::Role;
 
     fn axis(cells: &[&str]) -> Axis {
         Axis::of("route.window", ["window", "time"].map(str::to_owned), Role::Lever, cells)

@@ -9,9 +9,9 @@ use condition::Condition;
 use folkmoot_base::discovery::{
     Bounds, CaseCount, Discovery, FinalBox, Growth, Limit, Node, Search, discover, tree,
 };
-use folkmoot_study::error::Error;
-use folkmoot_study::sweep::origin::OriginError;
-use folkmoot_study::tables::{Axis, Tables};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::tables::{Axis, Tables};
+use folkmoot_sweep::origin::OriginError;
 use inputs::{Name, SearchSpace, admitted_values, limit_ends, short_name};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};

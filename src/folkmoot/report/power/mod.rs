@@ -6,10 +6,10 @@ pub mod routes;
 pub mod sheet;
 pub mod stages;
 
-use folkmoot_model::metrics::PowerBalance;
-use folkmoot_model::scenario::{ChangeSet, Scenario};
-use folkmoot_model::story::power_notes;
-use folkmoot_study::power_balance::Rights;
+use folkmoot_analysis::power::Rights;
+use folkmoot_engine::metrics::PowerBalance;
+use folkmoot_engine::scenario::{ChangeSet, Scenario};
+use folkmoot_explain::power_scope::power_notes;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -32,7 +32,7 @@ pub struct PowerReport {
     /// The changes that alter any of the above, each after its prerequisites.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<PowerUnderChange>,
-    /// The measures of power, from [`measure_power`](folkmoot_study::comparison::measure_power);
+    /// The measures of power, from [`measure_power`](folkmoot_analysis::compare::measure_power);
     /// [`PowerReport::new`] leaves it out.
     pub power_balance: Option<PowerBalance>,
     /// The number of runs behind `power_balance`.
@@ -153,7 +153,7 @@ impl PowerReport {
         let whole_way = routes::power_of_all_routes(scenario);
         let stages = stages::of(scenario);
         let seed = scenario.seed.to_string();
-        let dismissal = folkmoot_model::story::control::dismissal_without_motion(scenario);
+        let dismissal = folkmoot_explain::control::dismissal_without_motion(scenario);
         PowerReport {
             scenario: scenario.name.clone(),
             seed,

@@ -2,9 +2,9 @@
 
 use folkmoot_base::power::{Estimate, Indices, Method, PowerTable};
 use folkmoot_base::units::{Money, PartyId};
-use folkmoot_model::control::{self, Coalitions, Control, CostBand, Procedure};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story;
+use folkmoot_engine::control::{self, Coalitions, Control, CostBand, Procedure};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::control as control_words;
 use serde::Serialize;
 
 /// Voting power over the route of one kind and size of decision.
@@ -156,14 +156,14 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
             proposer: proposer.map(|party| member_name(scenario, party)),
             stages: stages.iter().map(|stage| kind.route[stage.idx()].name.clone()).collect(),
             notes: notes.clone(),
-            in_words: story::control::sentences(scenario, procedure),
+            in_words: control_words::sentences(scenario, procedure),
             power: power(control),
             no_power_because: control.as_ref().err().copied(),
             election: by_election
                 .as_ref()
                 .filter(|electing| electing.is_ok() || control.is_ok())
                 .map(|electing| ElectionPower {
-                    in_words: story::control::told(scenario, electing),
+                    in_words: control_words::told(scenario, electing),
                     power: power(electing),
                     electors_shapley_shubik: tables(control, electing)
                         .map(|both| elector_power(scenario, both.into())),
@@ -187,7 +187,7 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
                 .map(|group| scenario.groups[group.idx()].name.clone())
                 .collect(),
             largest_payment: procedure.largest_payment.map(|(most, _)| most),
-            bounds: story::control::spending_bounds(scenario, procedure),
+            bounds: control_words::spending_bounds(scenario, procedure),
         }
     });
     routes.collect()

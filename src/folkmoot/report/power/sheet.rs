@@ -6,7 +6,7 @@ use folkmoot_base::power::{
 };
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::units::Weight;
-use folkmoot_model::scenario::TokenAmount;
+use folkmoot_engine::scenario::TokenAmount;
 
 /// What one unit of weight is.
 #[derive(Clone, Debug, PartialEq)]

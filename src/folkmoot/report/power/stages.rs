@@ -6,10 +6,10 @@ use folkmoot_base::random::Key;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId, Weight};
-use folkmoot_model::control::without_casting_vote;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::control::without_casting_vote;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 
 /// Voting power in one stage of a kind of decision, for one deciding body, at the start of a run.
 #[derive(serde::Serialize)]

@@ -1,15 +1,15 @@
 //! One panel of the curves: an outcome along a lever, with its bands, the control and the ring.
 
 use super::{axis_unit_suffix, notation_and_suffix};
-use crate::plots::draw::axis::{AxisRange, Scale};
-use crate::plots::draw::canvas::{Anchor, Canvas, width_of, wrap_text};
-use crate::plots::draw::frame::Frame;
-use crate::plots::draw::labels::{self, Label, shortened};
-use crate::plots::draw::style::{
+use crate::draw::axis::{AxisRange, Scale};
+use crate::draw::canvas::{Anchor, Canvas, width_of, wrap_text};
+use crate::draw::frame::Frame;
+use crate::draw::labels::{self, Label, shortened};
+use crate::draw::style::{
     BLACK, GREY, GRID, LINE_STYLES, LineStyle, NAME, NOTE, PANEL, SMALL, THICK, THIN, VALUE,
 };
-use crate::plots::draw::{number, trend};
-use crate::plots::survey::{Curve, Curves, Panel, Response, Subject, Survey};
+use crate::draw::{number, trend};
+use crate::survey::{Curve, Curves, Panel, Response, Subject, Survey};
 use folkmoot_base::format::trimmed;
 use folkmoot_base::math::{ln, pow};
 use folkmoot_base::sort::StableSort;

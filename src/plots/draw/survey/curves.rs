@@ -1,16 +1,16 @@
 //! The page of the curves: the question, a legend, a panel for each outcome, and a short foot.
 
 use super::curve_panel::{self, Across};
-use crate::error::Error;
-use crate::plots::Head;
-use crate::plots::draw::canvas::{Anchor, Canvas, width_of, wrap_text};
-use crate::plots::draw::frame::Frame;
-use crate::plots::draw::labels::shortened;
-use crate::plots::draw::scenario_page::{self, Page};
-use crate::plots::draw::style::{LINE_STYLES, MARGIN, NOTE, SMALL, STRONG, THICK, WIDTH, WORD};
-use crate::plots::survey::{Curves, Response, Subject, Survey};
+use crate::Head;
+use crate::draw::canvas::{Anchor, Canvas, width_of, wrap_text};
+use crate::draw::frame::Frame;
+use crate::draw::labels::shortened;
+use crate::draw::scenario_page::{self, Page};
+use crate::draw::style::{LINE_STYLES, MARGIN, NOTE, SMALL, STRONG, THICK, WIDTH, WORD};
+use crate::survey::{Curves, Response, Subject, Survey};
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
+use folkmoot_runs::error::Error;
 
 const TEXT_WIDTH: f64 = WIDTH - 2.0 * MARGIN;
 const MAX_FOOT_LINES: usize = 5;

@@ -1,18 +1,18 @@
 //! Plots the empirical cumulative distribution of each setting's runs.
 
 use super::{Page, axis_unit_suffix, better_direction_text, notation_and_suffix, panel_heading};
-use crate::plots::draw::axis::{AxisRange, Scale};
-use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
-use crate::plots::draw::frame::Frame;
-use crate::plots::draw::labels::shortened;
-use crate::plots::draw::number::with_places;
-use crate::plots::draw::panel;
-use crate::plots::draw::style::{GRID, LINE_STYLES, LineStyle, NOTE, SMALL, THICK, THIN, WORD};
-use crate::plots::survey::{Response, Survey};
-use crate::tables::Over;
+use crate::draw::axis::{AxisRange, Scale};
+use crate::draw::canvas::{Anchor, Canvas, width_of};
+use crate::draw::frame::Frame;
+use crate::draw::labels::shortened;
+use crate::draw::number::with_places;
+use crate::draw::panel;
+use crate::draw::style::{GRID, LINE_STYLES, LineStyle, NOTE, SMALL, THICK, THIN, WORD};
+use crate::survey::{Response, Survey};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::quantile;
-use folkmoot_model::metrics::Unit;
+use folkmoot_engine::metrics::Unit;
+use folkmoot_runs::tables::Over;
 
 const PLOT_HEIGHT: f64 = 190.0;
 /// The width of the line sample before a name in the legend, with its padding.

@@ -1,12 +1,12 @@
 //! Labels the points of a trade-off plot. On a grid of two levers, a line stands for a value of one
 //! lever, and a label for a value of the other.
 
-use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
-use crate::plots::draw::frame::Frame;
-use crate::plots::draw::point_labels;
-use crate::plots::draw::side_bars::fitted;
-use crate::plots::draw::style::{GREY, Ink, LINE_STYLES, NOTE, SMALL, THIN, WHITE, WORD};
-use crate::plots::survey::{Survey, value_label};
+use crate::draw::canvas::{Anchor, Canvas, width_of};
+use crate::draw::frame::Frame;
+use crate::draw::point_labels;
+use crate::draw::side_bars::fitted;
+use crate::draw::style::{GREY, Ink, LINE_STYLES, NOTE, SMALL, THIN, WHITE, WORD};
+use crate::survey::{Survey, value_label};
 use folkmoot_base::format::{distinct, list};
 
 const MAX_LINES: usize = 5;

@@ -6,15 +6,15 @@
 use super::{
     MIN_THRESHOLDS_PER_SCALE, Page, better_direction_text, notation, panel_heading, title,
 };
-use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
-use crate::plots::draw::frame::Frame;
-use crate::plots::draw::labels::shortened;
-use crate::plots::draw::number::{Notation, with_places};
-use crate::plots::draw::panel;
-use crate::plots::draw::style::{
+use crate::draw::canvas::{Anchor, Canvas, width_of};
+use crate::draw::frame::Frame;
+use crate::draw::labels::shortened;
+use crate::draw::number::{Notation, with_places};
+use crate::draw::panel;
+use crate::draw::style::{
     BLACK, GREY, MARGIN, NOTE, PANEL, PLUM, SMALL, STRONG, TEAL, THICK, WHITE, WIDTH, WORD,
 };
-use crate::plots::survey::{Response, Survey};
+use crate::survey::{Response, Survey};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{RankedSetting, Summary};
 

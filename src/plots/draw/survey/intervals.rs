@@ -3,12 +3,12 @@
 use super::{
     Page, better_direction_text, legend, notation, notation_and_suffix, panel_heading, title,
 };
-use crate::plots::draw::canvas::wrap_text;
-use crate::plots::draw::interval_rows::{self, Span, ValueAxis};
-use crate::plots::draw::legend::LegendSymbol;
-use crate::plots::draw::panel;
-use crate::plots::draw::style::{AMBER, GREY, NOTE, PALE, TEAL};
-use crate::plots::survey::{Response, SAMPLED, Survey};
+use crate::draw::canvas::wrap_text;
+use crate::draw::interval_rows::{self, Span, ValueAxis};
+use crate::draw::legend::LegendSymbol;
+use crate::draw::panel;
+use crate::draw::style::{AMBER, GREY, NOTE, PALE, TEAL};
+use crate::survey::{Response, SAMPLED, Survey};
 use folkmoot_base::sort::StableSort;
 
 /// Returns the page with a row for each setting; `None` if there is nothing to draw, or there are

@@ -39,12 +39,12 @@ use super::legend::{LegendEntry, LegendSymbol};
 use super::number::Notation;
 use super::scenario_page::{self, Page};
 use super::style::{MARGIN, QUESTION, WIDTH};
-use crate::error::Error;
-use crate::folder::Kind;
-use crate::plots::Head;
-use crate::plots::survey::{Response, Survey};
+use crate::Head;
+use crate::survey::{Response, Survey};
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{Better, Unit};
+use folkmoot_engine::metrics::{Better, Unit};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::Kind;
 
 /// The largest number of metrics on one page.
 pub(crate) const MAX_METRICS: usize = 6;

@@ -5,20 +5,20 @@
 
 use super::front_labels::{Series, draw_labels};
 use super::{Page, axis_unit_suffix, notation_and_suffix, widened};
-use crate::plots::draw::axis::AxisRange;
-use crate::plots::draw::canvas::{Anchor, Canvas};
-use crate::plots::draw::frame::Frame;
-use crate::plots::draw::number::with_places;
-use crate::plots::draw::style::{
+use crate::draw::axis::AxisRange;
+use crate::draw::canvas::{Anchor, Canvas};
+use crate::draw::frame::Frame;
+use crate::draw::number::with_places;
+use crate::draw::style::{
     GREY, GRID, Ink, NAME, NOTE, PALE, PLUM, SMALL, TEAL, THICK, THIN, WHITE,
 };
-use crate::plots::draw::{interval_rows, panel};
-use crate::plots::survey::{Front, Response, Survey};
-use crate::tables::Standing;
+use crate::draw::{interval_rows, panel};
+use crate::survey::{Front, Response, Survey};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::is_dispute_metric;
+use folkmoot_engine::metrics::is_dispute_metric;
+use folkmoot_runs::tables::Standing;
 
 const PLOT_HEIGHT: f64 = 400.0;
 /// Space above the plot for the key and the name of the axis.

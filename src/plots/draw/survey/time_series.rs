@@ -1,12 +1,12 @@
 //! Plots metrics over time, with a small ribbon per setting.
 
 use super::{Page, better_direction_text, legend, notation_and_suffix, panel_heading, title};
-use crate::folder::Date;
-use crate::plots::draw::legend::LegendSymbol;
-use crate::plots::draw::panel;
-use crate::plots::draw::phases::{self, Mark};
-use crate::plots::draw::small_multiples::{self, Multiple};
-use crate::plots::survey::{Response, Survey};
+use crate::draw::legend::LegendSymbol;
+use crate::draw::panel;
+use crate::draw::phases::{self, Mark};
+use crate::draw::small_multiples::{self, Multiple};
+use crate::survey::{Response, Survey};
+use folkmoot_runs::folder::Date;
 
 /// Returns the page of metrics over time; `None` if no metric has a time series, or there are more
 /// settings than panels.

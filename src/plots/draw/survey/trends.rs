@@ -2,13 +2,13 @@
 //! every axis.
 
 use super::{Page, better_direction_text, legend, panel_heading, title, widened};
-use crate::plots::draw::axis::AxisRange;
-use crate::plots::draw::canvas::Canvas;
-use crate::plots::draw::frame::Frame;
-use crate::plots::draw::legend::LegendSymbol;
-use crate::plots::draw::trend::{self, Curve, CurveStyle};
-use crate::plots::draw::{panel, small_multiples};
-use crate::plots::survey::{Lever, Response, SAMPLED, Survey, Trend, distinct};
+use crate::draw::axis::AxisRange;
+use crate::draw::canvas::Canvas;
+use crate::draw::frame::Frame;
+use crate::draw::legend::LegendSymbol;
+use crate::draw::trend::{self, Curve, CurveStyle};
+use crate::draw::{panel, small_multiples};
+use crate::survey::{Lever, Response, SAMPLED, Survey, Trend, distinct};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::Summary;
 

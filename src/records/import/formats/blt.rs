@@ -12,8 +12,8 @@ use crate::import::draft::Draft;
 use crate::invalid;
 use crate::method::Method;
 use crate::record::{PollTerms, Proposal};
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::is_blank;
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::is_blank;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -31,7 +31,7 @@ pub(crate) use snapshot::SnapshotMark;
 use super::draft::Draft;
 use super::mapping::Mapping;
 use crate::table::{Table, Writer};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::borrow::Cow;
 
 /// Where a proposal comes from, for the formats that must know it when all files are read.

@@ -8,7 +8,7 @@ use crate::import::words::OutcomeWord;
 use crate::record::Outcome;
 use crate::rule::Counts;
 use crate::table::{Row, Table, parse_objects};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// The types of vote, in the order of a Governor's `support`.
 const TYPES: [&str; 3] = ["against", "for", "abstain"];

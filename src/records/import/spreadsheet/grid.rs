@@ -26,7 +26,7 @@ use crate::import::source::line;
 use crate::import::words::Meaning;
 use crate::table::{Row, Table};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Headings that number or count ballots.

@@ -4,7 +4,7 @@ use super::grid_hints::REVERSED_SCALE_HINT;
 use super::ordinals::{is_higher_better, split_id};
 use crate::import::mapping::GridKind;
 use crate::table::Table;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::BTreeSet;
 
 /// Refuses a grid of fewer than two options.

@@ -4,8 +4,8 @@
 use crate::import::key::{FILE, Key, OWN};
 use crate::import::mapping::{BallotColumns, HolderColumns, ProposalColumns, Setting};
 use crate::table::{Table, plain_name};
-use folkmoot_model::table::NAME_HEADINGS;
-pub(crate) use folkmoot_model::table::WEIGHT_HEADINGS as WEIGHT;
+use folkmoot_scenario_file::table::NAME_HEADINGS;
+pub(crate) use folkmoot_scenario_file::table::WEIGHT_HEADINGS as WEIGHT;
 
 pub(super) const PROPOSAL: [&str; 6] =
     ["proposal", "proposalid", "motion", "resolution", "motionno.", "resolutionno."];

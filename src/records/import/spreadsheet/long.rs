@@ -9,7 +9,7 @@ use crate::import::source::line;
 use crate::import::words::Meaning;
 use crate::import::words::OutcomeWord;
 use crate::table::{Row, Table};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// Adds the ballots of a long table to the draft. `unread` lists the columns that the mapping does
 /// not name.

@@ -10,7 +10,7 @@ use crate::import::mapping::{BallotColumns, Mapping};
 
 use crate::import::words::Meaning;
 use crate::table::{Row, Table, plain_name};
-use folkmoot_model::scenario::{Figure, Problems};
+use folkmoot_engine::scenario::{Figure, Problems};
 
 /// Headings in minutes that describe a member or the sheet, and so are not motions. Like
 /// `ABOUT_MOTIONS`, they are spelt in lower-case letters alone.

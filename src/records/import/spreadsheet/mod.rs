@@ -44,7 +44,7 @@ pub(crate) use register::join_register;
 use super::draft::Draft;
 use super::mapping::{BallotColumns, HolderColumns, Mapping, ProposalColumns};
 use crate::table::Table;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::BTreeMap;
 
 pub(crate) const FORMAT: &str = "spreadsheet";

@@ -9,7 +9,7 @@ use crate::method::Method;
 use crate::moment::Moment;
 use crate::record::{Outcome, Proposal};
 use crate::table::{Row, Table, parse_list};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::BTreeMap;
 
 /// Adds a table's proposals to the draft. `has_ballots` says that the table has a row for each

@@ -6,7 +6,7 @@ use crate::import::draft::identity;
 use crate::import::mapping::BallotColumns;
 use crate::import::source::line;
 use crate::table::{Table, plain_name};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::BTreeMap;
 
 /// What stands between the names of several members.

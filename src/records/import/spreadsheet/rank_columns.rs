@@ -6,7 +6,7 @@ use crate::import::draft::identity;
 use crate::import::mapping::Mapping;
 use crate::import::source::line;
 use crate::table::Table;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The columns of one ranked question, with a column for each rank.

@@ -10,7 +10,7 @@ use crate::import::source::line;
 use crate::import::words::Meaning;
 use crate::record::ANONYMOUS;
 use crate::table::Table;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
 const COUNT_HEADS: &str = "`count_heads = true` under `[holders]` in a mapping";

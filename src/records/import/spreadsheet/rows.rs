@@ -8,7 +8,7 @@ use crate::import::mapping::{BallotColumns, Mapping};
 use crate::import::source::{Layout, line};
 use crate::moment::{Moment, time_of_day};
 use crate::table::{Row, Table};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// What secret ballots have in place of a name.
 const NO_NAMES: [&str; 15] = [

@@ -8,8 +8,8 @@ use crate::import::mapping::Mapping;
 use crate::import::readings::INVALID;
 use crate::import::words::Meaning;
 use crate::table::Table;
-use folkmoot_model::scenario::Figure;
-use folkmoot_model::table::is_missing;
+use folkmoot_engine::scenario::Figure;
+use folkmoot_scenario_file::table::is_missing;
 
 /// The most cells that are looked at.
 const MAX_CELLS: usize = 10_000;

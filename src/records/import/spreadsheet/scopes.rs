@@ -4,7 +4,7 @@
 use super::rows::{ignoring, is_among};
 use crate::import::draft::{Draft, Scope};
 use crate::table::{Row, Table, plain_name};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 /// The headings of columns that have one value for each decision, as [`plain_name`] spells them.
 const SCOPES: &str = "meeting|meetingid|meetingdate|agm|round|contract|contractaddress|governor|dao|space|space.id|spaceid|\

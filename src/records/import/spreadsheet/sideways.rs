@@ -6,7 +6,7 @@ use super::strays::also_ignoring;
 use crate::import::mapping::{BallotColumns, Mapping};
 use crate::import::source::line;
 use crate::table::Table;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 pub(super) const TRANSPOSE_HINT: &str =
     "each column looks like one voter's ranking: transpose the sheet, so that each voter has a row";

@@ -10,7 +10,7 @@ use crate::import::key::Role;
 use crate::import::mapping::{GridKind, Mapping};
 use crate::import::source::line;
 use crate::table::Table;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::BTreeSet;
 use std::ops::Range;
 

@@ -8,8 +8,8 @@ use crate::import::draft::Draft;
 use crate::import::mapping::{BallotColumns, Mapping};
 use crate::import::source::line;
 use crate::table::{Table, plain_name};
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::TOKEN_HEADINGS;
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::TOKEN_HEADINGS;
 use std::collections::BTreeMap;
 
 /// Headings of the number of equal ballots for which a row stands.

@@ -13,7 +13,7 @@ use crate::import::key::Role;
 use crate::import::mapping::{BallotColumns, GridKind, Mapping};
 use crate::import::source::line;
 use crate::table::{Row, Table};
-use folkmoot_model::scenario::{Figure, Problems};
+use folkmoot_engine::scenario::{Figure, Problems};
 use std::collections::BTreeSet;
 
 /// Adds the ballots of a wide table to the draft, and returns whether it has a column of choices.

@@ -4,7 +4,7 @@ use super::page::{self, ERROR_KEYS, Page};
 use super::{
     Entry, MAX_DEPTH, Rows, WRAPPERS, columns_of, elements, entries, is_list, is_object, text_of,
 };
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use serde_json::value::RawValue;
 
 /// What is known of the page on which a list stands.

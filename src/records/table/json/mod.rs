@@ -11,8 +11,8 @@ use lists::Paging;
 pub(crate) use lists::find_tables;
 
 use super::{Body, Table, Visitor};
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::is_blank;
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::is_blank;
 use serde::de::{Deserialize, Deserializer, MapAccess};
 use serde_json::value::RawValue;
 use std::borrow::Cow;

@@ -3,8 +3,8 @@
 
 use super::{Columns, KEY_COLUMN, MAX_DEPTH, Rows, elements, fill, flatten, is_list, is_object};
 use crate::table::{Body, Table, Visitor};
-use folkmoot_model::scenario::{Problems, nearest_or_all};
-use folkmoot_model::table::NAME_HEADINGS;
+use folkmoot_engine::scenario::{Problems, nearest_or_all};
+use folkmoot_scenario_file::table::NAME_HEADINGS;
 use serde_json::value::RawValue;
 use std::collections::{BTreeMap, BTreeSet};
 

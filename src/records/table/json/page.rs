@@ -6,7 +6,7 @@
 
 use super::{Entry, WRAPPERS, entries, is_list, is_object, text_of};
 use folkmoot_base::text::shortened;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use serde_json::value::RawValue;
 
 /// The keys under which a reply says that it has failed.

@@ -3,7 +3,7 @@
 use crate::import;
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use folkmoot_records::{Backtest, Fit, FitOptions, backtest, fit};
 
 const OPTIONS: FitOptions =

@@ -3,8 +3,8 @@
 
 use crate::workbook_files::{EXCEL_FILES, Value, cells, ods, ods_cell, ods_of_rows, ods_row, zip};
 use crate::{import, rows};
-use folkmoot_model::table::workbook;
 use folkmoot_records::{Imported, import_contents};
+use folkmoot_scenario_file::table::workbook;
 
 const VOTES: &str = "proposal,voter,choice,weight\nRoof,Zoë,yes,1.125\nRoof,Bo,no,2.5";
 

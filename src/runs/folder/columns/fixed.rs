@@ -21,7 +21,7 @@ const METRIC_ID_COLUMN: Definition = key_column("metric", TEXT_UNIT_RANGE, "Id o
 const METRIC_UNIT_COLUMN: Definition = note_column("unit", "Unit of the metric.");
 
 /// The columns of `runs.csv` before its axes and metrics.
-pub(crate) const OF_RUNS: &[Definition] = &[
+pub const OF_RUNS: &[Definition] = &[
     key_column(
         "run_id",
         TEXT_UNIT_RANGE,
@@ -49,7 +49,7 @@ pub(crate) const OF_RUNS: &[Definition] = &[
 ];
 
 /// The columns of `series.csv`: the spread over the runs at each reporting date.
-pub(crate) const OF_SERIES: &[Definition] = &[
+pub const OF_SERIES: &[Definition] = &[
     key_column("day", DAYS_UNIT_RANGE, "Reporting date, days since the start."),
     key_column(
         "metric",
@@ -79,7 +79,7 @@ pub(crate) const OF_RAW: &[Definition] = &[
 
 /// The columns of `summary.csv` and `settings.csv`: statistics over runs, or over the equally
 /// weighted worlds of a setting.
-pub(crate) const OF_SUMMARY: &[Definition] = &[
+pub const OF_SUMMARY: &[Definition] = &[
     METRIC_ID_COLUMN,
     METRIC_UNIT_COLUMN,
     statistic(
@@ -114,7 +114,7 @@ pub(crate) const OF_SUMMARY: &[Definition] = &[
 ];
 
 /// The further columns of `summary.csv` if the scenario of `run` has an adversary.
-pub(crate) const OF_HONEST_SUMMARY: &[Definition] = &[
+pub const OF_HONEST_SUMMARY: &[Definition] = &[
     statistic(
         "mean_honest",
         METRIC,
@@ -127,7 +127,7 @@ pub(crate) const OF_HONEST_SUMMARY: &[Definition] = &[
 ];
 
 /// The columns of `stages.csv` before the counts of `StageCounts`.
-pub(crate) const OF_STAGES: &[Definition] = &[
+pub const OF_STAGES: &[Definition] = &[
     key_column("kind", TEXT_UNIT_RANGE, "Kind of decision."),
     key_column("stage", TEXT_UNIT_RANGE, "Stage of the decision's route."),
     statistic(
@@ -159,7 +159,7 @@ pub(crate) const OF_STAGES: &[Definition] = &[
 ];
 
 /// The columns of `settings.csv` on a setting's worst case over all worlds.
-pub(crate) const OF_WORST: &[Definition] = &[
+pub const OF_WORST: &[Definition] = &[
     statistic("worst", METRIC, "Mean in the setting's worst world."),
     statistic(
         "regret",
@@ -169,7 +169,7 @@ pub(crate) const OF_WORST: &[Definition] = &[
 ];
 
 /// The columns of `contrasts.csv`: each setting of the levers against the baseline, paired by run.
-pub(crate) const OF_CONTRASTS: &[Definition] = &[
+pub const OF_CONTRASTS: &[Definition] = &[
     note_column("baseline", "The baseline setting of the comparison."),
     METRIC_ID_COLUMN,
     METRIC_UNIT_COLUMN,
@@ -208,7 +208,7 @@ pub(crate) const OF_CONTRASTS: &[Definition] = &[
 ];
 
 /// The columns of `recovery.csv`: the recovery from the changes that the question is about.
-pub(crate) const OF_RECOVERY: &[Definition] = &[
+pub const OF_RECOVERY: &[Definition] = &[
     METRIC_ID_COLUMN,
     note_column(
         "status",
@@ -239,7 +239,7 @@ pub(crate) const OF_RECOVERY: &[Definition] = &[
 ];
 
 /// The columns of `without.csv`: runs without the rule under study, against the runs with it.
-pub(crate) const OF_WITHOUT: &[Definition] = &[
+pub const OF_WITHOUT: &[Definition] = &[
     note_column("a", "`without`: the runs without the rule under study."),
     note_column("b", "`with`: the same replicates with the rule."),
     METRIC_ID_COLUMN,

@@ -7,11 +7,11 @@ mod power;
 
 pub use definition::column_names;
 pub use fixed::{OF_BOXES, OF_PEELING};
-pub(crate) use fixed::{
+pub use fixed::{
     OF_CONTRASTS, OF_HONEST_SUMMARY, OF_RECOVERY, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY,
     OF_WITHOUT, OF_WORST,
 };
-pub(crate) use power::{OF_AUTHORITY, OF_SIDES, OF_VOTING_POWER};
+pub use power::{OF_AUTHORITY, OF_SIDES, OF_VOTING_POWER};
 
 use super::file_names::{
     AUTHORITY, RAW, RECOVERY, RUNS, SERIES, SIDES, TIMING, VOTING_POWER, WITHOUT_ATTACK,
@@ -22,8 +22,8 @@ use crate::plan::{AxisHead, Plan, Role};
 use definition::{COUNT, Definition};
 use fixed::{OF_RAW, OF_TIMING};
 use folkmoot_base::text::guarded;
-use folkmoot_model::metrics::{Better, Column, Columns, StageCounts, Unit};
-use folkmoot_model::scenario::{Scale, Scenario, quantity};
+use folkmoot_engine::metrics::{Better, Column, Columns, StageCounts, Unit};
+use folkmoot_engine::scenario::{Scale, Scenario, quantity};
 use std::collections::BTreeSet;
 
 /// The column names of `columns.csv` itself.
@@ -92,7 +92,7 @@ pub fn columns(scenario: &Scenario, raw: bool) -> Vec<u8> {
 }
 
 /// Returns `columns.csv` for runs of a scenario that record these metrics.
-pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool) -> Vec<u8> {
+pub fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool) -> Vec<u8> {
     let mut rows = vec![HEADER.map(str::to_owned)];
     for (file, part) in
         [(RUNS, OF_RUNS), (SERIES, OF_SERIES), (SUMMARY, OF_SUMMARY), (TIMING, OF_TIMING)]

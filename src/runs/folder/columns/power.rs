@@ -10,7 +10,7 @@ const MONEY: [&str; 2] = ["money", "0 and up"];
 
 /// The columns of `authority.csv`, the table of who decides what. The figures are ratios of sums
 /// over the honest runs; motions have none.
-pub(crate) const OF_AUTHORITY: &[Definition] = &[
+pub const OF_AUTHORITY: &[Definition] = &[
     RULE_SET_COLUMN,
     key_column("kind", TEXT_UNIT_RANGE, "Kind of decision."),
     key_column(
@@ -66,7 +66,7 @@ pub(crate) const OF_AUTHORITY: &[Definition] = &[
 ];
 
 /// The columns of `say.csv`: voting power by seat, as means over the honest runs.
-pub(crate) const OF_VOTING_POWER: &[Definition] = &[
+pub const OF_VOTING_POWER: &[Definition] = &[
     RULE_SET_COLUMN,
     key_column(
         "seat",
@@ -89,7 +89,7 @@ pub(crate) const OF_VOTING_POWER: &[Definition] = &[
 
 /// The columns of `sides.csv`: what each side can stop or withdraw, as means over the staged
 /// disputes.
-pub(crate) const OF_SIDES: &[Definition] = &[
+pub const OF_SIDES: &[Definition] = &[
     key_column(
         "role",
         TEXT_UNIT_RANGE,

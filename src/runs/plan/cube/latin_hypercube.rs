@@ -11,7 +11,7 @@ use folkmoot_base::sort::StableSort;
 /// # Source
 /// McKay, Beckman and Conover, "A comparison of three methods for selecting values of input
 /// variables" (1979).
-pub(crate) fn latin_hypercube(n: usize, source: &Source) -> Vec<Sample> {
+pub fn latin_hypercube(n: usize, source: &Source) -> Vec<Sample> {
     let random = source.design_rng();
     let mut samples = vec![Vec::with_capacity(source.paths.len()); n];
     for key in source.axis_rng_keys() {

@@ -10,7 +10,7 @@ mod sobol;
 
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 
-pub(crate) use latin_hypercube::latin_hypercube;
+pub use latin_hypercube::latin_hypercube;
 pub(crate) use morris::morris;
 pub(crate) use sobol::{MAX_SOBOL_DIMENSIONS, saltelli, sobol};
 
@@ -18,7 +18,7 @@ pub(crate) use sobol::{MAX_SOBOL_DIMENSIONS, saltelli, sobol};
 pub(crate) type Sample = Vec<f64>;
 
 /// Where the random numbers of a design come from.
-pub(crate) struct Source<'p> {
+pub struct Source<'p> {
     /// The seed from which all draws of the design derive.
     pub seed: u64,
     /// The path of each axis, which keys its draws.

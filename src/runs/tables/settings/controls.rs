@@ -6,7 +6,7 @@
 use super::{PointPosition, lies_inside};
 use crate::plan::Role;
 use crate::tables::Tables;
-use folkmoot_model::scenario::NONE;
+use folkmoot_engine::scenario::NONE;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns, for each setting, a copy of each of its controls in every block that differs from the

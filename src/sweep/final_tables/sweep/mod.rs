@@ -18,14 +18,16 @@ pub(super) use summaries::summarise_points;
 pub use summaries::{SweepSummary, read_back};
 pub(crate) use summary_table::summary_rows;
 
-use crate::error::Error;
-use crate::folder::{
+pub use plot_data::survey_of;
+
+use folkmoot_engine::metrics::StageLedger;
+use folkmoot_plots::Plots;
+use folkmoot_runs::Dates;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{
     Folder, Layout, RAW, Rows, SEED, SERIES, Statistics, Stem, csv_cell, layout, raw, table,
 };
-use crate::plan::{Plan, Point};
-use crate::plots::Plots;
-use crate::runs::Dates;
-use folkmoot_model::metrics::StageLedger;
+use folkmoot_runs::plan::{Plan, Point};
 use rayon::ThreadPool;
 
 /// Returns the layout of the rows that a plan's runs write.
@@ -125,10 +127,9 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     finish_raw(ending, rows, order)?;
 
     #[cfg(feature = "plots")]
-    let undrawn = crate::plots::draw::write_levers(
+    let undrawn = folkmoot_plots::draw::write_levers(
         folder,
-        &crate::plots::survey::Survey::of_sweep(plan, &sweep_summary, command, rows.counts())
-            .for_readers(),
+        &survey_of(plan, &sweep_summary, command, rows.counts()).for_readers(),
         plots,
     )
     .err();

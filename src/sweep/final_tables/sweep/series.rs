@@ -8,10 +8,10 @@
 
 use super::summaries::Offsets;
 use super::{FinishedSweep, csv_cell};
-use crate::error::Error;
-use crate::folder::columns::OF_SERIES;
-use crate::folder::series::{self, spread};
-use crate::folder::{Rows, SERIES, column_names};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::columns::OF_SERIES;
+use folkmoot_runs::folder::series::{self, spread};
+use folkmoot_runs::folder::{Rows, SERIES, column_names};
 use rayon::prelude::*;
 use std::io::{BufWriter, Write};
 

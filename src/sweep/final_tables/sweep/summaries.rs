@@ -1,13 +1,13 @@
 //! Summarises a sweep's rows by point, and by lever setting over all worlds.
 
-use crate::error::Error;
-use crate::folder::pooled::{self, Decisiveness};
-use crate::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
-use crate::plan::{Plan, Role};
-use crate::plots::survey::{IndexIntervals, is_relative, paired_intervals};
-use crate::tables::{Settings, Values};
 use folkmoot_base::stats::{Interval, Kind, RankedSetting, Summary, of_means, rank_settings};
-use folkmoot_model::metrics::Column;
+use folkmoot_engine::metrics::Column;
+use folkmoot_plots::survey::{IndexIntervals, is_relative, paired_intervals};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::pooled::{self, Decisiveness};
+use folkmoot_runs::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
+use folkmoot_runs::plan::{Plan, Role};
+use folkmoot_runs::tables::{Settings, Values};
 use rayon::ThreadPool;
 use rayon::prelude::*;
 use std::collections::BTreeMap;

@@ -4,10 +4,10 @@
 //! written in batches, and never held whole.
 
 use super::{FinishedSweep, SweepSummary, comma_prefixed_cells};
-use crate::error::Error;
-use crate::folder::columns::OF_SUMMARY;
-use crate::folder::{Statistics, column_names, summary, table};
-use crate::plan::{Plan, Point};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::columns::OF_SUMMARY;
+use folkmoot_runs::folder::{Statistics, column_names, summary, table};
+use folkmoot_runs::plan::{Plan, Point};
 use rayon::prelude::*;
 use std::io::Write;
 

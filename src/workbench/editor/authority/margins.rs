@@ -6,7 +6,7 @@ use super::text::{Grid, find_field};
 use super::values::in_lower_case;
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::visible;
-use folkmoot_model::table::is_total_label;
+use folkmoot_scenario_file::table::is_total_label;
 
 /// The headings, in the singular, of pasted columns that are ignored as remarks. Any other unknown
 /// heading may be a misspelt rule.

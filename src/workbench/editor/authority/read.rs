@@ -18,8 +18,8 @@ use crate::roles::{groups_of, is_known, is_team, pledged};
 use crate::session::Side;
 use folkmoot_base::format::{self, distinct, exact_money, list};
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{Body, Group, Pays, Source, number};
-use folkmoot_model::story::authority;
+use folkmoot_engine::scenario::{Body, Group, Pays, Source, number};
+use folkmoot_explain::authority;
 
 /// The approximate share of ideas that members submit, with the default merit. Members withhold the
 /// ideas that they judge bad.
@@ -398,7 +398,7 @@ impl Reader<'_> {
         let kinds = &scenario.kinds;
         let name = capital(&scenario.called(&kinds[at].name));
         let is_alike = |kind: &&_| {
-            let folkmoot_model::scenario::Kind { name: key, .. } = kind;
+            let folkmoot_engine::scenario::Kind { name: key, .. } = kind;
             is_same_name(&scenario.called(key), &name)
         };
         match kinds[..at].iter().filter(is_alike).count() {

@@ -4,7 +4,7 @@ use super::tables::{Field, Row, Tables};
 use super::{Unwritten, read, shown, text};
 use crate::session::Session;
 use folkmoot_base::text::visible;
-use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_explain::authority::AuthorityTable;
 
 /// Returns a sentence for each filled cell of `pasted` that the rules now state in another way.
 pub(in crate::editor) fn describe_other_readings(

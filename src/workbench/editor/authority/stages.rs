@@ -4,7 +4,7 @@ use super::values::in_hundredths;
 use super::word::mechanism_of;
 use crate::edit::Tree;
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::number;
+use folkmoot_engine::scenario::number;
 
 /// The value of a stage's `body` key which means that the proposing team decides.
 pub(super) const OWN_CELL: &str = "own_cell";

@@ -13,8 +13,8 @@ use crate::session::{Pair, Session, Side};
 use folkmoot_base::format::{distinct, exact_money};
 use folkmoot_base::rules::Stage;
 use folkmoot_base::text::capital;
-use folkmoot_model::control::CostBand;
-use folkmoot_model::story::authority::{AuthorityTable, describe_band, describe_step};
+use folkmoot_engine::control::CostBand;
+use folkmoot_explain::authority::{AuthorityTable, describe_band, describe_step};
 use serde::Serialize;
 
 /// The number of seats assumed for a team when choosing the rules that its column offers.

@@ -5,7 +5,7 @@ use super::shares::{read_seats_of, read_share, share_in_words};
 use super::values::{USUAL_PERIOD, in_lower_case, read_count, read_time};
 use crate::edit::Tree;
 use folkmoot_base::text::count;
-use folkmoot_model::scenario::MECHANISMS;
+use folkmoot_engine::scenario::MECHANISMS;
 use std::fmt;
 
 pub(super) const ALLOWED_WORDS: &str = "\u{2018}one signs\u{2019}, \u{2018}two sign\u{2019} or another \

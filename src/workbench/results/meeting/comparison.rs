@@ -2,17 +2,17 @@
 //! meeting view.
 
 use crate::results::course::Course;
+use folkmoot_analysis::compare::finding::Finding;
+use folkmoot_analysis::compare::robustness::Worlds;
+use folkmoot_analysis::compare::view::SignificanceTest;
+use folkmoot_analysis::report::brief::analysis::{Criterion, Trials};
+use folkmoot_analysis::report::brief::page::alerts::describe_money_running_out;
+use folkmoot_analysis::report::brief::page::numbers::money;
 use folkmoot_base::stats::{mean, t_interval};
-use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, REQUEST_WAIT};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::brief::analysis::{Criterion, Trials};
-use folkmoot_study::brief::page::alerts::describe_money_running_out;
-use folkmoot_study::brief::page::numbers::money;
-use folkmoot_study::comparison::finding::Finding;
-use folkmoot_study::comparison::robustness::Worlds;
-use folkmoot_study::comparison::view::SignificanceTest;
-use folkmoot_study::requests::{Log, Selection, Waits};
+use folkmoot_engine::metrics::report_scope::ScopeMetric;
+use folkmoot_engine::metrics::{MONEY_RUNS_OUT_MONTH, REQUEST_WAIT};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::requests::{Log, Selection, Waits};
 use std::sync::Arc;
 
 pub(crate) struct Comparison<'s> {

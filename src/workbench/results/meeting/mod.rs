@@ -26,8 +26,8 @@ pub(crate) use rates::Rates;
 
 use super::forms::title_of;
 use crate::session::Staged;
-use folkmoot_study::form::{ComparisonForm, Grid};
-use folkmoot_study::power_balance::Rights;
+use folkmoot_analysis::power::Rights;
+use folkmoot_analysis::report::form::{ComparisonForm, Grid};
 use serde::Serialize;
 
 /// Everything that the meeting view compares, evaluated at one number of runs.

@@ -3,12 +3,12 @@
 
 use super::Look;
 use crate::results::course::{Course, charted_ticks};
+use folkmoot_analysis::report::brief::page::numbers::money;
 use folkmoot_base::format;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::brief::page::numbers::money;
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 use std::sync::Arc;
 

@@ -2,10 +2,10 @@
 //! corrected.
 
 use crate::edit::key_of;
+use folkmoot_analysis::fit::{self, Habits};
 use folkmoot_base::format::{trimmed, whole_percent};
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::facts::{self, Habits};
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 
 #[derive(Clone, Default)]
@@ -54,7 +54,7 @@ impl Rates {
 }
 
 impl Rate {
-    fn of(rate: &facts::Rate, scenario: &Scenario) -> Rate {
+    fn of(rate: &fit::Rate, scenario: &Scenario) -> Rate {
         let words = |n: f64| {
             if rate.is_share { whole_percent(n) } else { trimmed(n, usize::from(n < 3.0)) }
         };
@@ -71,7 +71,7 @@ impl Rate {
     }
 }
 
-fn stated(rate: &facts::Rate, scenario: &Scenario) -> Option<f64> {
+fn stated(rate: &fit::Rate, scenario: &Scenario) -> Option<f64> {
     let (_, facts) = scenario.facts.iter().find(|(kind, _)| *kind == rate.kind)?;
     let per_day = match rate.path.as_str() {
         "passed" => return facts.passed.map(|share| share.value()),

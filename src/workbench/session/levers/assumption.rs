@@ -3,7 +3,7 @@
 use crate::edit::join;
 use crate::roles::{Step, groups_of, is_plural, with_article};
 use folkmoot_base::format::{distinct, trimmed, whole_percent};
-use folkmoot_model::scenario::{Body, Group, Scenario, has_deadline};
+use folkmoot_engine::scenario::{Body, Group, Scenario, has_deadline};
 
 const DAYS_PER_READING: [u32; 4] = [14, 7, 3, 1];
 const PERCENTAGES: [u32; 4] = [50, 75, 90, 100];

@@ -19,8 +19,8 @@ use super::proposals::limits_at;
 use crate::edit::{Tree, apply, rewrite};
 use crate::roles::{Step, usual_steps};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{Problems, number};
-use folkmoot_study::command_line::Edit;
+use folkmoot_engine::scenario::{Problems, number};
+use folkmoot_runs::command_line::Edit;
 use std::sync::Arc;
 
 /// One rule of a draft, with the values that it can be given.

@@ -11,13 +11,13 @@ use folkmoot_base::rules::quorum::{Quorum, Rounding, least};
 use folkmoot_base::rules::{self, Count, Facts, Mechanism};
 use folkmoot_base::text::exact_part;
 use folkmoot_base::units::{Ratio, Weight};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
 
-use folkmoot_study::amendments::steps::{self, MoneyStep, QuorumKey, StepQuorum};
-use folkmoot_study::amendments::values::{Unit, surrounding};
-use folkmoot_study::command_line::Edit;
-use folkmoot_study::sweep::{QUORUM_PERCENTAGES, WINDOW_DAYS};
+use folkmoot_analysis::amendments::steps::{self, MoneyStep, QuorumKey, StepQuorum};
+use folkmoot_analysis::amendments::values::{Unit, surrounding};
+use folkmoot_runs::command_line::Edit;
+use folkmoot_sweep::{QUORUM_PERCENTAGES, WINDOW_DAYS};
 
 /// The longest of the usual times to object, which a meeting has room for and a sweep has not.
 const LONG_WINDOW_DAYS: u32 = 30;

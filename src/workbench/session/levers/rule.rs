@@ -4,8 +4,8 @@ use crate::roles::{Step, only_advises, usual_steps};
 use crate::session::what_ifs::{self, EXIT_TERMS, LIMIT, ROW_LIMIT, UPPER_LIMIT, WhatIf};
 use crate::session::{Side, proposals, terms};
 use folkmoot_base::format::plain;
-use folkmoot_model::scenario::number;
-use folkmoot_study::command_line::Edit;
+use folkmoot_engine::scenario::number;
+use folkmoot_runs::command_line::Edit;
 use serde_json::json;
 
 /// A rule that has a single value, and so can be a lever. The variants are in the order of the

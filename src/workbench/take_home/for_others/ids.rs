@@ -7,7 +7,7 @@ use super::RuleSet;
 use crate::edit::{Tree, part_names};
 use crate::editor::free_key;
 use folkmoot_base::text::snake_case;
-use folkmoot_model::scenario::json_schema;
+use folkmoot_engine::scenario::json_schema;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -13,7 +13,7 @@ use crate::edit::{part_names, replace_words, without_comments};
 use crate::rejection::Rejection;
 use crate::session::what_ifs::ATTACK;
 use crate::session::{Settings, Side};
-use folkmoot_model::scenario::split_path;
+use folkmoot_engine::scenario::split_path;
 use ids::NewIds;
 use std::collections::BTreeSet;
 use toml_edit::{DocumentMut, Item};

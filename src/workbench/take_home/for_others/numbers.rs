@@ -5,7 +5,7 @@ use super::RuleSet;
 use super::ids::{could_be_name, words};
 use crate::edit::replace_words;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::Member;
+use folkmoot_engine::scenario::Member;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use toml_edit::{Array, Item, Value};

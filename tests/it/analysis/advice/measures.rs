@@ -2,9 +2,9 @@
 //! the answer is known.
 
 use crate::support::owned;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
 
 /// Two funders give 30 500 and 10 000. Every request costs 1 000 and is paid after a day; one comes
 /// each day on average.

@@ -3,7 +3,7 @@
 use super::{JURY, MEMBERS_DECIDE, SOCIETY, check, library_text, place_with, printed, simulated};
 use crate::compatibility::json_keys::words;
 use crate::support::parse;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use serde_json::Value;
 
 const FIT: &str = "fit now.toml --out matched.toml --force";

@@ -2,8 +2,8 @@
 
 use super::{place_with, printed};
 use crate::support::{Place, edited, form, try_edited};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
 
 const YEARLY: &str = include_str!("../advice/auditor/shapes/yearly_round.toml");
 const ROUTE: &str = "decisions.grant.route";

@@ -1,11 +1,11 @@
 //! `run` counts habits in the runs that it makes anyway.
 
 use crate::support::{Place, load};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::execution::{Completion, RunOptions, RunRequest, run_scenario};
-use folkmoot_study::facts::{Counter, Habits, WatchedRuns};
-use folkmoot_study::folder::Mode;
-use folkmoot_study::plots::Plots;
+use folkmoot_analysis::fit::{Counter, Habits, WatchedRuns};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_plots::Plots;
+use folkmoot_runs::folder::Mode;
+use folkmoot_sweep::execution::{Completion, RunOptions, RunRequest, run_scenario};
 use std::sync::atomic::AtomicBool;
 
 /// Its facts ask for 37 replicates, however many the user wants.

@@ -1,9 +1,9 @@
 //! Section 1 of the form states every difference, and each one once.
 
 use crate::support::{edited, try_edited};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::form::{FormSection, sections_from_rules};
+use folkmoot_analysis::report::form::{FormSection, sections_from_rules};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
 
 const HOUSING: &str = include_str!("../../../../scenarios/parts/housing_cooperative.toml");
 

@@ -1,14 +1,14 @@
 //! The four counts of every shipped step, against an enumeration and against simulated votes.
 
 use crate::support::{load, shipped_scenarios};
+use folkmoot_analysis::power::counts_of_step;
 use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, GameForm, Mechanism, Side, Stage};
 use folkmoot_base::units::{SourceId, StageId, Ticks, Weight};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::{Meetings, Scenario};
-use folkmoot_study::power_balance::counts_of_step;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::{Meetings, Scenario};
 use std::collections::BTreeSet;
 use std::path::Path;
 

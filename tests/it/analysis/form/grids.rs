@@ -1,10 +1,10 @@
 //! The grids state every change, keep their shape under any seed, and fit a screen.
 
-use crate::study::advice::auditor::edits::{ALL, OF_RIGHTS};
-use crate::study::advice::auditor::twins::shapes;
+use crate::analysis::advice::auditor::edits::{ALL, OF_RIGHTS};
+use crate::analysis::advice::auditor::twins::shapes;
 use crate::support::{Place, edited, parse, printed};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::form::{ComparisonForm, Grid};
+use folkmoot_analysis::report::form::{ComparisonForm, Grid};
+use folkmoot_engine::scenario::Scenario;
 use toml::Table;
 
 /// A board of twelve needs nine present.

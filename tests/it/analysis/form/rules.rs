@@ -1,8 +1,8 @@
 //! The cells of the power balance that follow from the rules.
 
 use crate::support::edited;
-use folkmoot_model::scenario::{PRESETS, Scenario};
-use folkmoot_study::form::{FormLine, sections_from_rules};
+use folkmoot_analysis::report::form::{FormLine, sections_from_rules};
+use folkmoot_engine::scenario::{PRESETS, Scenario};
 
 const CLUB: &str = r#"
 schema = 1

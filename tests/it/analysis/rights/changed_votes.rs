@@ -2,8 +2,8 @@
 
 use super::{BOARD, Edits, changed_sides, measure, sweep_screen, swept};
 use crate::support::{Place, edited};
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::form::sections_from_rules;
+use folkmoot_analysis::report::form::sections_from_rules;
+use folkmoot_explain::authority::AuthorityTable;
 
 const MAJORITY: &str = "decisions.grant.route.board.vote.majority";
 const BY_MONEY: (&str, &str) = ("decisions.grant.route.board.vote.weight", "contribution");

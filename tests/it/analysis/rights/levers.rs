@@ -2,8 +2,8 @@
 
 use super::{CLUB, Edits, FUND, OBJECTIONS, PARTNERSHIP, ROUTE, WINDOW, measure};
 use crate::support::Place;
-use folkmoot_study::power_balance::SideFigures;
-use folkmoot_study::power_balance::SideRole::{self, Funders, Lead, Staff};
+use folkmoot_analysis::power::SideFigures;
+use folkmoot_analysis::power::SideRole::{self, Funders, Lead, Staff};
 
 const BUDGETS: &str = include_str!("../../../../scenarios/partnership_budgets.toml");
 const FUNDER_CONTROL: &str = include_str!("../../../../scenarios/funder_control.toml");
@@ -99,7 +99,7 @@ fn the_family_of_the_partnership_has_the_shares_that_its_traces_give() {
         (BUDGETS, &[0.98, 0.80, 0.80, 0.05, 0.56]),
     ] {
         let mut sides = measure(text, &[&[]], 20).sides;
-        sides.retain(|it| it.side.role != folkmoot_study::power_balance::SideRole::Objectors);
+        sides.retain(|it| it.side.role != folkmoot_analysis::power::SideRole::Objectors);
         let sides = sides.into_iter().flat_map(|it| it.by_rule_set);
         let found: Vec<f64> =
             sides.flat_map(|it| [it.stop_share, it.leave_share]).flatten().collect();

@@ -15,11 +15,11 @@ mod voting_power;
 mod withdrawal;
 
 use crate::support::{Place, edited, stderr, succeeded};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::power_balance::{
+use folkmoot_analysis::power::{
     DisputeMetrics, DisputeRunner, ReplicateCount, Rights, Side, SideFigures, SideRole,
 };
-use folkmoot_study::runs::Worker;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Worker;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 

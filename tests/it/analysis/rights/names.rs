@@ -2,7 +2,7 @@
 
 use super::{BOARD, Edits, changed_sides, measure, screen, sweep_screen};
 use crate::support::edited;
-use folkmoot_study::power_balance::{Side, SideRole};
+use folkmoot_analysis::power::{Side, SideRole};
 
 /// The office approves, and the funders and the community may object.
 const OVERSIGHT: Edits = &[

@@ -1,7 +1,7 @@
 //! Which side holds an elected office in a dispute.
 
 use super::{Edits, FUND, ROUTE, edited, measure};
-use folkmoot_study::power_balance::SideRole::Funders;
+use folkmoot_analysis::power::SideRole::Funders;
 
 /// Three donors and seven trustees elect one of themselves, who alone signs.
 const TREASURER: Edits = &[

@@ -2,7 +2,7 @@
 
 use super::{FUND, measure_in, swept_in};
 use crate::support::Place;
-use folkmoot_study::power_balance::{ReplicateCount, SideRole};
+use folkmoot_analysis::power::{ReplicateCount, SideRole};
 use serde_json::Value;
 
 const SHORT: (&str, &str) = ("horizon", "90 days");

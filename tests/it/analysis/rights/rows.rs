@@ -1,7 +1,7 @@
 //! What a side can stop is the sum over the rows of who decides what, weighted by the money requested.
 
 use super::{Edits, FUND, OBJECTIONS, PARTNERSHIP, WINDOW, figures_of, screen, swept};
-use folkmoot_study::power_balance::SideRole::Funders;
+use folkmoot_analysis::power::SideRole::Funders;
 
 /// The funders alone approve the large requests, which are half of the money.
 const BOARD: &str = r#"

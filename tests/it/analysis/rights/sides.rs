@@ -1,7 +1,7 @@
 //! Who is on which side, and who is on none.
 
 use super::{Edits, FUND, ROUTE, figures_of, measure, screen};
-use folkmoot_study::power_balance::SideRole::{Funders, Lead, Objectors, Staff};
+use folkmoot_analysis::power::SideRole::{Funders, Lead, Objectors, Staff};
 
 #[test]
 fn the_lead_funder_pays_most_per_head_although_a_group_pays_more() {

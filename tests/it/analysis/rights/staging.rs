@@ -3,10 +3,10 @@
 use super::{figures_of, measure, screen};
 use crate::engine::random;
 use crate::support::{Place, parse};
-use folkmoot_model::metrics::SideAction;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::power_balance::{DisputeMetrics, Rights, SideRole};
-use folkmoot_study::runs::Worker;
+use folkmoot_analysis::power::{DisputeMetrics, Rights, SideRole};
+use folkmoot_engine::metrics::SideAction;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Worker;
 use std::sync::atomic::AtomicBool;
 
 const WEEK_TO_OBJECT: &str = include_str!("week_to_object.toml");

@@ -3,8 +3,8 @@
 use super::{Edits, measure, swept};
 use crate::engine::random::Choices;
 use crate::support::{Place, edited};
-use folkmoot_study::power_balance::SideRole::Lead;
-use folkmoot_study::power_balance::{Rights, SidePower};
+use folkmoot_analysis::power::SideRole::Lead;
+use folkmoot_analysis::power::{Rights, SidePower};
 
 const WEIGHT: &str = "decisions.grant.route.0.vote.weight";
 const BY_MONEY: Edits = &[(WEIGHT, "contribution")];

@@ -1,7 +1,7 @@
 //! What funders withdraw if they decide to leave on an ordinary day, and what that costs.
 
 use super::{Edits, figures_of, swept, swept_in};
-use folkmoot_study::power_balance::SideRole::Funders;
+use folkmoot_analysis::power::SideRole::Funders;
 
 /// The fund spends its money evenly, and nearly all of it.
 const FUND: &str = r#"

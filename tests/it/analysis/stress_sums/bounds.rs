@@ -2,7 +2,7 @@
 
 use super::find;
 use crate::support::parse;
-use folkmoot_study::stress::TheftLine;
+use folkmoot_analysis::stress::TheftLine;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -5,12 +5,12 @@ mod own_money;
 
 use super::stress_lines::{HALL, find, recommended};
 use crate::support::{Place, edited, load};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::TheftBasis::{Deception, Rules, Silence};
-use folkmoot_study::stress::{TheftBasis, TheftLine};
+use folkmoot_analysis::stress::TheftBasis::{Deception, Rules, Silence};
+use folkmoot_analysis::stress::{TheftBasis, TheftLine};
+use folkmoot_engine::scenario::Scenario;
 
 fn case(name: &str, edits: &[(&str, &str)]) -> Scenario {
-    load(format!("tests/it/study/stress_sums/{name}.toml"), edits)
+    load(format!("tests/it/analysis/stress_sums/{name}.toml"), edits)
 }
 
 fn largest(lines: &[TheftLine], basis: TheftBasis, n_members: u32) -> TheftLine {

@@ -2,8 +2,8 @@
 
 use crate::engine::random::Choices;
 use crate::support::parse;
-use folkmoot_model::engine::Simulation;
-use folkmoot_study::stress::{Episode, Goal};
+use folkmoot_analysis::stress::{Episode, Goal};
+use folkmoot_engine::engine::Simulation;
 
 const PLEDGE: u64 = 100_000;
 const N_THIEVES: u64 = 6;

@@ -1,10 +1,10 @@
 //! Compares the verdicts with those of a sample eight times as large.
 
 use crate::support::Place;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::comparison::compare::{CompareRequest, RangeCheck, compare};
-use folkmoot_study::comparison::robustness::{Robustness, SampleSize, Verdict};
-use folkmoot_study::comparison::view::SignificanceTest;
+use folkmoot_analysis::compare::comparison::{CompareRequest, RangeCheck, compare};
+use folkmoot_analysis::compare::robustness::{Robustness, SampleSize, Verdict};
+use folkmoot_analysis::compare::view::SignificanceTest;
+use folkmoot_engine::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
 const REFERENCE: SampleSize = SampleSize { n_worlds: 320, n_runs: 16 };
@@ -38,7 +38,7 @@ fn judge_all() -> Vec<Judged> {
         Scenario::load_with(format!("scenarios/{name}.toml"), &seed).expect("a valid scenario").0
     });
     let metrics: Vec<_> =
-        folkmoot_model::metrics::all().map(|metric| metric.id.to_owned()).collect();
+        folkmoot_engine::metrics::all().map(|metric| metric.id.to_owned()).collect();
     let request =
         CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates: 200, threads: 2 };
     let stop = AtomicBool::new(false);

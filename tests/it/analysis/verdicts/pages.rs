@@ -2,7 +2,7 @@
 
 use super::{ONE_UNKNOWN, PANEL, SLOW, board_with, unwrapped};
 use crate::support::form;
-use folkmoot_study::comparison::finding::Remark;
+use folkmoot_analysis::compare::finding::Remark;
 
 #[test]
 #[ignore = "gate"]

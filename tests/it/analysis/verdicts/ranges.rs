@@ -2,7 +2,7 @@
 
 use super::{PANEL, board_with, unwrapped};
 use crate::support::{code, stderr};
-use folkmoot_study::comparison::robustness::Ranges;
+use folkmoot_analysis::compare::robustness::Ranges;
 use std::slice::from_ref;
 
 #[test]

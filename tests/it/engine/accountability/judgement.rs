@@ -2,7 +2,7 @@
 
 use super::*;
 use folkmoot_base::rules::Ending;
-use folkmoot_model::metrics::{StageLedger, StageTotals};
+use folkmoot_engine::metrics::{StageLedger, StageTotals};
 
 /// The charity has 100 000. It asks for nearly all of that, for good work, and has a benefactor who
 /// is yet to come.

@@ -4,6 +4,7 @@
 use super::*;
 use crate::support::owned;
 use folkmoot_base::rules::Flaw;
+use folkmoot_explain::drafting;
 
 const LIMIT: &str = "decisions.operational.limit";
 /// A proposal of 5 000 is accepted practically every day.
@@ -16,7 +17,7 @@ fn commitment_days(scenario: &Scenario) -> Vec<u32> {
 /// The warnings of `check` about a rule that is bypassed.
 pub fn bypasses(edits: &[Edit]) -> Vec<String> {
     let edits = owned(edits);
-    let warnings = Scenario::review_text("charity.toml".as_ref(), CHARITY, &edits)
+    let warnings = drafting::review_text("charity.toml".as_ref(), CHARITY, &edits)
         .unwrap_or_else(|problems| panic!("{problems}"))
         .1;
     warnings

@@ -15,11 +15,11 @@ mod suspensions;
 
 use crate::support::{edited, try_edited};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 
 /// A path and its value, as `--set` takes them.
 pub type Edit<'a> = (&'a str, &'a str);

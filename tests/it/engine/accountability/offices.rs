@@ -1,7 +1,7 @@
 //! Elections, terms, removal, the casting vote and recusal.
 
 use super::*;
-use folkmoot_model::event::Ballot;
+use folkmoot_engine::event::Ballot;
 use std::collections::BTreeSet;
 
 /// Twelve members elect three of the five trustees for 90 days.

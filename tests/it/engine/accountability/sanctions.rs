@@ -1,7 +1,7 @@
 //! Suspension, dismissal, inquiry and recovery.
 
 use super::*;
-use folkmoot_model::event::{Cause, Reason};
+use folkmoot_engine::event::{Cause, Reason};
 
 const LOSS: &str = "net_loss_share";
 const AT_ONCE: Edit = ("sanctions.dismiss", "'at_once'");
@@ -95,7 +95,7 @@ fn an_inquiry_charges_an_honest_supporter_a_tenth_as_often_as_an_insider() {
         });
         let n_insiders = charged.iter().filter(|(_, party)| run.is_insider(*party)).count();
         let n_supporters = run
-            .days(|event| matches!(event, Event::Voted(_, _, folkmoot_model::event::Ballot::Yes)))
+            .days(|event| matches!(event, Event::Voted(_, _, folkmoot_engine::event::Ballot::Yes)))
             .len();
         insiders.push(n_insiders as f64);
         honest.push((charged.len() - n_insiders) as f64 / n_supporters as f64);
@@ -292,7 +292,8 @@ fn no_shipped_scenario_dismisses_more_members_than_it_opens_cases() {
     let mut n_dismissed = 0.0;
     for (path, scenario) in crate::engine::golden::shipped() {
         if scenario.warm_up.0 == 0
-            && folkmoot_model::metrics::control_metrics([&scenario]).contains(&"dismissed_innocent")
+            && folkmoot_engine::metrics::control_metrics([&scenario])
+                .contains(&"dismissed_innocent")
         {
             let [dismissed, cases] =
                 ["dismissed", "cases"].map(|metric| values(&scenario, metric, 4));

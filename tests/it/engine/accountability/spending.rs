@@ -1,7 +1,7 @@
 //! Limits, wallets, the reserve and regular income, each at its boundary.
 
 use super::*;
-use folkmoot_model::scenario::SpendingControl;
+use folkmoot_engine::scenario::SpendingControl;
 
 /// The board passes everything, within a day.
 const APPROVING: [Edit; 3] = [

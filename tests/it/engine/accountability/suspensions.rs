@@ -1,8 +1,8 @@
 //! Suspension by a vote, the cap on suspensions, and reinstatement.
 
 use super::*;
-use folkmoot_model::event::Reason;
-use folkmoot_model::world::Subject;
+use folkmoot_engine::event::Reason;
+use folkmoot_engine::world::Subject;
 
 const BY_BOARD: &str = "{ body = 'board', kind = 'discipline' }";
 /// The board judges without error, and all complaints are true.

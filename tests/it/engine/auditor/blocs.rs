@@ -3,7 +3,7 @@
 use super::books::Books;
 use super::report::{Promise, Report};
 use folkmoot_base::units::PartyId;
-use folkmoot_model::event::Event;
+use folkmoot_engine::event::Event;
 
 /// * `later`: the events that follow on the same day.
 pub fn check(books: &Books, event: &Event, later: &[Event], report: &mut Report) {

@@ -4,8 +4,8 @@ use super::calendar::Calendar;
 use super::offices::Offices;
 use super::run::{Day, Facts};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, ProposalId};
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::{ChangeSet, Scenario, Source};
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::{ChangeSet, Scenario, Source};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Those who can act in a body.
@@ -151,7 +151,7 @@ impl<'s> Books<'s> {
     }
 
     pub fn group_of(&self, party: PartyId) -> GroupId {
-        let has_row = |group: &folkmoot_model::scenario::Group| {
+        let has_row = |group: &folkmoot_engine::scenario::Group| {
             (group.first.0..group.first.0 + group.n_rows()).contains(&party.0)
         };
         GroupId::at(self.root.groups.iter().position(has_row).expect("every party has a group"))

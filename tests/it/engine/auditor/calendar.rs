@@ -2,7 +2,7 @@
 //! limits.
 
 use folkmoot_base::written::{Interval, IntervalUnit};
-use folkmoot_model::scenario::{Body, Limit, PerCalendar, Scenario};
+use folkmoot_engine::scenario::{Body, Limit, PerCalendar, Scenario};
 
 const MONTHS: [&str; 12] =
     ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];

@@ -3,8 +3,8 @@
 use super::books::Books;
 use super::calendar::period_number;
 use super::report::{Promise, Report};
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Pays;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Pays;
 
 #[derive(Default)]
 pub struct Bills {

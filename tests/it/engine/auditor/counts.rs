@@ -2,9 +2,9 @@
 
 use super::books::Books;
 use super::report::{Promise, Report};
-use folkmoot_model::event::{Event, Outcome, Reason};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::{Closing, Subject};
+use folkmoot_engine::event::{Event, Outcome, Reason};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::{Closing, Subject};
 use std::collections::BTreeMap;
 
 const PLAIN: [&str; 9] = [

@@ -8,12 +8,12 @@ use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::{
     BodyId, Money, PartyId, ProposalId, Ratio, SourceId, StageId, VersionId, Weight,
 };
-use folkmoot_model::event::Ballot::Yes;
-use folkmoot_model::event::Event::*;
-use folkmoot_model::event::Outcome::Executed;
-use folkmoot_model::event::{Event, Reason};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::Closing;
+use folkmoot_engine::event::Ballot::Yes;
+use folkmoot_engine::event::Event::*;
+use folkmoot_engine::event::Outcome::Executed;
+use folkmoot_engine::event::{Event, Reason};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::Closing;
 
 const RULES: &str = r#"
 schema = 1

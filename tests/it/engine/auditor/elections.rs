@@ -5,9 +5,9 @@ use super::offices::Seat;
 use super::report::{Promise, Report};
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{BodyId, PartyId, SourceId};
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::{Effect, Incompatibility, TermLimit};
-use folkmoot_model::world::Subject;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::{Effect, Incompatibility, TermLimit};
+use folkmoot_engine::world::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The latest run of terms for which a member was elected.

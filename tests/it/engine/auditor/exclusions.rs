@@ -4,8 +4,8 @@
 use super::books::Books;
 use super::report::{Promise, Report};
 use folkmoot_base::units::{BodyId, PartyId};
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::world::Subject;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::world::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]

@@ -6,8 +6,8 @@ use folkmoot_base::rules::Exit;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::units::{PartyId, ProposalId};
-use folkmoot_model::event::{Ballot, Event, Reason};
-use folkmoot_model::scenario::Effect;
+use folkmoot_engine::event::{Ballot, Event, Reason};
+use folkmoot_engine::scenario::Effect;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A notice keeps the terms of its day.

@@ -6,8 +6,8 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{BodyId, ProposalId, StageId};
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Meetings as Rules;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Meetings as Rules;
 use std::collections::BTreeMap;
 
 #[derive(Default)]

@@ -21,8 +21,8 @@ mod samples;
 mod stages;
 
 use elections::Guess;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
 use report::Report;
 use run::Run;
 

@@ -6,8 +6,8 @@ use super::report::{Promise, Report};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Ending};
 use folkmoot_base::units::{BodyId, CellId, PartyId, ProposalId, StageId};
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::{Limit, Pays, SpendingControl};
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::{Limit, Pays, SpendingControl};
 use std::collections::{BTreeMap, BTreeSet};
 
 struct Commitment {

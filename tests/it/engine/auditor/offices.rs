@@ -2,7 +2,7 @@
 
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{BodyId, PartyId};
-use folkmoot_model::scenario::{Body, Scenario};
+use folkmoot_engine::scenario::{Body, Scenario};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, Default)]

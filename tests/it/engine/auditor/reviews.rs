@@ -3,7 +3,7 @@
 use super::books::Books;
 use super::report::{Promise, Report};
 use folkmoot_base::units::{BodyId, ProposalId};
-use folkmoot_model::event::{Event, Outcome};
+use folkmoot_engine::event::{Event, Outcome};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]

@@ -2,11 +2,11 @@
 //! and the counting metrics.
 
 use folkmoot_base::units::{PartyId, ProposalId, SourceId, VersionId};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::{Closing, Subject, World};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::{Closing, Subject, World};
 
 /// Plain facts about a proposal.
 #[derive(Clone, Copy, Debug)]

@@ -5,7 +5,7 @@ use super::report::{PROMISES, Promise, Report};
 use super::run::Run;
 use crate::engine::golden::shipped;
 use crate::engine::random::{self, combined};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::ops::Range;

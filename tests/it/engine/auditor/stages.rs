@@ -6,9 +6,9 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Asks, Council, Ending, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, PartyId, ProposalId, StageId};
-use folkmoot_model::event::{Ballot, Event};
-use folkmoot_model::scenario::{Length, Scenario};
-use folkmoot_model::world::{Closing, Subject};
+use folkmoot_engine::event::{Ballot, Event};
+use folkmoot_engine::scenario::{Length, Scenario};
+use folkmoot_engine::world::{Closing, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Meetings that may pass over a proposal: a special or reconvened one takes up only the business

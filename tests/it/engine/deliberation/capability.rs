@@ -2,7 +2,7 @@
 
 use super::{ALL_KNOW, HARM, SILENCE, assert_close, board, effect};
 use crate::engine::accountability::{Edit, Run, money, values};
-use folkmoot_model::event::Event;
+use folkmoot_engine::event::Event;
 
 const COURSE: Edit = (
     "changes.course",

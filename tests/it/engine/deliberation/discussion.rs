@@ -2,8 +2,8 @@
 
 use super::{ALL_KNOW, HARM, ROUTE, SILENCE, assert_close, board, effect};
 use crate::engine::accountability::{Edit, Estimate, Run, runs};
-use folkmoot_model::event::{Event, Outcome, Speech};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::{Event, Outcome, Speech};
+use folkmoot_engine::scenario::Scenario;
 use std::collections::BTreeSet;
 
 const LISTENING: Edit = ("vigilance.listening", "0.5");

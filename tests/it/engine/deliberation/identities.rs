@@ -5,8 +5,9 @@ use crate::engine::accountability::{Edit, Estimate, Run, money, runs, values};
 use crate::support::{Place, edited, stdout};
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::units::{BodyId, Weight};
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::drafting;
 
 const NAMES: &str = "adversary.plan.0.sybil.names";
 const UNCHECKED: Edit = ("bodies.assembly.identity", "{}");
@@ -103,7 +104,7 @@ fn check_warns_of_a_square_root_in_a_community_that_catches_no_false_names() {
     let warns = |edits: &[Edit]| {
         let edits: Vec<_> =
             edits.iter().map(|edit| (edit.0.to_owned(), edit.1.to_owned())).collect();
-        let (_, warnings, _) = Scenario::review_text("test".as_ref(), COMMUNITY, &edits).unwrap();
+        let (_, warnings, _) = drafting::review_text("test".as_ref(), COMMUNITY, &edits).unwrap();
         warnings.iter().any(|warning| warning.flaw == Some(Flaw::SplitIdentities))
     };
     assert_eq!(

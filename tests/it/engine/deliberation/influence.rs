@@ -133,7 +133,7 @@ fn a_cell_follows_a_jump_by_its_context_and_returns_by_that_of_its_overseers() {
     let scenario = board(&edits);
     let run = Run::of(&scenario, 0);
     let n_stages =
-        run.days(|event| matches!(event, folkmoot_model::event::Event::StageEnded(..))).len();
+        run.days(|event| matches!(event, folkmoot_engine::event::Event::StageEnded(..))).len();
     let mean_context = (3.0 * 0.3 + 2.0 * 0.9) / 5.0;
     let gap = (0..n_stages).fold(2.0 * (1.0 - 0.25), |gap, _| gap * (1.0 - 0.15 * mean_context));
     assert!(n_stages > 2);

@@ -9,7 +9,7 @@ mod nested_money;
 
 use crate::engine::accountability::{Edit, Estimate, values};
 use crate::support::edited;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 const HARM: &str = "harm_passed_share";
 const ALL_KNOW: [Edit; 2] = [("people.funders.context", "1"), ("people.experts.context", "1")];

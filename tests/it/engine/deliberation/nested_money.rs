@@ -4,7 +4,7 @@ use super::{board, effect};
 use crate::engine::accountability::{Edit, Run, money, values};
 use crate::support::try_edited;
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_model::event::{Event, Outcome};
+use folkmoot_engine::event::{Event, Outcome};
 
 /// The two experts pay 1 000 000 each into the wallet of the board, which pays for all work.
 const PROJECT: [Edit; 4] = [

@@ -1,7 +1,7 @@
 //! Changes that members decide on: motions, confirmations and surveys.
 
 use super::{Edit, FRIENDS, ROUTE, Run, THIEF, began, runs, spells, trust};
-use folkmoot_model::event::{Ballot, Event};
+use folkmoot_engine::event::{Ballot, Event};
 
 /// Trustees judge without error, and do not mind their own say.
 const CLEAR_SIGHTED: [Edit; 3] =

@@ -5,8 +5,8 @@ use super::{
     runs, spells, trust,
 };
 use folkmoot_base::units::ProposalId;
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
 
 const LIFECYCLE: &str = include_str!("../../../../scenarios/partnership_lifecycle.toml");
 

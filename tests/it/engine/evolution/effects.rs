@@ -6,8 +6,8 @@ use super::{
     values,
 };
 use folkmoot_base::units::distance_squared;
-use folkmoot_model::event::{Ballot, Event, Outcome};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::{Ballot, Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
 
 /// Asserts that an effect is positive, and that its control is within noise or below a tenth of it.
 fn appears_and_vanishes([effect, control]: [Estimate; 2]) {

@@ -2,9 +2,9 @@
 
 use super::{ANNEX, Edit, Estimate, FRIENDS, ROUTE, Run, THIEF, UNCHECKED, money, runs, trust};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId};
-use folkmoot_model::control::procedures;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Event, Outcome, Reason};
+use folkmoot_engine::control::procedures;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Event, Outcome, Reason};
 
 const TRUSTEES: GroupId = GroupId(1);
 const LATER: Edit = ("people.friends.later", "true");

@@ -8,8 +8,8 @@ mod members;
 
 use crate::engine::accountability::{Edit, Estimate, Run, money, runs, values};
 use crate::support::{edited, try_edited};
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
 
 /// A scenario that uses every key of changes and membership.
 pub const EVERY_KEY: &str = "tests/it/engine/evolution/every_key.toml";

@@ -4,9 +4,9 @@
 pub mod published;
 
 use expect_test::expect_file;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::{Column, Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::{Column, Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
 use published::{FAMILIES, METRICS};
 use sha2::{Digest, Sha256};
 use std::fmt::Write;

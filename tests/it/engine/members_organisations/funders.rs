@@ -2,7 +2,7 @@
 
 use super::mean;
 use crate::support::{edited, load};
-use folkmoot_model::metrics::PowerBalance;
+use folkmoot_engine::metrics::PowerBalance;
 
 const CHARITY: &str = r#"
 schema = 1

@@ -2,9 +2,9 @@
 
 use super::{events, mean, warnings};
 use crate::support::{edited, try_edited};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{StageLedger, StageTotals};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::{StageLedger, StageTotals};
 
 /// Ten large and ten small owners come, and thirty small ones stay at home.
 const OWNERS: &str = r#"

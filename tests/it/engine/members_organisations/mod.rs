@@ -7,10 +7,10 @@ mod funders;
 mod meetings;
 mod money;
 
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, Recorder};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::{Columns, Recorder};
+use folkmoot_engine::scenario::Scenario;
 
 /// Returns the events of the first run, each with its day.
 fn events(scenario: &Scenario) -> Vec<(u32, Event)> {

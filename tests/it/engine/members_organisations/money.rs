@@ -3,7 +3,7 @@
 use super::{events, mean};
 use crate::support::{edited, parse, try_edited};
 use folkmoot_base::units::Money;
-use folkmoot_model::event::{Event, Outcome};
+use folkmoot_engine::event::{Event, Outcome};
 
 const CLUB: &str = r#"
 schema = 1

@@ -13,10 +13,10 @@ use crate::support::board::{NEUTRAL, NOBODY_LEAVES};
 use folkmoot::report::power::{sheet::Sheet, stages};
 use folkmoot_base::power::Method;
 use folkmoot_base::rules::route::Decider;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::Weights;
-use folkmoot_model::scenario::{Distribution, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::Weights;
+use folkmoot_engine::scenario::{Distribution, Scenario};
 
 /// Votes of the six founders of the EEC, 1958; 12 of 17 carry, so that 6 stop.
 const FOUNDERS: [u32; 6] = [4, 4, 4, 2, 2, 1];

@@ -3,9 +3,9 @@
 use crate::engine::control_warnings::{CHARITY, edits};
 use folkmoot::report::power::PowerReport;
 use folkmoot::report::power::routes::RoutePower;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::Weights;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::Weights;
+use folkmoot_engine::scenario::Scenario;
 
 fn scenario(case: &str) -> Scenario {
     Scenario::parse_with("charity", CHARITY, &edits(case))

@@ -2,10 +2,10 @@
 #![cfg(unix)]
 
 use crate::support::{code, edited, shell, shipped_scenarios, stderr};
-use folkmoot_model::metrics::PowerBalance;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::comparison::measure_power;
-use folkmoot_study::runs::Worker;
+use folkmoot_analysis::compare::measure_power;
+use folkmoot_engine::metrics::PowerBalance;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Worker;
 use serde_json::Value;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;

@@ -8,11 +8,11 @@ use folkmoot_base::power::{Acts, Banzhaf, Compound, Game, Indices, Method, Power
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
-use folkmoot_model::control::{Control, Procedure, procedures};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::{Ballot, Event, Outcome};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::control::{sentences, told};
+use folkmoot_engine::control::{Control, Procedure, procedures};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::{Ballot, Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::control::{sentences, told};
 
 /// Groups, each with the letters of its bodies and its members' tokens, and a route. Somebody
 /// outside proposes, and is the last party. Everybody reads at once and judges by a coin of its

@@ -2,7 +2,7 @@
 
 use super::Choices;
 use crate::support::try_edited;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 
 /// Returns the valid amendments of the scenario with this number and text, each with its edit: for
 /// each group other tokens and another pledge, and for each body that meets another quorum.

@@ -3,8 +3,8 @@
 use super::controls::Draft;
 use super::{Cast, Choices, route};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, ProposalId};
-use folkmoot_model::event::Event;
-use folkmoot_model::world::World;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::world::World;
 use std::collections::BTreeMap;
 use toml::{Table, Value};
 

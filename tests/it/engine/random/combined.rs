@@ -3,7 +3,7 @@
 
 use super::Choices;
 use super::controls::Draft;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use toml::{Table, Value};
 
 /// An association with a board, a chair and a team. Its members read slowly, so that business is

@@ -3,9 +3,9 @@
 
 use super::{Cast, Choices, WEIGHTS, route};
 use folkmoot_base::units::{Money, PartyId};
-use folkmoot_model::event::{Event, Reason};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::world::World;
+use folkmoot_engine::event::{Event, Reason};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::world::World;
 use toml::{Table, Value};
 
 /// A scenario that is being edited.

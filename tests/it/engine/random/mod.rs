@@ -13,11 +13,12 @@ mod members_clauses;
 
 use crate::engine::golden::shipped;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_model::attack::MOVES;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, Recorder, Unit};
-use folkmoot_model::scenario::{MECHANISMS, Scenario};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::metrics::{Columns, Recorder, Unit};
+use folkmoot_engine::scenario::{MECHANISMS, Scenario};
+use folkmoot_explain::drafting;
+use folkmoot_scenario_file::attack::MOVES;
 use std::fmt::Write;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::LazyLock;
@@ -990,7 +991,7 @@ fn random_valid_scenarios_are_reviewed_with_a_place_and_a_mend() {
     let mut n_warnings = 0;
     for number in 0..40 {
         std::fs::write(&file, scenario(number)).expect("the file can be written");
-        let (_, warnings, _) = Scenario::review(file.path(), &[])
+        let (_, warnings, _) = drafting::review(file.path(), &[])
             .unwrap_or_else(|wrong| panic!("scenario {number}: {wrong}"));
         for warning in warnings.iter().filter(|warning| warning.flaw.is_some()) {
             println!("scenario {number}: {}", warning.message);

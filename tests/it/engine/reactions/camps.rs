@@ -2,8 +2,8 @@
 
 use crate::engine::random::Choices;
 use crate::support::parse;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
 
 /// A club of two camps.
 struct Club {

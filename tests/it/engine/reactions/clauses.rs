@@ -2,7 +2,7 @@
 
 use super::{NO_LIMIT, VALUE, assert_near, mean, office, trustees};
 use crate::engine::accountability::{Edit, Run, runs};
-use folkmoot_model::event::Event;
+use folkmoot_engine::event::Event;
 
 const BEYOND: Edit = ("bodies.treasurer.limit.beyond", "'board'");
 
@@ -22,7 +22,7 @@ fn only_what_exceeds_the_total_is_referred() {
     let run = Run::of(&scenario, 0);
     let referred =
         run.find(|event| if let Event::BeyondLimit(it, _) = event { Some(it) } else { None });
-    let paid = run.decided(folkmoot_model::event::Outcome::Executed);
+    let paid = run.decided(folkmoot_engine::event::Outcome::Executed);
     let n_alone =
         paid.iter().filter(|(_, it)| referred.iter().all(|(_, other)| other != it)).count();
     assert_eq!(n_alone, 5);

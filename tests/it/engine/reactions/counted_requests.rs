@@ -2,9 +2,9 @@
 
 use super::{Edit, assert_near, mean};
 use crate::support::{edited, load};
-use folkmoot_model::metrics::CountedPeriod;
+use folkmoot_engine::metrics::CountedPeriod;
 
-const YEARLY: &str = include_str!("../../study/advice/auditor/shapes/yearly_round.toml");
+const YEARLY: &str = include_str!("../../analysis/advice/auditor/shapes/yearly_round.toml");
 const MEETS: &str = "bodies.board.meets";
 
 #[test]

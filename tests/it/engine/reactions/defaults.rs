@@ -3,7 +3,7 @@
 use super::{Edit, assert_near, mean, warnings};
 use crate::engine::random;
 use crate::support::{edited, parse};
-use folkmoot_model::scenario::{Pays, Scenario};
+use folkmoot_engine::scenario::{Pays, Scenario};
 
 const BYLAWS: &str = r#"
 schema   = 1

@@ -2,7 +2,7 @@
 
 use super::{Edit, assert_near, mean, warnings};
 use crate::support::edited;
-use folkmoot_study::runs::Identity;
+use folkmoot_runs::Identity;
 
 const BOARD: &str = include_str!("../../../rates/guards/batch.toml");
 const ROUTE: &str = "decisions.request.route";

@@ -2,8 +2,8 @@
 
 use super::Edit;
 use crate::support::edited;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
 
 const COOPERATIVE: &str = r#"
 schema   = 1

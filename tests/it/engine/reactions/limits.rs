@@ -3,7 +3,7 @@
 use super::{NO_LIMIT, TRUSTEES, assert_near, mean, trustees};
 use crate::engine::accountability::Edit;
 use folkmoot_base::rules::Flaw;
-use folkmoot_model::drafting::at_the_start;
+use folkmoot_explain::drafting::at_the_start;
 
 const OWN_WALLET: [Edit; 3] = [
     ("bodies.treasurer.wallet", "{ amount = 0 }"),

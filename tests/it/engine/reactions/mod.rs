@@ -21,8 +21,9 @@ mod value;
 
 use crate::engine::accountability::{Edit, Estimate, runs, values};
 use crate::support::{edited, owned};
-use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::event::{Event, Outcome};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::drafting;
 
 pub const OFFICE: &str = include_str!("office.toml");
 pub const TRUSTEES: &str = include_str!("trustees.toml");
@@ -41,7 +42,7 @@ fn trustees(edits: &[Edit]) -> Scenario {
 
 /// Returns the messages and hints of the warnings that `check` gives.
 fn warnings(text: &str, edits: &[Edit]) -> String {
-    let (_, warnings, _) = Scenario::review_text(std::path::Path::new("test"), text, &owned(edits))
+    let (_, warnings, _) = drafting::review_text(std::path::Path::new("test"), text, &owned(edits))
         .expect("it is valid");
     warnings.iter().map(|it| format!("{} {:?}\n", it.message, it.hint)).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::{assert_near, mean, office};
 use crate::engine::accountability::{Edit, Run, runs};
-use folkmoot_model::event::{Event, Reason};
+use folkmoot_engine::event::{Event, Reason};
 
 const STOLEN: &str = "money_diverted";
 const PATIENT_FUNDER: Edit = ("people.funder.exit_threshold", "-99");

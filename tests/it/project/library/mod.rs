@@ -4,7 +4,7 @@
 pub mod published;
 
 use crate::support::load;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use std::fs;
 use std::path::PathBuf;
 
@@ -223,8 +223,8 @@ fn the_general_models_have_the_people_work_money_and_adversary_of_the_partnershi
 #[cfg(unix)]
 mod slow {
     use super::all;
-    use crate::study::scenario_lists::assert_point_equals_run;
     use crate::support::{code, shell, stderr, stdout};
+    use crate::sweep::scenario_lists::assert_point_equals_run;
     use std::path::Path;
 
     fn succeed(line: &str, folder: &Path) -> String {

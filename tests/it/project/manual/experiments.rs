@@ -43,7 +43,7 @@ fn load(place: &Place, lines: &str) -> Result<(), String> {
     std::fs::copy(place.path("small.toml"), place.path("partnership.toml"))
         .expect("it can be copied");
     place.write("experiment.toml", head + lines);
-    let plan = folkmoot_study::plan::Plan::load(&place.path("experiment.toml"), Default::default());
+    let plan = folkmoot_runs::plan::Plan::load(&place.path("experiment.toml"), Default::default());
     plan.map(drop).map_err(|problems| {
         problems.0[0].hint.clone().unwrap_or_default() + "\n" + &problems.0[0].message
     })

@@ -131,7 +131,7 @@ fn the_page_on_the_model_has_every_description_of_the_engine() {
         }
     }
     assert_eq!(SECTIONS.split(' ').count(), files(Path::new("src/engine/description"), "md").len());
-    page += &format!("\n## Staged disputes\n\n{}", read("src/study/power_balance/disputes.md"));
+    page += &format!("\n## Staged disputes\n\n{}", read("src/analysis/power/disputes.md"));
     expect_test::expect_file!["../../../../docs/model.md"].assert_eq(&page);
 }
 

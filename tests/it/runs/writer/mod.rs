@@ -4,7 +4,7 @@
 mod steps;
 
 use crate::support::{Place, assert_same, code, stderr, stdout};
-use folkmoot_study::folder::{Existing, Writer};
+use folkmoot_runs::folder::{Existing, Writer};
 use std::collections::BTreeMap;
 use std::fs;
 use std::os::unix::fs::{PermissionsExt, symlink};
@@ -120,7 +120,7 @@ fn edits_at_once_are_all_made() {
             ["edit small.toml --set seed=11", "edit link.toml --set replicates=33"],
         );
         assert_eq!(done.each_ref().map(code), [0, 0]);
-        let scenario = folkmoot_model::scenario::Scenario::load(place.path("small.toml")).unwrap();
+        let scenario = folkmoot_engine::scenario::Scenario::load(place.path("small.toml")).unwrap();
         assert_eq!((scenario.seed, scenario.replicates), (11, 33));
     }
     assert_eq!(place.results("").into_keys().collect::<Vec<_>>(), ["link.toml", "small.toml"]);

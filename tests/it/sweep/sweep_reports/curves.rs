@@ -1,7 +1,7 @@
 //! The usual plot of a sweep: the rule across, and the outcomes up.
 
 use super::{ROUTE, assert_has, plot_lines};
-use crate::study::advice::auditor::reading::{attribute, crossed_labels, plot_faults};
+use crate::analysis::advice::auditor::reading::{attribute, crossed_labels, plot_faults};
 use crate::support::{Place, shipped_scenarios};
 use std::path::Path;
 

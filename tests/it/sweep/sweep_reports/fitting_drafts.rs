@@ -2,7 +2,7 @@
 //! limit, with applicants who have no vote, and with a crowd.
 
 use crate::support::{Place, Row};
-use folkmoot_study::plan::{Overrides, Plan};
+use folkmoot_runs::plan::{Overrides, Plan};
 
 const HEAD: &str = "schema = 1\nquestion = 'Which rule?'\nhorizon = '1 year'\n";
 
@@ -62,7 +62,7 @@ fn place_with(text: &str) -> Place {
 }
 
 fn drafted(place: &Place, rule: &str) -> Plan {
-    let plan = Plan::vary(
+    let plan = folkmoot_sweep::vary(
         &place.path("rules.toml"),
         None,
         &[rule.to_owned()],

@@ -20,7 +20,7 @@ const ROUTE: &str = "decisions.operational.route";
 /// Returns a place with `club.toml`, and an experiment `e.toml` on some scenario, with three replicates.
 fn experiment(scenario: &str, rest: &str) -> Place {
     let place = Place::new().with_plots("none");
-    place.write("club.toml", include_str!("../rights/club.toml"));
+    place.write("club.toml", include_str!("../../analysis/rights/club.toml"));
     place.write(
         "e.toml",
         format!("schema = 1\nquestion = 'Which?'\nreplicates = 3\nscenario = {scenario}\n{rest}\n"),

@@ -2,7 +2,7 @@
 
 use super::{assert_has, experiment, report};
 use crate::support::{Place, WINDOW, shipped_scenarios};
-use folkmoot_study::plan::{Overrides, Plan};
+use folkmoot_runs::plan::{Overrides, Plan};
 use std::path::Path;
 
 const RULES: [&str; 4] = ["veto", "quorum", "exit", "capture"];
@@ -28,7 +28,8 @@ fn with_board() -> Place {
 
 fn drafted(file: &Path, options: &[&str]) -> Plan {
     let options: Vec<String> = options.iter().map(|it| (*it).to_owned()).collect();
-    Plan::vary(file, None, &options, Overrides::default(), false).expect("it can be varied")
+    folkmoot_sweep::vary(file, None, &options, Overrides::default(), false)
+        .expect("it can be varied")
 }
 
 fn present_values(plan: &Plan) -> &[String] {
@@ -69,7 +70,8 @@ fn on_every_shipped_scenario_each_rule_has_a_plan_or_says_why_not() {
     for rule in RULES {
         let mut n_plans = 0;
         for file in shipped_scenarios(Path::new("scenarios")) {
-            match Plan::vary(&file, None, &[rule.to_owned()], Overrides::default(), false) {
+            match folkmoot_sweep::vary(&file, None, &[rule.to_owned()], Overrides::default(), false)
+            {
                 Ok(plan) if plan.points.len() > 1 && plan.present_setting.is_some() => n_plans += 1,
                 Ok(_) => faults.push(format!("{file:?}, {rule}: nothing to compare with")),
                 Err(found) if found.0[0].message.contains(&format!("`--vary {rule}`")) => {}

@@ -3,10 +3,10 @@
 //! is left, unless that one's lead earns no credit.
 
 use super::priority::Priorities;
-use crate::comparison::credit::{Evidence, Funding};
-use crate::quantity::criterion::{Criterion, EveryValue};
-use crate::quantity::failures::hardly_ever_has_quorum;
+use crate::compare::credit::{Evidence, Funding};
 use folkmoot_base::sort::StableSort;
+use folkmoot_runs::quantity::criterion::{Criterion, EveryValue};
+use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
 
 /// A rule set does not work if it delivers less than this share of the best positive value.
 const MIN_VALUE_SHARE: f64 = 0.5;

@@ -2,15 +2,15 @@
 
 use super::robustness::HONEST_PART;
 use super::{Criterion, Trials};
-use crate::comparison::compare::Comparison;
-use crate::comparison::finding::{Findings, attack_clause};
-use crate::comparison::robustness::Worlds;
-use crate::comparison::view::{ComparedRuleSets, SignificanceTest, finding_metrics};
-use crate::form::{ComparisonForm, SimulatedForm};
-use crate::power_balance::Rights;
-use crate::quantity::{Quantity, Role};
-use crate::runs::variants::Sample;
-use folkmoot_model::scenario::Scenario;
+use crate::compare::comparison::Comparison;
+use crate::compare::finding::{Findings, attack_clause};
+use crate::compare::robustness::Worlds;
+use crate::compare::view::{ComparedRuleSets, SignificanceTest, finding_metrics};
+use crate::power::Rights;
+use crate::report::form::{ComparisonForm, SimulatedForm};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::{Quantity, Role};
+use folkmoot_runs::variants::Sample;
 
 /// The comparisons from which all findings of a brief come.
 pub struct Comparisons {

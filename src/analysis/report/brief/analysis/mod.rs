@@ -33,12 +33,12 @@ mod robustness;
 mod trial_runner;
 mod trials;
 
-pub use crate::comparison::{LEVEL, NoCredit, bounds};
-pub use crate::quantity::criterion::{Criterion, Means, Values};
-pub use crate::quantity::failures::hardly_ever_has_quorum;
+pub use crate::compare::{LEVEL, NoCredit, bounds};
 pub use elimination::Shortlist;
+pub use folkmoot_runs::quantity::criterion::{Criterion, Means, Values};
+pub use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
 
-pub use crate::comparison::questions::Respondent;
+pub use crate::compare::questions::Respondent;
 pub use assumptions::leads::LostLead;
 pub use findings::Comparisons;
 pub use priority::{Priorities, Priority};
@@ -46,15 +46,15 @@ pub use recommendation::Recommendation;
 pub use robustness::RangeRunner;
 pub use trials::Trials;
 
-use crate::comparison::robustness::{SampleSize, Worlds};
-use crate::power_balance::authority_text::Authority;
-use crate::runs::Pool;
-use crate::runs::variants::{Halt, Sample};
+use crate::compare::robustness::{SampleSize, Worlds};
+use crate::power::authority_text::Authority;
 use assumptions::final_say;
 use assumptions::questions::{Assumption, questions};
 use assumptions::screening::Screening;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{Parameter, Scenario};
+use folkmoot_engine::scenario::{Parameter, Scenario};
+use folkmoot_runs::Pool;
+use folkmoot_runs::variants::{Halt, Sample};
 use std::sync::atomic::AtomicBool;
 use trial_runner::TrialRunner;
 use trials::{PowerDetail, authority_of};
@@ -198,7 +198,7 @@ pub fn analyse_rule_sets(
     seen: &mut dyn FnMut(usize),
 ) -> Result<Brief, Halt> {
     let AnalysisOptions { priorities, checks_ranges, .. } = options;
-    let honest_sets = crate::comparison::view::honest_rule_sets(request.scenarios)?;
+    let honest_sets = crate::compare::view::honest_rule_sets(request.scenarios)?;
     let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop)
         .with_thefts_apart(honest_sets.is_some());
     let first_day: Vec<Vec<[Option<f64>; 2]>> =

@@ -1,10 +1,10 @@
 //! What the readers of a brief care about, in order. The order decides which difference between
 //! rule sets counts first.
 
-use crate::error::{Error, refusal};
-use crate::quantity::criterion::Criterion;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::did_you_mean;
+use folkmoot_engine::scenario::did_you_mean;
+use folkmoot_runs::error::{Error, refusal};
+use folkmoot_runs::quantity::criterion::Criterion;
 use serde::Serialize;
 use std::path::Path;
 

@@ -4,11 +4,11 @@
 use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
 use super::trials::Trials;
-use crate::comparison::credit::{Evidence, NoCredit};
-use crate::comparison::{LEVEL, bounds, end_of_run, significant_increase};
-use crate::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue};
-use crate::quantity::failures::hardly_ever_has_quorum;
+use crate::compare::credit::{Evidence, NoCredit};
+use crate::compare::{LEVEL, bounds, end_of_run, significant_increase};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
+use folkmoot_runs::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue};
+use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
 
 /// The number of bootstrap resamples that test whether a recommendation is sure.
 const N_RESAMPLES: u64 = 400;

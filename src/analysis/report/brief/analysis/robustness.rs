@@ -3,15 +3,15 @@
 use super::trial_runner::TrialRunner;
 use super::trials::{PowerDetail, Trials};
 use super::{Criterion, LEVEL, Priorities};
-use crate::comparison::COSTS;
-use crate::comparison::robustness::{
+use crate::compare::COSTS;
+use crate::compare::robustness::{
     Batch, Checker, Coverage, Robustness, SampleSize, StatedDifference, Threshold, Verdict, Worlds,
 };
-use crate::quantity::{HOURS, Quantity};
-use crate::runs::variants::Halt;
-use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::metrics::{Unit, is_formal_power};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::report_scope::ScopeMetric;
+use folkmoot_engine::metrics::{Unit, is_formal_power};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::{HOURS, Quantity};
+use folkmoot_runs::variants::Halt;
 use std::sync::atomic::AtomicBool;
 
 /// The position of the criteria's samples in a set of assumptions. A set has up to three blocks,

@@ -2,27 +2,27 @@
 
 use super::priority::Priorities;
 use super::trials::{CONTROL_METRICS, PAID_IN_METRIC, PowerDetail, Samples, Trials};
-use crate::command_line::without_attack;
-use crate::comparison::compare::evidence_metrics;
-use crate::comparison::credit::Funding;
-use crate::comparison::end_of_run;
-use crate::power_balance::authority_text::Authority;
+use crate::compare::comparison::evidence_metrics;
+use crate::compare::credit::Funding;
+use crate::compare::end_of_run;
+use crate::power::authority_text::Authority;
+use folkmoot_runs::command_line::without_attack;
 
-use crate::comparison::view::finding_metrics;
-use crate::quantity::criterion::{Criterion, EVERY_CRITERION};
-use crate::quantity::failures::LOCK_METRICS;
-use crate::quantity::{Quantity, Role, moves_money, scope_metrics};
-use crate::runs::Status;
-use crate::runs::variants::{Evaluator, Halt, Sample};
+use crate::compare::view::finding_metrics;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::snake_case;
-use folkmoot_model::attack;
-use folkmoot_model::metrics::{
+use folkmoot_engine::metrics::{
     BEGAN_DAY_OF, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance, id, is_formal_power,
     waits_by_kind,
 };
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Status;
+use folkmoot_runs::quantity::criterion::{Criterion, EVERY_CRITERION};
+use folkmoot_runs::quantity::failures::LOCK_METRICS;
+use folkmoot_runs::quantity::{Quantity, Role, moves_money, scope_metrics};
+use folkmoot_runs::variants::{Evaluator, Halt, Sample};
+use folkmoot_scenario_file::attack;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;

@@ -3,18 +3,18 @@
 use super::priority::Priorities;
 use super::robustness::Verdicts;
 use super::trial_runner::{Measures, TrialRunner};
-use crate::comparison::credit::Funding;
-use crate::power_balance::authority_text::Authority;
-use crate::quantity::HOURS;
-use crate::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
-use crate::runs::Run;
-use crate::runs::variants::{Halt, Sample};
+use crate::compare::credit::Funding;
+use crate::power::authority_text::Authority;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
-use folkmoot_model::metrics::{
+use folkmoot_engine::metrics::{
     MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, id, last_month, timeline,
 };
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Run;
+use folkmoot_runs::quantity::HOURS;
+use folkmoot_runs::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
+use folkmoot_runs::variants::{Halt, Sample};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -243,7 +243,7 @@ impl Trials {
     }
 
     /// Returns, by trial, `money_recovered` or one of the costs that
-    /// [`control_metrics`](folkmoot_model::metrics::control_metrics) names; empty for any other id.
+    /// [`control_metrics`](folkmoot_engine::metrics::control_metrics) names; empty for any other id.
     pub fn control_values(&self, set: usize, id: &str) -> Vec<Option<f64>> {
         if CONTROL_METRICS.contains(&id) {
             self.samples[set].column(id).collect()

@@ -4,7 +4,7 @@ use super::context::Context;
 use super::researchers::thefts::Thefts;
 use super::researchers::{sensitivity, tables};
 use super::{Handout, finding, robustness, timeline};
-use crate::form::ComparisonForm;
+use crate::report::form::ComparisonForm;
 
 /// The labels of a brief, and its level of detail.
 #[derive(Clone, Debug, Default)]

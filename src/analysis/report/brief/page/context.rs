@@ -4,12 +4,12 @@
 use super::alerts::describe_alerts_of;
 use super::researchers::thefts::Thefts;
 use super::verdict::Verdict;
-use crate::brief::analysis::{Brief, Criterion, Trials};
-use crate::comparison::view::{ComparedRuleSets, SignificanceTest, View};
-use crate::power_balance::authority_text::Authority;
-use crate::quantity::{Quantity, quoted};
-use folkmoot_model::metrics::PowerBalance;
-use folkmoot_model::scenario::Scenario;
+use crate::compare::view::{ComparedRuleSets, SignificanceTest, View};
+use crate::power::authority_text::Authority;
+use crate::report::brief::analysis::{Brief, Criterion, Trials};
+use folkmoot_engine::metrics::PowerBalance;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::{Quantity, quoted};
 
 /// The rule sets and their results. A rule set is identified by its index.
 pub(crate) struct Context<'a> {
@@ -44,7 +44,7 @@ impl<'a> Context<'a> {
         has_priorities: bool,
     ) -> Self {
         let Brief { trials, choice, .. } = brief;
-        let controls = folkmoot_model::metrics::control_metrics(scenarios);
+        let controls = folkmoot_engine::metrics::control_metrics(scenarios);
         let balances = scenarios
             .iter()
             .enumerate()

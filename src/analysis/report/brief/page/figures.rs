@@ -5,11 +5,11 @@ use super::context::Context;
 use super::researchers::sensitivity;
 use super::verdict::Verdict;
 use super::{finding, robustness};
-use crate::brief::analysis::{
+use crate::compare::finding::Finding;
+use crate::compare::robustness::{Coverage, FirstQuestion};
+use crate::report::brief::analysis::{
     AssumptionResult, Criterion, DecisiveAssumption, LostLead, Priorities, Priority, Shortlist,
 };
-use crate::comparison::finding::Finding;
-use crate::comparison::robustness::{Coverage, FirstQuestion};
 use serde::Serialize;
 
 /// Which rule set to choose, and why.

@@ -2,10 +2,10 @@
 
 use super::context::Context;
 use super::verdict::Verdict;
-use crate::brief::analysis::{Criterion, Priorities, Trials};
+use crate::report::brief::analysis::{Criterion, Priorities, Trials};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::story::words::{joined, list};
+use folkmoot_explain::words::{joined, list};
 
 /// Returns the criteria on which the recommendation clearly loses, each with a rule set that beats
 /// it, its reference first.

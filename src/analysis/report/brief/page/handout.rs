@@ -49,7 +49,7 @@ pub struct Handout {
     /// empty.
     pub habits: String,
     /// What the page shows: one form, or for several amendments an overview and a form for each.
-    pub sheets: Vec<crate::form::ComparisonForm>,
+    pub sheets: Vec<crate::report::form::ComparisonForm>,
     /// Whether the reader has named priorities, so that the page prints its choice.
     pub shows_choice: bool,
 }

@@ -5,20 +5,12 @@
 //! the folder that askama reads.
 
 use super::handout::{Alternative, Handout};
-use crate::form::ComparisonForm;
-use crate::stress::words::Summary;
+use crate::report::form::ComparisonForm;
+use crate::typeset::typeset;
 use askama::Template;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use folkmoot_base::format::with_unbroken_numbers;
-
-use folkmoot_base::text::{capital, visible_lines};
-
-/// The embedded TrueType fonts, by weight.
-pub const FONTS: [(u32, &[u8]); 2] = [
-    (400, include_bytes!("../../plots/font/OpenSans-Regular.ttf")),
-    (700, include_bytes!("../../plots/font/OpenSans-Bold.ttf")),
-];
+use folkmoot_runs::fonts::FONTS;
 
 #[derive(Template)]
 #[template(path = "brief.html")]
@@ -27,34 +19,9 @@ struct PageTemplate<'a> {
     sheets: Vec<ComparisonForm>,
 }
 
-#[derive(Template)]
-#[template(path = "stress.html")]
-struct StressTemplate<'a> {
-    summary: &'a Summary,
-    /// The loss of the longest bar.
-    largest: f64,
-    basis: &'a str,
-    again: String,
-}
-
-/// Makes control characters visible and the spaces within numbers non-breaking. The template
-/// escapes the result.
-fn typeset(text: &str) -> String {
-    with_unbroken_numbers(&visible_lines(text))
-}
-
 /// Groups adjacent answers that have the same best rule set.
 fn group_by_choice(answers: &[Alternative]) -> impl Iterator<Item = &[Alternative]> {
     answers.chunk_by(|a, b| a.best == b.best)
-}
-
-/// Renders the report of a stress test as self-contained HTML, with a note on what it rests on
-/// (`basis`) and the command that reproduces it.
-pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
-    let losses = summary.rows().flat_map(|row| &row.losses);
-    let largest = losses.map(|(_, loss)| *loss).fold(f64::MIN_POSITIVE, f64::max);
-    let again = format!("Folkmoot {}: {command}", env!("CARGO_PKG_VERSION"));
-    StressTemplate { summary, largest, basis, again }.to_string()
 }
 
 /// Renders the page as HTML. All text is escaped, and control characters are made visible.
@@ -69,7 +36,7 @@ mod tests {
     use super::super::researchers::thefts::{TheftRow, TheftTable};
     use super::super::{Doubt, PlainTable, TimelineRow};
     use super::*;
-    use crate::form::{FormColumn, FormSection, Grid, GridBlock, GridCell, GridLine};
+    use crate::report::form::{FormColumn, FormSection, Grid, GridBlock, GridCell, GridLine};
 
     #[test]
     fn nothing_that_somebody_wrote_becomes_markup() {

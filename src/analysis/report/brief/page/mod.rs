@@ -1,4 +1,4 @@
-//! Presents a brief: words the results of [`crate::brief::analysis`], and renders them as
+//! Presents a brief: words the results of [`crate::report::brief::analysis`], and renders them as
 //! self-contained HTML.
 //!
 //! ```text
@@ -32,9 +32,9 @@ mod robustness;
 mod timeline;
 mod verdict;
 
-pub use crate::comparison::alerts;
+pub use crate::compare::alerts;
 pub mod numbers;
 pub mod report;
 
 pub use handout::{Alternative, Doubt, Handout, MOST_SETS, PlainTable, TimelineRow};
-pub use html::{FONTS, html, stress_html};
+pub use html::html;

@@ -1,9 +1,9 @@
 //! Formats the brief's numbers for lay readers, with only the digits that the runs support.
 
-pub use crate::quantity::duration_words;
-use crate::quantity::rounded_money;
 use folkmoot_base::format;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
+pub use folkmoot_runs::quantity::duration_words;
+use folkmoot_runs::quantity::rounded_money;
 
 /// Returns the largest power of ten that is at most `most`, and at least 1.
 fn floor_power_of_ten(most: f64) -> f64 {

@@ -2,13 +2,13 @@
 //! out first.
 
 use super::context::Context;
-use crate::quantity::Role;
 use folkmoot_base::sort::StableSort;
+use folkmoot_runs::quantity::Role;
 use std::cmp::Reverse;
 
 use super::verdict::Verdict;
-use crate::comparison::robustness::FirstQuestion;
-use folkmoot_model::story::words::list;
+use crate::compare::robustness::FirstQuestion;
+use folkmoot_explain::words::list;
 
 /// Returns each rule set with the number of sets of assumptions that choose it, the largest first.
 fn choices(context: &Context) -> Vec<(usize, usize)> {

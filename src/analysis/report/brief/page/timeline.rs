@@ -6,7 +6,7 @@ use folkmoot_base::format;
 use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::Milestone;
+use folkmoot_engine::metrics::Milestone;
 
 /// Returns a row for each change that any rule set has, in the order in which they typically begin.
 pub(crate) fn timeline_rows(context: &Context) -> Vec<TimelineRow> {

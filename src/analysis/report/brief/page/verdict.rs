@@ -1,6 +1,6 @@
 //! Classifies how clearly the recommended rule set beats the runner-up.
 
-use crate::brief::analysis::{Brief, Criterion, Trials, bounds};
+use crate::report::brief::analysis::{Brief, Criterion, Trials, bounds};
 
 /// How the recommended rule set compares with the runner-up.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -1,11 +1,11 @@
 //! The lines for the topics that differ. Owners with the same change share a line.
 
 use super::marked_cells;
-use crate::form::{FormLine, Subject};
+use crate::report::form::{FormLine, Subject};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::text::capital;
-use folkmoot_model::story::authority::{AuthorityTable, Row};
-use folkmoot_model::story::constitution::plain::{Owner, Topic};
+use folkmoot_explain::authority::plain::{Owner, Topic};
+use folkmoot_explain::authority::{AuthorityTable, Row};
 
 /// How a topic differs, whoever owns it.
 #[derive(PartialEq)]

@@ -11,9 +11,9 @@ use super::grids::steps::RowResults;
 use super::grids::{self};
 use super::workload::describe_workload;
 use super::{Clause, FROM_THE_RULES, FormCell, FormLine, FormSection, Grid};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, with_labels_of};
-use folkmoot_model::story::constitution::plain::{self, LaterChange, Owner, Topic};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::plain::{self, LaterChange, Owner, Topic};
+use folkmoot_explain::authority::{AuthorityTable, with_labels_of};
 use settings::Settings;
 
 /// Returns what differs between the rule sets, or who decides what under a single one.

@@ -1,11 +1,11 @@
 //! The lines for the rows of who decides what, and the notes on the rows that have none.
 
 use super::marked_cells;
-use crate::form::rules::name_rows;
-use crate::form::{FormCell, FormLine, Subject};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, Row};
-use folkmoot_model::story::constitution::plain;
+use crate::report::form::rules::name_rows;
+use crate::report::form::{FormCell, FormLine, Subject};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::plain;
+use folkmoot_explain::authority::{AuthorityTable, Row};
 
 pub(super) const NOTHING_DIFFERS: &str = "Nothing differs between the rule sets.";
 

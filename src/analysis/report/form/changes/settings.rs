@@ -5,8 +5,8 @@
 
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::{Prose, counted};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::constitution::plain::{Owner, Topic};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::plain::{Owner, Topic};
 use std::collections::{BTreeMap, BTreeSet};
 use toml::{Table, Value};
 

@@ -1,14 +1,14 @@
 //! Grid 2: each changed sentence that the few words of grid 1 do not state.
 
-use crate::form::rules::{gather, name_rows};
-use crate::form::{FormLine, Grid, GridBlock, GridCell, GridLine};
+use crate::report::form::rules::{gather, name_rows};
+use crate::report::form::{FormLine, Grid, GridBlock, GridCell, GridLine};
 use folkmoot_base::format::distinct;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, Row};
-use folkmoot_model::story::constitution::plain;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::plain;
+use folkmoot_explain::authority::{AuthorityTable, Row};
 
 /// Returns the grid of the changed details of steps, and of the `clauses`; `None` without any.
-pub(in crate::form) fn grid(
+pub(in crate::report::form) fn grid(
     title: &str,
     sets: &[&Scenario],
     table: &AuthorityTable,
@@ -27,7 +27,7 @@ pub(in crate::form) fn grid(
 }
 
 /// Returns the grid of the changed rows in whole sentences, which only `--all` shows.
-pub(in crate::form) fn in_full(rows: &[&FormLine]) -> Option<Grid> {
+pub(in crate::report::form) fn in_full(rows: &[&FormLine]) -> Option<Grid> {
     let lines = rows.iter().map(|row| of_sentences(row)).collect();
     Some(Grid { is_detail: true, ..with_lines("sentences", "The steps in full", lines)? })
 }

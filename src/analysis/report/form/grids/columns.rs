@@ -1,10 +1,10 @@
 //! Builds the blocks of a grid in which each rule set has its own columns.
 
-use crate::form::rules::{gather, joined_rows, name_rows};
-use crate::form::{Grid, GridBlock, GridCell};
+use crate::report::form::rules::{gather, joined_rows, name_rows};
+use crate::report::form::{Grid, GridBlock, GridCell};
 use folkmoot_base::format::distinct;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::Row;
 
 /// The text of a cell to which a line does not apply.
 pub(super) const DASH: &str = "\u{2013}";

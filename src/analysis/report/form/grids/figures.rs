@@ -1,7 +1,7 @@
 //! Grids 6 and 7: the simulated lines of a section, without their small print.
 
-use crate::comparison::finding::Remark;
-use crate::form::{
+use crate::compare::finding::Remark;
+use crate::report::form::{
     ComparisonForm, FormLine, FormSection, FormVerdict, Grid, GridBlock, GridCell, GridLine,
 };
 use folkmoot_base::text::capital;

@@ -1,15 +1,15 @@
 //! Grid 3: the fewest who can pay themselves on each changed row, and the most that they can take.
 
 use super::columns::{self, Column, NOT_COMPUTED, name_rows_among};
-use crate::form::rules::gather;
-use crate::form::rules::rings::{PayingRow, RowRings, limits_of_ring};
-use crate::form::{Grid, GridLine};
-use crate::power_balance::authority::side_name;
+use crate::power::authority::side_name;
+use crate::report::form::rules::gather;
+use crate::report::form::rules::rings::{PayingRow, RowRings, limits_of_ring};
+use crate::report::form::{Grid, GridLine};
 use crate::stress::Ring;
 use folkmoot_base::format::{count, exact_money, list};
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::Row;
 
 const LINES: [(&str, &str); 3] = [
     ("smallest_ring", "\u{2013} against all others"),
@@ -22,7 +22,7 @@ const SENTENCE_LABELS: [&str; 2] =
     ["Fewest who can pay themselves", "Fewest who can pay themselves if others are silent"];
 
 /// Returns the grid of some rows. Splitting is tried on `whole_kinds`, all rows of their kinds.
-pub(in crate::form) fn grid<'r>(
+pub(in crate::report::form) fn grid<'r>(
     scenario: &Scenario,
     rows: &'r [PayingRow],
     whole_kinds: &[PayingRow],

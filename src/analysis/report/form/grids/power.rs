@@ -1,18 +1,18 @@
 //! Grid 5: the seats of each group, and what it can do on each changed row if it acts as one.
 
 use super::columns::{self, Column, DASH, NOT_COMPUTED, name_rows_among};
-use crate::form::rules::groups::{GroupColumn, Groups, describe_shares};
-use crate::form::rules::{RowWays, name_rows};
-use crate::form::{FormLine, Grid, GridBlock, GridCell, GridLine, Standing};
-use crate::power_balance::Side;
-use crate::power_balance::authority::side_name;
-use crate::power_balance::row_games::{GroupStanding, Reach, SeatShare};
+use crate::power::Side;
+use crate::power::authority::side_name;
+use crate::power::row_games::{GroupStanding, Reach, SeatShare};
+use crate::report::form::rules::groups::{GroupColumn, Groups, describe_shares};
+use crate::report::form::rules::{RowWays, name_rows};
+use crate::report::form::{FormLine, Grid, GridBlock, GridCell, GridLine, Standing};
 use folkmoot_base::format::{count, distinct, joined, percent};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::PartyId;
-use folkmoot_model::control::step_seats::members_of;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
+use folkmoot_engine::control::step_seats::members_of;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::Row;
 
 /// The groups of one line.
 struct Holder {
@@ -31,7 +31,7 @@ fn members_in(own: &GroupColumn, groups: &[usize]) -> Members {
 }
 
 /// Returns the grid; `None` without rows. Its last note repeats the line on `leaving`.
-pub(in crate::form) fn grid(
+pub(in crate::report::form) fn grid(
     groups: &Groups,
     rows: &[RowWays],
     leaving: Option<&FormLine>,

@@ -1,23 +1,23 @@
 //! Grid 1: the steps of every paying or changed row, with its number of requests and its wait.
 
-use crate::form::rules::{gather, name_rows};
-use crate::form::workload::{Workload, wait_of};
-use crate::form::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
-use crate::power_balance::authority::Authority;
-use crate::power_balance::authority_text::count_in_words;
-use crate::quantity::rounded;
+use crate::power::authority::Authority;
+use crate::power::authority_text::count_in_words;
+use crate::report::form::rules::{gather, name_rows};
+use crate::report::form::workload::{Workload, wait_of};
+use crate::report::form::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
 use folkmoot_base::format::whole_percent;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, Row};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::{AuthorityTable, Row};
+use folkmoot_runs::quantity::rounded;
 
-pub(in crate::form) const ID: &str = "steps";
+pub(in crate::report::form) const ID: &str = "steps";
 
 /// Returns whether the few words of a row's steps differ between the rule sets.
-pub(in crate::form) fn has_changed_steps(row: &Row) -> bool {
+pub(in crate::report::form) fn has_changed_steps(row: &Row) -> bool {
     row.short_ways.iter().any(|way| way.steps != row.short_ways[0].steps)
 }
 
-pub(in crate::form) fn grid(sets: &[&Scenario], table: &AuthorityTable) -> Grid {
+pub(in crate::report::form) fn grid(sets: &[&Scenario], table: &AuthorityTable) -> Grid {
     let title = match sets {
         [_] => "Who decides what",
         _ if table.rows.iter().any(has_changed_steps) => "What changes",
@@ -81,7 +81,7 @@ fn join_downwards(lines: &mut [GridLine]) {
 }
 
 /// The simulated figures of the rows under some rule sets.
-pub(in crate::form) struct RowResults<'a> {
+pub(in crate::report::form) struct RowResults<'a> {
     pub sets: &'a [&'a Scenario],
     pub authority: &'a Authority,
     /// The rule sets that the grid shows, as indices of `sets`.
@@ -91,7 +91,7 @@ pub(in crate::form) struct RowResults<'a> {
 }
 
 /// Adds the simulated columns: the requests before the steps, and the wait after them.
-pub(in crate::form) fn add_figures(grid: &mut Grid, results: &RowResults) {
+pub(in crate::report::form) fn add_figures(grid: &mut Grid, results: &RowResults) {
     let RowResults { sets, authority, shown, unknown } = results;
     grid.blocks.insert(0, GridBlock::shared("Requests", &["a year", "money"]));
     grid.blocks.push(GridBlock::shared("Wait, days", &["simulated"]));

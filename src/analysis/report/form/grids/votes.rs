@@ -1,18 +1,18 @@
 //! Grid 4: how many members it takes to pass or to block each step of the changed rows.
 
 use super::columns::{self, Column, DASH, NOT_COMPUTED, name_rows_among};
-use crate::form::rules::steps::StepOnWay;
-use crate::form::rules::{RowWays, gather, name_rows};
-use crate::form::{Grid, GridLine};
-use crate::power_balance::authority::side_name;
-use crate::power_balance::step_counts::{Fewest, StepCounts};
+use crate::power::authority::side_name;
+use crate::power::step_counts::{Fewest, StepCounts};
+use crate::report::form::rules::steps::StepOnWay;
+use crate::report::form::rules::{RowWays, gather, name_rows};
+use crate::report::form::{Grid, GridLine};
 use folkmoot_base::format::{count, distinct, list};
 use folkmoot_base::rules::{Asks, Ending, Mechanism};
 use folkmoot_base::text::capital;
-use folkmoot_model::control::step_seats::{body_name, members};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
-use folkmoot_model::story::authority::row_way::RowWay;
+use folkmoot_engine::control::step_seats::{body_name, members};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::Row;
+use folkmoot_explain::authority::row_way::RowWay;
 
 const LINES: [(&str, &str); 5] = [
     ("quorum", "Fewest who must vote"),
@@ -39,7 +39,7 @@ struct Counted<'r> {
 
 /// Returns the grid of the counts, if any step has them. The counts of steps that no rule
 /// set changes fold into a sentence, and only `--all` shows them.
-pub(in crate::form) fn grids(scenario: &Scenario, rows: &[RowWays]) -> Vec<Grid> {
+pub(in crate::report::form) fn grids(scenario: &Scenario, rows: &[RowWays]) -> Vec<Grid> {
     let Some((grid, by_set)) = grid_with_columns(scenario, rows) else { return Vec::new() };
     let is_unchanged = by_set.len() > 1 && by_set.iter().all(|columns| *columns == by_set[0]);
     if !is_unchanged || !by_set[0].iter().all(Column::is_known) {

@@ -1,16 +1,16 @@
 //! The lines on groups: what each pays, beside its seats and its standing.
 
 use super::join_rows;
-use crate::form::rules::groups::{GroupColumn, Groups};
-use crate::form::rules::{NO_SUCH_DECISION, RowWays, gather, name_rows};
-use crate::form::{FormCell, FormLine, Standing, Subject};
-use crate::power_balance::row_games::{GroupStanding, Reach, SeatShare};
+use crate::power::row_games::{GroupStanding, Reach, SeatShare};
+use crate::report::form::rules::groups::{GroupColumn, Groups};
+use crate::report::form::rules::{NO_SUCH_DECISION, RowWays, gather, name_rows};
+use crate::report::form::{FormCell, FormLine, Standing, Subject};
 use folkmoot_base::format::{count, distinct, percent};
 use folkmoot_base::text::capital;
-use folkmoot_model::control::step_seats::members_of;
-use folkmoot_model::story::authority::Row;
+use folkmoot_engine::control::step_seats::members_of;
+use folkmoot_explain::authority::Row;
 
-pub(in crate::form) fn lines(groups: &Groups, rows: &[RowWays]) -> Vec<FormLine> {
+pub(in crate::report::form) fn lines(groups: &Groups, rows: &[RowWays]) -> Vec<FormLine> {
     let Groups { columns, names } = groups;
     if rows.is_empty() {
         return Vec::new();

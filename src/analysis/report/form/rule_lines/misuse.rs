@@ -1,16 +1,16 @@
 //! The lines on misuse: the fewest who could pay themselves, and what the limits allow them.
 
-use crate::form::rules::rings::{PayingRow, RowRings, limits_of_ring};
-use crate::form::rules::{NO_SUCH_DECISION, gather, name_rows};
-use crate::form::{FormCell, FormLine, Subject};
-use folkmoot_model::story::authority::row_way::RowWay;
+use crate::report::form::rules::rings::{PayingRow, RowRings, limits_of_ring};
+use crate::report::form::rules::{NO_SUCH_DECISION, gather, name_rows};
+use crate::report::form::{FormCell, FormLine, Subject};
+use folkmoot_explain::authority::row_way::RowWay;
 
 use crate::stress::Ring;
 use folkmoot_base::format::count;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::Row;
 
-pub(in crate::form) fn lines(scenario: &Scenario, rows: &[PayingRow]) -> Vec<FormLine> {
+pub(in crate::report::form) fn lines(scenario: &Scenario, rows: &[PayingRow]) -> Vec<FormLine> {
     let mut people = Vec::new();
     let mut limits = Vec::new();
     for PayingRow { row, by_set } in rows {

@@ -9,8 +9,8 @@ pub(super) mod steps;
 use super::rules::{gather, name_rows};
 use super::{Clause, FormCell};
 use folkmoot_base::format::distinct;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::Row;
 
 /// Joins the cells of several rows into one, which names the rows if their texts differ.
 pub(super) fn join_rows(scenario: &Scenario, cells: &[(FormCell, &Row)]) -> FormCell {

@@ -1,14 +1,14 @@
 //! Puts the counts of one step into words, for one line and for four.
 
-use crate::form::FormCell;
-use crate::form::rules::steps::StepOnWay;
-use folkmoot_model::story::authority::row_way::RowWay;
+use crate::report::form::FormCell;
+use crate::report::form::rules::steps::StepOnWay;
+use folkmoot_explain::authority::row_way::RowWay;
 
-use crate::power_balance::step_counts::{Absence, Fewest, StepCounts};
+use crate::power::step_counts::{Absence, Fewest, StepCounts};
 use folkmoot_base::format::{count, exact_money, verb_ending};
 use folkmoot_base::rules::{Asks, Ending};
 use folkmoot_base::units::BodyId;
-use folkmoot_model::control::step_seats::members;
+use folkmoot_engine::control::step_seats::members;
 
 /// What the form can say of one step under one rule set.
 #[derive(Clone, PartialEq)]

@@ -1,19 +1,19 @@
 //! The lines on steps: four for a step whose counts differ between the rule sets, or else one.
 
 use super::step_cells::StepCells;
-use crate::form::rules::steps::StepOnWay;
-use crate::form::rules::{RowWays, gather, name_rows};
-use crate::form::{FormCell, FormLine, Subject};
-use crate::power_balance::step_pairs::{pair_steps, resemblance};
+use crate::power::step_pairs::{pair_steps, resemblance};
+use crate::report::form::rules::steps::StepOnWay;
+use crate::report::form::rules::{RowWays, gather, name_rows};
+use crate::report::form::{FormCell, FormLine, Subject};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
-use folkmoot_model::control::step_seats::body_name;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
-use folkmoot_model::story::authority::row_way::RowWay;
+use folkmoot_engine::control::step_seats::body_name;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::Row;
+use folkmoot_explain::authority::row_way::RowWay;
 
 const HEADING: &str = "How few it takes at each step";
 
@@ -51,7 +51,7 @@ struct PairedStep<'a> {
     versions: Vec<&'a CountedStep<'a>>,
 }
 
-pub(in crate::form) fn lines(scenario: &Scenario, rows: &[RowWays]) -> Vec<FormLine> {
+pub(in crate::report::form) fn lines(scenario: &Scenario, rows: &[RowWays]) -> Vec<FormLine> {
     let mut counted: Vec<Vec<Vec<CountedStep>>> = Vec::new();
     for RowWays { row, by_set } in rows {
         let steps = by_set.iter().map(|way| way.as_ref().map(|way| count_steps(way, row)));

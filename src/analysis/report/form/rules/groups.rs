@@ -1,23 +1,23 @@
 //! The groups that pay or have a say on some rows, with their money and their voting games.
 
 use super::RowWays;
-use crate::form::Standing;
-use crate::power_balance::row_games::RowGames;
+use crate::power::row_games::RowGames;
+use crate::report::form::Standing;
 use folkmoot_base::format::{distinct, percent};
-use folkmoot_model::control::by_body::money_by_group;
-use folkmoot_model::control::step_seats::members_of;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::Row;
+use folkmoot_engine::control::by_body::money_by_group;
+use folkmoot_engine::control::step_seats::members_of;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::Row;
 
 /// The groups of all rule sets.
-pub(in crate::form) struct Groups<'w> {
+pub(in crate::report::form) struct Groups<'w> {
     pub columns: Vec<GroupColumn<'w>>,
     /// The groups that have a stake under any rule set, by their names in the file.
     pub names: Vec<&'w str>,
 }
 
 /// The groups of one rule set: the money that each pays, and the voting games of each row.
-pub(in crate::form) struct GroupColumn<'w> {
+pub(in crate::report::form) struct GroupColumn<'w> {
     pub scenario: &'w Scenario,
     money: Vec<f64>,
     pub games: Vec<(&'w Row, Option<RowGames<'w>>)>,
@@ -45,26 +45,26 @@ impl<'w> Groups<'w> {
     }
 
     /// Returns what people call a group.
-    pub(in crate::form) fn called(&self, name: &str) -> String {
+    pub(in crate::report::form) fn called(&self, name: &str) -> String {
         let called = self.columns.iter().find_map(|it| Some(it.scenario.people(it.find(name)?)));
         called.unwrap_or_default()
     }
 
     /// Words a group's share of the money, under each rule set if the shares differ; `None` if it
     /// pays nothing.
-    pub(in crate::form) fn describe_money(&self, name: &str) -> Option<String> {
+    pub(in crate::report::form) fn describe_money(&self, name: &str) -> Option<String> {
         let shares: Vec<f64> = self.columns.iter().map(|it| it.share_of_money(name)).collect();
         describe_shares(&shares)
     }
 
     /// Returns whether several groups pay under some rule set, but not all.
-    pub(in crate::form) fn has_several_payers(&self) -> bool {
+    pub(in crate::report::form) fn has_several_payers(&self) -> bool {
         self.columns.iter().any(|it| (2..it.money.len()).contains(&it.payers().len()))
     }
 }
 
 /// Words a share of the money under each rule set, or once if they agree; `None` if all are 0.
-pub(in crate::form) fn describe_shares(shares: &[f64]) -> Option<String> {
+pub(in crate::report::form) fn describe_shares(shares: &[f64]) -> Option<String> {
     if shares.iter().all(|share| *share <= 0.0) {
         return None;
     }
@@ -77,11 +77,11 @@ pub(in crate::form) fn describe_shares(shares: &[f64]) -> Option<String> {
 }
 
 impl GroupColumn<'_> {
-    pub(in crate::form) fn find(&self, name: &str) -> Option<usize> {
+    pub(in crate::report::form) fn find(&self, name: &str) -> Option<usize> {
         self.scenario.groups.iter().position(|group| group.name == name)
     }
 
-    pub(in crate::form) fn payers(&self) -> Vec<usize> {
+    pub(in crate::report::form) fn payers(&self) -> Vec<usize> {
         (0..self.money.len()).filter(|at| self.money[*at] > 0.0).collect()
     }
 
@@ -95,7 +95,7 @@ impl GroupColumn<'_> {
     }
 
     /// Returns whether a group may have any standing above "no vote" on the rows.
-    pub(in crate::form) fn has_say(&self, group: usize) -> bool {
+    pub(in crate::report::form) fn has_say(&self, group: usize) -> bool {
         let members = members_of(self.scenario, &[group]);
         let mut games = self.games.iter().filter_map(|(_, games)| games.as_ref());
         games.any(|games| {

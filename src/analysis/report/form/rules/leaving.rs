@@ -1,16 +1,16 @@
 //! The line on leaving, which sets the notice against the time from the last vote to the payment.
 
 use super::{NO_SUCH_DECISION, RowWays, pays_out};
-use crate::form::rule_lines::join_rows;
-use crate::form::{FormCell, FormLine, Subject};
+use crate::report::form::rule_lines::join_rows;
+use crate::report::form::{FormCell, FormLine, Subject};
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{MainWay, Visit};
 use folkmoot_base::rules::{Asks, Ending, Stage, Step, route};
 use folkmoot_base::units::Ticks;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::row_way::RowWay;
-use folkmoot_model::story::words::length;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::row_way::RowWay;
+use folkmoot_explain::words::length;
 
 const LABEL: &str = "An outvoted funder can leave with a refund before the request is paid";
 

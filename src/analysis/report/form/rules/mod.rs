@@ -15,14 +15,14 @@ pub(super) mod rings;
 pub(super) mod steps;
 
 use super::{FROM_THE_RULES, FormSection, grids, rule_lines};
-use crate::requests::demand::HonestDemand;
 use crate::stress::Rings;
-use folkmoot_model::control::CostBand;
-use folkmoot_model::control::step_seats::seeded;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::row_way::RowWay;
-use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
+use folkmoot_engine::control::CostBand;
+use folkmoot_engine::control::step_seats::seeded;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::row_way::RowWay;
+use folkmoot_explain::authority::{AuthorityTable, Row, describe_band};
+use folkmoot_runs::requests::demand::HonestDemand;
 use groups::Groups;
 use rings::PayingRow;
 

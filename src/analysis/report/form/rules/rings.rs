@@ -1,28 +1,28 @@
 //! Who could pay themselves on each row, and what the limits allow them.
 
 use super::RowWays;
-use crate::form::FormCell;
-use crate::quantity::Scale;
+use crate::report::form::FormCell;
 use crate::stress::{Ring, Rings};
 use folkmoot_base::format::{count, exact_money};
 use folkmoot_base::units::Money;
-use folkmoot_model::control::Total;
-use folkmoot_model::scenario::{Period, Scenario};
-use folkmoot_model::story::authority::Row;
-use folkmoot_model::story::authority::row_way::RowWay;
-use folkmoot_model::story::period_in_words;
+use folkmoot_engine::control::Total;
+use folkmoot_engine::scenario::{Period, Scenario};
+use folkmoot_explain::authority::Row;
+use folkmoot_explain::authority::row_way::RowWay;
+use folkmoot_explain::limit_words::period as period_in_words;
+use folkmoot_runs::quantity::Scale;
 use std::cmp::Reverse;
 
 const DAYS_PER_YEAR: f64 = 365.0;
 
 /// A row whose requests can pay somebody, with its rings under each rule set that has the row.
-pub(in crate::form) struct PayingRow<'r> {
+pub(in crate::report::form) struct PayingRow<'r> {
     pub row: &'r Row,
     pub by_set: Vec<Option<RowRings<'r>>>,
 }
 
 /// The rings of one row under one rule set.
-pub(in crate::form) struct RowRings<'r> {
+pub(in crate::report::form) struct RowRings<'r> {
     pub way: &'r RowWay<'r>,
     /// The rings that can pay one whole request, the smallest first.
     pub own: Vec<&'r Ring>,
@@ -65,13 +65,17 @@ impl<'r> RowRings<'r> {
     }
 
     /// Returns the smallest ring that needs nobody's silence.
-    pub(in crate::form) fn against_all(&self) -> Option<&'r Ring> {
+    pub(in crate::report::form) fn against_all(&self) -> Option<&'r Ring> {
         self.own.iter().copied().find(|ring| !ring.needs_silence())
     }
 
     /// Names each other ring that is allowed more than `ring`: `for 4 people: no limit`. Without
     /// them, a rule that only removes the smallest ring would seem to lift a limit.
-    pub(in crate::form) fn describe_larger_rings(&self, row: &Row, ring: &Ring) -> Vec<String> {
+    pub(in crate::report::form) fn describe_larger_rings(
+        &self,
+        row: &Row,
+        ring: &Ring,
+    ) -> Vec<String> {
         let mut clauses = Vec::new();
         let mut most = ring.bound_on_row();
         let mut most_in_silence = most;
@@ -119,7 +123,11 @@ fn splitting_ring<'r>(row: &Row, rings: &'r Rings, own: Option<&Ring>) -> Option
 }
 
 /// Returns the cell on what the limits of a row allow a ring in a year.
-pub(in crate::form) fn limits_of_ring(scenario: &Scenario, row: &Row, ring: &Ring) -> FormCell {
+pub(in crate::report::form) fn limits_of_ring(
+    scenario: &Scenario,
+    row: &Row,
+    ring: &Ring,
+) -> FormCell {
     let exact = |amount| exact_money(&scenario.currency, amount);
     let totals = &ring.totals;
 

@@ -1,22 +1,22 @@
 //! The steps on the way of a row: who is asked, when, and what follows a refusal.
 
 use super::gather;
-use crate::power_balance::step_counts::{Fewest, StepCounts};
+use crate::power::step_counts::{Fewest, StepCounts};
 use crate::stress::members_of_group;
 use folkmoot_base::format::list;
 use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_base::units::BodyId;
-use folkmoot_model::control::step_seats::{StageSeats, body_name};
-use folkmoot_model::story::authority::row_way::{RowWay, StreamWay};
+use folkmoot_engine::control::step_seats::{StageSeats, body_name};
+use folkmoot_explain::authority::row_way::{RowWay, StreamWay};
 use std::cmp::Reverse;
 
 /// The most groups by which the members behind a count are named.
 const MAX_NAMED_GROUPS: usize = 3;
 
 /// A stage as the requests of one stream meet it.
-pub(in crate::form) struct StepOnWay<'a> {
+pub(in crate::report::form) struct StepOnWay<'a> {
     pub way: &'a RowWay<'a>,
     pub stream: &'a StreamWay<'a>,
     pub seats: &'a StageSeats<'a>,
@@ -24,7 +24,7 @@ pub(in crate::form) struct StepOnWay<'a> {
 
 impl<'a> StepOnWay<'a> {
     /// Returns each stage of a way that asks anybody, once for each body that it can ask.
-    pub(in crate::form) fn all_of(way: &'a RowWay<'a>) -> Vec<(BodyId, StepOnWay<'a>)> {
+    pub(in crate::report::form) fn all_of(way: &'a RowWay<'a>) -> Vec<(BodyId, StepOnWay<'a>)> {
         let mut steps = Vec::new();
         for stream in &way.streams {
             for seats in stream.entered.iter().map(|id| &stream.seats[id.idx()]) {
@@ -40,7 +40,7 @@ impl<'a> StepOnWay<'a> {
 
     /// Returns the counts of the step. If only some askers lose their vote there, also returns the
     /// counts for their requests.
-    pub(in crate::form) fn counts(&self) -> (StepCounts, Option<StepCounts>) {
+    pub(in crate::report::form) fn counts(&self) -> (StepCounts, Option<StepCounts>) {
         let of_streams = self.way.streams.iter().map(|stream| &stream.seats[self.seats.id.idx()]);
         let mut has_other_askers = false;
         let mut recused = Vec::new();
@@ -57,7 +57,7 @@ impl<'a> StepOnWay<'a> {
     }
 
     /// Says when the step is taken, and what else its counts depend on.
-    pub(in crate::form) fn conditions(&self) -> Option<String> {
+    pub(in crate::report::form) fn conditions(&self) -> Option<String> {
         let StageSeats { id, stage, .. } = *self.seats;
         let is_within_limit = self.stream.within_limit.contains(&id);
         let is_main = self.way.is_main(id);
@@ -76,7 +76,7 @@ impl<'a> StepOnWay<'a> {
     }
 
     /// Says what follows a block or a lapse; `None` if that ends the request, or for mere advice.
-    pub(in crate::form) fn sequel(&self, ending: Ending) -> Option<String> {
+    pub(in crate::report::form) fn sequel(&self, ending: Ending) -> Option<String> {
         if self.way.is_advice(self.seats.id) {
             return None;
         }
@@ -99,7 +99,7 @@ impl<'a> StepOnWay<'a> {
     }
 
     /// Says who the members of a count are; `None` if any members will do.
-    pub(in crate::form) fn name_heaviest(&self, fewest: Fewest) -> Option<String> {
+    pub(in crate::report::form) fn name_heaviest(&self, fewest: Fewest) -> Option<String> {
         let seats = self.seats;
         let Fewest::Members(n_members @ 1..) = fewest else { return None };
         if seats.stage.mechanism.play() != Ok(GameForm::Seats) {

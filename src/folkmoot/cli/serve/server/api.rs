@@ -8,8 +8,8 @@ use super::worker::{Worker, lock};
 use super::{folder, start};
 use crate::cli::run_options::STOP;
 use crate::cli::{Failure, take_home};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::error::Error;
+use folkmoot_explain::drafting;
+use folkmoot_runs::error::Error;
 use folkmoot_workbench::app::{App, Host, Source, parse};
 use folkmoot_workbench::export::{Format, Snapshot};
 use folkmoot_workbench::jobs::JobKind;
@@ -151,7 +151,7 @@ impl Workbench {
             if stop.load(Ordering::Relaxed) {
                 return;
             }
-            if let Ok((_, found, _)) = Scenario::review_text(&path, &draft.text, &[]) {
+            if let Ok((_, found, _)) = drafting::review_text(&path, &draft.text, &[]) {
                 warnings.publish("warnings", &json!({ "revision": revision, "problems": editor::problems(&found, &draft.text) }));
             }
         });

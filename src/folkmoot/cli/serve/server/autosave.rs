@@ -7,9 +7,9 @@
 use super::folder;
 use crate::cli::messages;
 use folkmoot_base::text::visible;
-use folkmoot_model::input::Limit;
-use folkmoot_study::folder::{Existing, Writer};
-use folkmoot_study::runs::sha256;
+use folkmoot_runs::folder::{Existing, Writer};
+use folkmoot_runs::sha256;
+use folkmoot_scenario_file::input::Limit;
 use folkmoot_workbench::editor::MAX_NAMED_PROPOSALS;
 use folkmoot_workbench::rejection::Rejection;
 use folkmoot_workbench::session::{Session, SessionContent};
@@ -265,7 +265,7 @@ fn read(name: &str) -> Result<(StoredMeeting, OwnFile), Rejection> {
         return Err(refusal("no such file", "Choose another on the start page"));
     }
     let bytes =
-        Limit::STORED.read(&path).map_err(folkmoot_study::error::Error::io("read", &path))?;
+        Limit::STORED.read(&path).map_err(folkmoot_runs::error::Error::io("read", &path))?;
 
     let value: Value = serde_json::from_slice(&bytes).map_err(|_| damaged())?;
     if let Some(format) = value["format"].as_u64().filter(|it| *it > u64::from(FORMAT)) {

@@ -5,10 +5,10 @@ pub(crate) use folkmoot_workbench::opened_folder::contains;
 
 use crate::cli::Failure;
 use crate::cli::result_folders::report_set_aside;
-use folkmoot_model::input::Limit;
-use folkmoot_study::error::Error;
-use folkmoot_study::folder::{Existing, WRITTEN, Writer};
-use folkmoot_study::runs::sha256;
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{Existing, WRITTEN, Writer};
+use folkmoot_runs::sha256;
+use folkmoot_scenario_file::input::Limit;
 use folkmoot_workbench::rejection::Rejection;
 use folkmoot_workbench::take_home::is_page;
 use std::fs;
@@ -84,12 +84,12 @@ pub(crate) fn scenarios() -> Vec<PathBuf> {
         .map(|entry| PathBuf::from(entry.file_name()));
     let is_scenario = |path: &PathBuf| {
         path.to_str().is_some_and(|name| {
-            scenario_path(name).is_ok() && !folkmoot_study::folder::is_litter(name)
+            scenario_path(name).is_ok() && !folkmoot_runs::folder::is_litter(name)
         })
     };
     let mut files: Vec<PathBuf> = names
         .filter(is_scenario)
-        .filter(|path| !folkmoot_study::plan::is_experiment(path))
+        .filter(|path| !folkmoot_runs::plan::is_experiment(path))
         .collect();
     files.sort();
     files
@@ -110,7 +110,7 @@ pub(crate) fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
     let has_text = |path: &Path| {
         contains(path)
             && path.is_file()
-            && folkmoot_model::input::read_toml(path).is_ok_and(|old| old.text == text)
+            && folkmoot_scenario_file::input::read_toml(path).is_ok_and(|old| old.text == text)
     };
     let choose =
         || names.clone().find(|path| is_free(path) || has_text(path)).expect("numbers do not end");

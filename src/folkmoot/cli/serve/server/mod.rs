@@ -9,7 +9,7 @@
 //!
 //! The requests, `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and
 //! compute every number and sentence. This module gives them a server, threads and an `autosave`;
-//! `web/` only lays out.
+//! that crate's `page` only lays out.
 
 mod api;
 mod autosave;
@@ -20,10 +20,10 @@ mod jobs;
 mod start;
 mod worker;
 
-use super::run_options::{STOP, install_handlers};
-use super::{Failure, messages};
+use crate::cli::run_options::{STOP, install_handlers};
+use crate::cli::{Failure, messages};
 use api::Workbench;
-use folkmoot_study::error::Error;
+use folkmoot_runs::error::Error;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -44,7 +44,8 @@ pub(crate) fn run(
     opens_browser: bool,
     threads: usize,
 ) -> Result<(), Failure> {
-    let program = super::embedding::program().map_err(Error::io("find", Path::new("folkmoot")))?;
+    let program =
+        crate::cli::embedding::program().map_err(Error::io("find", Path::new("folkmoot")))?;
     let file = folder::enter(path)?;
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| {
         Failure::wrong(

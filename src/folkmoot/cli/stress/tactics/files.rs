@@ -3,13 +3,13 @@
 use super::screen::{MAX_ROWS, Screen};
 use crate::cli::Output;
 use crate::cli::stress::tables::{csv_header, interval_cells};
+use folkmoot_analysis::stress::Mean;
+use folkmoot_analysis::stress::tactics::{Outcome, Tactics};
+use folkmoot_analysis::stress::words::tactics::notable_threats;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::folder::csv_table;
-use folkmoot_study::plots::{Chart, GainRow, Picture};
-use folkmoot_study::stress::Mean;
-use folkmoot_study::stress::tactics::{Outcome, Tactics};
-use folkmoot_study::stress::words::tactics::notable_threats;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_plots::{Chart, GainRow, Picture};
+use folkmoot_runs::folder::csv_table;
 
 pub(super) const TABLE: &str = "tactics.csv";
 

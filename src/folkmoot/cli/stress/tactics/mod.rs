@@ -8,11 +8,11 @@ use super::session::Session;
 use crate::cli::command_line::{Line, file_name};
 use crate::cli::{Failure, Output, supervisor};
 use crate::report::json;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::runs::MODEL_VERSION;
-use folkmoot_study::stress::SearchOptions;
-use folkmoot_study::stress::tactics::{find_tactics, sincere};
-use folkmoot_study::stress::words::tactics as words;
+use folkmoot_analysis::stress::SearchOptions;
+use folkmoot_analysis::stress::tactics::{find_tactics, sincere};
+use folkmoot_analysis::stress::words::tactics as words;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::MODEL_VERSION;
 use serde_json::{Value, json};
 use std::process::ExitCode;
 

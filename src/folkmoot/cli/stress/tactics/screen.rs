@@ -4,14 +4,14 @@ use super::files::named_rows;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::stress::text::paragraph;
+use folkmoot_analysis::stress::Mean;
+use folkmoot_analysis::stress::tactics::{Outcome, Tactics};
+use folkmoot_analysis::stress::words::tactics as words;
+use folkmoot_analysis::stress::words::tactics::{notable_threats, signed, with_interval};
 use folkmoot_base::format::{count_of, percent};
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::quantity::{duration_words, quoted};
-use folkmoot_study::stress::Mean;
-use folkmoot_study::stress::tactics::{Outcome, Tactics};
-use folkmoot_study::stress::words::tactics as words;
-use folkmoot_study::stress::words::tactics::{notable_threats, signed, with_interval};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::{duration_words, quoted};
 use std::path::Path;
 
 /// The most lines of the screen, not counting the command that reproduces it.

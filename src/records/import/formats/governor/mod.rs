@@ -11,7 +11,7 @@ use super::ledger::{Act, Module, Origin, Params, Position, Subject, Vote};
 use crate::import::draft::{Draft, update};
 use crate::import::mapping::Mapping;
 use crate::table::{Row, Table};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use names::Event;
 use std::collections::BTreeMap;
 

@@ -15,7 +15,7 @@ use crate::import::summary::{Dropped, ImportSummary};
 use crate::moment::Moment;
 use crate::record::Outcome;
 use crate::table::Row;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The chain and contract within which a proposal's id is unique. A field that the row does not

@@ -5,7 +5,7 @@ use crate::amount::Amount;
 use crate::import::draft::Draft;
 use crate::moment::Moment;
 use crate::table::Row;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Act {

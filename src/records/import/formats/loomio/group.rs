@@ -14,7 +14,7 @@ use crate::method::Method;
 use crate::record::{ANONYMOUS, Outcome};
 use crate::table::{Row, Table, parse_list, parse_objects};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Tables that refer to a poll and do not bear on its count.

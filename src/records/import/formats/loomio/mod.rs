@@ -26,7 +26,7 @@ use crate::moment::Moment;
 use crate::record::{Outcome, Proposal};
 use crate::table::Row;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use requirements::Requirement;
 
 /// The kind of export that a poll was read from. A group's JSON states more than a poll's CSV.

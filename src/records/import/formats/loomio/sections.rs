@@ -11,7 +11,7 @@ use crate::import::mapping::Mapping;
 use crate::invalid;
 use crate::record::{ANONYMOUS, Outcome};
 use crate::table::Table;
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::BTreeMap;
 
 const GROUP_HINT: &str = "the JSON export of the group states each poll's type and rule";

@@ -15,8 +15,8 @@ use crate::invalid;
 use crate::method::Method;
 use crate::moment::Moment;
 use crate::record::Proposal;
-use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::{Cells, MAX_COLUMNS, Scanner};
+use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::{Cells, MAX_COLUMNS, Scanner};
 use repeats::Repeats;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -18,7 +18,7 @@ use crate::import::words::OutcomeWord;
 use crate::invalid;
 use crate::record::Outcome;
 use crate::table::{Row, Table, parse_list};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use std::collections::BTreeMap;
 
 const SPACE_COLUMNS: [&str; 3] = ["space.id", "spaceid", "space"];

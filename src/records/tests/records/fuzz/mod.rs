@@ -7,7 +7,7 @@
 mod mutation;
 
 use crate::workbook_files::{self, EXCEL_FILES, Value, cells, ods};
-use folkmoot_model::scenario::Problems;
+use folkmoot_engine::scenario::Problems;
 use folkmoot_records::{Imported, Record, import_contents, recount};
 use mutation::{Dice, mutate};
 use std::io::{Cursor, Read};

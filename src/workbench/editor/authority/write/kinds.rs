@@ -183,7 +183,7 @@ impl Writer<'_> {
         if yearly.fract() > 0.0 {
             self.set_text(&over, &format!("{YEARS_OF_A_FRACTION} years"));
         }
-        let days = self.tree.at(&over).and_then(|it| folkmoot_model::scenario::number(it.plain()));
+        let days = self.tree.at(&over).and_then(|it| folkmoot_engine::scenario::number(it.plain()));
         let decided = (yearly * days.map_or(1.0, |days| days / 365.0)).round().max(1.0);
         self.set(&format!("{facts}.decided"), &format::plain(decided, 0));
     }

@@ -2,11 +2,11 @@
 
 use super::name_of_body;
 use crate::session::levers::{Lever, LeverRule};
+use folkmoot_analysis::compare::finding::Quantity;
+use folkmoot_analysis::power::Side;
 use folkmoot_base::format::{trimmed, whole_percent};
-use folkmoot_model::metrics::{SideAction, id};
-use folkmoot_model::scenario::{Pays, Scenario};
-use folkmoot_study::comparison::finding::Quantity;
-use folkmoot_study::power_balance::Side;
+use folkmoot_engine::metrics::{SideAction, id};
+use folkmoot_engine::scenario::{Pays, Scenario};
 use serde::Serialize;
 
 #[derive(Serialize)]

@@ -6,13 +6,11 @@ use super::columns::{LeverColumn, Measure};
 use crate::results::Halt;
 use crate::results::cache::halt_of;
 use crate::results::memo::{Memo, Pause};
+use folkmoot_analysis::power::{DisputeMeans, DisputeRunner, ReplicateCount, absentees_who_stop};
 use folkmoot_base::stats::mean;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::power_balance::{
-    DisputeMeans, DisputeRunner, ReplicateCount, absentees_who_stop,
-};
-use folkmoot_study::runs::sha256;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::sha256;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 

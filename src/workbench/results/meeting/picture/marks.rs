@@ -5,10 +5,10 @@ use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick};
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::{Pays, Scenario};
-use folkmoot_study::quantity::Quantity;
-use folkmoot_study::requests::{End, LoggedRun, Request, Selection, Waits};
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::{Pays, Scenario};
+use folkmoot_runs::quantity::Quantity;
+use folkmoot_runs::requests::{End, LoggedRun, Request, Selection, Waits};
 use serde::Serialize;
 
 /// The logged run of one rule set that the picture animates.

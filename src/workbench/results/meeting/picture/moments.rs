@@ -6,7 +6,7 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
-use folkmoot_study::requests::{End, Incident, Place, Request};
+use folkmoot_runs::requests::{End, Incident, Place, Request};
 use serde::Serialize;
 
 /// The first occurrence of a kind of incident, such as a missed quorum. The animation pauses there.

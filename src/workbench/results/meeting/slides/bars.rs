@@ -1,11 +1,11 @@
 //! The bars of a slide: a row for each rule set or side, and a column for each measure. Every
 //! figure is a cell of the comparison form, or of the power balance.
 
+use folkmoot_analysis::power::{Rights, SideRole, leaving_verb};
+use folkmoot_analysis::report::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
 use folkmoot_base::format::{distinct, fixed, list, trimmed, whole_percent};
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
-use folkmoot_study::power_balance::{Rights, SideRole, leaving_verb};
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 
 /// The index of useful work at which its bar is full, on every slide.

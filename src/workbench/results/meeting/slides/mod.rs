@@ -9,7 +9,7 @@ use super::lever::LeverTable;
 use super::picture::RequestPicture;
 use super::{Look, money};
 use crate::roles::describe_changed_rows;
-use folkmoot_study::form::{ComparisonForm, SimulatedForm};
+use folkmoot_analysis::report::form::{ComparisonForm, SimulatedForm};
 use serde::Serialize;
 
 #[derive(Serialize)]

@@ -2,9 +2,9 @@
 
 use super::{Chart, Slide};
 use crate::roles::way_aloud;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::form::ComparisonForm;
+use folkmoot_analysis::report::form::ComparisonForm;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
 
 impl Slide {
     /// Returns the slide with the table of who decides what under the present rules. Their `form`

@@ -4,15 +4,15 @@
 use super::assert_silent;
 use crate::engine::random::{self, amendments, boards};
 use crate::support::parse;
-use folkmoot_model::control::step_seats::{members_of, seeded};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_model::story::authority::row_way::RowWay;
+use folkmoot_engine::control::step_seats::{members_of, seeded};
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
+use folkmoot_explain::authority::row_way::RowWay;
 
-use folkmoot_study::form::Standing;
-use folkmoot_study::power_balance::Side;
-use folkmoot_study::power_balance::row_games::{Blocked, Reach, RowGames};
+use folkmoot_analysis::power::Side;
+use folkmoot_analysis::power::row_games::{Blocked, Reach, RowGames};
+use folkmoot_analysis::report::form::Standing;
 use std::ops::Range;
 
 #[derive(Clone, Copy, Debug, PartialEq)]

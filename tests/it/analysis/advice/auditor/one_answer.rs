@@ -117,7 +117,8 @@ fn they_agree_on_a_difference_that_could_be_chance() {
         {name='owners',when.cost_above=2000,vote.body='owners'},\
         {name='cheque',council={body='signers',approvals=2}}]";
     let variant = format!("Owners:decisions.expense.route={route}");
-    let scenario = std::fs::read_to_string("tests/it/study/advice/auditor/shapes/allotments.toml");
+    let scenario =
+        std::fs::read_to_string("tests/it/analysis/advice/auditor/shapes/allotments.toml");
     assert_agreement_on(&scenario.expect("it is there"), &variant);
 }
 

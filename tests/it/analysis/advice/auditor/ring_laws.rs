@@ -5,9 +5,9 @@ use super::twins::{
     Twin, cut_row, idle_limit, idle_parts, many_scenarios, rewritten, shapes, token_gifts, twin_of,
 };
 use crate::support::{edited, load, parse};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::form::{FormLine, sections_from_rules};
-use folkmoot_study::stress::allowances;
+use folkmoot_analysis::report::form::{FormLine, sections_from_rules};
+use folkmoot_analysis::stress::allowances;
+use folkmoot_engine::scenario::Scenario;
 use std::cmp::Ordering;
 use toml::{Table, Value};
 

@@ -4,16 +4,16 @@
 use super::assert_silent;
 use crate::engine::random;
 use crate::support::{edited, parse, try_edited};
+use folkmoot_analysis::report::form::{FormSection, sections_from_rules};
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::route::{self, Ending, Guard, Next, Route, Step};
 use folkmoot_base::rules::{Mechanism, Stage};
 use folkmoot_base::units::{Money, Ratio, StageId};
-use folkmoot_model::control::procedures;
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::event::Event;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::form::{FormSection, sections_from_rules};
+use folkmoot_engine::control::procedures;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::event::Event;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
 
 /// Three bodies vote in turn. Each vote has a quorum, so it can end in all three ways.
 pub const THREE_VOTES: &str = r#"

@@ -7,10 +7,10 @@ use super::twins::{
     token_gifts, twin_of,
 };
 use crate::support::{edited, parse};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::form::{Standing, Subject, sections_from_rules};
-use folkmoot_study::power_balance::{Side, SideRole};
+use folkmoot_analysis::power::{Side, SideRole};
+use folkmoot_analysis::report::form::{Standing, Subject, sections_from_rules};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
 use std::collections::BTreeSet;
 use toml::Table;
 

@@ -6,7 +6,7 @@ use super::reading::{plot_faults, screen_faults};
 use super::shapes::{SHAPES, Shape};
 use super::{Audit, assert_silent};
 use expect_test::expect_file;
-use folkmoot_study::stress::two_digits;
+use folkmoot_analysis::stress::two_digits;
 use serde_json::Value;
 
 const SHORT: &str = "stress now.toml --search-runs 0 --force";

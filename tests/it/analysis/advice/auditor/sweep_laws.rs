@@ -5,21 +5,27 @@ use super::assert_silent;
 use super::route_laws::{THREE_VOTES, describe, routes};
 use super::twins::{TIERED_FUND, Twin, cut_row, members_singly, rewritten, shapes, twin_of};
 use crate::support::{Place, edited, parse};
+use folkmoot_analysis::amendments::steps::{NewStep, must_go_first};
+use folkmoot_analysis::power::Side;
 use folkmoot_base::rules::route::{self, Ending, Route, Step};
 use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::units::Money;
-use folkmoot_model::metrics::SideAction;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::amendments::steps::{NewStep, must_go_first};
-use folkmoot_study::plan::{Overrides, Plan};
-use folkmoot_study::power_balance::Side;
+use folkmoot_engine::metrics::SideAction;
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::authority::AuthorityTable;
+use folkmoot_runs::plan::{Overrides, Plan};
 
 fn drafted(text: &str, option: &str) -> Option<Plan> {
     let place = Place::new();
     place.write("rules.toml", text);
-    Plan::vary(&place.path("rules.toml"), None, &[option.to_owned()], Overrides::default(), false)
-        .ok()
+    folkmoot_sweep::vary(
+        &place.path("rules.toml"),
+        None,
+        &[option.to_owned()],
+        Overrides::default(),
+        false,
+    )
+    .ok()
 }
 
 /// Checks that the sweeps of a scenario and of its twin have the same rules, or the same number of

@@ -3,7 +3,7 @@
 use super::shapes::SHAPES;
 use crate::engine::{golden, random};
 use crate::support::parse;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::scenario::Scenario;
 use toml::{Table, Value};
 
 pub const TIERED_FUND: &str = include_str!("shapes/tiered_fund.toml");
@@ -97,7 +97,7 @@ pub fn members_singly(scenario: &Scenario, rules: &mut Table) -> Option<()> {
 
 /// Lets every group that pays nothing give one cent a head.
 pub fn token_gifts(scenario: &Scenario, rules: &mut Table) -> Option<()> {
-    let money = folkmoot_model::control::by_body::money_by_group(scenario);
+    let money = folkmoot_engine::control::by_body::money_by_group(scenario);
     if money.iter().sum::<f64>() < 10_000.0 {
         return None;
     }

@@ -1,9 +1,9 @@
 //! Games whose values are known in closed form.
 
 use super::{People, assert_near, balance, figures, text};
-use folkmoot_model::control::procedures;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::comparison::measure_power;
+use folkmoot_analysis::compare::measure_power;
+use folkmoot_engine::control::procedures;
+use folkmoot_engine::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
 const SIGNATURE: &str = "executive = { body = 'a' }";

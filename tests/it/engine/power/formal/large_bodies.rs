@@ -1,11 +1,11 @@
 //! In bodies of many thousands, each single run comes close to the exact value.
 
 use super::{People, parse, text};
+use folkmoot_analysis::compare::measure_power;
 use folkmoot_base::math::{exp, ln_gamma};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::Recorder;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::comparison::measure_power;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::Recorder;
+use folkmoot_engine::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
 const VOTE: &str = "vote = { body = 'a', period = '2 days', weight = 'tokens' }";

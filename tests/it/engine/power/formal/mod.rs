@@ -7,8 +7,8 @@ mod scope;
 mod wordings;
 
 use crate::support::parse;
-use folkmoot_model::metrics::{GroupBalance, PowerBalance};
-use folkmoot_study::comparison::measure_power;
+use folkmoot_analysis::compare::measure_power;
+use folkmoot_engine::metrics::{GroupBalance, PowerBalance};
 use std::sync::atomic::AtomicBool;
 
 /// A group: its name, its number of members, the letters of its bodies, and further keys.

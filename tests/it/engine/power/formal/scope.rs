@@ -2,7 +2,7 @@
 
 use super::{parse, text};
 use crate::support::{Place, code, form, stderr, stdout};
-use folkmoot_model::story::power_notes;
+use folkmoot_explain::power_scope::power_notes;
 
 const MOTIONS: &str = "proposals.motions = { body = 'b', kind = 'policy', pays = 'nothing', arrivals = '1 per day', size = 1 }\n\
     decisions.policy.route = [{ name = 'vote', vote = { body = 'b', period = '1 day' } }]\n\

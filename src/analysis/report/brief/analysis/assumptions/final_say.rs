@@ -3,9 +3,9 @@
 
 use folkmoot_base::rules::route::{self, Decider, Ending, Route};
 use folkmoot_base::units::{Money, SourceId, StageId};
-use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::Weights;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::metrics::Weights;
+use folkmoot_engine::scenario::Scenario;
 
 /// The number of replicates whose initial members are averaged.
 const N_REPLICATES: u64 = 40;

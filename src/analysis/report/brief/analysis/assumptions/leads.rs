@@ -1,8 +1,8 @@
 //! The leads that a brief claims, and whether they hold under other assumptions.
 
-use crate::brief::analysis::priority::Priority;
-use crate::brief::analysis::trials::Trials;
-use crate::quantity::criterion::Criterion;
+use crate::report::brief::analysis::priority::Priority;
+use crate::report::brief::analysis::trials::Trials;
+use folkmoot_runs::quantity::criterion::Criterion;
 
 /// Two values are about the same if they differ by less than this share of the larger, and the lead
 /// has shrunk to [`REMNANT`].

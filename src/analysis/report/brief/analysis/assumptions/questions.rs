@@ -3,14 +3,14 @@
 //! Every scenario parameter that is not a rule belongs to one question. A question's parameters are
 //! varied together, in every rule set that has them.
 
-use crate::comparison::questions::{
+use crate::compare::questions::{
     KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, Respondent, SHARE, amendments, can_matter,
     matches_pattern,
 };
-use crate::runs::variants::Variant;
 use crate::sensitivity::tornado::{Direction, moved_together};
 use folkmoot_base::text::is_plural;
-use folkmoot_model::scenario::{Body, Change, Parameter, Scenario};
+use folkmoot_engine::scenario::{Body, Change, Parameter, Scenario};
+use folkmoot_runs::variants::Variant;
 use rayon::prelude::*;
 use std::collections::BTreeSet;
 
@@ -169,7 +169,7 @@ fn common_share_text<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<Str
         if is_all {
             WHOLE_SHARE.to_owned()
         } else {
-            format!("{} %", folkmoot_model::story::words::number(percent))
+            format!("{} %", folkmoot_explain::words::number(percent))
         }
     })
 }
@@ -267,7 +267,7 @@ fn share_of_body_text(scenario: &Scenario, group: usize) -> String {
         body.groups.len() > 1 && body.groups.iter().any(|other| other.idx() == group)
     };
     let all = scenario.bodies.iter().find(has_it).map(|body| body.members(&scenario.groups));
-    let count = folkmoot_model::story::words::count;
+    let count = folkmoot_explain::words::count;
     all.map_or_else(String::new, |all| {
         format!(" ({} of the {})", count(scenario.groups[group].count), count(all))
     })
@@ -300,9 +300,9 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
         0 => "none".to_owned(),
         _ if !is_one_number => MANY[usize::from(n > seats)].to_owned(),
         n if n == count && is_one_group && n > 1 => {
-            format!("all {}", folkmoot_model::story::words::count(n))
+            format!("all {}", folkmoot_explain::words::count(n))
         }
-        n => folkmoot_model::story::words::count(n),
+        n => folkmoot_explain::words::count(n),
     };
     let of = if is_one_group { format!(" of the {name}") } else { String::new() };
 
@@ -316,7 +316,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
                 _ => (2 * own).min(count),
             };
             let edit = match own {
-                0 => ("adversary".to_owned(), folkmoot_model::scenario::NONE.to_owned()),
+                0 => ("adversary".to_owned(), folkmoot_engine::scenario::NONE.to_owned()),
                 own => ("adversary.insiders.seats".to_owned(), own.to_string()),
             };
             Some(Variant::new(scenario, &[edit])?.scenario)
@@ -351,7 +351,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::scenario::PRESETS;
+    use folkmoot_engine::scenario::PRESETS;
 
     #[test]
     fn what_shipped_scenarios_assume_is_asked_in_words() {

@@ -7,12 +7,14 @@
 //! of half the best value can still turn it into a reversal.
 
 use super::questions::{Alternative, Assumption};
-use crate::brief::analysis::trial_runner::TrialRunner;
-use crate::brief::analysis::trials::{PowerDetail, Trials};
-use crate::brief::analysis::{AssumptionResult, BriefRequest, Criterion, MAX_ANSWER_REPLICATES};
-use crate::runs::variants::Halt;
-use crate::runs::{Pool, in_order};
-use folkmoot_model::scenario::Scenario;
+use crate::report::brief::analysis::trial_runner::TrialRunner;
+use crate::report::brief::analysis::trials::{PowerDetail, Trials};
+use crate::report::brief::analysis::{
+    AssumptionResult, BriefRequest, Criterion, MAX_ANSWER_REPLICATES,
+};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::Halt;
+use folkmoot_runs::{Pool, in_order};
 
 /// The number of trials after which most reversals that were due to noise have disappeared.
 const RECHECK_REPLICATES: u64 = 150;

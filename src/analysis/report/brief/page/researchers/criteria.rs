@@ -1,7 +1,7 @@
 //! The order of the criteria, and their values in words.
 
-use crate::brief::analysis::{Criterion, Priority};
-use crate::brief::page::context::Context;
+use crate::report::brief::analysis::{Criterion, Priority};
+use crate::report::brief::page::context::Context;
 
 /// Returns every criterion by priority: those that it applies in their order, then those that it
 /// only reports.

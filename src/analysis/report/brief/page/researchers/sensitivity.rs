@@ -1,10 +1,10 @@
 //! Words the assumptions that change the choice when they are halved or doubled.
 
 use super::criteria;
-use crate::brief::analysis::{AssumptionResult, Brief, DecisiveAssumption};
-use crate::brief::page::context::Context;
-use crate::brief::page::verdict::Verdict;
-use crate::brief::page::{Alternative, Doubt};
+use crate::report::brief::analysis::{AssumptionResult, Brief, DecisiveAssumption};
+use crate::report::brief::page::context::Context;
+use crate::report::brief::page::verdict::Verdict;
+use crate::report::brief::page::{Alternative, Doubt};
 
 /// Fills `answers` into the condition of `switch`, and sets them against the `assumed` share.
 fn format_condition(
@@ -126,7 +126,7 @@ fn describe_advantage(context: &Context, step: &AssumptionResult) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::brief::analysis::Respondent;
+    use crate::report::brief::analysis::Respondent;
 
     #[test]
     fn exactly_one_thief_takes_a_singular_verb() {

@@ -2,14 +2,14 @@
 //! paper must report.
 
 use super::criteria;
-use crate::brief::analysis::{AssumptionResult, Criterion, LEVEL, Trials, bounds};
-use crate::brief::page::PlainTable;
-use crate::brief::page::context::Context;
-use crate::comparison::robustness::Coverage;
-use crate::folder::csv_table;
-use crate::quantity::Scale;
+use crate::compare::robustness::Coverage;
+use crate::report::brief::analysis::{AssumptionResult, Criterion, LEVEL, Trials, bounds};
+use crate::report::brief::page::PlainTable;
+use crate::report::brief::page::context::Context;
 use folkmoot_base::stats::{Interval, proportion, t_interval};
-use folkmoot_model::metrics::id;
+use folkmoot_engine::metrics::id;
+use folkmoot_runs::folder::csv_table;
+use folkmoot_runs::quantity::Scale;
 
 /// Returns a criterion's name, the metrics from which it is computed and its unit.
 fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
@@ -251,7 +251,7 @@ pub(crate) fn trials_csv(trials: &Trials, names: &[String]) -> Vec<u8> {
 /// Other Simulation Models: A Second Update" (2020).
 fn reporting_checklist(context: &Context) -> PlainTable {
     let first = &context.scenarios[0];
-    let days = |ticks| folkmoot_model::story::words::length(first.clock, ticks);
+    let days = |ticks| folkmoot_explain::words::length(first.clock, ticks);
     let groups: Vec<String> = (0..first.groups.len())
         .map(|group| format!("{} ({})", first.people(group), first.groups[group].count))
         .collect();

@@ -1,14 +1,14 @@
 //! The brief's block on dishonest members: the lines of `stress` under each rule set.
 
-use crate::brief::analysis::{BriefRequest, LEVEL};
-use crate::comparison::finding::Finding;
-use crate::power_balance::authority::side_name;
+use crate::compare::finding::Finding;
+use crate::power::authority::side_name;
+use crate::report::brief::analysis::{BriefRequest, LEVEL};
 use crate::stress::words::describe_takers;
 use crate::stress::{ComparedRow, Halt, LineComparison, Row, TheftLine};
 use folkmoot_base::stats::paired;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::id;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_engine::metrics::id;
+use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
 

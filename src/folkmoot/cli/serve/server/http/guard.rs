@@ -6,7 +6,7 @@
 
 use super::HttpError;
 use crate::cli::messages;
-use crate::cli::workbench::worker::lock;
+use crate::cli::serve::server::worker::lock;
 use axum::extract::{Request, State};
 use axum::http::{HeaderValue, Method, StatusCode};
 use axum::middleware::Next;

@@ -2,11 +2,11 @@
 
 use crate::cli::records::fit::CAVEAT;
 use crate::cli::result_folders::report_set_aside;
-use crate::cli::workbench::folder;
+use crate::cli::serve::server::folder;
 use base64::prelude::{BASE64_STANDARD, Engine};
-use folkmoot_model::scenario::{Problem, Problems, Severity};
+use folkmoot_engine::scenario::{Problem, Problems, Severity};
 use folkmoot_records::{Fit, FitOptions, Record, fit, import_contents};
-use folkmoot_study::folder::{Existing, WRITTEN, Writer, written_list};
+use folkmoot_runs::folder::{Existing, WRITTEN, Writer, written_list};
 use folkmoot_workbench::rejection::Rejection;
 use serde::Deserialize;
 use std::fs;

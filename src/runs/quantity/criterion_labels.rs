@@ -3,7 +3,7 @@
 use crate::quantity::criterion::Criterion;
 use crate::quantity::note_of;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics;
+use folkmoot_engine::metrics;
 use std::sync::LazyLock;
 
 impl Criterion {

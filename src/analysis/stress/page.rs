@@ -1,0 +1,28 @@
+//! Renders the report of a stress test as a page, through `templates/stress.html`.
+
+use super::words::Summary;
+use crate::typeset::typeset;
+use askama::Template;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use folkmoot_base::text::capital;
+use folkmoot_runs::fonts::FONTS;
+
+#[derive(Template)]
+#[template(path = "stress.html")]
+struct StressTemplate<'a> {
+    summary: &'a Summary,
+    /// The loss of the longest bar.
+    largest: f64,
+    basis: &'a str,
+    again: String,
+}
+
+/// Renders the report of a stress test as self-contained HTML, with a note on what it rests on
+/// (`basis`) and the command that reproduces it.
+pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
+    let losses = summary.rows().flat_map(|row| &row.losses);
+    let largest = losses.map(|(_, loss)| *loss).fold(f64::MIN_POSITIVE, f64::max);
+    let again = format!("Folkmoot {}: {command}", env!("CARGO_PKG_VERSION"));
+    StressTemplate { summary, largest, basis, again }.to_string()
+}

@@ -1,0 +1,4 @@
+//! The crate `folkmoot-plots`: plots, and the pages that show them.
+
+mod plot;
+mod plot_pages;
