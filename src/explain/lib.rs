@@ -27,5 +27,6 @@ pub mod names;
 pub mod odd;
 pub mod power_scope;
 pub mod rule_summary;
+pub mod rules;
 pub mod story;
 pub mod words;

@@ -1,10 +1,12 @@
 //! Short phrases for a body and its rule.
 
+use crate::rules::Article;
+use crate::rules::describe;
 use crate::words::{count, length, list};
 use folkmoot_base::format;
+use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::{is_plural, part};
 use folkmoot_base::units::BodyId;
 use folkmoot_engine::scenario::{Meetings, Scenario, Schedule, Source};
@@ -49,7 +51,10 @@ pub(super) fn rule_and_blocking_text(
     on: &str,
 ) -> (String, Option<String>) {
     with_article(scenario, stage, [who, on], &|article| {
-        (stage.mechanism.article(article), stage.mechanism.blocked_if(article))
+        (
+            describe(&stage.mechanism).article(article),
+            describe(&stage.mechanism).blocked_if(article),
+        )
     })
 }
 

@@ -212,14 +212,17 @@ pub(super) fn resolve_confirmation(
 
 /// A vote with a confirmation period.
 #[derive(Clone, Copy)]
-pub(super) struct Confirmation<'v> {
+pub struct Confirmation<'v> {
     vote: &'v Vote,
+    /// The time within which confirmation must begin.
     pub period: Ticks,
+    /// How long the proposal must keep passing.
     pub length: Ticks,
 }
 
 impl<'v> Confirmation<'v> {
-    pub(crate) fn of(vote: &'v Vote) -> Option<Confirmation<'v>> {
+    /// Returns the vote's confirmation; `None` if it passes without one.
+    pub fn of(vote: &'v Vote) -> Option<Confirmation<'v>> {
         Some(Confirmation { vote, length: vote.confirm?, period: vote.period? })
     }
 
@@ -269,7 +272,8 @@ impl<'v> Confirmation<'v> {
         }
     }
 
-    pub(crate) fn provisions(self, time: &dyn Fn(Ticks) -> String) -> Prose {
+    /// Describes the confirmation in full sentences.
+    pub fn provisions(self, time: &dyn Fn(Ticks) -> String) -> Prose {
         let curves = self
             .vote
             .falling

@@ -4,11 +4,7 @@
 use super::resolve::{twenty_percent, zero_percent};
 use super::weight::Basis;
 use super::wide_product::Uint320;
-use super::{
-    Article, Count, Draft, Facts, GameForm, Memory, Opening, Resolve, Rule, Tempo, Verdict,
-    Weighting,
-};
-use crate::text::{Prose, exact_part};
+use super::{Count, Draft, Facts, GameForm, Memory, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::theory::conviction::keeps;
 use crate::units::{Ratio, Ticks};
 use crate::written::Length;
@@ -107,34 +103,8 @@ impl Rule for Conviction {
         Some(Ticks(0))
     }
 
-    fn announced(&self, opening: &Opening) -> String {
-        format!("{} may support it for as long as it takes", opening.body)
-    }
-
-    fn article(&self, article: &Article) -> String {
-        format!("support among {} must last, the longer the more is asked for", article.who)
-    }
-
-    fn in_few_words(&self, _article: &Article) -> String {
-        "support builds up".to_owned()
-    }
-
-    fn provisions(&self, article: &Article) -> Prose {
-        let reach = exact_part(self.reach);
-        let scale = exact_part(self.scale);
-        Prose::of(format!("{} goes to {} to gather support{}", article.what, article.who, article.meeting))
-.and(format!("support builds up: in {} it moves halfway to the share of all votes behind the request", self.half_life))
-.and("the request passes once its support is above a bar, which rises with the share of the uncommitted money that it asks for")
-.and(format!("it must ask for less than {reach}"))
-.and(format!("the bar is {scale} divided by the square of the gap between its share and that limit"))
-    }
-
     fn tempo(&self, _at_meeting: bool) -> Tempo {
         Tempo::of([Some(Ticks(1)), None, None], None)
-    }
-
-    fn outcomes(&self) -> [&'static str; 3] {
-        ["it has support enough", "it is stopped", "it lapses"]
     }
 
     fn counts_weight(&self) -> bool {

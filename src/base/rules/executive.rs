@@ -1,7 +1,6 @@
 //! The executive rule: one member decides.
 
-use super::{Article, Draft, Facts, Opening, Resolve, Rule, Tempo, Verdict};
-use crate::text::Prose;
+use super::{Draft, Facts, Resolve, Rule, Tempo, Verdict};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -46,36 +45,8 @@ impl Rule for Executive {
         true
     }
 
-    fn announced(&self, opening: &Opening) -> String {
-        format!("one member of {} decides{}", opening.body, opening.place)
-    }
-
-    fn article(&self, article: &Article) -> String {
-        let one = if article.seats == 1 { "" } else { "one of " };
-        format!("{one}{} decides alone", article.who)
-    }
-
-    fn in_few_words(&self, article: &Article) -> String {
-        if article.seats == 1 { "decides alone" } else { "the first seat decides alone" }.to_owned()
-    }
-
-    fn provisions(&self, article: &Article) -> Prose {
-        let Article { what, who, meeting, .. } = article;
-        let first = if article.seats == 1 { "" } else { "whoever holds the first seat among " };
-        Prose::of(format!("{what} goes to {first}{who}, to be approved or refused{meeting}"))
-            .and("it lapses if that member abstains")
-    }
-
     fn tempo(&self, at_meeting: bool) -> Tempo {
         Tempo { unless: Some("an office changes hands"), ..Tempo::of_members(at_meeting, None) }
-    }
-
-    fn outcomes(&self) -> [&'static str; 3] {
-        ["it is approved", "it is refused", "it lapses"]
-    }
-
-    fn stopped_by(&self, body: &str) -> String {
-        format!("refused by the {body}")
     }
 }
 

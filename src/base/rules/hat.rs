@@ -2,8 +2,7 @@
 
 use super::conviction::NO_GAME_REASON;
 use super::weight::Basis;
-use super::{Article, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting};
-use crate::text::Prose;
+use super::{Draft, Facts, GameForm, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::units::Weight;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -57,30 +56,8 @@ impl Rule for Hat {
         Weighting::by(self.weight)
     }
 
-    fn announced(&self, opening: &Opening) -> String {
-        format!("{} may approve of it at any time", opening.body)
-    }
-
-    fn article(&self, article: &Article) -> String {
-        format!("{} must prefer it to what is in force", article.who)
-    }
-
-    fn in_few_words(&self, _article: &Article) -> String {
-        "more support than what is in force".to_owned()
-    }
-
-    fn provisions(&self, article: &Article) -> Prose {
-        Prose::of(format!("{} goes to {}{}", article.what, article.who, article.meeting))
-            .and("it passes as soon as it has more votes than the decision in force, and takes its place")
-            .and("whoever backs it stops backing the decision in force")
-    }
-
     fn tempo(&self, _at_meeting: bool) -> Tempo {
         Tempo::of([Tempo::AT_ONCE, None, None], None)
-    }
-
-    fn outcomes(&self) -> [&'static str; 3] {
-        ["it takes the place of what was in force", "it is stopped", "it lapses"]
     }
 
     fn counts_weight(&self) -> bool {

@@ -218,7 +218,7 @@ fn in_votes(weight: Weight) -> String {
 }
 
 /// Describes a majority by margin, given the margin with its unit.
-pub(super) fn margin_provisions(margin: &str) -> Prose {
+pub fn margin_provisions(margin: &str) -> Prose {
     Prose::of(format!(
         "it passes if the votes in favour exceed those against by more than {margin}"
     ))

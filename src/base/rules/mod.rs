@@ -12,9 +12,9 @@
 //! rule keeps no state: what it must remember between ticks goes into a `Memory`, which the caller
 //! stores. `route` then turns the stage's ending into the proposal's next step.
 //!
-//! Each rule's file holds its form in a scenario, its validation (`Resolve`), its verdict, and the
-//! sentences that describe it (`article`, `provisions`). A new rule is added to the `mechanisms!`
-//! list in this file.
+//! Each rule's file holds its form in a scenario, its validation (`Resolve`) and its verdict. Its
+//! sentences are in the folder `rules` of `folkmoot-explain`. A new rule is added to the
+//! `mechanisms!` list in this file.
 //!
 //! A *question* is one proposal in one stage. It is *blocked* if members stop it, and *lapses* if
 //! it misses a quorum or runs out of time. It is *tabled* once a meeting has dealt with it.
@@ -84,7 +84,7 @@ pub use reputation::Reputation;
 pub use resolve::{Draft, Electors, Resolve};
 pub use round::Round;
 pub use route::{Ending, Guard, Next, Route, Stage, Step};
-pub use rule::{Article, Asks, Enough, GameForm, Mechanism, Opening, Rule, Tempo};
+pub use rule::{Asks, Enough, GameForm, Mechanism, Rule, Tempo};
 pub use timelock::Timelock;
 pub use vote::Vote;
 pub use weight::{Holding, Weighting};

@@ -3,10 +3,9 @@
 use super::drafting_errors::{Defect, Flaw};
 use super::weight::{Basis, Curve};
 use super::{
-    Article, Asks, Draft, Electors, Enough, Facts, GameForm, GroupFacts, Opening, Resolve, Rule,
-    Side, Tempo, Verdict, Weighting,
+    Asks, Draft, Electors, Enough, Facts, GameForm, GroupFacts, Resolve, Rule, Side, Tempo,
+    Verdict, Weighting,
 };
-use crate::text::{Prose, at_least, count, counted, exact_part, part};
 use crate::units::{Money, Ratio, Ticks, Weight};
 use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
@@ -288,98 +287,12 @@ impl Rule for Optimistic {
             .collect()
     }
 
-    fn blocked_if(&self, article: &Article) -> Option<String> {
-        let enough = match &self.objections {
-            Objections::Seats(1) => "one does".to_owned(),
-            Objections::Seats(seats) => format!("{} do", count(*seats)),
-            Objections::Weight(share) => format!("{} of the votes do", part(*share)),
-            Objections::WeightAbove(share) => format!("more than {} of the votes do", part(*share)),
-            Objections::Votes(weight) => format!("members with {} do", (article.votes)(*weight)),
-            Objections::Groups(tiers) => {
-                let tier = |tier: &GroupTier| {
-                    let each = if tier.count == 1 { "" } else { "each of " };
-                    format!("{} in {each}{}", part(tier.each), counted(tier.count, "group"))
-                };
-                tiers.iter().map(tier).collect::<Vec<_>>().join(" or ") + " do"
-            }
-        };
-        Some(format!(
-            "if {enough}{}",
-            if self.grounds.is_some() { " on agreed grounds" } else { "" }
-        ))
-    }
-
-    fn announced(&self, opening: &Opening) -> String {
-        format!("{} may object{}", opening.body, opening.until)
-    }
-
-    fn article(&self, article: &Article) -> String {
-        let bond = if self.bond > Money(0) {
-            format!(", against a deposit of {}", (article.money)(self.bond))
-        } else {
-            String::new()
-        };
-        format!("{} have {} to object{bond}", article.who, (article.time)(self.window))
-    }
-
-    fn in_few_words(&self, article: &Article) -> String {
-        let enough = match &self.objections {
-            Objections::Seats(seats) => count(*seats),
-            Objections::Weight(share) => format!("{} of the votes", part(*share)),
-            Objections::WeightAbove(share) => format!("more than {} of the votes", part(*share)),
-            Objections::Votes(weight) => (article.votes)(*weight),
-            Objections::Groups(_) => "groups".to_owned(),
-        };
-        format!("{enough} can object within {}", (article.time)(self.window))
-    }
-
-    fn provisions(&self, article: &Article) -> Prose {
-        let Article { what, who, meeting, time, votes, .. } = article;
-        let tier = |tier: &GroupTier| {
-            let each = if tier.count == 1 { "objects with" } else { "object, each with" };
-            format!(
-                "{} {each} {} of its own votes",
-                counted(tier.count, "group"),
-                at_least(tier.each, exact_part)
-            )
-        };
-
-        let enough = match &self.objections {
-            Objections::Seats(1) if article.seats == 1 => "there is an objection".to_owned(),
-            Objections::Seats(1) => "one of them objects".to_owned(),
-            Objections::Seats(seats) => format!("{} of them object", count(*seats)),
-            Objections::Weight(share) => {
-                format!("members with {} of all votes object", at_least(*share, exact_part))
-            }
-            Objections::WeightAbove(share) => {
-                format!("members with more than {} of all votes object", exact_part(*share))
-            }
-            Objections::Votes(weight) => {
-                format!("members with at least {} between them object", votes(*weight))
-            }
-            Objections::Groups(tiers) => tiers.iter().map(tier).collect::<Vec<_>>().join(", or "),
-        };
-
-        Prose::of(format!("{what} goes to {who} for {}", time(self.window)))
-            .and(format!("it passes unless {enough}"))
-            .and_if(!meeting.is_empty(), format!("objections can be raised only{meeting}"))
-            .and_if(self.bites == Bites::AtEnd, "objections are counted only when the time is up")
-    }
-
     fn tempo(&self, _at_meeting: bool) -> Tempo {
         let window = Some(self.window);
         Tempo::of(
             [window, if self.bites == Bites::AtOnce { Tempo::AT_ONCE } else { window }, None],
             window,
         )
-    }
-
-    fn outcomes(&self) -> [&'static str; 3] {
-        ["it passes", "it is blocked", "it lapses"]
-    }
-
-    fn stopped_by(&self, body: &str) -> String {
-        format!("objections from the {body}")
     }
 
     fn counts_weight(&self) -> bool {
@@ -392,12 +305,6 @@ impl Rule for Optimistic {
             Objections::WeightAbove(share) => vec![("objections", *share, Enough::Above)],
             Objections::Seats(_) | Objections::Votes(_) | Objections::Groups(_) => Vec::new(),
         }
-    }
-
-    fn remarks(&self) -> Vec<&'static str> {
-        let tiers = matches!(self.objections, Objections::Groups(_))
-            .then_some("any tier of groups is enough");
-        ["every objection stands, whatever its ground"].into_iter().chain(tiers).collect()
     }
 
     fn play(&self) -> Result<GameForm, &'static str> {

@@ -7,11 +7,9 @@ use super::delegation::liquid::Passing;
 use super::objection::Test;
 use super::optimistic::{Ground, GroupTier};
 use super::quorum::Gap;
-use super::route::Ending;
 use super::{
     Count, Defect, Electors, Facts, GroupFacts, Memory, QuorumCheck, Side, Verdict, Weighting,
 };
-use crate::text::Prose;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
 
 /// What a rule asks of the members of its body.
@@ -27,44 +25,6 @@ pub enum Asks {
     Choice(Says),
     /// Nothing: time alone decides.
     Nothing,
-}
-
-/// The phrases with which a rule announces that its stage opens. They depend on the organisation
-/// and the day.
-pub struct Opening<'w> {
-    /// Who decides.
-    pub body: &'w str,
-    /// ` at a meeting`, or nothing.
-    pub place: &'w str,
-    /// ` until day 9`, where the rule has a clock.
-    pub until: &'w str,
-    /// The day on which the proposal's round is decided.
-    pub ends: &'w str,
-}
-
-/// The phrases and formatters with which a rule describes itself in a constitution.
-pub struct Article<'w> {
-    /// The proposals that the stage decides, as the subject of a sentence: `a proposal above
-    /// €2 000`.
-    pub what: &'w str,
-    /// Who decides: `the six stakeholders`.
-    pub who: &'w str,
-    /// ` at a weekly meeting`, or nothing.
-    pub meeting: &'w str,
-    /// ` on everything`, where the stage has no limits.
-    pub on: &'w str,
-    /// Whether each team decides on its own.
-    pub is_own_cell: bool,
-    /// Whether a block in this stage is final. If not, the text goes on to describe what follows.
-    pub is_final: bool,
-    /// Seats that decide.
-    pub seats: u32,
-    /// Formats a length of time: `3 days`.
-    pub time: &'w dyn Fn(Ticks) -> String,
-    /// Formats an amount: `€2 000`.
-    pub money: &'w dyn Fn(Money) -> String,
-    /// Formats a voting weight: `400 votes`.
-    pub votes: &'w dyn Fn(Weight) -> String,
 }
 
 /// The earliest and latest times at which a rule reaches a verdict, from the opening of its stage.
@@ -295,54 +255,10 @@ pub trait Rule {
         true
     }
 
-    /// Returns the announcement that the stage opens: `stakeholders may object until day 9`.
-    fn announced(&self, opening: &Opening) -> String;
-
-    /// Summarises the rule in a clause, for somebody who votes on the constitution: `the six
-    /// stakeholders have 3 days to object`.
-    fn article(&self, article: &Article) -> String;
-
-    /// Returns the rule's entry in the table of who decides what, to follow the name of its body:
-    /// `two sign`.
-    fn in_few_words(&self, article: &Article) -> String {
-        self.article(article)
-    }
-
-    /// Returns the [article](Rule::article) in full sentences, for those who adopt it: where a
-    /// request goes, when it passes, and when it lapses.
-    ///
-    /// Every setting shows, but for those that are described alike for all rules:
-    /// [`Rule::weighting`], [`Rule::grounds`], [`Rule::tests`], [`Rule::bond`] and the judges.
-    fn provisions(&self, article: &Article) -> Prose;
-
     /// Returns how soon and how late the stage can end. `at_meeting` says whether members act only
     /// at meetings.
     fn tempo(&self, at_meeting: bool) -> Tempo {
         Tempo::of_members(at_meeting, self.longest_clock())
-    }
-
-    /// Returns the condition for a block, as a clause to follow the article: `if two do`. Returns
-    /// `None` if the article states it.
-    fn blocked_if(&self, _article: &Article) -> Option<String> {
-        None
-    }
-
-    /// Returns the phrases for a pass, a block and a lapse, such as `it is approved`.
-    fn outcomes(&self) -> [&'static str; 3];
-
-    /// Returns the phrase for one ending of the stage.
-    fn outcome(&self, ending: Ending) -> &'static str {
-        self.outcomes()[ending as usize]
-    }
-
-    /// Returns a short phrase for what blocked a proposal: `refused by the board`.
-    fn stopped_by(&self, _body: &str) -> String {
-        self.outcome(Ending::Block).to_owned()
-    }
-
-    /// Returns a clause on why a proposal lapses under this rule.
-    fn lapses_as(&self) -> &'static str {
-        "nobody decides in time"
     }
 
     /// Returns the requirement that the ballots missed, and by how much; `None` if no lack of
@@ -374,11 +290,6 @@ pub trait Rule {
     /// Returns why the rule is no voting game: `time alone decides`.
     fn play(&self) -> Result<GameForm, &'static str> {
         Ok(GameForm::Seats)
-    }
-
-    /// Returns notes on what the rule's voting game leaves out.
-    fn remarks(&self) -> Vec<&'static str> {
-        Vec::new()
     }
 
     /// Whether the first seat of the body is its whole electorate.

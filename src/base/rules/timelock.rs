@@ -2,10 +2,7 @@
 //! decision fails if too many leave.
 
 use super::weight::Basis;
-use super::{
-    Article, Asks, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting,
-};
-use crate::text::{Prose, exact_part};
+use super::{Asks, Draft, Facts, GameForm, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::units::{Ratio, Ticks};
 use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
@@ -116,47 +113,10 @@ impl Rule for Timelock {
         self.retains.as_ref().map_or(Weighting::PER_SEAT, |retains| Weighting::by(retains.weight))
     }
 
-    fn announced(&self, opening: &Opening) -> String {
-        format!("it waits{}", opening.until)
-    }
-
-    fn article(&self, article: &Article) -> String {
-        let protest = if self.held_by_protest { ", or longer while members protest" } else { "" };
-        let retains = if self.retains.is_some() { "; it lapses if too many leave" } else { "" };
-        format!("it waits {}{protest}{retains}", (article.time)(self.delay))
-    }
-
-    fn in_few_words(&self, article: &Article) -> String {
-        format!("waits {}", (article.time)(self.delay))
-    }
-
-    fn provisions(&self, article: &Article) -> Prose {
-        let Article { what, who, time, .. } = article;
-        let retains = |retains: &Retains| {
-            let share = exact_part(retains.share);
-            let too_little =
-                if retains.share.strictly_above().is_some() { "no" } else { "less than" };
-            Prose::of(format!(
-                "it lapses if departures from among {who} leave {too_little} {share} of their votes"
-            ))
-            .then(self.weighting().provisions())
-        };
-        Prose::of(format!("{what} waits {}", time(self.delay)))
-            .and_if(
-                self.held_by_protest,
-                "it waits longer while a protest or a joint departure holds decisions back",
-            )
-            .then(self.retains.as_ref().map(retains))
-    }
-
     fn tempo(&self, _at_meeting: bool) -> Tempo {
         let delay = Some(self.delay);
         let unless = self.held_by_protest.then_some("a protest or a joint departure holds it back");
         Tempo { unless, ..Tempo::of([delay, None, self.retains.as_ref().and(delay)], delay) }
-    }
-
-    fn outcomes(&self) -> [&'static str; 3] {
-        ["it goes on", "it is stopped", "it lapses"]
     }
 
     fn play(&self) -> Result<GameForm, &'static str> {

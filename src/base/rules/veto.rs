@@ -52,14 +52,15 @@ impl Veto {
     }
 
     /// Describes the threshold: `more than a third`.
-    pub(super) fn describe_threshold(self) -> String {
+    pub fn describe_threshold(self) -> String {
         match self {
             Veto::AboveOfCast(share) => format!("more than {}", exact_part(share)),
             Veto::AtLeastOfCast(share) => at_least(share, exact_part),
         }
     }
 
-    pub(super) fn describe_rule(self) -> String {
+    /// Describes the veto in a sentence.
+    pub fn describe_rule(self) -> String {
         let threshold = self.describe_threshold();
         format!(
             "a vote against can be a veto; it fails if {threshold} of the votes cast, abstentions included, are vetoes"

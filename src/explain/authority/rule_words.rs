@@ -1,11 +1,13 @@
 //! The rule of a stage in the few words of a cell.
 
 use crate::rule_summary::with_article;
+use crate::rules::Article;
+use crate::rules::describe;
 use folkmoot_base::rules::deadline::Early;
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
 use folkmoot_base::rules::route::{self, Stage};
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::rules::{Article, Asks, Mechanism};
+use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::text::exact_part;
 use folkmoot_base::units::StageId;
 use folkmoot_engine::scenario::Scenario;
@@ -73,7 +75,7 @@ pub(super) fn describe_terms(scenario: &Scenario, stage: &Stage) -> String {
 
 /// Words a rule, with the votes that count towards its quorum, and with its super quorum.
 fn in_few_words(rule: &Mechanism, article: &Article) -> String {
-    let mut words = rule.in_few_words(article);
+    let mut words = describe(rule).in_few_words(article);
     let Mechanism::Vote(vote) = rule else { return words };
 
     let has_share = vote.quorum.share().is_some_and(|share| share.num > 0);

@@ -2,9 +2,11 @@
 
 use super::{Chapter, TextRenderer, amount_with_unit};
 use crate::rule_summary::sized_body;
+use crate::rules::Article;
+use crate::rules::describe;
 use crate::words::{decisions, ground, joined, list, times};
+use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Judge, Next, Route, Stage, Visit};
-use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::{Prose, count, counted, is_plural};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, StageId, Weight};
 use folkmoot_engine::control::bands;
@@ -186,7 +188,7 @@ impl TextRenderer<'_> {
 
         let passes =
             if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
-        rule.provisions(&article)
+        describe(rule).provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
             .then(self.conditions_clause(kind, at, stage))
             .and_any(stage.lapses_after.map(|limit| {
@@ -201,7 +203,7 @@ impl TextRenderer<'_> {
             }))
             .then(self.describe_next_step(
                 Ending::Block,
-                rule.outcome(Ending::Block),
+                describe(rule).outcome(Ending::Block),
                 stage.on_block,
             ))
             .then(self.describe_next_step(Ending::Lapse, "it lapses", stage.on_lapse))

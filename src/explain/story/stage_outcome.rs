@@ -2,10 +2,12 @@
 
 use super::ballot_weight::WeightWords;
 use super::stage_tally::{Tally, head_count};
+use crate::rules::Opening;
+use crate::rules::describe;
 use crate::words::{after, count, counted, people};
 use folkmoot_base::rules::choice::Says;
 use folkmoot_base::rules::route::{Ending, Stage};
-use folkmoot_base::rules::{Asks, Count, Facts, Opening};
+use folkmoot_base::rules::{Asks, Count, Facts};
 use folkmoot_base::units::{Clock, Tick};
 use folkmoot_engine::scenario::Scenario;
 
@@ -18,7 +20,12 @@ pub(crate) fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clo
     let ends =
         Some(rule.ends(now)).filter(|ends| *ends < Tick::NEVER).map_or_else(String::new, day);
     let place = if stage.at_meeting { " at a meeting" } else { "" };
-    rule.announced(&Opening { body: body.unwrap_or("nobody"), place, until: &until, ends: &ends })
+    describe(rule).announced(&Opening {
+        body: body.unwrap_or("nobody"),
+        place,
+        until: &until,
+        ends: &ends,
+    })
 }
 
 /// Describes the participation, ballots and objections in a stage, in the past tense.
@@ -126,7 +133,7 @@ pub fn told(
         {
             "it is vetoed"
         }
-        _ => stage.mechanism.outcome(ending),
+        _ => describe(&stage.mechanism).outcome(ending),
     };
 
     let lacking = gap.map_or_else(String::new, |gap| {

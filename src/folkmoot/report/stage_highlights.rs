@@ -7,6 +7,7 @@ use folkmoot_base::text::{capital, exact_part};
 use folkmoot_base::units::Ratio;
 use folkmoot_engine::metrics::{StageCounts, StageTotals};
 use folkmoot_engine::scenario::{Body, Scenario};
+use folkmoot_explain::rules::describe;
 use folkmoot_explain::words::length;
 
 /// The share of a stage's proposals from which an obstacle is reported.
@@ -197,7 +198,7 @@ fn main_obstacle(
             format!(
                 "{} {noun} lapsed, as they do when {}{note}",
                 fmt_part_of(others, ended),
-                rule.lapses_as()
+                describe(rule).lapses_as()
             ),
         ),
         (

@@ -4,6 +4,7 @@
 use folkmoot_base::sort::StableSort;
 use folkmoot_engine::event::Outcome;
 use folkmoot_engine::scenario::Scenario;
+use folkmoot_explain::rules::describe;
 use folkmoot_explain::story::{ended, outcome_word};
 use folkmoot_explain::words;
 use folkmoot_runs::fates::{ProposalOutcome, StageResult};
@@ -143,7 +144,11 @@ impl Changes {
             let stage = stage_of_passage(scenario, fate, passage);
             let told = ended(scenario, stage, &passage.tally, passage.ending, passage.at);
             [
-                format!("stage {}: {}", stage.name, stage.mechanism.outcome(passage.ending)),
+                format!(
+                    "stage {}: {}",
+                    stage.name,
+                    describe(&stage.mechanism).outcome(passage.ending)
+                ),
                 format!("day {}: {told}", words::day(scenario.clock, passage.at)),
             ]
         };

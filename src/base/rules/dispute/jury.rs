@@ -7,8 +7,7 @@
 //!
 //! The number of appeals is limited.
 
-use crate::rules::{Article, Draft, Facts, Opening, Resolve, Rule, Tempo, Verdict};
-use crate::text::{Prose, count, counted};
+use crate::rules::{Draft, Facts, Resolve, Rule, Tempo, Verdict};
 use crate::units::{Money, Ticks};
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -145,65 +144,11 @@ impl Rule for Jury {
         Some(self.jurors_in(round))
     }
 
-    fn announced(&self, opening: &Opening) -> String {
-        format!(
-            "{} are drawn from {} to rule on it{}",
-            count(self.jurors),
-            opening.body,
-            opening.until
-        )
-    }
-
-    fn article(&self, article: &Article) -> String {
-        let appeals =
-            if self.appeals > 0 { "; whoever loses may appeal to a larger one" } else { "" };
-        format!("a jury of {} drawn from {} decides{appeals}", count(self.jurors), article.who)
-    }
-
-    fn in_few_words(&self, _article: &Article) -> String {
-        format!("a jury of {}", count(self.jurors))
-    }
-
-    fn provisions(&self, article: &Article) -> Prose {
-        let Article { what, who, meeting, time, money, .. } = article;
-        let appeals =
-            Prose::of("the losing side may appeal to a new jury of twice the size plus one")
-                .and(format!("there may be at most {}", counted(self.appeals.into(), "appeal")))
-                .and_if(
-                    self.appeal_takes.0 > 0,
-                    format!("an appeal is heard after {}", time(self.appeal_takes)),
-                );
-        let payer =
-            if self.appeals > 0 { "the proposer, or whoever appeals," } else { "the proposer" };
-
-        Prose::of(format!(
-            "{what} goes to a jury of {}, drawn by lot from {who}",
-            count(self.jurors)
-        ))
-        .and(format!("the jury has {} to rule{meeting}", time(self.period)))
-        .and("the request passes if more jurors are for it than against; on a tie it lapses")
-        .then((self.appeals > 0).then_some(appeals))
-        .and_if(self.fee.0 > 0, format!("{payer} pays {} for each juror", money(self.fee)))
-        .and_if(self.stake.0 > 0, format!("each juror stakes {}", money(self.stake)))
-        .and_if(
-            self.fee.max(self.stake).0 > 0,
-            "that money goes to the jurors who voted for the final ruling",
-        )
-    }
-
     fn tempo(&self, at_meeting: bool) -> Tempo {
         Tempo {
             appeals: (self.appeals, self.appeal_takes),
             ..Tempo::of_members(at_meeting, Some(self.period))
         }
-    }
-
-    fn outcomes(&self) -> [&'static str; 3] {
-        ["the jury accepts it", "the jury rejects it", "the jury is divided"]
-    }
-
-    fn remarks(&self) -> Vec<&'static str> {
-        if self.appeals > 0 { vec!["an appeal calls a larger jury"] } else { Vec::new() }
     }
 }
 

@@ -12,7 +12,6 @@
 mod casting_vote;
 mod from_scenario;
 mod requirements;
-mod text;
 
 use super::confirmation::{Confirmation, Falling};
 use super::deadline::{Early, Late};
@@ -24,10 +23,8 @@ use super::quorum_check::QuorumCheck;
 use super::veto::Veto;
 use super::weight::{Basis, Curve};
 use super::{
-    Article, Count, Electors, Enough, Facts, GameForm, Memory, Opening, Rule, Side, Tempo, Verdict,
-    Weighting,
+    Count, Electors, Enough, Facts, GameForm, Memory, Rule, Side, Tempo, Verdict, Weighting,
 };
-use crate::text::Prose;
 use crate::units::{Ratio, Ticks, Weight};
 use crate::written::Threshold;
 use schemars::JsonSchema;
@@ -161,7 +158,7 @@ impl Vote {
     }
 
     /// Returns `early`, unless replaceable ballots keep it from ever applying.
-    fn effective_early(&self) -> Early {
+    pub fn effective_early(&self) -> Early {
         if self.ballots == Ballots::Replace { Early::Never } else { self.early }
     }
 
@@ -354,22 +351,6 @@ impl Rule for Vote {
         self.delegation
     }
 
-    fn announced(&self, opening: &Opening) -> String {
-        format!("a vote of {}{}{}", opening.body, opening.place, opening.until)
-    }
-
-    fn article(&self, article: &Article) -> String {
-        text::article(self, article)
-    }
-
-    fn in_few_words(&self, article: &Article) -> String {
-        text::in_few_words(self, article)
-    }
-
-    fn provisions(&self, article: &Article) -> Prose {
-        text::provisions(self, article)
-    }
-
     fn tempo(&self, at_meeting: bool) -> Tempo {
         let early = self.effective_early();
         let is_early = [early != Early::Never, early == Early::Decided, false];
@@ -377,22 +358,6 @@ impl Rule for Vote {
             .map(|is_early| if is_early || at_meeting { Tempo::AT_ONCE } else { self.period });
         soonest[0] = self.confirm.map(|confirm| confirm + Ticks(1)).or(soonest[0]);
         Tempo { soonest, ..Tempo::of_members(at_meeting, self.longest_clock()) }
-    }
-
-    fn outcomes(&self) -> [&'static str; 3] {
-        ["it passes", "it is voted down", "it lapses for want of votes"]
-    }
-
-    fn stopped_by(&self, body: &str) -> String {
-        format!("voted down by the {body}")
-    }
-
-    fn lapses_as(&self) -> &'static str {
-        match self.quorum.counted() {
-            _ if self.quorum == Quorum::None => "nobody votes",
-            QuorumBase::Yes | QuorumBase::YesAndAbstain => "too few vote in favour",
-            QuorumBase::Cast | QuorumBase::YesAndNo | QuorumBase::No => "too few vote",
-        }
     }
 
     fn counts_weight(&self) -> bool {
@@ -427,26 +392,6 @@ impl Rule for Vote {
         ];
         all.into_iter()
             .filter_map(|(key, share)| share.map(|(share, reach)| (key, share, reach)))
-            .collect()
-    }
-
-    fn remarks(&self) -> Vec<&'static str> {
-        let quorum = match (self.quorum, self.quorum.counted()) {
-            (Quorum::None, _) => None,
-            (Quorum::FollowsTurnout { .. }, _) => {
-                Some("its quorum stands as after a usual turnout of one half")
-            }
-            (_, QuorumBase::Cast | QuorumBase::YesAndNo) => {
-                Some("everybody votes, so that its quorum is no hurdle")
-            }
-            (_, QuorumBase::Yes | QuorumBase::YesAndAbstain | QuorumBase::No) => {
-                Some("its quorum is part of what carries")
-            }
-        };
-        let veto = self.veto.map(|_| "every vote against is a veto");
-        [quorum, veto, self.falling.map(|_| "its thresholds are at their final level")]
-            .into_iter()
-            .flatten()
             .collect()
     }
 

@@ -2,13 +2,15 @@
 
 use super::{TextRenderer, without};
 use crate::rule_summary::with_article;
+use crate::rules::Article;
+use crate::rules::{self, Describe};
 use folkmoot_base::format::verb_ending;
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::optimistic::{Bites, Objections};
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::rules::weight::{Basis, Weighting};
-use folkmoot_base::rules::{Article, Asks, Consent, Council, Mechanism, Optimistic, Rule, Vote};
+use folkmoot_base::rules::{Asks, Consent, Council, Mechanism, Optimistic, Vote};
 use folkmoot_base::text::{
     Prose, at_least, count, counted, exact_part, is_plural, verb_ending_after,
 };
@@ -90,8 +92,11 @@ fn describe(stage: &Stage, article: &Article) -> PlainRule {
         }
         // Any other rule has all its provisions as details, so that none is lost.
         _ => PlainRule {
-            summary: format!("{who} decide{s}{meeting}: {}", rule.in_few_words(article)),
-            details: rule.provisions(article),
+            summary: format!(
+                "{who} decide{s}{meeting}: {}",
+                rules::describe(rule).in_few_words(article)
+            ),
+            details: rules::describe(rule).provisions(article),
         },
     }
 }

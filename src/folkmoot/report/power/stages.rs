@@ -10,6 +10,7 @@ use folkmoot_engine::control::without_casting_vote;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_engine::world::World;
+use folkmoot_explain::rules::describe;
 
 /// Voting power in one stage of a kind of decision, for one deciding body, at the start of a run.
 #[derive(serde::Serialize)]
@@ -155,7 +156,7 @@ fn stage_caveats(scenario: &Scenario, stage: &Stage) -> Vec<&'static str> {
     );
     notes.extend(is_elected.then_some("seats as first elected"));
     notes.extend(stage.mechanism.delegation().map(|_| "no votes are delegated"));
-    notes.extend(stage.mechanism.remarks());
+    notes.extend(describe(&stage.mechanism).remarks());
     notes.extend(stage.mechanism.weighting().cap.map(|_| "weights are capped"));
     notes.extend(stage.recuses_proposer.then_some("for a proposer from outside this body"));
     notes.extend(stage.recuses_beneficiaries.then_some("before any beneficiary stands aside"));
