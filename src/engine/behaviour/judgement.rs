@@ -111,3 +111,10 @@ pub fn strain(stakes: f64, materiality: f64, prudence: f64) -> f64 {
     let shrinkage = (1.0 - materiality) / (1.0 - stakes.min(MAX_STRAINING_STAKES));
     if shrinkage > 1.0 { prudence * math::ln(shrinkage) } else { 0.0 }
 }
+
+/// Returns what readers hold against a request whose cost `C` exceeds the largest usual cost `U`,
+/// in units of merit: `prudence max(0, ln(C / U))`. It adds to [`strain`].
+#[inline]
+pub fn strain_of_size(cost: f64, largest_usual_cost: f64, prudence: f64) -> f64 {
+    if cost > largest_usual_cost { prudence * math::ln(cost / largest_usual_cost) } else { 0.0 }
+}

@@ -1,6 +1,7 @@
-//! The stages in which members have a duty to answer: signatures, and a board's written votes.
+//! The stages in which members have a duty to answer: signatures, a board's written votes, and any
+//! window for a request that was reported as a theft.
 
-use super::{BodyKind, Scenario};
+use super::{Body, BodyKind, Scenario};
 use folkmoot_base::rules::route::{Decider, Next};
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::units::{GroupId, Ticks};
@@ -51,6 +52,27 @@ fn period_of_written_vote(stage: &Stage) -> Option<Ticks> {
     if is_written_vote { stage.mechanism.clock() } else { None }
 }
 
+/// Returns whether members may vote on one proposal, or object to it, within a period outside
+/// meetings.
+fn has_window(stage: &Stage) -> bool {
+    !stage.at_meeting
+        && !stage.asks_nobody()
+        && !stage.mechanism.is_joint()
+        && stage.mechanism.clock().is_some()
+}
+
+/// Returns the share of a duty that each member of a body feels: 1 in a board, and less in
+/// proportion as the body is larger.
+fn share_of_duty(n_seats: u32) -> f64 {
+    (SEATS_WITH_WHOLE_DUTY / f64::from(n_seats.max(1))).min(1.0)
+}
+
+/// Returns the factor on members' `diligence` in a stage with `n_seats` seats, once a proposal has
+/// been reported as a theft; 0 for a stage without a window.
+pub(crate) fn duty_after_report(stage: &Stage, n_seats: u32) -> f64 {
+    if has_window(stage) { share_of_duty(n_seats) } else { 0.0 }
+}
+
 /// The duty to sign in one stage.
 #[derive(Clone, Copy)]
 pub(crate) struct DutyToSign {
@@ -70,20 +92,33 @@ impl Scenario {
 
         let time_to_answer = self.organisation.vigilance.signs_within.in_days();
         let for_time = (self.clock.days(period) / time_to_answer).min(1.0);
-        let for_size = (SEATS_WITH_WHOLE_DUTY / f64::from(n_seats.max(1))).min(1.0);
-        for_time * for_size
+        for_time * share_of_duty(n_seats)
     }
 
-    /// Returns whether some group is diligent and some version of the rules has a written vote.
-    pub(crate) fn may_have_duty_to_vote(&self) -> bool {
+    /// Returns whether some group is diligent and some version of the rules has a stage with a
+    /// window, which a written vote is too.
+    pub(crate) fn may_have_duty_to_read(&self) -> bool {
         let kinds = self.all_versions().flat_map(|(.., rules)| &rules.kinds);
         let mut stages = kinds.flat_map(|kind| &kind.route);
-        self.groups.iter().any(super::Group::is_diligent)
-            && stages.any(|stage| period_of_written_vote(stage).is_some())
+        self.groups.iter().any(super::Group::is_diligent) && stages.any(has_window)
     }
 
-    /// Returns whether the `diligence` of the group with this name applies to any stage, in any
-    /// version of the rules.
+    /// Returns whether the `diligence` of the group with this name can make it read a reported
+    /// theft, in any version of the rules.
+    pub fn reads_reports(&self, name: &str) -> bool {
+        let Some(at) = self.groups.iter().position(|group| group.name == name) else {
+            return false;
+        };
+
+        self.groups[at].turnout.is_none()
+            && self.all_versions().any(|(.., rules)| {
+                let mut stages = rules.kinds.iter().flat_map(|kind| &kind.route);
+                stages.any(|it| has_window(it) && rules.body_of(GroupId::at(at), it).is_some())
+            })
+    }
+
+    /// Returns whether the `diligence` of the group with this name applies to a written vote, in
+    /// any version of the rules.
     pub fn uses_diligence_of(&self, name: &str) -> bool {
         let Some(at) = self.groups.iter().position(|group| group.name == name) else {
             return false;
@@ -99,7 +134,15 @@ impl Scenario {
     /// Returns the factor on a group's `diligence` in a stage, 0 to 1. It is 0 unless the stage is
     /// a written vote of the group's body.
     pub fn duty_of_group(&self, group: GroupId, stage: &Stage) -> f64 {
-        let body = match stage.decider {
+        let Some(body) = self.body_of(group, stage) else { return 0.0 };
+
+        let n_seats = self.panel(stage, 0).unwrap_or_else(|| body.seats(&self.groups));
+        self.duty_to_vote(stage, n_seats)
+    }
+
+    /// Returns the body in which a group decides a stage; `None` if the group has no seat there.
+    fn body_of(&self, group: GroupId, stage: &Stage) -> Option<&Body> {
+        match stage.decider {
             Decider::Body(body) => {
                 Some(&self.bodies[body.idx()]).filter(|body| body.groups.contains(&group))
             }
@@ -108,11 +151,7 @@ impl Scenario {
                 .iter()
                 .find(|body| body.kind == BodyKind::Cell && body.groups.contains(&group)),
             Decider::Nobody => None,
-        };
-        let Some(body) = body else { return 0.0 };
-
-        let n_seats = self.panel(stage, 0).unwrap_or_else(|| body.seats(&self.groups));
-        self.duty_to_vote(stage, n_seats)
+        }
     }
 
     /// Returns whether `signs_within` has an effect: on a signature, or on a written vote.

@@ -48,6 +48,7 @@ mod versions;
 
 pub use bloc::{Bloc, Followers};
 pub use changes::Change;
+pub(crate) use duties::duty_after_report;
 pub use eligibility::{Eligibility, TermLimit};
 pub(crate) use estimates::{expected_merit, outlook};
 use estimates::{resource_demand, timing};
@@ -417,6 +418,9 @@ pub struct Kind {
     pub pays_out: bool,
     /// The most that decisions of this kind can commit; `None` for no limit.
     pub limit: Option<Limit>,
+    /// The cost above which readers find a request of this kind unusual, in major units; `None` if
+    /// no honest member asks for money.
+    pub largest_usual_cost: Option<f64>,
     /// Whether decisions of this kind can spend the reserve.
     pub uses_reserve: bool,
     /// The instalments in which proposals of this kind are paid; `None` if there are no

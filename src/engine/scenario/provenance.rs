@@ -71,7 +71,10 @@ impl Scenario {
                 !self.cells.is_empty() || self.sources.iter().any(|it| it.pays == Pays::AtOnce)
             }
             "value.trust_rate" | "feelings.delay_per_day" => !self.cells.is_empty(),
-            "people.*.diligence" => group.is_some_and(|group| self.uses_diligence_of(&group.name)),
+            "people.*.diligence" => group.is_some_and(|group| {
+                self.uses_diligence_of(&group.name)
+                    || self.organisation.adversary.is_some() && self.reads_reports(&group.name)
+            }),
             "feelings.misfit" => self.declares_aims(),
             "vigilance.second_look" => stages.any(|stage| {
                 matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Objection | Asks::Consent)

@@ -22,11 +22,11 @@ fn finding(scenario: &Scenario, document: &Document, group: &Group) -> Option<Fi
     }
 
     match (document.is_edited(&diligence), scenario.uses_diligence_of(name)) {
-        (true, false) => Some(Finding {
+        (true, false) if !scenario.reads_reports(name) => Some(Finding {
             flaw: None,
             path: diligence,
             message: format!(
-                "this key has no effect: `{name}` has a `turnout`, or casts no written vote"
+                "this key has no effect: `{name}` has a `turnout`, or neither votes nor objects in writing"
             ),
             hint: "set `turnout` instead".to_owned(),
         }),

@@ -207,9 +207,10 @@ people! {
     /// Default: 0.
     #[schemars(extend("x-unit" = "money"))]
     purse: NonNegative,
-    /// Least probability that a member casts a written ballot, however much else there is to read,
-    /// 0 to 1. It applies to a vote with a `period`, unless the group has a `turnout`, and falls in
-    /// proportion above 30 seats. Plausible for a board: 60 to 95 %. Default: the archetype's, and less in
+    /// Least probability that a member casts a written ballot, or reads a request that was reported
+    /// as a theft, however much else there is to read, 0 to 1. It applies to a vote with a `period`,
+    /// and after a report to any window, unless the group has a `turnout`, and falls in proportion
+    /// above 30 seats. Plausible for a board: 60 to 95 %. Default: the archetype's, and less in
     /// proportion if the group has less `attention` than the archetype; assumed.
     diligence: Ratio,
 }

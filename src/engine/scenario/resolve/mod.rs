@@ -54,6 +54,7 @@ mod shared;
 mod size_limit;
 mod spending;
 mod stage;
+mod usual_costs;
 mod versions;
 mod weight;
 mod weight_precision;
@@ -168,13 +169,14 @@ impl<'a, 't> Resolver<'a, 't> {
         self.check_pool_exists(&groups, &bodies);
         let cells = self.resolve_cells();
 
-        let kinds = self.resolve_decision_kinds(&bodies, &groups);
+        let mut kinds = self.resolve_decision_kinds(&bodies, &groups);
         self.resolve_meeting_business(&mut bodies, &kinds, &groups);
         self.check_aims(&groups);
         self.check_unused_trust(&groups, &kinds);
         self.check_unused_turnout(&groups, &bodies, &kinds);
 
         let sources = self.resolve_streams(&mut bodies, &kinds);
+        usual_costs::set_usual_costs(&mut kinds, &sources);
         let changes = self.resolve_changes(&sources);
         self.check_proposers_admitted(&kinds, &sources);
         let organisation = self.resolve_organisation(&groups, &bodies, &sources);

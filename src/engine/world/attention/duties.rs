@@ -1,23 +1,25 @@
 //! Makes members read out of duty. A member who must sign a proposal reads it within days, unless
 //! the member has no attention at all or misses by its group's stated turnout. A diligent member of
-//! a board likewise reads a proposal by the last day of a written vote.
+//! a board likewise reads a proposal by the last day of a written vote, and one that was reported as
+//! a theft by the last day of any window.
 
 use super::fixed_turnout::turnout_draws;
 use super::readers::Flags;
 use super::reading::JudgementContext;
 use crate::event::Event;
+use crate::scenario::duty_after_report;
 use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::random::Purpose;
 use folkmoot_base::units::PartyId;
 
-/// A duty of a stage's members to respond to a proposal today, by signing or by voting.
+/// A duty of a stage's members to respond to a proposal today, by signing or by reading it.
 #[derive(Clone, Copy)]
 enum Duty {
     Signature {
         /// The probability that a member feels the duty, which is below 1 in a petition.
         share: f64,
     },
-    Ballot {
+    Reading {
         /// The share of a group's `diligence` that applies, which is below 1 in a short vote or a
         /// large body.
         share: f64,
@@ -45,8 +47,13 @@ impl Duty {
         if elapsed.0 + 1 != stage.mechanism.clock()?.0 {
             return None;
         }
-        let share = run.in_force.duty_to_vote(stage, state.electorate.seats);
-        (share > 0.0).then_some(Duty::Ballot { share })
+        let proposal = decisions.states[slot.idx()].proposal;
+        let share = if decisions.proposals.told()[proposal.idx()] {
+            duty_after_report(stage, state.electorate.seats)
+        } else {
+            run.in_force.duty_to_vote(stage, state.electorate.seats)
+        };
+        (share > 0.0).then_some(Duty::Reading { share })
     }
 
     /// Returns whether a member does this duty for an open proposal.
@@ -76,10 +83,10 @@ impl Duty {
                 stream.seek(group.place_of(party).into());
                 stream.uniform() < share * turnout
             }
-            (Duty::Ballot { share }, None) => {
+            (Duty::Reading { share }, None) => {
                 group.is_diligent() && is_among_the_first(share * group.diligence)
             }
-            (Duty::Ballot { .. }, Some(_)) => false,
+            (Duty::Reading { .. }, Some(_)) => false,
         }
     }
 }

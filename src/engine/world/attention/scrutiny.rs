@@ -28,7 +28,8 @@ pub(in crate::world) struct Scrutiny {
     pub payer_stakes: f64,
     /// The attention that reading the request takes, where a routine proposal takes 1.
     pub need: f64,
-    /// The penalty that readers apply because the request leaves little money, in units of merit.
+    /// The penalty that readers apply because the request leaves little money or is unusually
+    /// large, in units of merit.
     pub strain: f64,
 }
 
@@ -159,7 +160,23 @@ pub(in crate::world) fn scrutiny(
         payer_stakes,
         need: 1.0
             / urgency_under(run.in_force, payer_stakes, members.table.distrust()[proposer.idx()]),
-        strain: if spends { strain_under(run.in_force, share(payer + to_come)) } else { 0.0 },
+        strain: if spends {
+            strain_under(run.in_force, share(payer + to_come))
+                + strain_of_size(run.in_force, source, cost)
+        } else {
+            0.0
+        },
+    }
+}
+
+/// Returns what readers hold against the size of a request in a stream, in units of merit.
+fn strain_of_size(rules: &Scenario, source: &Source, cost: Money) -> f64 {
+    let prudence = rules.organisation.vigilance.prudence.0;
+    match rules.kinds[source.kind.idx()].largest_usual_cost {
+        Some(usual) if source.pays != Pays::Nothing => {
+            behaviour::judgement::strain_of_size(cost.major(), usual, prudence)
+        }
+        _ => 0.0,
     }
 }
 

@@ -44,7 +44,7 @@ impl World<'_> {
                 &mut self.decisions,
             );
         }
-        if self.run.features.signatures || self.run.features.duty_to_vote {
+        if self.run.features.signatures || self.run.features.duty_to_read {
             self.attention.read_out_of_duty(
                 &self.run,
                 &mut self.events,

@@ -13,6 +13,7 @@ mod duty_to_vote;
 mod funders;
 mod large_elections;
 mod limits;
+mod plain_thefts;
 mod searches;
 mod second_look;
 mod signing;
