@@ -5,12 +5,9 @@
 
 use super::{Criterion, LEVEL, significant_increase};
 use folkmoot_base::stats::Kind;
-use folkmoot_engine::metrics::{CountedPeriod, OVERDUE_SHARE};
+use folkmoot_engine::metrics::CountedPeriod;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::variants::Sample;
-
-/// The metrics that `explains_lead` needs in its samples, besides the criteria.
-pub(crate) const METRICS: [&str; 1] = [OVERDUE_SHARE];
 
 /// Returns whether one cycle of any meeting calendar is so large a part of the run that its
 /// requests alone could make a lead that counts.
@@ -20,13 +17,10 @@ pub(crate) fn has_long_cycle(scenario: &Scenario) -> bool {
     periods.iter().any(|period| period.cycle_days > Criterion::Work.threshold(days))
 }
 
-/// Returns whether the lead of the first sample is gone among the requests that had time for their
-/// route.
-pub(crate) fn explains_lead(row: Criterion, [leader, rival]: [&Sample; 2]) -> bool {
-    if row != Criterion::Open {
-        return false;
-    }
-
+/// Returns whether a lead of the first sample in the requests left open is gone among the requests
+/// that had time for their route.
+pub(crate) fn explains_lead([leader, rival]: [&Sample; 2]) -> bool {
+    let row = Criterion::Open;
     let lag = leader.difference(rival, row.finding_id(), Kind::Mean, LEVEL);
     lag.is_some_and(|lag| significant_increase(&lag) <= Some(row.threshold(0.0)))
 }

@@ -2,7 +2,11 @@
 //!
 //! ```text
 //!   samples --> Comparison, honest and under attack --> ComparedRuleSets --> a View of each pair
+//!                    +--> the choice by priorities          +--> ComparisonForm
 //! ```
+//!
+//! `passes` makes all the runs of `folkmoot compare` and `folkmoot brief`. The workbench keeps its
+//! runs, and enters at `Comparison::of_samples`.
 //!
 //! Start with `comparison`, which runs the rule sets with common random numbers and returns a
 //! `Comparison`: the paired difference in each metric, for every two rule sets. `metrics` chooses
@@ -32,6 +36,7 @@ pub mod finding;
 #[cfg(test)]
 mod metric_snapshot;
 mod metrics;
+pub mod passes;
 pub(crate) mod power_balance;
 pub mod priced_change;
 pub(crate) mod questions;
@@ -41,7 +46,7 @@ mod significance;
 pub mod view;
 
 pub use credit::NoCredit;
-pub(crate) use folkmoot_runs::quantity::criterion::{COSTS, Criterion};
+pub(crate) use folkmoot_runs::quantity::criterion::Criterion;
 pub use power_balance::measure_power;
 pub(crate) use significance::significant_increase;
 pub use significance::{LEVEL, bounds};

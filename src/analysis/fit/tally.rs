@@ -52,7 +52,7 @@ impl<'s> Tally<'s> {
 
 /// The habits in the first replicates of a scenario, counted while they ran for their metrics.
 /// The default wants none.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct WatchedRuns {
     n_wanted: u64,
     /// The counts of each replicate, from 0 and without a gap.
@@ -67,6 +67,11 @@ impl WatchedRuns {
             return WatchedRuns::default();
         }
         WatchedRuns { n_wanted: counted_replicates(scenario).end, counts: Vec::new() }
+    }
+
+    /// Returns the number of runs whose counts are kept.
+    pub fn n_kept(&self) -> usize {
+        self.counts.len()
     }
 
     /// Returns the replicates that are worth watching.
@@ -99,7 +104,7 @@ impl Counter<'_> {
         scenario: &'s Scenario,
         replicates: Range<u64>,
     ) -> Result<Tally<'s>, Halt> {
-        self.add_runs(Tally::new(scenario), replicates)
+        self.add_runs(Tally::new(scenario), replicates, &mut WatchedRuns::default())
     }
 
     /// Counts the first `n_runs` replicates, and simulates only those that were not watched.
@@ -107,7 +112,7 @@ impl Counter<'_> {
         &self,
         scenario: &'s Scenario,
         n_runs: u64,
-        watched: &WatchedRuns,
+        watched: &mut WatchedRuns,
     ) -> Result<Tally<'s>, Halt> {
         let n_watched = n_runs.min(watched.counts.len() as u64);
         let mut tally = Tally::new(scenario);
@@ -115,14 +120,15 @@ impl Counter<'_> {
             tally.add(counts);
         }
 
-        self.add_runs(tally, n_watched..n_runs)
+        self.add_runs(tally, n_watched..n_runs, watched)
     }
 
-    /// Simulates some replicates, and adds them to a tally in their order.
+    /// Simulates some replicates, and adds them in their order to a tally and to `watched`.
     fn add_runs<'s>(
         &self,
         mut tally: Tally<'s>,
         replicates: Range<u64>,
+        watched: &mut WatchedRuns,
     ) -> Result<Tally<'s>, Halt> {
         if replicates.is_empty() {
             return Ok(tally);
@@ -135,14 +141,15 @@ impl Counter<'_> {
                 let mut counts = HabitCounts::new(scenario);
                 let run = worker
                     .run_watched(replicate, &mut |world, events| counts.observe(world, events))?;
-                Some((run.status, counts))
+                Some((run, counts))
             }
         };
 
-        let mut take = |(status, counts): (Status, HabitCounts)| {
-            if status == Status::Ok {
+        let mut take = |(run, counts): (Run, HabitCounts)| {
+            if run.status == Status::Ok {
                 tally.add(&counts);
             }
+            watched.add(&run, counts);
             Ok::<(), Error>(())
         };
 

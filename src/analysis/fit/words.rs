@@ -86,17 +86,17 @@ impl Habits {
     /// # Errors
     /// If a fact does not fit the first rule set, the runs are stopped, or the machine has no room.
     pub fn of(scenarios: &[&Scenario], max_runs: u64, counter: Counter) -> Result<Habits, Halt> {
-        Habits::with_watched_runs(scenarios, &WatchedRuns::default(), max_runs, counter)
+        Habits::with_watched_runs(scenarios, &mut WatchedRuns::default(), max_runs, counter)
     }
 
     /// Counts the habits like [`Habits::of`], without repeating the watched runs of the first rule
-    /// set.
+    /// set. Any further runs of it are added to those.
     ///
     /// # Errors
     /// As [`Habits::of`].
     pub fn with_watched_runs(
         scenarios: &[&Scenario],
-        watched: &WatchedRuns,
+        watched: &mut WatchedRuns,
         max_runs: u64,
         counter: Counter,
     ) -> Result<Habits, Halt> {

@@ -13,7 +13,8 @@
 //! scenario into a *calm* version, in which nobody is dishonest or leaves out of discontent, and
 //! into *staged* versions, in which one side refuses or leaves. `dispute` runs them, and `accounts`
 //! compares the money of each staged run with the calm run of the same replicate. `runner` takes
-//! the means for a report; `metrics`, `sweep_sides` and `point_runs` serve sweeps. A *row* is one
+//! the means for a report and `lever_figures` for the lever table, both from `kept_runs`;
+//! `metrics` and `sweep_sides` serve sweeps. A *row* is one
 //! kind of decision in one band of cost. `splitting` has the reply of smaller requests, and
 //! `other_aims` the world in which only the funders keep their aims.
 //!
@@ -38,12 +39,13 @@ mod dispute;
 mod file;
 mod holder_names;
 mod holders;
+mod kept_runs;
 mod largest_funder;
+mod lever_figures;
 
 mod metrics;
 mod offices;
 mod other_aims;
-mod point_runs;
 
 mod replicate_count;
 pub(crate) mod route_game;
@@ -63,10 +65,11 @@ pub(crate) mod watched_rows;
 mod working;
 
 pub use holders::{Holder, N_COLOURS};
+pub use kept_runs::KeptRuns;
 pub use largest_funder::explain_missing_lead;
+pub use lever_figures::absentees_who_stop;
 pub use metrics::DisputeMetrics;
 use other_aims::OtherAims;
-pub use point_runs::{DisputeMeans, absentees_who_stop};
 pub use replicate_count::ReplicateCount;
 pub use runner::DisputeRunner;
 pub use side_lines::{describe_time_to_decide, leaving_verb};
@@ -171,17 +174,38 @@ impl Rights {
         scenarios: &[&Scenario],
         runner: &DisputeRunner,
     ) -> Result<Rights, Halt> {
-        let sides = Side::all_of(scenarios);
-
-        let mut by_set = Vec::new();
-        for (set, scenario) in scenarios.iter().enumerate() {
-            by_set.push(runner.measure(scenario, &sides, self.voting_power.can_any_pass(set))?);
-        }
-        for (at, side) in sides.into_iter().enumerate() {
-            let by_rule_set = by_set.iter().map(|figures| figures[at].clone()).collect();
-            self.sides.push(SidePower { side, by_rule_set });
+        self.add_sides(scenarios);
+        for set in 0..scenarios.len() {
+            self.add_disputes(scenarios, set, runner, &mut KeptRuns::default())?;
         }
         Ok(self)
+    }
+
+    /// Adds the sides of some rule sets, without any figures yet.
+    pub fn add_sides(&mut self, scenarios: &[&Scenario]) {
+        let without_figures = |side| SidePower { side, by_rule_set: Vec::new() };
+        self.sides = Side::all_of(scenarios).into_iter().map(without_figures).collect();
+    }
+
+    /// Adds what the sides can do under the next rule set, which has the index `set`. Stages only
+    /// the disputes that are not among its `kept` runs.
+    ///
+    /// # Errors
+    /// As [`Rights::with_disputes`].
+    pub fn add_disputes(
+        &mut self,
+        scenarios: &[&Scenario],
+        set: usize,
+        runner: &DisputeRunner,
+        kept: &mut KeptRuns,
+    ) -> Result<(), Halt> {
+        let sides: Vec<Side> = self.sides.iter().map(|power| power.side.clone()).collect();
+        let is_known_to_pass = self.voting_power.can_any_pass(set);
+        let figures = runner.measure(scenarios[set], &sides, is_known_to_pass, kept)?;
+        for (power, figures) in self.sides.iter_mut().zip(figures) {
+            power.by_rule_set.push(figures);
+        }
+        Ok(())
     }
 
     /// Returns the whole power balance.
@@ -202,9 +226,25 @@ impl Rights {
         scenarios: &[&Scenario],
         runner: &DisputeRunner,
     ) -> Result<Rights, Halt> {
-        let watch = |it: &&Scenario| watched_rows::WatchedRows::of(it, scenarios, runner);
-        self.watched = scenarios.iter().map(watch).collect::<Result<_, _>>()?;
+        for set in 0..scenarios.len() {
+            self.add_watched_rows(scenarios, set, runner, &mut KeptRuns::default())?;
+        }
         Ok(self)
+    }
+
+    /// Watches the next rule set, which has the index `set`, unless its `kept` runs have done that.
+    ///
+    /// # Errors
+    /// As [`Rights::with_disputes`].
+    pub fn add_watched_rows(
+        &mut self,
+        scenarios: &[&Scenario],
+        set: usize,
+        runner: &DisputeRunner,
+        kept: &mut KeptRuns,
+    ) -> Result<(), Halt> {
+        self.watched.push(kept.watch(scenarios[set], scenarios, runner)?);
+        Ok(())
     }
 
     /// Returns the sides of which a report shows what they can stop. Those who approve come first.

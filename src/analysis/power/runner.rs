@@ -1,18 +1,19 @@
 //! Stages the disputes of a report in several replicates, and takes the means and their margins.
 
-use super::accounts::{RowShare, total_stopped};
+use super::accounts::{Accounts, RowShare, total_stopped};
 use super::dispute::{
     Abort, Action, Dispute, Outcome, Replicate, Stager, Stopped, Withdrawn, because_invalid,
 };
 use super::staging::N_DAYS_TO_LEAVE;
 use super::working::mean_rows;
-use super::{ReplicateCount, Side, SideFigures};
+use super::{KeptRuns, ReplicateCount, Side, SideFigures};
 use folkmoot_base::format::count_of;
 use folkmoot_base::stats::{mean, sd, student_quantile};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::Pool;
 use folkmoot_runs::folder::summary::LEVEL;
 use folkmoot_runs::variants::Halt;
+use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
 /// Full turnout is reported if it adds this share of the spending.
@@ -29,11 +30,44 @@ pub struct DisputeRunner<'a> {
 }
 
 /// A dispute of a report, and how often it is staged.
-struct PlannedDispute {
+pub(super) struct PlannedDispute {
     /// The index of the side.
-    side: usize,
-    dispute: Dispute,
-    n_runs: u64,
+    pub side: usize,
+    pub dispute: Dispute,
+    pub n_runs: u64,
+}
+
+impl PlannedDispute {
+    /// Plans what the side at index `at` does; `None` if that cannot be staged.
+    pub(super) fn new(
+        scenario: &Scenario,
+        (at, side): (usize, &Side),
+        action: Action,
+        replicates: ReplicateCount,
+    ) -> Option<PlannedDispute> {
+        let dispute = Dispute::new(scenario, side.clone(), action)?;
+        let (dispute, n_runs) = match action {
+            Action::Refuse => {
+                (dispute.with_full_turnout(scenario), replicates.of_disputes(scenario))
+            }
+            Action::Leave => (dispute, replicates.of_disputes(scenario)),
+            Action::Withdraw => (dispute, replicates.of_withdrawals(scenario)),
+        };
+        Some(PlannedDispute { side: at, dispute, n_runs })
+    }
+
+    /// Returns the replicates that have yet to be staged.
+    pub(super) fn missing(&self, kept: &KeptRuns) -> Range<u64> {
+        kept.outcomes(&self.dispute).len() as u64..self.n_runs
+    }
+}
+
+/// What one job adds to the kept runs.
+struct StagedReplicate {
+    number: u64,
+    calm_rows: Vec<RowShare>,
+    /// The outcomes, each with the index of its dispute in the plan.
+    outcomes: Vec<(usize, Result<Outcome, Abort>)>,
 }
 
 impl DisputeRunner<'_> {
@@ -44,6 +78,7 @@ impl DisputeRunner<'_> {
         scenario: &Scenario,
         sides: &[Side],
         is_known_to_pass: bool,
+        kept: &mut KeptRuns,
     ) -> Result<Vec<SideFigures>, Halt> {
         let mut all = vec![SideFigures::default(); sides.len()];
         if sides.is_empty() || self.replicates.n == 0 {
@@ -64,9 +99,9 @@ impl DisputeRunner<'_> {
             all[side].set_stop_shares(&shares, &shares);
         }
 
-        let by_dispute = self.stage_all(scenario, &planned)?;
-        for (PlannedDispute { side, dispute, .. }, outcomes) in planned.iter().zip(by_dispute) {
-            all[*side].add(scenario, dispute, &outcomes);
+        self.stage_all(scenario, &planned, 0, kept)?;
+        for own in &planned {
+            all[own.side].add_kept(scenario, own, kept);
         }
 
         for (at, side) in sides.iter().enumerate() {
@@ -83,59 +118,77 @@ impl DisputeRunner<'_> {
         Ok(all)
     }
 
-    /// Returns the outcomes by dispute and then by run.
-    fn stage_all(
+    /// Stages what `kept` lacks of the planned disputes, and of the first `n_calm_runs` calm runs.
+    pub(super) fn stage_all(
         &self,
         scenario: &Scenario,
         planned: &[PlannedDispute],
-    ) -> Result<Vec<Vec<Result<Outcome, Abort>>>, Halt> {
-        let Some(n_jobs) = planned.iter().map(|it| it.n_runs).max() else { return Ok(Vec::new()) };
+        n_calm_runs: u64,
+        kept: &mut KeptRuns,
+    ) -> Result<(), Halt> {
+        let missing: Vec<Range<u64>> = planned.iter().map(|it| it.missing(kept)).collect();
+        let missing_calm = kept.calm_rows.len() as u64..n_calm_runs;
+        let mut numbers: Vec<u64> = missing.iter().cloned().flatten().chain(missing_calm).collect();
+        numbers.sort_unstable();
+        numbers.dedup();
+        if numbers.is_empty() {
+            return Ok(());
+        }
 
         let stager = Stager::new(scenario, self.stop);
         let stage_replicate = |job: u64| {
-            let replicate = Replicate::new(job, None);
+            let number = numbers[job as usize];
+            let replicate = Replicate::new(number, None);
+            let calm_rows = match stager.calm_run(&replicate) {
+                Err(Abort::Interruption) => return None,
+                calm => calm.map(Accounts::unopposed).unwrap_or_default(),
+            };
+
             let mut outcomes = Vec::new();
-            for (at, own) in planned.iter().enumerate().filter(|(_, it)| job < it.n_runs) {
-                match stager.stage(&own.dispute, &replicate) {
+            for at in (0..planned.len()).filter(|at| missing[*at].contains(&number)) {
+                match stager.stage(&planned[at].dispute, &replicate) {
                     Err(Abort::Interruption) => return None,
                     outcome => outcomes.push((at, outcome)),
                 }
             }
-            Some(outcomes)
+            Some(StagedReplicate { number, calm_rows, outcomes })
         };
 
+        let n_jobs = numbers.len() as u64;
         let pool = Pool::start(self.threads, n_jobs, scenario.demand.bytes(), self.stop)?;
-        let by_job = pool.answers(n_jobs, || stage_replicate).ok_or(Halt::Interruption)?;
-
-        let mut by_dispute: Vec<Vec<_>> = planned.iter().map(|_| Vec::new()).collect();
-        for (at, outcome) in by_job.into_iter().flatten() {
-            by_dispute[at].push(outcome);
+        for staged in pool.answers(n_jobs, || stage_replicate).ok_or(Halt::Interruption)? {
+            if staged.number == kept.calm_rows.len() as u64 {
+                kept.calm_rows.push(staged.calm_rows);
+            }
+            for (at, outcome) in staged.outcomes {
+                // Two sides can have the same people, and then share their outcomes.
+                if planned[at].missing(kept).start == staged.number {
+                    kept.push(&planned[at].dispute, outcome);
+                }
+            }
         }
-        Ok(by_dispute)
+        Ok(())
     }
 }
 
 /// Lists the disputes of some sides. The same people refuse only once.
 fn plan(scenario: &Scenario, sides: &[Side], replicates: ReplicateCount) -> Vec<PlannedDispute> {
-    let n_replicates = replicates.of_disputes(scenario);
-    let n_withdrawals = replicates.of_withdrawals(scenario);
-
     let mut planned = Vec::new();
     for (at, side) in sides.iter().enumerate() {
-        let of_action = |action| Dispute::new(scenario, side.clone(), action);
-        let mut add = |dispute: Option<Dispute>, n_runs| {
-            planned.extend(dispute.map(|dispute| PlannedDispute { side: at, dispute, n_runs }));
-        };
+        let of_action = |action| PlannedDispute::new(scenario, (at, side), action, replicates);
 
         if first_with_same_people(&sides[..at], side).is_none() {
-            add(of_action(Action::Refuse).map(|it| it.with_full_turnout(scenario)), n_replicates);
+            planned.extend(of_action(Action::Refuse));
         }
-        if side.shows_splitting() {
-            add(Dispute::against_splitting(scenario, side.clone()), n_replicates);
+        if side.shows_splitting()
+            && let Some(dispute) = Dispute::against_splitting(scenario, side.clone())
+        {
+            let n_runs = replicates.of_disputes(scenario);
+            planned.push(PlannedDispute { side: at, dispute, n_runs });
         }
         if side.leaves {
-            add(of_action(Action::Leave), n_replicates);
-            add(of_action(Action::Withdraw), n_withdrawals);
+            planned.extend(of_action(Action::Leave));
+            planned.extend(of_action(Action::Withdraw));
         }
     }
     planned
@@ -146,6 +199,11 @@ fn first_with_same_people(sides: &[Side], side: &Side) -> Option<usize> {
 }
 
 impl SideFigures {
+    /// Adds the figures of a dispute whose replicates have all been staged.
+    pub(super) fn add_kept(&mut self, scenario: &Scenario, own: &PlannedDispute, kept: &KeptRuns) {
+        self.add(scenario, &own.dispute, &kept.outcomes(&own.dispute)[..own.n_runs as usize]);
+    }
+
     /// Adds the figures of one dispute, from its outcome in each run.
     fn add(&mut self, scenario: &Scenario, dispute: &Dispute, outcomes: &[Result<Outcome, Abort>]) {
         self.note_gaps(dispute, outcomes);

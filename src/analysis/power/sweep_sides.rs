@@ -4,7 +4,7 @@ use super::dispute::Action;
 use super::metrics::DisputeMetric;
 use super::side_measures::MeasuredSide;
 use super::sides::group_name;
-use super::{DisputeMetrics, DisputeRunner, Side, SidePower, SideRole};
+use super::{DisputeMetrics, DisputeRunner, KeptRuns, Side, SidePower, SideRole};
 use folkmoot_base::format::{count_of, distinct, list, whole_percent};
 use folkmoot_engine::metrics::{SideAction, id};
 use folkmoot_engine::scenario::Scenario;
@@ -86,7 +86,8 @@ pub fn describe_other_cases(
     }
 
     // The sweep is complete without these runs.
-    let figures = runner.measure(scenario, &sides, false).unwrap_or_default();
+    let figures =
+        runner.measure(scenario, &sides, false, &mut KeptRuns::default()).unwrap_or_default();
     let mut sentences = Vec::new();
     let mut if_split = Vec::new();
     for (side, figures) in sides.into_iter().zip(figures) {

@@ -2,7 +2,7 @@
 //! the first call, the turnout of each body, each team's unpaid requests, and whether the
 //! scenario's attack takes those rows at all.
 
-use super::DisputeRunner;
+use super::{DisputeRunner, KeptRuns};
 
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::quorum::Quorum;
@@ -16,6 +16,7 @@ use folkmoot_runs::command_line::without_attack;
 use folkmoot_runs::variants::Halt;
 use folkmoot_runs::{Pool, Worker};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// The number of runs in which the attack is followed.
 const N_ATTACKED_RUNS: u64 = 5;
@@ -137,26 +138,48 @@ fn has_quorum_of_votes(stage: &Stage) -> bool {
     matches!(&stage.mechanism, Mechanism::Vote(vote) if vote.quorum != Quorum::None)
 }
 
-impl WatchedRows {
-    /// Watches one of some rule sets, as far as a report on them needs that.
-    pub(super) fn of(
+/// What a report needs of the watched runs of a rule set.
+#[derive(PartialEq)]
+pub(super) struct Watch {
+    scope: Arc<ReportScope>,
+    /// Whether quorums, turnout or the teams' unpaid requests are reported.
+    counts_misses: bool,
+    n_runs: u64,
+}
+
+impl KeptRuns {
+    /// Watches one of some rule sets, as far as a report on them needs that and it is not kept.
+    pub(super) fn watch(
+        &mut self,
         scenario: &Scenario,
         sets: &[&Scenario],
         runner: &DisputeRunner,
     ) -> Result<WatchedRows, Halt> {
+        let Some(scope) = scenario.scope.clone() else { return Ok(WatchedRows::default()) };
+        let mut steps = steps_in_scope(scenario).into_iter();
+        let counts_misses = steps.any(|(stage, body)| has_quorum(scenario, stage, body))
+            || !bodies_with_changed_period(sets).is_empty()
+            || do_teams_means_differ(sets);
+
+        let wanted = Watch { scope, counts_misses, n_runs: runner.replicates.n };
+        if let Some((_, watched)) = self.watched.iter().find(|(known, _)| *known == wanted) {
+            return Ok(watched.clone());
+        }
+        let watched = WatchedRows::of(scenario, &wanted, runner)?;
+        self.watched.push((wanted, watched.clone()));
+        Ok(watched)
+    }
+}
+
+impl WatchedRows {
+    fn of(scenario: &Scenario, wanted: &Watch, runner: &DisputeRunner) -> Result<Self, Halt> {
         let mut watched = WatchedRows::default();
-        let Some(scope) = scenario.scope.as_deref() else { return Ok(watched) };
+        let scope = &*wanted.scope;
         let has_attack = scenario.organisation.adversary.is_some();
 
-        let mut steps = steps_in_scope(scenario).into_iter();
-        if steps.any(|(stage, body)| has_quorum(scenario, stage, body))
-            || !bodies_with_changed_period(sets).is_empty()
-            || do_teams_means_differ(sets)
-        {
+        if wanted.counts_misses {
             let honest = has_attack.then(|| without_attack(scenario)).transpose()?;
-            for run in
-                watch(honest.as_ref().unwrap_or(scenario), scope, runner.replicates.n, runner)?
-            {
+            for run in watch(honest.as_ref().unwrap_or(scenario), scope, wanted.n_runs, runner)? {
                 for (forum, calls) in run.calls {
                     let sum = watched.calls.entry(forum).or_default();
                     sum.meetings.add(calls.meetings);

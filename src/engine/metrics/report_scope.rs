@@ -79,7 +79,8 @@ pub enum PartMeasure {
 /// A metric over the requests or seats in the scope of a report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScopeMetric {
-    /// The mean wait of a request, in days.
+    /// The mean wait of a request in days, weighted by amount if the scope pays. Over all rows it
+    /// equals `request_wait_days`.
     Wait,
     /// The share of the decided requests that were not approved.
     Refused,
@@ -141,12 +142,6 @@ impl ReportScope {
         let pays = self.pays();
         let rows = self.rows.iter().enumerate();
         rows.filter(|(_, row)| row.is_included && row.pays == pays).collect()
-    }
-
-    /// Returns whether the scope's wait weighs requests by their money, as voting power does. That
-    /// is so if several counted rows pay.
-    pub fn weighs_by_money(&self) -> bool {
-        self.pays() && self.counted_rows().len() > 1
     }
 
     /// Returns the scope's detailed metrics: every `RowSum` of each row, then every `PartMeasure`
@@ -232,7 +227,7 @@ impl ScopeMetric {
                 let rows = scope.counted_rows();
                 let includes =
                     |it: &History| rows.iter().any(|(_, row)| row.has(record.scenario, it));
-                mean_wait(record, &includes, scope.weighs_by_money())
+                mean_wait(record, &includes, scope.pays())
             }
             ScopeMetric::Refused => {
                 let decided = record.counted().filter(|it| it.outcome.is_some());

@@ -160,13 +160,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         tries_thefts: args.readers.is_some() && !args.quick && !args.sets.is_honest(),
         command: reproducing_command(args, priority, variants[0].scenario.seed),
     };
-    let is_attacked = variants.iter().any(|it| it.scenario.organisation.adversary.is_some());
     let compute = |request: &BriefRequest| {
-        let bar = ComparisonBar::new(trials, 1 + u64::from(is_attacked), !args.quick);
+        let bar = ComparisonBar::new(trials, !args.quick);
         let analysis = AnalysisOptions {
             priorities: priority,
             checks_ranges: !args.quick,
-            on_honest_runs: &|authority| bar.show_first_figures(1, authority),
+            on_progress: &|progress| bar.show(progress),
         };
         BriefReport::compute(request, analysis, &options, &STOP, &mut |n| bar.advance_among(n))
     };

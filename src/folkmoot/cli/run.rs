@@ -127,8 +127,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let report = RunReport::new(&scenario, &finished);
 
     let counter = habits_text::counter(args.running.threads);
-    let mut habits =
-        Habits::with_watched_runs(&[&scenario], &finished.watched, replicates, counter)?;
+    let mut habits = Habits::with_watched_runs(
+        &[&scenario],
+        &mut finished.watched.clone(),
+        replicates,
+        counter,
+    )?;
     habits.align_with(&scenario, report.authority);
     let facts_of = |file: &str| {
         let fit = Line::new("fit").words([file]).option("--out", ["matched.toml"]).0;

@@ -68,26 +68,6 @@ pub const EVERY_CRITERION: [Criterion; 22] = [
 ];
 
 impl Criterion {
-    /// The criteria that [`Means`] holds: the first nine of [`Criterion::COMPARED`].
-    pub const ALL: [Criterion; 9] = [
-        Criterion::Taken,
-        Criterion::Paid,
-        Criterion::Harmful,
-        Criterion::Stopped,
-        Criterion::Open,
-        Criterion::Unpaid,
-        Criterion::Wait,
-        Criterion::Long,
-        Criterion::Failed,
-    ];
-
-    /// The criteria that [`Values`] holds: the first fifteen of [`Criterion::EVERY`].
-    #[rustfmt::skip]
-    pub const COMPARED: [Criterion; 15] = [
-        Criterion::Taken, Criterion::Paid, Criterion::Harmful, Criterion::Stopped, Criterion::Open, Criterion::Unpaid, Criterion::Wait, Criterion::Long, Criterion::Failed,
-        Criterion::Power, Criterion::Blockers, Criterion::Autonomy, Criterion::Dependence, Criterion::Value, Criterion::Left,
-    ];
-
     /// Every criterion, in the order of the variants. A slice, because it can grow.
     pub const EVERY: &'static [Criterion] = &EVERY_CRITERION;
 
@@ -177,21 +157,5 @@ impl serde::Serialize for Criterion {
     }
 }
 
-/// The mean of each criterion, in the order of [`Criterion::ALL`]; `None` where there is none.
-pub type Means = [Option<f64>; Criterion::ALL.len()];
-
-/// The value of each criterion, in the order of [`Criterion::COMPARED`]; `None` where there is
-/// none.
-pub type Values = [Option<f64>; Criterion::COMPARED.len()];
-
 /// The value of each criterion, in the order of [`Criterion::EVERY`]; `None` where there is none.
 pub type EveryValue = [Option<f64>; EVERY_CRITERION.len()];
-
-/// The metrics of what a control costs.
-pub const COSTS: [&str; 5] = [
-    id::EXITS,
-    id::DISMISSED_INNOCENT,
-    id::SUSPENDED_DAYS_INNOCENT,
-    id::CONTROL_COST,
-    id::DELIVERY_DELAY_MEDIAN_DAYS,
-];

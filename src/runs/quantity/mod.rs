@@ -189,7 +189,7 @@ impl Quantity {
     fn of_scope(metric: ScopeMetric, scenario: &Scenario) -> Quantity {
         let is_whole = scenario.scope.as_ref().is_none_or(|scope| scope.is_whole());
         let wait = if is_whole { "wait for a decision" } else { "wait for these requests" };
-        let is_by_money = scenario.scope.as_ref().is_some_and(|scope| scope.weighs_by_money());
+        let is_by_money = scenario.scope.as_ref().is_some_and(|scope| scope.pays());
         let wait = if is_by_money { "wait (weighted by amount)" } else { wait };
 
         let (article, label, scale, theme) = match metric {

@@ -41,11 +41,7 @@ impl Selection {
         rows.retain(|row| {
             counted.iter().any(|(_, it)| it.kind == row.kind && it.band.contains(row.band.cost()))
         });
-        Selection {
-            rows,
-            is_by_money: scope.weighs_by_money(),
-            name: Selection::name_scope(scenarios[0]),
-        }
+        Selection { rows, is_by_money: scope.pays(), name: Selection::name_scope(scenarios[0]) }
     }
 
     /// Names the rows in the scope of a rule set; `None` if they are all that reports count.

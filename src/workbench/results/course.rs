@@ -1,6 +1,5 @@
-//! Runs trials, and records each run's money and missed quorums for the meeting view.
+//! Makes runs, and records each run's money and missed quorums for the meeting view.
 
-use folkmoot_analysis::report::brief::analysis::Trials;
 use folkmoot_analysis::stress::Halt;
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_engine::event::Event;
@@ -16,7 +15,7 @@ pub(crate) const N_CHARTED_RUNS: usize = 200;
 /// The approximate number of ticks at which the money left is recorded in a long run.
 pub(crate) const N_DATES: u32 = 104;
 
-/// The money and the counts of one run that the meeting view needs, beyond the trial's metrics.
+/// The money and the counts of one run that the meeting view needs, beyond its metrics.
 #[derive(Default)]
 pub(crate) struct Course {
     /// The metric `money_spent`, less the spending on dishonest requests, in major units; `None` if
@@ -85,49 +84,41 @@ impl Course {
     }
 }
 
-/// Runs a range of replicates, and returns their metrics and each run's `Course` (its money and
-/// counts).
-pub(crate) fn run_trials(
+/// Runs a range of replicates, and returns each run with these metrics and its `Course` (its money
+/// and counts).
+pub(crate) fn run_courses(
     scenario: &Scenario,
+    metrics: &[String],
     replicates: Range<u64>,
     threads: usize,
     stop: &AtomicBool,
-) -> Result<(Trials, Vec<Course>), Halt> {
+) -> Result<Vec<(Run, Course)>, Halt> {
     let n_runs = replicates.end - replicates.start;
     let ticks = &charted_ticks(scenario);
-    let pool = Pool::start(threads, n_runs, scenario.demand.bytes(), stop)?;
-    let mut courses = Vec::new();
-    let trials = Trials::of_runs(scenario, &mut |metrics| {
-        let ids = [
-            metrics,
-            &[id::MONEY_UNCOMMITTED, id::MONEY_COMMITTED, id::MONEY_WITHDRAWN, id::MONEY_SPENT]
-                .map(str::to_owned),
-        ]
-        .concat();
-        let answers: Option<Vec<(Run, Course)>> = pool.answers(n_runs, || {
-            let mut worker = Worker::new(scenario, stop).without_series().with_metrics(&ids);
-            move |job| {
-                let replicate = replicates.start + job;
-                let mut course = Course::default();
-                let ticks = if replicate < N_CHARTED_RUNS as u64 { &ticks[..] } else { &[] };
-                let watch =
-                    &mut |world: &World, _: &[Event]| course.observe(scenario, ticks, world);
-                let mut run = worker.run_watched(replicate, watch)?;
-                if let Some(record) = worker.record() {
-                    course.read(scenario, record);
-                }
+    let of_course =
+        [id::MONEY_UNCOMMITTED, id::MONEY_COMMITTED, id::MONEY_WITHDRAWN, id::MONEY_SPENT];
+    let ids = [metrics, &of_course.map(str::to_owned)].concat();
 
-                let spent = run.metrics.pop().flatten();
-                course.spent = spent.map(|all| (all - course.spent_on_cover.major()).max(0.0));
-                course.withdrawn = run.metrics.pop().flatten();
-                course.promised = run.metrics.pop().flatten();
-                course.left = run.metrics.pop().flatten();
-                Some((run, course))
+    let new_worker = || {
+        let mut worker = Worker::for_metrics(scenario, &ids, stop);
+        move |job| {
+            let replicate = replicates.start + job;
+            let mut course = Course::default();
+            let ticks = if replicate < N_CHARTED_RUNS as u64 { &ticks[..] } else { &[] };
+            let watch = &mut |world: &World, _: &[Event]| course.observe(scenario, ticks, world);
+            let mut run = worker.run_watched(replicate, watch)?;
+            if let Some(record) = worker.record() {
+                course.read(scenario, record);
             }
-        });
-        let runs;
-        (runs, courses) = answers.ok_or(Halt::Interruption)?.into_iter().unzip();
-        Ok(runs)
-    })?;
-    Ok((trials, courses))
+
+            let spent = run.metrics.pop().flatten();
+            course.spent = spent.map(|all| (all - course.spent_on_cover.major()).max(0.0));
+            course.withdrawn = run.metrics.pop().flatten();
+            course.promised = run.metrics.pop().flatten();
+            course.left = run.metrics.pop().flatten();
+            Some((run, course))
+        }
+    };
+    let pool = Pool::start(threads, n_runs, scenario.demand.bytes(), stop)?;
+    pool.answers(n_runs, new_worker).ok_or(Halt::Interruption)
 }

@@ -113,8 +113,7 @@ impl FormMaker<'_> {
             return Ok(SimulatedForm { form, ..SimulatedForm::default() });
         }
 
-        let worlds = sets.try_into().ok().and_then(|pair| self.cache.worlds(pair));
-        let trials = self.cache.trials(sets, self.n_runs, self.stop)?;
-        Ok(trials.fill_in(form, sets, worlds.as_deref(), &rights))
+        let comparison = self.cache.comparison(sets, self.n_runs, self.stop)?;
+        Ok(SimulatedForm::new(form, sets, &comparison, &rights))
     }
 }

@@ -23,6 +23,11 @@ pub(super) fn key_of(scenarios: &[&Scenario]) -> String {
     scenarios.iter().map(|it| sha256(format!("{}{:?}", it.resolved, it.scope).as_bytes())).collect()
 }
 
+/// Returns the key of what depends on one rule set alone, whatever it is compared with.
+pub(super) fn key_of_rules(scenario: &Scenario) -> String {
+    sha256(scenario.resolved.as_bytes())
+}
+
 impl<T: Default> Memo<T> {
     /// Creates a cache that evicts its least recently used results once their sizes add up to more
     /// than `capacity`. The entry being asked for is not counted, and one other always stays.
@@ -50,7 +55,7 @@ impl<T: Default> Memo<T> {
 
     /// Reads a cached result without waiting; `None` if the key is absent, or another thread is
     /// working on its result.
-    pub(super) fn peek<R>(&self, key: &str, read: fn(&T) -> R) -> Option<R> {
+    pub(super) fn peek<R>(&self, key: &str, read: impl FnOnce(&T) -> R) -> Option<R> {
         let slots = self.slots.lock().unwrap_or_else(PoisonError::into_inner);
         let (_, slot) = slots.iter().find(|(own, _)| own == key)?;
         slot.try_lock().ok().map(|result| read(&result))

@@ -7,8 +7,8 @@
 //! published as JSON under a topic, with the task's revision. Nothing is published once a newer
 //! task has set the stop flag.
 //!
-//! - `cache` makes and keeps the runs, in the thread-safe stores of `memo`. `course` records the
-//!   money during each run.
+//! - `cache` makes and keeps the runs, in the thread-safe stores of `memo`. `rule_set_runs` has
+//!   the ordinary runs of one rule set, and `course` records the money during each.
 //! - `forms` fills in the comparison form, and `meeting` builds the meeting view and the slides.
 //! - `flow` (route diagram) and `story` (one request) fill the Details view. `table` exports the
 //!   trials as CSV.
@@ -22,12 +22,12 @@ mod flow;
 mod forms;
 mod meeting;
 mod memo;
+mod rule_set_runs;
 mod story;
 mod table;
 
 pub(crate) use forms::DRAFT;
 pub use meeting::lever::LeverTable;
-pub(crate) use meeting::lever::N_FIRST_RUNS;
 pub(crate) use meeting::slides;
 pub use meeting::{RequestPicture, Summary};
 pub(crate) use story::story;
@@ -40,7 +40,7 @@ use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::error::Error;
 use forms::FormMaker;
 use meeting::lever::LeverPlan;
-use meeting::{Comparison, Look, Rates};
+use meeting::{ComparedPair, Look, Rates};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -65,6 +65,9 @@ const LOOKS: [usize; 4] = [25, 50, 100, TRIALS_BEFORE_CHECK];
 
 /// The most trials of a saved page, and the trials of the table for download.
 pub const MAX_TRIALS: usize = 1_000;
+
+/// The usual number of runs behind the first figures of a lever table.
+pub(crate) const N_FIRST_RUNS: usize = 20;
 
 /// The most runs that one step adds to each row of the lever table.
 const LEVER_BATCH: usize = 60;
@@ -129,7 +132,12 @@ impl Runner {
 
     /// Returns the number of runs behind the first figures of a lever table.
     pub(crate) fn n_first_runs(&self) -> usize {
-        self.cache.levers.n_first_runs()
+        self.cache.n_first_runs()
+    }
+
+    /// Returns a count that grows with every run of a rule set, apart from those behind verdicts.
+    pub fn n_runs_made(&self, scenario: &Scenario) -> usize {
+        self.cache.n_made(scenario)
     }
 
     pub(crate) fn threads(&self) -> usize {
@@ -202,7 +210,7 @@ impl Runner {
         publish("meeting", json!(look.summary()));
 
         let logs = self.cache.logs(scenarios, stop)?;
-        let found = Comparison { logs: Some(logs.clone()), ..look.proposal };
+        let found = ComparedPair { logs: Some(logs.clone()), ..look.proposal };
         publish("requests", json!(RequestPicture::of_proposal(&found)));
         if matches!(step, Step::First) {
             publish("flow", flow::flow(scenarios[1], &logs[1]));
@@ -227,12 +235,13 @@ impl Runner {
         stop: &AtomicBool,
         publish: Publish,
     ) -> Result<(), Halt> {
-        let runs = &self.cache.levers;
+        let cache = &self.cache;
         let mut table = None;
         if let Some(plan) = LeverPlan::of(task) {
-            let n_known =
-                [TRIALS_BEFORE_CHECK, N_FIRST_RUNS].into_iter().find(|n| plan.is_known(runs, *n));
-            table = Some(plan.fill_in(runs, n_known.unwrap_or(0), stop)?);
+            let n_known = [TRIALS_BEFORE_CHECK, N_FIRST_RUNS]
+                .into_iter()
+                .find(|n| plan.is_known(cache, *n, stop));
+            table = Some(plan.fill_in(cache, n_known.unwrap_or(0), stop)?);
         }
         publish("lever", json!({ "table": table }));
         Ok(())
@@ -248,12 +257,15 @@ impl Runner {
         stop: &AtomicBool,
         publish: Publish,
     ) -> Result<Step, Halt> {
-        let runs = &self.cache.levers;
+        let cache = &self.cache;
         let mut is_complete = true;
         if let Some(plan) = LeverPlan::of(task) {
-            let n_runs =
-                if plan.is_known(runs, TRIALS_BEFORE_CHECK) { TRIALS_BEFORE_CHECK } else { n_runs };
-            let table = plan.fill_in(runs, n_runs, stop)?;
+            let n_runs = if plan.is_known(cache, TRIALS_BEFORE_CHECK, stop) {
+                TRIALS_BEFORE_CHECK
+            } else {
+                n_runs
+            };
+            let table = plan.fill_in(cache, n_runs, stop)?;
             is_complete = n_runs == TRIALS_BEFORE_CHECK;
             if is_complete || n_runs == N_FIRST_RUNS {
                 publish("lever", json!({ "table": table }));
@@ -277,7 +289,7 @@ impl Runner {
         n_runs: usize,
         stop: &AtomicBool,
     ) -> Result<Option<LeverTable>, Halt> {
-        LeverPlan::of(task).map(|plan| plan.fill_in(&self.cache.levers, n_runs, stop)).transpose()
+        LeverPlan::of(task).map(|plan| plan.fill_in(&self.cache, n_runs, stop)).transpose()
     }
 
     /// Returns the summary and the picture of requests for the meeting view, from `n` runs.
@@ -311,13 +323,10 @@ impl Runner {
         scenarios: [&'s Scenario; 2],
         n: usize,
         stop: &AtomicBool,
-    ) -> Result<Comparison<'s>, Halt> {
-        let (mut trials, courses) = self.cache.side_by_side(scenarios, n, stop)?;
-        let worlds = self.cache.worlds(scenarios);
-        if let Some(worlds) = &worlds {
-            trials.judge(worlds);
-        }
-        Ok(Comparison::new(scenarios, trials, courses, worlds.as_deref()))
+    ) -> Result<ComparedPair<'s>, Halt> {
+        let courses = |side: usize| self.cache.courses(scenarios[side], n, stop);
+        let comparison = self.cache.comparison(&scenarios, n, stop)?;
+        Ok(ComparedPair::new(scenarios, comparison, [courses(0)?, courses(1)?]))
     }
 
     fn look<'t>(&self, task: &'t Staged, n: usize, stop: &AtomicBool) -> Result<Look<'t>, Halt> {
@@ -351,10 +360,10 @@ impl Runner {
         depth: Depth,
         stop: &AtomicBool,
     ) -> Result<Look<'t>, Halt> {
-        let compare = |pair| -> Result<Comparison, Halt> {
+        let compare = |pair| -> Result<ComparedPair, Halt> {
             let logs =
                 if depth >= Depth::Requests { Some(self.cache.logs(pair, stop)?) } else { None };
-            Ok(Comparison { logs, ..self.compare(pair, n, stop)? })
+            Ok(ComparedPair { logs, ..self.compare(pair, n, stop)? })
         };
 
         let forms = self.forms(n, depth, stop);

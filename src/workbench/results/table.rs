@@ -1,11 +1,11 @@
 //! The trials behind the results, as a table for download.
 
 use super::MAX_TRIALS;
-use super::course::run_trials;
 use crate::rejection::Rejection;
 use crate::session::Pair;
-use folkmoot_analysis::report::brief::analysis::Criterion;
+use folkmoot_analysis::report::brief::analysis::{Criterion, Measures};
 use folkmoot_runs::folder::csv_table;
+use folkmoot_runs::variants::Evaluator;
 use std::sync::atomic::AtomicBool;
 
 /// Runs `MAX_TRIALS` trials of the baseline and the draft, and returns a CSV file with a row per
@@ -23,13 +23,17 @@ pub(crate) fn trials_csv(
             .collect::<Vec<_>>(),
     ];
     for (name, scenario) in ["baseline", "draft"].into_iter().zip(pair.scenarios()) {
-        let (trials, _) = run_trials(scenario, 0..MAX_TRIALS as u64, threads, stop)?;
-        rows.extend((0..trials.n()).map(|at| {
-            let values = Criterion::EVERY.iter().map(|row| {
-                trials.value(0, at, *row).map_or_else(String::new, |value| value.to_string())
-            });
-            [name.to_owned(), at.to_string()].into_iter().chain(values).collect()
-        }));
+        let measures = Measures::of(&[scenario]);
+        let evaluator = Evaluator { metrics: &measures.metrics, threads, stop };
+        let sample = evaluator.run(vec![scenario], 0..MAX_TRIALS as u64, || ())?.remove(0);
+
+        rows.extend(measures.values(&sample, &sample).into_iter().enumerate().map(
+            |(at, values)| {
+                let values =
+                    values.map(|value| value.map_or_else(String::new, |it| it.to_string()));
+                [name.to_owned(), at.to_string()].into_iter().chain(values).collect()
+            },
+        ));
     }
     Ok(csv_table(rows))
 }

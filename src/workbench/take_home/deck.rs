@@ -192,10 +192,12 @@ impl Presenter {
             Topic::Lever => {
                 // A page takes the later waits from the meeting view, so a quick slide needs none.
                 let n_runs = if has_verdicts { n } else { n.min(runner.n_first_runs()) };
+                // The table reads the runs of the look for two of its rows.
+                let look = runner.comparisons(&task, n, Depth::Requests, stop)?;
                 let table = runner.lever(&task, n_runs, stop)?;
                 let table =
                     table.ok_or_else(|| Rejection::invalid("These rules have no lever."))?;
-                runner.comparisons(&task, n, Depth::Requests, stop)?.slide_of_lever(table)
+                look.slide_of_lever(table)
             }
             Topic::Proposal(proposal, number) => {
                 let look = runner.comparisons(&task, n, Depth::Disputes, stop)?;

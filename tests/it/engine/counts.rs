@@ -2,11 +2,10 @@
 //! waits and delivered value.
 
 use crate::support::{Place, parse, stdout};
-use folkmoot_analysis::report::brief::analysis::{Criterion, Trials};
+use folkmoot_analysis::report::brief::analysis::Criterion;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::event::{Event, Outcome};
 use folkmoot_engine::metrics::{Columns, Recorder};
-use std::sync::atomic::AtomicBool;
 
 /// A board that decides on one stream of requests; `more` adds to its last table and may add
 /// others.
@@ -193,11 +192,8 @@ fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
     );
     let sets = [board(rule, other), board("timelock = { delay = \"9 days\" }", other)]
         .map(|text| parse(&text));
-    let trials = Trials::run(&sets, 0..4, 1, &AtomicBool::new(false)).expect("there is memory");
-    assert_eq!(
-        (trials.kind_of_wait(), [0, 1].map(|set| trials.typical(set, Criterion::Wait))),
-        (Some("grants"), [Some(11.0), Some(9.0)])
-    );
+    let criteria = crate::support::criteria::criteria_of(&sets, 4);
+    assert_eq!([0, 1].map(|set| criteria.typical(set, Criterion::Wait)), [Some(11.0), Some(9.0)]);
 }
 
 #[test]

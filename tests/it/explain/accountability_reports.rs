@@ -2,13 +2,12 @@
 
 use crate::support::edited;
 use folkmoot_analysis::compare::comparison::{Changes, Fates};
-use folkmoot_analysis::report::brief::analysis::{Criterion, Trials};
+use folkmoot_analysis::report::brief::analysis::Criterion;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::constitution;
 use folkmoot_explain::names::Names;
 use folkmoot_explain::story::{Focus, Narrator};
-use std::sync::atomic::AtomicBool;
 
 /// A clerk who pays herself, is found out at the first check, and is dismissed by the board.
 const SCENARIO: &str = r#"
@@ -171,7 +170,6 @@ fn motions_are_not_paired_across_rule_sets() {
 
 #[test]
 fn the_brief_counts_the_loss_after_recovery_and_with_the_cost_of_audits() {
-    let trials =
-        Trials::run(&[scenario(&[])], 0..1, 1, &AtomicBool::new(false)).expect("there is room");
-    assert_eq!(trials.typical(0, Criterion::Taken), Some(10_000.0 - 5_000.0 + 500.0));
+    let criteria = crate::support::criteria::criteria_of(&[scenario(&[]), scenario(&[])], 1);
+    assert_eq!(criteria.typical(0, Criterion::Taken), Some(10_000.0 - 5_000.0 + 500.0));
 }

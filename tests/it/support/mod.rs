@@ -1,6 +1,7 @@
 //! What tests share. Only this module starts the program.
 
 pub mod board;
+pub mod criteria;
 pub mod form;
 mod place;
 mod program;

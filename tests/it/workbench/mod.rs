@@ -8,6 +8,7 @@ mod levers;
 mod map;
 mod nothing_lost;
 #[cfg(all(unix, feature = "serve"))]
+mod one_figure;
 mod operations;
 mod partnerships;
 mod requests;

@@ -24,11 +24,11 @@ pub use contrasts::{contrasts, differences};
 pub use contrasts::{differences_table, read_differences};
 pub(crate) use credit::evidence_metrics;
 pub use folkmoot_runs::fates::{Fates, ProposalOutcome, StageResult};
-pub use robustness::RangeCheck;
+pub use robustness::{RangeCheck, run_worlds};
 
 use super::NoCredit;
 use super::power_balance::balance_of;
-use super::robustness::{Coverage, FirstQuestion, Robustness};
+use super::robustness::{Coverage, FirstQuestion, Robustness, Worlds};
 use crate::power::Rights;
 use crate::power::authority_text::Authority;
 use folkmoot_base::stats::{self, Paired, Summary};
@@ -39,6 +39,7 @@ use folkmoot_runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
 use folkmoot_runs::{Pool, Run, Status, Worker, in_order};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 /// The input of [`compare`]: rule sets, metrics and the number of replicates.
@@ -60,8 +61,7 @@ impl CompareRequest<'_> {
         let balances =
             self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
         let further: BTreeSet<String> = balances
-            .chain(credit::evidence_metrics())
-            .chain(Authority::metric_ids(&self.scenarios[0]))
+            .chain(supporting_metrics(&self.scenarios[0]))
             .filter(|id| !self.metrics.contains(id))
             .collect();
         self.metrics.iter().cloned().chain(further).collect()
@@ -70,6 +70,12 @@ impl CompareRequest<'_> {
     fn compares_power(&self) -> bool {
         self.metrics.iter().any(|id| is_formal_power(id))
     }
+}
+
+/// Returns the ids of the metrics that every comparison measures besides those that it compares:
+/// what decides credit, and the figures of the table of who decides what.
+pub fn supporting_metrics(scenario: &Scenario) -> Vec<String> {
+    evidence_metrics().chain(Authority::metric_ids(scenario)).collect()
 }
 
 /// How often each rule set is best in one metric, over the runs in which all rule sets have a
@@ -130,22 +136,21 @@ pub struct Comparison {
     pub coverage: Option<Coverage>,
     /// What each side can do; [`compare`] leaves it empty.
     pub rights: Rights,
+    /// The runs of each rule set.
+    pub(crate) samples: Vec<Sample>,
+    /// The runs behind the verdicts; `None` if other assumptions were not tried.
+    pub(crate) worlds: Option<Arc<Worlds>>,
 }
 
 impl Comparison {
     /// Compares one sample of each rule set in the metrics `ids`. The samples must also have the
-    /// metrics that decide what earns credit. The outcomes of proposals and the balances of power
-    /// stay empty.
-    pub(crate) fn of_samples(
-        scenarios: &[&Scenario],
-        ids: &[String],
-        samples: &[Sample],
-    ) -> Comparison {
+    /// [`supporting_metrics`]. The outcomes of proposals and the balances of power stay empty.
+    pub fn of_samples(scenarios: &[&Scenario], ids: &[String], samples: Vec<Sample>) -> Comparison {
         let columns = Columns::of(scenarios[0]).with_scope(scenarios[0], &[]);
         let column = |id: &String| columns.all().find(|column| column.id == *id).cloned();
         let metrics: Vec<Column> = ids.iter().filter_map(column).collect();
         let mut pairs: Vec<Pair> =
-            all_pairs(samples.len()).map(|of| contrast_pair(of, &metrics, samples)).collect();
+            all_pairs(samples.len()).map(|of| contrast_pair(of, &metrics, &samples)).collect();
 
         let family: Vec<Option<Paired>> =
             pairs.iter().flat_map(|pair| &pair.contrasts).map(|contrast| contrast.paired).collect();
@@ -153,18 +158,25 @@ impl Comparison {
         for (contrast, p_holm) in contrasts.zip(holm_adjusted(&family)) {
             contrast.p_holm = p_holm;
         }
-        credit::withhold_credit(&mut pairs, &metrics, scenarios, samples);
+        credit::withhold_credit(&mut pairs, &metrics, scenarios, &samples);
 
-        let measured = scenarios.iter().zip(samples);
+        let measured = scenarios.iter().zip(&samples);
         Comparison {
-            standings: metrics.into_iter().map(|it| score_rule_sets(it, samples)).collect(),
+            standings: metrics.into_iter().map(|it| score_rule_sets(it, &samples)).collect(),
             pairs,
             failed: samples.iter().map(Sample::n_failed).collect(),
             balances: Vec::new(),
             summaries: measured.map(|(scenario, sample)| summarise(scenario, sample)).collect(),
             coverage: None,
             rights: Rights::default(),
+            samples,
+            worlds: None,
         }
+    }
+
+    /// Returns the number of runs of each rule set.
+    pub fn n_runs(&self) -> usize {
+        self.samples.first().map_or(0, |sample| sample.runs.len())
     }
 
     /// Returns what the disputes leave out and why, as warnings.
@@ -178,12 +190,23 @@ impl Comparison {
     }
 
     /// Returns the mean of a metric under a rule set; `None` if no run has a value.
-    pub(crate) fn mean(&self, set: usize, id: &str) -> Option<f64> {
+    pub fn mean(&self, set: usize, id: &str) -> Option<f64> {
         Some(self.summaries.get(set)?.get(id)?.mean)
     }
 
+    /// Returns the mean of a metric under the first rule set, if that of every other can be shown
+    /// as a percentage of it.
+    pub(crate) fn index_base(&self, id: &str) -> Option<f64> {
+        let metric = self.standings.iter().position(|it| it.metric.id == id)?;
+        let with_first = self.pairs.iter().filter(|pair| pair.of[0] == 0);
+        let mut differences = with_first.filter_map(|pair| pair.contrasts[metric].paired);
+
+        let base = self.mean(0, id)?;
+        (base > 0.0 && differences.all(|it| it.percentage_base().is_some())).then_some(base)
+    }
+
     /// Returns the larger mean of the money paid in under two rule sets, if it was measured.
-    pub(super) fn paid_in(&self, pair: [usize; 2]) -> Option<f64> {
+    pub(crate) fn paid_in(&self, pair: [usize; 2]) -> Option<f64> {
         pair.into_iter().filter_map(|set| self.mean(set, id::MONEY_PAID_IN)).reduce(f64::max)
     }
 
@@ -217,6 +240,8 @@ impl Comparison {
             summaries: Vec::new(),
             coverage: None,
             rights: Rights::default(),
+            samples: Vec::new(),
+            worlds: None,
         }
     }
 }
@@ -305,12 +330,12 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
     }
 
     let scenarios: Vec<&Scenario> = contest.scenarios.iter().collect();
-    let mut comparison = Comparison::of_samples(&scenarios, contest.metrics, &samples);
+    let mut comparison = Comparison::of_samples(&scenarios, contest.metrics, samples);
     for (pair, changes) in comparison.pairs.iter_mut().zip(changes) {
         pair.changes = changes;
     }
     if contest.compares_power() {
-        let measured = scenarios.iter().zip(&samples);
+        let measured = scenarios.iter().zip(&comparison.samples);
         comparison.balances = measured.map(|(scenario, it)| balance_of(scenario, it)).collect();
     }
     Ok(comparison)

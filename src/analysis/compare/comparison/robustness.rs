@@ -8,6 +8,7 @@ use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::variants::{Evaluator, Halt};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 /// The number of runs that measure the money paid in, which hardly varies.
@@ -37,23 +38,13 @@ impl RangeCheck<'_> {
         stop: &AtomicBool,
         seen: &mut dyn FnMut(usize),
     ) -> Result<(), Halt> {
-        let CompareRequest { scenarios, threads, .. } = *request;
-
-        let measure = |batch: &Batch| {
-            let metrics = batch.metrics.unwrap_or(request.metrics);
-            let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario).collect();
-            Evaluator { metrics, threads: batch.threads, stop }.run(
-                scenarios,
-                batch.replicates.clone(),
-                || (),
-            )
-        };
-        let checker = Checker { scenarios, measure: &measure, threads, stop };
-
+        let scenarios: Vec<&Scenario> = request.scenarios.iter().collect();
         let is_money_measured = comparison.paid_in([0, 1]).is_some();
         let paid_in = if is_money_measured { 0.0 } else { money_paid_in(request, stop)? };
-        let worlds = checker.run_worlds(self.size, &mut || seen(self.size.n_worlds + 1))?;
-        let differences = comparison.judge(&Vec::from_iter(scenarios), &worlds, self.test, paid_in);
+
+        let worlds = run_worlds(request, self.size, stop, &mut || seen(self.size.n_worlds + 1))?;
+        let worlds = Arc::new(worlds);
+        let differences = comparison.judge(&scenarios, &worlds, self.test, paid_in);
 
         let mut searched = Vec::new();
         for (at, pair) in comparison.pairs.iter_mut().enumerate() {
@@ -69,19 +60,53 @@ impl RangeCheck<'_> {
         searched.sort_by_key(|(rank, _)| *rank);
 
         let mut searched: Vec<_> = searched.into_iter().map(|(_, finding)| finding).collect();
-        checker.add_tipping_points(&worlds, &mut searched)
+        with_checker(request, stop, &mut |it| it.add_tipping_points(&worlds, &mut searched))
     }
 }
 
+/// Measures the metrics of `request` under each set of assumptions, and calls `done` after each.
+///
+/// # Errors
+/// If `[ranges]` is invalid, or the machine has no room for the runs.
+pub fn run_worlds(
+    request: &CompareRequest,
+    size: SampleSize,
+    stop: &AtomicBool,
+    done: &mut dyn FnMut(),
+) -> Result<Worlds, Halt> {
+    with_checker(request, stop, &mut |checker| checker.run_worlds(size, done))
+}
+
+fn with_checker<T>(
+    request: &CompareRequest,
+    stop: &AtomicBool,
+    work: &mut dyn FnMut(&Checker) -> Result<T, Halt>,
+) -> Result<T, Halt> {
+    let measure = |batch: &Batch| {
+        let metrics = batch.metrics.unwrap_or(request.metrics);
+        let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario).collect();
+        let evaluator = Evaluator { metrics, threads: batch.threads, stop };
+        evaluator.run(scenarios, batch.replicates.clone(), || ())
+    };
+    let CompareRequest { scenarios, threads, .. } = *request;
+    work(&Checker { scenarios, measure: &measure, threads, stop })
+}
+
 impl Comparison {
+    /// Gives each difference its verdict from the result of [`run_worlds`] for the same rule sets.
+    /// The comparison must have measured the money paid in.
+    pub fn add_verdicts(&mut self, scenarios: &[&Scenario], worlds: &Arc<Worlds>) {
+        self.judge(scenarios, worlds, SignificanceTest::USUAL, 0.0);
+    }
+
     /// Gives each contrast its verdict. Returns the differences that were judged, by the numbers of
     /// their pair and their metric.
     ///
     /// * `paid_in`: the money of the organisation, in case the comparison has not measured it.
-    pub(crate) fn judge(
+    fn judge(
         &mut self,
         scenarios: &[&Scenario],
-        worlds: &Worlds,
+        worlds: &Arc<Worlds>,
         test: SignificanceTest,
         paid_in: f64,
     ) -> BTreeMap<[usize; 2], StatedDifference> {
@@ -109,6 +134,7 @@ impl Comparison {
             self.pairs[*pair].contrasts[*metric].robustness = worlds.judge(difference);
         }
         self.coverage = Some(worlds.coverage());
+        self.worlds = Some(worlds.clone());
         differences
     }
 }

@@ -95,8 +95,8 @@ impl Finding {
     }
 
     /// Fits a finding to the scope of its rule sets, if they have one. Findings on the scope
-    /// replace findings on all requests, and findings on a single row get the levels that the table
-    /// shows.
+    /// replace findings on all requests, and the refusals of a single row get the levels that the
+    /// table shows.
     ///
     /// * `mean`: the mean of a metric on each side.
     #[must_use]
@@ -106,11 +106,10 @@ impl Finding {
             self.quantity.role = Role::Other;
         }
 
-        let ratio = match ScopeMetric::finding(&self.quantity.id) {
-            Some(ScopeMetric::Wait) => [RowSum::DaysWaited, RowSum::Considered],
-            Some(ScopeMetric::Refused) => [RowSum::Refused, RowSum::Decided],
-            _ => return self,
-        };
+        if self.quantity.id != id::SCOPE_REFUSED_SHARE {
+            return self;
+        }
+        let ratio = [RowSum::Refused, RowSum::Decided];
         let [(row, _)] = scope.counted_rows()[..] else { return self };
         let level = |side: usize| {
             let [sum, n] = ratio.map(|sum| mean(side, &ScopeMetric::Row(row, sum).id()));

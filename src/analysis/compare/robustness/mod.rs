@@ -130,8 +130,15 @@ pub(crate) struct Checker<'a> {
     pub stop: &'a AtomicBool,
 }
 
-/// The draw of each assumption, and a sample of each rule set.
-type World = (Vec<f64>, Vec<Sample>);
+/// The runs under one set of assumptions.
+struct World {
+    /// The set's place among all that were drawn, of which some may have been dropped.
+    number: u64,
+    /// The draw of each assumption.
+    draws: Vec<f64>,
+    /// A sample of each rule set.
+    samples: Vec<Sample>,
+}
 
 /// The runs of the rule sets in every set of assumptions.
 pub struct Worlds {
@@ -209,7 +216,7 @@ impl Checker<'_> {
             let first = FIRST_REPLICATE + world * size.n_runs;
             let draws = &draws[world as usize];
             Some((
-                draws,
+                world,
                 self.run_world(&ranges, draws, facts.as_ref(), first..first + size.n_runs),
             ))
         };
@@ -220,9 +227,11 @@ impl Checker<'_> {
         let mut runs = Vec::new();
         let mut refusal = None;
         let mut n_against_facts = 0;
-        let take = |(draws, trial): (&Vec<f64>, Result<Trial, Halt>)| {
+        let take = |(number, trial): (u64, Result<Trial, Halt>)| {
             match trial? {
-                Trial::Run(samples) => runs.push((draws.clone(), samples)),
+                Trial::Run(samples) => {
+                    runs.push(World { number, draws: draws[number as usize].clone(), samples });
+                }
                 Trial::Invalid(Problems(problems)) => {
                     refusal = refusal.take().or(problems.into_iter().next().map(|it| it.message));
                 }
@@ -292,30 +301,31 @@ impl Worlds {
         2 * self.runs.len() >= self.size.n_worlds
     }
 
-    /// Extracts the worlds of `scenarios`, further rule sets whose samples begin at index `first`
-    /// in each world. Assumptions that these rule sets lack, such as an adversary's, are dropped:
-    /// they cannot be the cause of a verdict.
-    pub(crate) fn of_others(&self, scenarios: &[Scenario], first: usize) -> Worlds {
-        let all = &self.ranges.assumptions;
-        let mut kept: Vec<usize> = (0..all.len()).collect();
-        if let Ok(own) = Ranges::of(scenarios) {
-            kept.retain(|at| own.assumptions.iter().any(|it| it.question == all[*at].question));
+    /// Returns the same worlds with a quantity that is computed from the metrics of each sample.
+    pub(crate) fn derive(&self, derive: &dyn Fn(&Sample) -> Sample) -> Worlds {
+        let world = |World { number, draws, samples }: &World| World {
+            number: *number,
+            draws: draws.clone(),
+            samples: samples.iter().map(derive).collect(),
+        };
+        Worlds {
+            ranges: Ranges { assumptions: self.ranges.assumptions.clone(), ..Ranges::default() },
+            runs: self.runs.iter().map(world).collect(),
+            refusal: self.refusal.clone(),
+            ..*self
         }
-
-        let mut runs = Vec::new();
-        for (draws, samples) in &self.runs {
-            let draws = kept.iter().map(|at| draws[*at]).collect();
-            runs.push((draws, samples[first..first + scenarios.len()].to_vec()));
-        }
-
-        let assumptions = kept.iter().map(|at| all[*at].clone()).collect();
-        let ranges = Ranges { assumptions, ..Ranges::default() };
-        Worlds { ranges, runs, refusal: self.refusal.clone(), ..*self }
     }
 
-    /// Returns, for each world, a sample of each rule set.
-    pub(crate) fn samples(&self) -> impl Iterator<Item = &[Sample]> {
-        self.runs.iter().map(|(_, samples)| samples.as_slice())
+    /// Returns the samples of these worlds and of `others`, for each set of assumptions that both
+    /// have run.
+    pub(crate) fn beside<'w>(&'w self, others: &'w Worlds) -> Vec<[&'w [Sample]; 2]> {
+        let mut both = Vec::new();
+        for world in &self.runs {
+            if let Some(other) = others.runs.iter().find(|it| it.number == world.number) {
+                both.push([&world.samples[..], &other.samples[..]]);
+            }
+        }
+        both
     }
 
     /// Returns the verdict on a finding; `None` if fewer than half of the worlds have a value.
@@ -331,13 +341,13 @@ impl Worlds {
     /// worlds; `None` if they are fewer than half.
     fn judge_by_worlds(&self, finding: &StatedDifference) -> Option<(Vec<&Vec<f64>>, Robustness)> {
         let [a, b] = finding.pair;
-        let gap = |(draws, samples): &World| {
+        let gap = |World { draws, samples, .. }: &World| {
             let gap = finding.gap_between(&samples[a], &samples[b])?;
             // If nothing varies, the few runs of a world would only add noise.
             Some(if draws.is_empty() { finding.stated() } else { gap })
         };
         let (draws, gaps): (Vec<&Vec<f64>>, Vec<Gap>) =
-            self.runs.iter().filter_map(|world| Some((&world.0, gap(world)?))).unzip();
+            self.runs.iter().filter_map(|world| Some((&world.draws, gap(world)?))).unzip();
         if 2 * gaps.len() < self.size.n_worlds {
             return None;
         }

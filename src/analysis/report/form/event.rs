@@ -1,7 +1,14 @@
 //! Section 4 of the form under an event, beside the same figures without the event.
 
 use super::{ComparisonForm, FormCell, FormLine, USEFUL_WORK};
+use crate::compare::comparison::Comparison;
+use crate::compare::view::{ComparedRuleSets, SignificanceTest};
+use crate::power::Rights;
 use folkmoot_base::format::fixed;
+use folkmoot_base::stats::mean;
+use folkmoot_engine::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id, last_month};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::variants::Sample;
 
 /// A form, with the useful work that a form of one rule set has no line for.
 #[derive(Default)]
@@ -17,6 +24,33 @@ pub struct SimulatedForm {
 }
 
 impl SimulatedForm {
+    /// Adds the simulated sections to the `form` of some rule sets, from their `comparison`.
+    pub fn new(
+        form: ComparisonForm,
+        sets: &[&Scenario],
+        comparison: &Comparison,
+        rights: &Rights,
+    ) -> SimulatedForm {
+        let compared = ComparedRuleSets {
+            scenarios: sets.to_vec(),
+            names: form.sides(),
+            n_runs: comparison.n_runs() as u64,
+            stated: comparison,
+            honest: None,
+            test: SignificanceTest::USUAL,
+            judges_power: false,
+        };
+        let work = |set| comparison.mean(set, id::FOLLOWED_VALUE_PER_MONTH);
+        let runs = sets.iter().zip(&comparison.samples);
+
+        SimulatedForm {
+            form: form.with_results(&compared, rights),
+            followed_work: (0..sets.len()).map(work).collect(),
+            followed_base: comparison.index_base(id::FOLLOWED_VALUE_PER_MONTH),
+            time_without_money: runs.map(|(set, runs)| time_without_money(set, runs)).collect(),
+        }
+    }
+
     /// Returns this form of an event, with the figures of `calm`, the same rule sets without the
     /// event, in brackets. Section 4 comes first, since an event changes no rule, and it includes
     /// any money stolen.
@@ -73,6 +107,20 @@ impl SimulatedForm {
             ..FormLine::new(USEFUL_WORK, "Useful work", cells)
         }
     }
+}
+
+/// Returns the mean share of a run in which a typical request cannot be paid: between payments, or
+/// after the money has run out for good.
+fn time_without_money(scenario: &Scenario, sample: &Sample) -> Option<f64> {
+    let [gaps, months] = [MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH].map(|id| sample.column(id));
+    let n_months = last_month(scenario);
+
+    // On average, the money runs out in the middle of its month.
+    let share = |(gap, month): (Option<f64>, Option<f64>)| {
+        let at_the_end = month.map_or(0.0, |month| (n_months - month + 0.5) / n_months);
+        Some(gap?.max(at_the_end))
+    };
+    mean(&gaps.zip(months).filter_map(share).collect::<Vec<_>>())
 }
 
 /// Notes in each cell of a line the figure that the calm form has there.

@@ -75,11 +75,14 @@ fn waits(results: &Results) -> Vec<FormLine> {
 
     let mut lines: Vec<FormLine> = places.iter().map(|at| wait_of_row(results, *at)).collect();
     if let [only] = &mut lines[..] {
-        // The only row has the verdict itself. Without a pair, its own mean is that of the table.
+        // The only row has the mean and its verdict itself.
         let mut figures = results.authority.figures[places[0]].iter().flatten();
         let has_dash = figures.any(|it| it.shown_wait() != it.wait_days);
-        if results.sets.len() > 1 && !has_dash {
+        if !has_dash {
             only.cells = mean.cells;
+        }
+        if rows[places[0]].pays {
+            only.grid_label = format!("{} (large sums count more)", only.label);
         }
         only.id = mean.id;
         only.differs = mean.differs && !has_dash;

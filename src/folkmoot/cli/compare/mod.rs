@@ -1,7 +1,6 @@
 //! `folkmoot compare`: compares rule sets with common random numbers.
 
 mod export;
-mod passes;
 mod robustness;
 mod screen;
 mod tactics;
@@ -10,18 +9,19 @@ mod text;
 use super::arguments::shared_habits::SharedHabits;
 use super::command_line::{Line, file_name};
 use super::scenario::EditOptions;
+use super::terminal::comparison_bar::ComparisonBar;
 use super::variant::{self, Files};
 use super::{EXIT_CODES, Failure, Output, brief, messages, result_folders, run_options};
 use crate::report::json::merge;
 use crate::report::{CompareReport, compared_metrics, form_of_rules};
-use folkmoot_analysis::compare::comparison::CompareRequest;
+use folkmoot_analysis::compare::comparison::{CompareRequest, PairedReplicate};
+use folkmoot_analysis::compare::passes::{CheckDepth, Comparisons, Passes};
+use folkmoot_analysis::compare::view::finding_metrics;
 use folkmoot_analysis::stress::Halt;
 use folkmoot_analysis::stress::tactics::sincere;
 use folkmoot_engine::scenario::MOST_RUNS;
 use folkmoot_explain::authority::AuthorityTable;
-use folkmoot_runs::folder::CHECKPOINT;
-use passes::Passes;
-use robustness::Depth;
+use folkmoot_runs::folder::{CHECKPOINT, Checkpoint};
 use serde_json::json;
 use std::io::IsTerminal;
 use std::path::PathBuf;
@@ -204,13 +204,6 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 
     let has_chosen_metrics = !args.metrics.is_empty();
     let all = args.all || has_chosen_metrics;
-    let depth = if args.no_verdicts || replicates < robustness::MIN_REPLICATES {
-        Depth::Unchecked
-    } else if all || args.json || args.out.is_some() {
-        Depth::TippingPoints
-    } else {
-        Depth::Verdicts
-    };
 
     // Whoever waits at a terminal can read the rules meanwhile.
     let form = form_of_rules(&variants);
@@ -219,16 +212,20 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         messages::print(&screen::render_rules(&form, args.all))?;
     }
 
-    let has_given_replicates = args.replicates.is_some();
-    let mut passes =
-        Passes { request: &contest, has_given_replicates, checkpoint: kept.as_mut(), n_done: 0 };
-    let outcome = passes.run(&variants, before, has_chosen_metrics, depth);
-    let n = passes.n_done;
+    let (outcome, n) = run_passes(args, &contest, kept.as_mut(), before);
     let failure = |halt: Halt| match halt {
         Halt::Fault(error) => error.into(),
         Halt::Interruption => interruption_failure(args, n, replicates),
     };
-    let report = outcome.map_err(failure)?;
+    let Comparisons { stated, honest } = outcome.map_err(failure)?;
+    let report = CompareReport {
+        variants: &variants,
+        replicates,
+        has_given_replicates: args.replicates.is_some(),
+        comparison: stated,
+        has_chosen_metrics,
+        honest,
+    };
     habits.align_with(&scenarios[0], &report.rule_sets().authority());
     let mut form = form.with_results(&report.rule_sets(), &report.comparison.rights);
     form.set_records(&habits.describe());
@@ -265,6 +262,39 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         messages::warn_of_gaps(&report.comparison.gaps());
     }
     Ok(ExitCode::from(if report.comparisons().any(|it| it.n_failed() > 0) { 3 } else { 0 }))
+}
+
+/// Makes all runs behind a progress bar. Returns their outcome, and the number of finished
+/// replicates of the rule sets as stated. `saved` has the runs from before an interruption.
+fn run_passes(
+    args: &Args,
+    request: &CompareRequest,
+    checkpoint: Option<&mut Checkpoint<PairedReplicate>>,
+    saved: Vec<PairedReplicate>,
+) -> (Result<Comparisons, Halt>, u64) {
+    let has_chosen_metrics = !args.metrics.is_empty();
+    let depth = if args.no_verdicts || request.replicates < robustness::MIN_REPLICATES {
+        CheckDepth::Unchecked
+    } else if args.all || has_chosen_metrics || args.json || args.out.is_some() {
+        CheckDepth::TippingPoints
+    } else {
+        CheckDepth::Verdicts
+    };
+
+    let bar = ComparisonBar::new(request.replicates, depth != CheckDepth::Unchecked);
+    let scenarios: Vec<_> = request.scenarios.iter().collect();
+    let mut passes = Passes {
+        request,
+        honest_metrics: &finding_metrics(&scenarios),
+        has_given_replicates: args.replicates.is_some(),
+        has_chosen_metrics,
+        depth,
+        checkpoint,
+        stop: &run_options::STOP,
+        seen: &|progress| bar.show(progress),
+        n_done: 0,
+    };
+    (passes.run(saved), passes.n_done)
 }
 
 /// Returns the failure for a comparison that was interrupted after `n` replicates, which says

@@ -2,6 +2,7 @@
 //! figures of those runs are shown during the wait, without a verdict or advice.
 
 use super::{messages, progress};
+use folkmoot_analysis::compare::passes::Progress;
 use folkmoot_analysis::compare::robustness::SampleSize;
 use folkmoot_analysis::power::authority_text::Authority;
 use folkmoot_base::text::message_line;
@@ -17,30 +18,37 @@ pub(crate) struct ComparisonBar {
     bar: ProgressBar,
     /// The runs of each rule set in one block: the honest one, or that under attack.
     n_replicates: u64,
-    /// The runs of each rule set in all.
-    n_runs: u64,
     has_verdicts: bool,
 }
 
 impl ComparisonBar {
     /// Starts a bar whose steps are the runs of each rule set.
-    pub(crate) fn new(n_replicates: u64, n_blocks: u64, has_verdicts: bool) -> ComparisonBar {
-        let SampleSize { n_worlds, n_runs } = SampleSize::USUAL;
-        let n_for_verdicts = if has_verdicts { n_worlds as u64 * n_runs } else { 0 };
-        let n_runs = n_blocks * (n_replicates + n_for_verdicts);
-
-        let bar = progress::replicate_bar(n_runs, 0);
-        ComparisonBar { bar, n_replicates, n_runs, has_verdicts }
+    pub(crate) fn new(n_replicates: u64, has_verdicts: bool) -> ComparisonBar {
+        let bar = progress::replicate_bar(n_replicates, 0);
+        ComparisonBar { bar, n_replicates, has_verdicts }
     }
 
-    pub(crate) fn advance(&self, n_runs: u64) {
-        self.bar.inc(n_runs);
+    /// Shows how far the passes of a comparison have come.
+    pub(crate) fn show(&self, progress: Progress) {
+        match progress {
+            Progress::Blocks(n_blocks) => {
+                let SampleSize { n_worlds, n_runs } = SampleSize::USUAL;
+                let n_for_verdicts = if self.has_verdicts { n_worlds as u64 * n_runs } else { 0 };
+                self.bar.set_length(n_blocks * (self.n_replicates + n_for_verdicts));
+            }
+            Progress::Runs(n_runs) => self.bar.inc(n_runs),
+            Progress::FirstFigures { n_blocks, authority } => {
+                self.show_first_figures(n_blocks, authority);
+            }
+        }
     }
 
-    /// Advances the bar by one of `n_steps` steps, for work that does not report its runs.
+    /// Advances the bar by one of `n_steps` steps, for later work that does not report its runs.
     pub(crate) fn advance_among(&self, n_steps: usize) {
-        if self.bar.position() == 0 {
-            self.bar.set_message("steps");
+        const STEPS: &str = "steps";
+        if self.bar.message() != STEPS {
+            self.bar.reset();
+            self.bar.set_message(STEPS);
         }
         self.bar.set_length(n_steps as u64);
         self.bar.inc(1);
@@ -48,10 +56,11 @@ impl ComparisonBar {
 
     /// Prints the waits of the changed rows in the honest runs, if standard error is a terminal and
     /// the rest will take long. `n_blocks` blocks of runs are complete.
-    pub(crate) fn show_first_figures(&self, n_blocks: u64, authority: &dyn Fn() -> Authority) {
+    fn show_first_figures(&self, n_blocks: u64, authority: &dyn Fn() -> Authority) {
         let n_done = n_blocks * self.n_replicates;
         let seconds_a_run = self.bar.elapsed().as_secs_f64() / n_done as f64;
-        let seconds_left = seconds_a_run * self.n_runs.saturating_sub(n_done) as f64;
+        let n_left = self.bar.length().unwrap_or(0).saturating_sub(n_done);
+        let seconds_left = seconds_a_run * n_left as f64;
         if !std::io::stderr().is_terminal() || seconds_left <= MIN_WAIT_SECONDS {
             return;
         }

@@ -1,24 +1,25 @@
-//! The trials of two rule sets, with the finding on their wait and their money formatted for the
-//! meeting view.
+//! The comparison of two rule sets, with the finding on their wait and their money formatted for
+//! the meeting view.
 
 use crate::results::course::Course;
-use folkmoot_analysis::compare::finding::Finding;
-use folkmoot_analysis::compare::robustness::Worlds;
+use folkmoot_analysis::compare::comparison::Comparison;
+use folkmoot_analysis::compare::finding::{Finding, attack_clause};
 use folkmoot_analysis::compare::view::SignificanceTest;
-use folkmoot_analysis::report::brief::analysis::{Criterion, Trials};
+use folkmoot_analysis::report::brief::analysis::Criterion;
 use folkmoot_analysis::report::brief::page::alerts::describe_money_running_out;
 use folkmoot_analysis::report::brief::page::numbers::money;
 use folkmoot_base::stats::{mean, t_interval};
+use folkmoot_engine::control::flows::asks_for_money;
 use folkmoot_engine::metrics::report_scope::ScopeMetric;
-use folkmoot_engine::metrics::{MONEY_RUNS_OUT_MONTH, REQUEST_WAIT};
+use folkmoot_engine::metrics::{MONEY_RUNS_OUT_MONTH, REQUEST_WAIT, id};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::requests::{Log, Selection, Waits};
 use std::sync::Arc;
 
-pub(crate) struct Comparison<'s> {
+pub(crate) struct ComparedPair<'s> {
     pub scenarios: [&'s Scenario; 2],
     pub differs: bool,
-    pub trials: Trials,
+    pub comparison: Comparison,
     pub courses: [Vec<Arc<Course>>; 2],
     /// The finding on the wait for a decision; `None` if no request is decided in time.
     pub wait: Option<Finding>,
@@ -36,19 +37,18 @@ pub(crate) struct RunOut {
 
 pub(super) const NO_VALUE: &str = "\u{2013}";
 
-impl<'s> Comparison<'s> {
+impl<'s> ComparedPair<'s> {
     pub(crate) fn new(
         scenarios: [&'s Scenario; 2],
-        trials: Trials,
+        comparison: Comparison,
         courses: [Vec<Arc<Course>>; 2],
-        worlds: Option<&Worlds>,
     ) -> Self {
         let differs = scenarios[0].resolved != scenarios[1].resolved;
-        Comparison {
+        ComparedPair {
             scenarios,
             differs,
-            wait: wait_finding(&trials, scenarios, worlds, differs),
-            trials,
+            wait: wait_finding(&comparison, scenarios, differs),
+            comparison,
             courses,
             logs: None,
         }
@@ -94,7 +94,7 @@ impl<'s> Comparison<'s> {
 
     /// Returns whether honest requests ask for money at all under the first rule set.
     pub(crate) fn is_about_spending(&self) -> bool {
-        self.trials.power_balance(0, self.scenarios[0]).is_about_spending
+        asks_for_money(self.scenarios[0])
     }
 
     pub(crate) fn spent_text(&self, side: usize) -> String {
@@ -111,9 +111,9 @@ impl<'s> Comparison<'s> {
 
     /// Returns when and how often the money runs out under one rule set; `None` if that is rare.
     pub(crate) fn run_out(&self, side: usize) -> Option<RunOut> {
-        let mean = |_, id: &str| self.trials.mean_of(side, id);
+        let mean = |_, id: &str| self.comparison.mean(side, id);
         describe_money_running_out(&[self.scenarios[side]], &[], true, &mean)?;
-        let share_of_runs = self.trials.typical(side, Criterion::RunsOut)?;
+        let share_of_runs = mean(side, id::ENDED_WITHOUT_MONEY)?;
         Some(RunOut { month: mean(side, MONEY_RUNS_OUT_MONTH)?, share_of_runs })
     }
 
@@ -122,9 +122,9 @@ impl<'s> Comparison<'s> {
     pub(crate) fn sooner_run_out(&self, side: usize) -> Option<RunOut> {
         let own = self.run_out(side)?;
         let other = 1 - side;
-        let share = self.trials.typical(other, Criterion::RunsOut).unwrap_or(0.0);
+        let share = self.comparison.mean(other, id::ENDED_WITHOUT_MONEY).unwrap_or(0.0);
         let is_sooner = self.run_out(other).is_some_and(|other| own.month <= other.month - 1.0);
-        let is_likelier = own.share_of_runs - share > self.trials.matters(Criterion::RunsOut);
+        let is_likelier = own.share_of_runs - share > Criterion::RunsOut.threshold(0.0);
         (is_sooner || is_likelier).then_some(own)
     }
 }
@@ -132,12 +132,12 @@ impl<'s> Comparison<'s> {
 /// Returns the finding on the wait, as `folkmoot compare` has it. If the rule sets differ, it is
 /// about the changed decisions, and its label names them.
 fn wait_finding(
-    trials: &Trials,
+    comparison: &Comparison,
     scenarios: [&Scenario; 2],
-    worlds: Option<&Worlds>,
     differs: bool,
 ) -> Option<Finding> {
-    let findings = trials.findings(scenarios, worlds, SignificanceTest::USUAL);
+    let attack = attack_clause(&scenarios);
+    let findings = comparison.findings([0, 1], scenarios, attack.as_ref(), SignificanceTest::USUAL);
 
     // An event is about all requests, whatever scope its runs have measured.
     let has_scope = differs && scenarios.iter().all(|it| it.scope.is_some());

@@ -1,12 +1,12 @@
 //! The results of the meeting view: the form, and the pictures of the requests and the money.
 //!
-//! The runner collects a `Look`: the comparison form and the `Comparison`s at one number of runs.
+//! The runner collects a `Look`: the comparison form and the `ComparedPair`s at one number of runs.
 //! Start with `Look::summary`, which turns a look into the message for the page. An amendment is
 //! measured from the baseline to the draft. An event is measured from the *reference*, the baseline
 //! without events, to the baseline.
 //!
-//! - `comparison` holds the trials of two rule sets.
-//! - `lever` builds the table with a row for each value of one rule. It makes its own runs.
+//! - `comparison` holds the comparison of two rule sets.
+//! - `lever` builds the table with a row for each value of one rule.
 //! - `picture` shows where the requests of one typical run go, and `money` charts the money left.
 //! - `rates` lists the assumed rates that users can correct.
 //! - `slides` arranges these parts for a presentation.
@@ -20,7 +20,7 @@ mod picture;
 mod rates;
 pub(crate) mod slides;
 
-pub(crate) use comparison::Comparison;
+pub(crate) use comparison::ComparedPair;
 pub use picture::RequestPicture;
 pub(crate) use rates::Rates;
 
@@ -38,10 +38,10 @@ pub(crate) struct Look<'t> {
     /// no amendment is named.
     pub kept: Option<ComparisonForm>,
     /// The effect of the amendment: the baseline compared with the draft.
-    pub proposal: Comparison<'t>,
+    pub proposal: ComparedPair<'t>,
     /// The effect of the events: the baseline without them compared with the baseline with them;
     /// `None` without events.
-    pub event: Option<Comparison<'t>>,
+    pub event: Option<ComparedPair<'t>>,
     /// Who can approve, stop or withdraw what, under the baseline and the draft.
     pub rights: Rights,
     /// The assumed rates shown under "Check against your records:". Empty unless this value comes
@@ -86,15 +86,15 @@ impl Look<'_> {
     }
 
     fn n_failed(&self) -> u64 {
-        (0..self.n_sides()).map(|side| self.proposal.trials.n_failed(side)).sum()
+        (0..self.n_sides()).map(|side| self.proposal.comparison.failed[side]).sum()
     }
 
     pub(crate) fn summary(&self) -> Summary {
         let proposal = &self.proposal;
         Summary {
-            n: proposal.trials.n(),
+            n: proposal.comparison.n_runs(),
             n_failed: self.n_failed(),
-            is_checked: !proposal.differs || proposal.trials.coverage().is_some(),
+            is_checked: !proposal.differs || proposal.comparison.coverage.is_some(),
             title: title_of(self.task),
             form: self.form.clone(),
             kept: self.kept.clone(),

@@ -8,6 +8,7 @@ use folkmoot_base::format;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
+use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 use std::sync::Arc;
@@ -155,7 +156,7 @@ pub(super) fn describe_refunds(look: &Look) -> Option<String> {
     let found = &look.proposal;
     let last = look.n_sides() - 1;
     let (mean, half) = found.estimate(last, |it| it.withdrawn)?;
-    if mean <= 0.02 * found.trials.paid_in(last) {
+    if mean <= 0.02 * found.comparison.mean(last, id::MONEY_PAID_IN).unwrap_or(0.0) {
         return None;
     }
 

@@ -31,7 +31,7 @@ fn run(place: &Place, scenario: &Scenario, replicates: u64) -> WatchedRuns {
 /// Returns all that the habits hold; `None` if they need a further run, and may make none.
 fn habits(scenario: &Scenario, watched: &WatchedRuns, may_simulate: bool) -> Option<String> {
     let counter = Counter { threads: 1, stop: &AtomicBool::new(!may_simulate) };
-    let habits = Habits::with_watched_runs(&[scenario], watched, 2, counter).ok()?;
+    let habits = Habits::with_watched_runs(&[scenario], &mut watched.clone(), 2, counter).ok()?;
     Some(format!("{habits:?}"))
 }
 

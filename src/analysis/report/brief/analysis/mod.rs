@@ -2,21 +2,18 @@
 //! would reverse that choice.
 //!
 //! ```text
-//!   rule sets as they are             --> paired runs         --> the leads
-//!   160 plausible sets of assumptions --> a few runs each     --> verdicts, and the choice
+//!   the passes of `compare`           --> findings, verdicts  --> the criteria, and the choice
 //!   every question halved and doubled --> screening runs      --> other choices? the whole table
 //!   answers that seem to reverse it   --> many runs           --> switching values
 //! ```
 //!
-//! Start with `analyse_rule_sets` in this file, which takes these steps in order. `trial_runner`
-//! simulates the runs, always with common random numbers, and `trials` holds their values.
-//! `priority` orders the criteria, `elimination` applies them one by one, and `recommendation`
-//! decides which differences count and how sure the choice is. `robustness` adds the verdicts, and
-//! `findings` compares the same runs as `compare` does. The last two steps are in `assumptions`.
+//! Start with `analyse_rule_sets` in this file, which takes these steps in order. `measures` says
+//! which metrics the criteria read, and `criteria` reads them from the comparisons. `priority`
+//! orders the criteria, `elimination` applies them one by one, and `recommendation` decides which
+//! differences count and how sure the choice is. The last two steps are in `assumptions`.
 //!
-//! A *trial* is one run of a rule set. In the code, a `row` is a `Criterion` and a `set` is the
-//! index of a rule set. A *switch* is an assumption for which another answer changes the
-//! recommendation.
+//! In the code, a `row` is a `Criterion` and a `set` is the index of a rule set. A *switch* is an
+//! assumption for which another answer changes the recommendation.
 //!
 //! Once the assumptions have been checked, only a lead that holds eliminates a rule set. At least
 //! one rule set always remains.
@@ -25,39 +22,39 @@
 //! Switching values: HM Treasury, "The Green Book" (2022), 5.63 and 5.64.
 
 mod assumptions;
+mod criteria;
 mod elimination;
-mod findings;
+mod measures;
 mod priority;
 mod recommendation;
-mod robustness;
-mod trial_runner;
-mod trials;
-
-pub use crate::compare::{LEVEL, NoCredit, bounds};
-pub use elimination::Shortlist;
-pub use folkmoot_runs::quantity::criterion::{Criterion, Means, Values};
-pub use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
 
 pub use crate::compare::questions::Respondent;
+pub use crate::compare::{LEVEL, NoCredit, bounds};
 pub use assumptions::leads::LostLead;
-pub use findings::Comparisons;
+pub use criteria::Criteria;
+pub use elimination::Shortlist;
+pub use folkmoot_runs::quantity::criterion::Criterion;
+pub use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
+pub(crate) use measures::LOSS_ADJUSTMENTS;
+pub use measures::Measures;
 pub use priority::{Priorities, Priority};
 pub use recommendation::Recommendation;
-pub use robustness::RangeRunner;
-pub use trials::Trials;
 
-use crate::compare::robustness::{SampleSize, Worlds};
-use crate::power::authority_text::Authority;
+use crate::compare::comparison::CompareRequest;
+use crate::compare::passes::{CheckDepth, Comparisons, Passes, Progress};
+use crate::compare::view::finding_metrics;
 use assumptions::final_say;
 use assumptions::questions::{Assumption, questions};
 use assumptions::screening::Screening;
+use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
+use folkmoot_base::text::snake_case;
+use folkmoot_engine::metrics::BEGAN_DAY_OF;
 use folkmoot_engine::scenario::{Parameter, Scenario};
 use folkmoot_runs::Pool;
-use folkmoot_runs::variants::{Halt, Sample};
+use folkmoot_runs::quantity::criterion::EveryValue;
+use folkmoot_runs::variants::Halt;
 use std::sync::atomic::AtomicBool;
-use trial_runner::TrialRunner;
-use trials::{PowerDetail, authority_of};
 
 /// The input of a brief's analysis: the rule sets and the numbers of runs.
 pub struct BriefRequest<'a> {
@@ -78,8 +75,8 @@ pub struct BriefRequest<'a> {
 /// The result of a brief's analysis: the runs, the recommendation, and the assumptions that would
 /// change it.
 pub struct Brief {
-    /// The runs of the rule sets under the stated assumptions.
-    pub trials: Trials,
+    /// The values of the criteria under the stated assumptions, and the findings on them.
+    pub criteria: Criteria,
     /// The recommended rule set.
     pub choice: Recommendation,
     /// Every question that was varied, with the choice at each answer.
@@ -101,15 +98,14 @@ pub struct AnalysisOptions<'a> {
     pub priorities: Priorities,
     /// Whether differences get their verdicts.
     pub checks_ranges: bool,
-    /// Called when the honest runs are done, with a function that builds their table of who decides
-    /// what.
-    pub on_honest_runs: &'a dyn Fn(&dyn Fn() -> Authority),
+    /// Receives the progress of the comparison.
+    pub on_progress: &'a dyn Fn(Progress),
 }
 
 impl AnalysisOptions<'_> {
     /// Returns the options of an analysis that nobody watches.
     pub fn whole(priorities: Priorities, checks_ranges: bool) -> Self {
-        AnalysisOptions { priorities, checks_ranges, on_honest_runs: &|_| () }
+        AnalysisOptions { priorities, checks_ranges, on_progress: &|_| () }
     }
 }
 
@@ -156,9 +152,10 @@ pub struct AssumptionResult {
     pub assumed: bool,
     /// The index of the rule set to choose under this answer.
     pub best: usize,
-    /// The means of the criteria in `Criterion::ALL`, under each rule set.
-    pub means: Vec<Means>,
-    /// The number of trials behind the means.
+    /// The means of the criteria under each rule set. Formal power may be a mean over fewer runs
+    /// than `n`.
+    pub means: Vec<EveryValue>,
+    /// The number of runs behind the means.
     pub n: usize,
     /// Whether the recommended rule set loses significantly more money than its
     /// [reference](Recommendation::reference), by more than half of the threshold.
@@ -167,17 +164,12 @@ pub struct AssumptionResult {
     pub decided_by: Option<Criterion>,
     /// The leads that the brief claims and that do not hold under this answer.
     pub lost_leads: Vec<LostLead>,
-    /// The rows of [`Criterion::COMPARED`] under each rule set. Formal power may be a mean over
-    /// fewer trials than `n`.
-    pub values: Vec<Values>,
-    /// The means of the criteria of [`Criterion::EVERY`] that `values` lacks, under each rule set.
-    pub further_values: Vec<Vec<Option<f64>>>,
 }
 
 impl AssumptionResult {
     /// Returns the mean of a criterion under a rule set.
     pub fn value(&self, set: usize, row: Criterion) -> Option<f64> {
-        *self.values[set].iter().chain(&self.further_values[set]).nth(row as usize)?
+        self.means[set][row as usize]
     }
 
     /// Returns the mean money lost to theft and audit fees under a rule set, in major units.
@@ -187,7 +179,7 @@ impl AssumptionResult {
 }
 
 /// Runs the rule sets, recommends one, and searches for assumptions that would change the
-/// recommendation. Calls `seen` as each step begins, with the number of steps.
+/// recommendation. Calls `seen` after each question of that search, with their number.
 ///
 /// # Errors
 /// When it is interrupted, or the machine has no room for the runs.
@@ -197,52 +189,23 @@ pub fn analyse_rule_sets(
     stop: &AtomicBool,
     seen: &mut dyn FnMut(usize),
 ) -> Result<Brief, Halt> {
-    let AnalysisOptions { priorities, checks_ranges, .. } = options;
-    let honest_sets = crate::compare::view::honest_rule_sets(request.scenarios)?;
-    let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop)
-        .with_thefts_apart(honest_sets.is_some());
-    let first_day: Vec<Vec<[Option<f64>; 2]>> =
-        request.scenarios.iter().map(final_say::first_day).collect();
-    let deciding: Vec<Option<usize>> =
-        first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
+    let sets: Vec<&Scenario> = request.scenarios.iter().collect();
+    let measures = Measures::of(&sets);
+    let comparisons = compare_rule_sets(request, &measures, options, stop)?;
+    let criteria = Criteria::new(request.scenarios, &comparisons, measures, options.priorities);
+    let baseline = criteria.as_stated();
+    let stated_choice = baseline.choice();
 
-    let bytes =
-        request.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
+    let bytes = sets.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
     let pool = Pool::start(request.threads, u64::MAX, bytes, stop)?;
-    let ask = || {
-        if request.screened > 0 {
-            questions(request.scenarios, request.numbers, &deciding)
-        } else {
-            Vec::new()
-        }
-    };
-    let questions = pool.install(ask);
-    let all = questions.len() + 1 + if checks_ranges { SampleSize::USUAL.n_worlds } else { 0 };
-    seen(all);
-
-    let scenarios = Vec::from_iter(request.scenarios);
-    let on_honest =
-        |samples: &[Sample]| (options.on_honest_runs)(&|| authority_of(&scenarios, samples));
-    let trials = runner.run_watched(
-        scenarios.clone(),
-        0..request.trials,
-        PowerDetail::ByGroup,
-        &on_honest,
-    )?;
-    let stated_choice = trials.choice();
-    let (judged, choice, worlds) = if checks_ranges {
-        judge_across_ranges(request, trials.clone(), stop, &mut || seen(all))?
-    } else {
-        (trials.clone(), stated_choice.clone(), None)
-    };
-    let comparisons = trials.compare(request.scenarios, honest_sets, worlds.as_ref());
+    let questions = pool.install(|| questions_to_screen(request));
 
     let pair @ [best, _] = [stated_choice.best, stated_choice.reference()];
-    let mut leads = trials.sized_leads(pair);
-    leads.retain(|(row, _)| judged.may_claim(row.metric_id(), pair));
-    let serial = runner.reusing(request.scenarios, &trials, 1);
-    let screening = Screening { request, baseline: &trials, pair, leads, runner: &serial };
-    let answers = screening.answer_all(&questions, &pool, &mut || seen(all))?;
+    let mut leads = baseline.sized_leads(pair);
+    leads.retain(|(row, _)| criteria.may_claim(*row, pair));
+    let screening =
+        Screening { request, comparisons: &comparisons, baseline: &baseline, pair, leads, stop };
+    let answers = screening.answer_all(&questions, &pool, &mut || seen(questions.len()))?;
 
     let mut asked = Vec::new();
     let mut switches = Vec::new();
@@ -258,31 +221,54 @@ pub fn analyse_rule_sets(
     }
     switches.stable_sort_by(|a, b| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
 
-    Ok(Brief { trials: judged, choice, asked, switches, stated_choice, comparisons })
+    Ok(Brief { choice: criteria.choice(), criteria, asked, switches, stated_choice, comparisons })
 }
 
-/// Runs the plausible sets of assumptions. Returns the trials with their verdicts, the
-/// recommendation that follows, and the runs behind the verdicts.
-fn judge_across_ranges(
+/// Compares the rule sets as `folkmoot compare` does, in its findings, the criteria, and the days
+/// on which changes begin.
+fn compare_rule_sets(
     request: &BriefRequest,
-    mut trials: Trials,
+    measures: &Measures,
+    options: AnalysisOptions,
     stop: &AtomicBool,
-    done: &mut dyn FnMut(),
-) -> Result<(Trials, Recommendation, Option<Worlds>), Halt> {
-    let runner = RangeRunner { scenarios: request.scenarios, threads: request.threads, stop };
-    let worlds = runner.run(&trials, done)?;
-    if worlds.are_enough() {
-        trials.judge(&worlds);
-    }
-    let choice = trials.choice();
-    let pair = [choice.best, choice.reference()];
-    let mut rows: Vec<_> = trials.deciding_rows().collect();
-    rows.stable_sort_by_key(|row| !trials.is_apart(*row, pair));
-    runner.add_tipping_points(&mut trials, &worlds, pair, &rows)?;
-    Ok((trials, choice, Some(worlds)))
+) -> Result<Comparisons, Halt> {
+    let BriefRequest { scenarios, trials: replicates, threads, .. } = *request;
+    let sets: Vec<&Scenario> = scenarios.iter().collect();
+    let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
+    let first_days = changes.map(|change| format!("{BEGAN_DAY_OF}{}", snake_case(&change.name)));
+    let metrics = [finding_metrics(&sets), measures.metrics.clone(), first_days.collect()];
+    let metrics = &distinct(metrics.concat());
+
+    let mut passes = Passes {
+        request: &CompareRequest { scenarios, metrics, replicates, threads },
+        honest_metrics: metrics,
+        has_given_replicates: request.has_given_trials,
+        has_chosen_metrics: false,
+        depth: if options.checks_ranges {
+            CheckDepth::TippingPoints
+        } else {
+            CheckDepth::Unchecked
+        },
+        checkpoint: None,
+        stop,
+        seen: options.on_progress,
+        n_done: 0,
+    };
+    passes.run(Vec::new())
 }
 
-/// The most trials of an answer that seems to change the recommendation.
+/// Returns the questions whose answers are halved and doubled; none if nothing is screened.
+fn questions_to_screen(request: &BriefRequest) -> Vec<Assumption> {
+    if request.screened == 0 {
+        return Vec::new();
+    }
+
+    let first_days = request.scenarios.iter().map(final_say::first_day);
+    let deciding: Vec<_> = first_days.map(|it| final_say::group_with_most_votes(&it)).collect();
+    questions(request.scenarios, request.numbers, &deciding)
+}
+
+/// The most runs of an answer that seems to change the recommendation.
 const MAX_ANSWER_REPLICATES: u64 = 400;
 
 /// Returns `question` as a decisive assumption if any answer makes another rule set than `best` the

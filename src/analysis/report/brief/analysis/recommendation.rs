@@ -1,11 +1,11 @@
 //! Recommends a rule set. A difference counts if it is significant, larger than the criterion's
 //! threshold, earns credit and, where the assumptions were checked, holds.
 
+use super::criteria::Criteria;
 use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
-use super::trials::Trials;
 use crate::compare::credit::{Evidence, NoCredit};
-use crate::compare::{LEVEL, bounds, end_of_run, significant_increase};
+use crate::compare::{LEVEL, bounds, significant_increase};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_runs::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue};
 use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
@@ -20,7 +20,7 @@ pub struct Recommendation {
     pub best: usize,
     /// The index of the runner-up.
     pub next: usize,
-    /// Whether more trials would choose the same: 95 % of resamples do, if every difference above
+    /// Whether more runs would choose the same: 95 % of resamples do, if every difference above
     /// its threshold counts.
     pub is_sure: bool,
     /// The criterion on which `best` beats `next`; `None` if they tie.
@@ -36,8 +36,8 @@ impl Recommendation {
     }
 }
 
-impl Trials {
-    /// The fewest trials in which a difference can count.
+impl Criteria {
+    /// The fewest runs in which a difference can count.
     pub const FEWEST: usize = 20;
 
     /// Returns a criterion's threshold: the largest difference that is too small to count, in its
@@ -45,7 +45,7 @@ impl Trials {
     pub fn matters(&self, row: Criterion) -> f64 {
         let largest = |of: &dyn Fn(usize) -> f64| (0..self.sets()).map(of).fold(0.0, f64::max);
         row.threshold(match row {
-            Criterion::Taken => largest(&|set| self.paid_in(set)),
+            Criterion::Taken => self.paid_in,
             Criterion::Work | Criterion::Value => {
                 largest(&|set| self.typical(set, row).unwrap_or(0.0).abs())
             }
@@ -55,7 +55,7 @@ impl Trials {
 
     /// Applies the criteria in the order of `priorities`.
     pub fn shortlist(&self, priorities: Priorities) -> Shortlist {
-        let values = self.all_values(0..self.n());
+        let values = self.means(0..self.n());
         let mut shortlist =
             self.narrow_down(priorities, &values, &|row, pair, _| self.is_behind(row, pair));
         // A lead that holds must not win against more important ones that are kept in most sets.
@@ -73,18 +73,16 @@ impl Trials {
         values: &[EveryValue],
         counts: &dyn Fn(Criterion, [usize; 2], f64) -> bool,
     ) -> Shortlist {
-        let holds =
-            |row: Criterion, pair| self.is_for_pages(row) && self.may_claim(row.metric_id(), pair);
+        let holds = |row: Criterion, pair| self.is_for_pages(row) && self.may_claim(row, pair);
         let counts = |row, [of, than]: [usize; 2], gap| {
             counts(row, [of, than], gap) && !self.is_end_effect(row, [than, of])
         };
-        eliminate(priorities, values, self.fundings(), &counts, &holds)
+        eliminate(priorities, values, &self.measures.fundings, &counts, &holds)
     }
 
     /// Returns whether only the end of the run explains a lead of the first rule set.
     fn is_end_effect(&self, row: Criterion, pair: [usize; 2]) -> bool {
-        self.measures.has_long_cycle
-            && end_of_run::explains_lead(row, pair.map(|set| &self.samples[set]))
+        row == Criterion::Open && self.end_effects.contains(&pair)
     }
 
     /// Applies the criteria as if every difference above its threshold were significant.
@@ -92,14 +90,23 @@ impl Trials {
         self.apparent_shortlists(&[self.priorities()]).remove(0)
     }
 
-    pub(super) fn apparent_shortlists(&self, orders: &[Priorities]) -> Vec<Shortlist> {
-        let values = self.all_values(0..self.n());
+    /// Returns the winner under each order of the priorities that has one, if every difference
+    /// above its threshold were significant.
+    pub(super) fn apparent_choices(&self) -> Vec<(Priorities, usize)> {
+        let own = self.priorities();
+        let orders: Vec<_> = std::iter::once(own).chain(own.others()).collect();
+        let winners = orders.iter().zip(self.apparent_shortlists(&orders));
+        winners.filter_map(|(order, shortlist)| Some((*order, shortlist.winner()?.0))).collect()
+    }
+
+    fn apparent_shortlists(&self, orders: &[Priorities]) -> Vec<Shortlist> {
+        let values = self.means(0..self.n());
         let matters = EVERY_CRITERION.map(|row| self.matters(row));
         let counts = |row: Criterion, _, gap: f64| gap > matters[row as usize];
         orders.iter().map(|order| self.narrow_down(*order, &values, &counts)).collect()
     }
 
-    /// Returns the recommendation that follows from these trials and their priorities.
+    /// Returns the recommendation that follows from the criteria and their priorities.
     pub fn choice(&self) -> Recommendation {
         let shortlist = self.shortlist(self.priorities());
         let best = shortlist.sets[0];
@@ -118,7 +125,7 @@ impl Trials {
         }
     }
 
-    /// Returns the share of resamples of the trials in which `best` wins alone.
+    /// Returns the share of resamples of the runs in which `best` wins alone.
     fn share_choosing(&self, best: usize) -> f64 {
         let n = self.n();
         let random = RandomSource::new(0, 0);
@@ -132,7 +139,7 @@ impl Trials {
             );
             let drawn: Vec<usize> =
                 (0..n).map(|_| (random.uniform() * n as f64) as usize).collect();
-            let values = self.all_values(drawn.iter().copied());
+            let values = self.means(drawn.iter().copied());
             self.narrow_down(self.priorities(), &values, &|row, _, gap| gap > matters[row as usize])
                 .sets
                 == [best]
@@ -148,39 +155,26 @@ impl Trials {
 
     /// Returns whether the first rule set loses significantly more money to theft than the second,
     /// by more than half of the threshold.
-    pub fn loses(&self, pair: [usize; 2]) -> bool {
-        self.surely_more(Criterion::Taken, pair)
-            .is_some_and(|more| more > self.matters(Criterion::Taken) / 2.0)
+    pub fn loses(&self, [of, than]: [usize; 2]) -> bool {
+        let more = self.apart(Criterion::Taken, [than, of]).as_ref().and_then(significant_increase);
+        more.is_some_and(|more| more > self.matters(Criterion::Taken) / 2.0)
     }
 
-    /// Returns whether either rule set leads in a criterion significantly, beyond the threshold and
-    /// with credit.
-    pub fn is_apart(&self, row: Criterion, [one, other]: [usize; 2]) -> bool {
-        self.clearly_worse(row, [one, other])
-            .or_else(|| self.clearly_worse(row, [other, one]))
-            .is_some()
+    /// Returns whether the first rule set is behind the second, whose lead earns credit.
+    pub fn is_clearly_worse(&self, row: Criterion, [of, than]: [usize; 2]) -> bool {
+        self.is_behind(row, [of, than]) && self.no_credit(row, [than, of]).is_none()
     }
 
-    /// Returns by how much the first rule set is worse than the second, if that is significant and
-    /// the second's lead earns credit.
-    pub fn surely_worse(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
-        self.significant_lag(row, [of, than]).filter(|_| self.no_credit(row, [than, of]).is_none())
-    }
-
-    /// Returns the gap of [`Trials::surely_worse`] if it also exceeds the criterion's threshold.
-    pub fn clearly_worse(&self, row: Criterion, pair: [usize; 2]) -> Option<f64> {
-        self.surely_worse(row, pair).filter(|gap| *gap > self.matters(row))
-    }
-
-    /// Returns whether the first rule set's mean is significantly worse, by enough to count, even
+    /// Returns whether the first rule set is significantly worse, by more than the threshold, even
     /// if the other earns no credit.
-    pub fn is_behind(&self, row: Criterion, pair: [usize; 2]) -> bool {
-        self.significant_lag(row, pair).is_some_and(|gap| gap > self.matters(row))
-    }
+    fn is_behind(&self, row: Criterion, [of, than]: [usize; 2]) -> bool {
+        let Some(finding) = self.finding(row, [of, than]) else { return false };
+        let is_later_worse = (finding.paired.difference > 0.0) != row.is_more_better();
 
-    fn significant_lag(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
-        let pair = if row.is_more_better() { [than, of] } else { [of, than] };
-        self.surely_more(row, pair).filter(|_| self.n() >= Trials::FEWEST)
+        self.n() >= Criteria::FEWEST
+            && finding.is_significant
+            && finding.size() > 1.0
+            && is_later_worse == (of > than)
     }
 
     /// Returns why a lead of the first rule set over the second would earn no credit; `None` if it
@@ -194,7 +188,7 @@ impl Trials {
             self.is_behind(row, [of, than]) && !self.is_end_effect(row, [than, of])
         };
         let mean = |set, row| self.typical(set, row);
-        Evidence { is_behind: &is_behind, mean: &mean, fundings: self.fundings() }
+        Evidence { is_behind: &is_behind, mean: &mean, fundings: &self.measures.fundings }
             .no_credit(Some(row), pair)
     }
 
@@ -225,23 +219,7 @@ impl Trials {
         self.priorities().rows().filter(|row| self.is_for_pages(*row))
     }
 
-    /// Returns the value delivered under a rule set, if that of every other can be stated as a
-    /// percentage of it.
-    pub fn value_base(&self, base: usize) -> Option<f64> {
-        self.index_base(Criterion::Work, base)
-    }
-
-    /// Returns the mean of a criterion under one rule set, if the others can be shown as
-    /// percentages of that mean.
-    pub(super) fn index_base(&self, row: Criterion, base: usize) -> Option<f64> {
-        let mut pairs = (0..self.sets())
-            .filter(|set| *set != base)
-            .filter_map(|set| self.apart(row, [base, set]));
-        self.typical(base, row)
-            .filter(|value| *value > 0.0 && pairs.all(|paired| paired.percentage_base().is_some()))
-    }
-
-    /// Returns whether more trials could still change which differences in formal power count.
+    /// Returns whether more runs could still change which differences in formal power count.
     pub(super) fn is_power_unsettled(&self) -> bool {
         let threshold = self.matters(Criterion::Power);
         let is_open = |pair: [usize; 2]| {
@@ -251,11 +229,5 @@ impl Trials {
             })
         };
         (0..self.sets()).any(|one| (0..one).any(|other| is_open([one, other])))
-    }
-
-    /// Returns by how much a criterion is higher under rule set `of` than under `than`; `None`
-    /// unless it is significantly higher.
-    pub fn surely_more(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
-        significant_increase(&self.apart(row, [than, of])?)
     }
 }

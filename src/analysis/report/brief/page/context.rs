@@ -4,10 +4,10 @@
 use super::alerts::describe_alerts_of;
 use super::researchers::thefts::Thefts;
 use super::verdict::Verdict;
+use crate::compare::comparison::Comparison;
 use crate::compare::view::{ComparedRuleSets, SignificanceTest, View};
 use crate::power::authority_text::Authority;
-use crate::report::brief::analysis::{Brief, Criterion, Trials};
-use folkmoot_engine::metrics::PowerBalance;
+use crate::report::brief::analysis::{Brief, Criteria, Criterion};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::quantity::{Quantity, quoted};
 
@@ -16,8 +16,8 @@ pub(crate) struct Context<'a> {
     pub scenarios: &'a [Scenario],
     pub names: &'a [String],
     pub brief: &'a Brief,
-    /// The runs with unchanged assumptions.
-    pub trials: &'a Trials,
+    /// The criteria with unchanged assumptions.
+    pub criteria: &'a Criteria,
     /// The recommended rule set.
     pub best: usize,
     /// The runner-up.
@@ -28,8 +28,8 @@ pub(crate) struct Context<'a> {
     pub verdict: Verdict,
     /// The metrics of the sanctions, audits and instalments that any rule set has.
     pub controls: Vec<&'static str>,
-    /// By rule set, who gives the money and who holds power.
-    pub balances: Vec<PowerBalance>,
+    /// The comparison from which all criteria but those of theft come.
+    pub ordinary: &'a Comparison,
     pub authority: Authority,
     pub compared: ComparedRuleSets<'a>,
     /// The results of the named attacks; `None` if they were not run.
@@ -43,13 +43,9 @@ impl<'a> Context<'a> {
         brief: &'a Brief,
         has_priorities: bool,
     ) -> Self {
-        let Brief { trials, choice, .. } = brief;
+        let Brief { criteria, choice, .. } = brief;
         let controls = folkmoot_engine::metrics::control_metrics(scenarios);
-        let balances = scenarios
-            .iter()
-            .enumerate()
-            .map(|(set, scenario)| trials.power_balance(set, scenario))
-            .collect();
+        let ordinary = criteria.ordinary(&brief.comparisons);
         let best = choice.best;
         let next = choice.next;
         let reference = choice.reference();
@@ -57,32 +53,26 @@ impl<'a> Context<'a> {
         let compared = ComparedRuleSets {
             scenarios: scenarios.iter().collect(),
             names: names.iter().map(|name| quoted(name)).collect(),
-            n_runs: trials.n() as u64,
+            n_runs: criteria.n() as u64,
             stated: &brief.comparisons.stated,
             honest: brief.comparisons.honest.as_ref(),
             test: SignificanceTest::USUAL,
             judges_power: has_priorities,
         };
 
-        // Rule sets that differ only in a theft have no honest comparison, but their trials are
-        // honest.
-        let authority = match compared.honest {
-            Some(_) => compared.authority(),
-            None => trials.authority(&compared.scenarios),
-        };
         Context {
             scenarios,
             names,
             brief,
-            trials,
+            criteria,
             best,
             next,
             reference,
             verdict: Verdict::new(brief),
             controls,
             thefts: None,
-            balances,
-            authority,
+            ordinary,
+            authority: compared.authority(),
             compared,
         }
     }
@@ -100,9 +90,9 @@ impl<'a> Context<'a> {
     /// Returns the alerts on the runs behind the criteria, for a report that shows only those.
     pub(crate) fn alerts_of_criteria(&self) -> Vec<String> {
         let names: Vec<_> = self.sets().map(|set| self.name(set)).collect();
-        let is_attacked = self.trials.includes_attack(Criterion::RunsOut.id());
+        let is_attacked = std::ptr::eq(self.ordinary, self.compared.stated);
         describe_alerts_of(&Vec::from_iter(self.scenarios), &names, is_attacked, &|set, id| {
-            self.trials.mean_of(set, id)
+            self.ordinary.mean(set, id)
         })
     }
 
@@ -123,7 +113,7 @@ impl<'a> Context<'a> {
     }
 
     pub(crate) fn quantity(&self, row: Criterion) -> Quantity {
-        self.trials.quantity(row, &self.scenarios[0])
+        self.criteria.quantity(row, &self.scenarios[0])
     }
 
     /// Returns the view of the two rule sets that the page is about.

@@ -105,8 +105,8 @@ pub struct Reversal {
 }
 
 pub(crate) fn advice(context: &Context) -> Advice {
-    let Context { trials, names, brief, next, reference, verdict, .. } = *context;
-    let Shortlist { sets, unworkable, .. } = trials.shortlist(trials.priorities());
+    let Context { criteria, names, brief, next, reference, verdict, .. } = *context;
+    let Shortlist { sets, unworkable, .. } = criteria.shortlist(criteria.priorities());
     let tied = sets.into_iter().filter(|_| !verdict.is_clear());
     Advice {
         rule_set: context.recommended().map(|set| names[set].clone()),
@@ -177,10 +177,10 @@ pub(crate) fn sensitivity_findings(context: &Context) -> SensitivityFindings {
 
 pub(crate) fn robustness_findings(context: &Context) -> Option<RobustnessFindings> {
     Some(RobustnessFindings {
-        coverage: context.trials.coverage()?.clone(),
+        coverage: context.criteria.coverage()?.clone(),
         n_choosing: context
             .sets()
-            .map(|set| context.trials.n_sets_choosing(set, context.trials.priorities()))
+            .map(|set| context.criteria.n_sets_choosing(set, context.criteria.priorities()))
             .collect(),
         find_out_first: robustness::first_question(context),
     })

@@ -2,7 +2,7 @@
 
 use super::context::Context;
 use super::verdict::Verdict;
-use crate::report::brief::analysis::{Criterion, Priorities, Trials};
+use crate::report::brief::analysis::{Criteria, Criterion, Priorities};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::sort::StableSort;
 use folkmoot_explain::words::{joined, list};
@@ -10,13 +10,12 @@ use folkmoot_explain::words::{joined, list};
 /// Returns the criteria on which the recommendation clearly loses, each with a rule set that beats
 /// it, its reference first.
 pub(crate) fn losses(context: &Context) -> Vec<(Criterion, usize)> {
-    let Context { trials, best, reference, verdict, .. } = *context;
-    let beats = |row: Criterion, set: usize| {
-        set != best && trials.clearly_worse(row, [best, set]).is_some()
-    };
+    let Context { criteria, best, reference, verdict, .. } = *context;
+    let beats =
+        |row: Criterion, set: usize| set != best && criteria.is_clearly_worse(row, [best, set]);
     let rival =
         |row: Criterion| [reference].into_iter().chain(context.sets()).find(|set| beats(row, *set));
-    let rows = trials.deciding_rows().filter(|_| verdict.is_clear());
+    let rows = criteria.deciding_rows().filter(|_| verdict.is_clear());
     let mut found: Vec<(Criterion, usize)> =
         rows.filter_map(|row| Some((row, rival(row)?))).collect();
     // A standstill is never among those left out for lack of space.
@@ -41,16 +40,16 @@ pub(crate) fn title(context: &Context) -> String {
 
 /// Says which rule set to choose, if priorities are given, and which do not work.
 pub(crate) fn describe_choice(context: &Context, has_priorities: bool) -> String {
-    let n_runs = context.trials.n();
+    let n_runs = context.criteria.n();
     let chosen = context.name(context.best);
     let advice = match context.verdict {
         Verdict::NoQuorum => {
             return "No option can be recommended. Lower the quorum or raise attendance, and compare again.".to_owned();
         }
-        _ if n_runs < Trials::FEWEST => {
+        _ if n_runs < Criteria::FEWEST => {
             format!(
                 "Too few runs to choose: it takes at least {} of each, not {}.",
-                Trials::FEWEST,
+                Criteria::FEWEST,
                 format::count(n_runs)
             )
         }
@@ -71,13 +70,13 @@ pub(crate) fn describe_choice(context: &Context, has_priorities: bool) -> String
 /// Returns each other order of the priorities, and the rule set that wins under it; `None` for a
 /// tie.
 pub(crate) fn other_orders(context: &Context) -> Vec<(Priorities, Option<usize>)> {
-    let winner = |order: Priorities| context.trials.shortlist(order).winner().map(|(set, _)| set);
-    context.trials.priorities().others().map(|order| (order, winner(order))).collect()
+    let winner = |order: Priorities| context.criteria.shortlist(order).winner().map(|(set, _)| set);
+    context.criteria.priorities().others().map(|order| (order, winner(order))).collect()
 }
 
 /// States the order of priorities, and the orders under which another rule set wins.
 pub(crate) fn describe_priorities(context: &Context) -> String {
-    let own = context.trials.priorities();
+    let own = context.criteria.priorities();
     let mut others = other_orders(context);
     others.retain(|(_, winner)| *winner != context.recommended());
 
@@ -110,7 +109,7 @@ pub(crate) fn describe_priorities(context: &Context) -> String {
 
 /// Names the rule sets that are out before any priority applies; empty if none is.
 fn describe_unworkable(context: &Context) -> String {
-    let unworkable = context.trials.shortlist(context.trials.priorities()).unworkable;
+    let unworkable = context.criteria.shortlist(context.criteria.priorities()).unworkable;
     let sentence = |same: &[(usize, Criterion)]| {
         let names = list(&same.iter().map(|(set, _)| context.name(*set)).collect::<Vec<_>>());
         let why = match same[0].1 {

@@ -11,8 +11,10 @@ use super::context::Context;
 use super::researchers::thefts::Thefts;
 use super::researchers::{sensitivity, tables};
 use super::{Handout, MOST_SETS, assembly, figures};
+use crate::compare::comparison::Comparison;
+use crate::compare::passes::Comparisons;
+use crate::power::Rights;
 use crate::power::authority_text::Authority;
-use crate::power::{DisputeRunner, ReplicateCount, Rights};
 use crate::report::brief::analysis::{self, AnalysisOptions, Brief, BriefRequest, Priorities};
 use crate::report::form::ComparisonForm;
 use folkmoot_engine::metrics::PowerBalance;
@@ -64,7 +66,7 @@ impl BriefReport {
     /// Simulates two to five rule sets and builds the page.
     ///
     /// If `analysis` checks ranges, only leads that hold across the plausible assumptions count.
-    /// `progress` is called at the start of each step, with the total number of steps.
+    /// `progress` is called after each assumption that is halved and doubled, with their number.
     ///
     /// # Errors
     /// If there are too few or too many rule sets, a name is too long or repeated, or the runs do
@@ -84,14 +86,11 @@ impl BriefReport {
         AuthorityTable::set_scope(scenarios.iter_mut().collect());
         let request = &BriefRequest { scenarios: &scenarios, ..*request };
 
-        let mut results = analysis::analyse_rule_sets(request, analysis, stop, progress)?;
+        let results = analysis::analyse_rule_sets(request, analysis, stop, progress)?;
         let thefts = if options.tries_thefts { Thefts::find(request, stop)? } else { None };
 
-        let replicates = ReplicateCount { n: request.trials, is_given: request.has_given_trials };
-        let runner = DisputeRunner { replicates, threads: request.threads, stop };
-        let sets = &Vec::from_iter(request.scenarios);
-        let rights = Rights::measure(sets, &runner)?.with_watched_rows(sets, &runner)?;
-        results.comparisons.stated.rights = rights.clone();
+        let sets: &Vec<_> = &request.scenarios.iter().collect();
+        let rights = results.comparisons.stated.rights.clone();
 
         let has_priorities = options.has_priorities || analysis.priorities != Priorities::default();
         let context = Context {
@@ -114,7 +113,7 @@ impl BriefReport {
             thefts: page.thefts.clone(),
             page,
             robustness: figures::robustness_findings(&context),
-            power_balance: context.balances,
+            power_balance: context.ordinary.balances.clone(),
             authority: context.authority,
             results,
             rights,
@@ -124,7 +123,8 @@ impl BriefReport {
 
     /// Returns how many runs failed under the stated assumptions.
     pub fn n_failed(&self) -> u64 {
-        self.results.comparisons.stated.n_failed()
+        let Comparisons { stated, honest } = &self.results.comparisons;
+        honest.iter().chain([stated]).map(Comparison::n_failed).sum()
     }
 
     /// Returns what the staged disputes leave out and why, as warnings.
@@ -134,7 +134,7 @@ impl BriefReport {
 
     /// Returns the content of `trials.csv`: one row per run and rule set.
     pub fn trials_csv(&self) -> Vec<u8> {
-        tables::trials_csv(&self.results.trials, &self.rule_sets)
+        tables::trials_csv(&self.results, &self.rule_sets)
     }
 }
 

@@ -12,7 +12,7 @@ use folkmoot_explain::words::list;
 
 /// Returns each rule set with the number of sets of assumptions that choose it, the largest first.
 fn choices(context: &Context) -> Vec<(usize, usize)> {
-    let n_choosing = |set| context.trials.n_sets_choosing(set, context.trials.priorities());
+    let n_choosing = |set| context.criteria.n_sets_choosing(set, context.criteria.priorities());
     let mut all: Vec<_> = context.sets().map(|set| (set, n_choosing(set))).collect();
     all.stable_sort_by_key(|(_, n)| Reverse(*n));
     all
@@ -20,7 +20,7 @@ fn choices(context: &Context) -> Vec<(usize, usize)> {
 
 /// Says how the findings were checked.
 pub(crate) fn describe_check(context: &Context) -> String {
-    let Some(coverage) = context.trials.coverage() else {
+    let Some(coverage) = context.criteria.coverage() else {
         return "We did not test other assumptions.".to_owned();
     };
     let warning = coverage.warning.as_ref().map_or_else(String::new, |it| format!(" {it}."));
@@ -34,7 +34,7 @@ pub(crate) fn describe_check(context: &Context) -> String {
 
 /// Says how far the recommendation depends on simulation noise and on assumptions.
 pub(crate) fn describe_certainty(context: &Context) -> String {
-    let Context { brief, trials, verdict, .. } = *context;
+    let Context { brief, criteria, verdict, .. } = *context;
     let view = context.main_view();
     let findings = view.blocks.iter().flat_map(|block| block.findings.iter());
     let mut headlines = findings.filter(|it| it.quantity.role == Role::Headline);
@@ -48,7 +48,7 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
         Verdict::Better(_) if brief.choice.is_sure => "More runs would not change the answer.",
         Verdict::Better(_) => "More runs might change the answer.",
     };
-    let Some(coverage) = trials.coverage() else {
+    let Some(coverage) = criteria.coverage() else {
         return format!("{noise} We did not test other assumptions.");
     };
     let n = coverage.n_sets;
@@ -58,9 +58,8 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
         "Of {n} plausible sets of assumptions, the choice is {}.",
         list(&counts.collect::<Vec<_>>())
     );
-    let tipping = trials.deciding_rows().filter(|_| !is_settled(context)).find_map(|row| {
-        let (label, text) =
-            trials.describe_tipping_point(row, context.pair(), &context.scenarios[0])?;
+    let tipping = criteria.deciding_rows().filter(|_| !is_settled(context)).find_map(|row| {
+        let [label, text] = criteria.describe_tipping_point(row, context.pair())?;
         Some(format!("On \u{201c}{label}\u{201d}: {text}"))
     });
     let warning = coverage.warning.as_ref().map(|warning| format!("{warning}."));
@@ -77,7 +76,7 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
 fn is_settled(context: &Context) -> bool {
     let (favourite, n) = choices(context)[0];
     context.recommended() == Some(favourite)
-        && context.trials.coverage().is_some_and(|it| 10 * n >= 9 * it.n_sets)
+        && context.criteria.coverage().is_some_and(|it| 10 * n >= 9 * it.n_sets)
 }
 
 /// Returns the assumption that would settle most of what the page leaves open; `None` if the choice

@@ -1,6 +1,7 @@
 //! Classifies how clearly the recommended rule set beats the runner-up.
 
-use crate::report::brief::analysis::{Brief, Criterion, Trials, bounds};
+use crate::compare::finding::Finding;
+use crate::report::brief::analysis::{Brief, Criteria, Criterion, bounds};
 
 /// How the recommended rule set compares with the runner-up.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -18,11 +19,13 @@ pub(crate) enum Verdict {
 impl Verdict {
     /// Classifies a brief's recommendation as clear, a tie, inconclusive, or impossible for lack of
     /// quorum.
-    pub(crate) fn new(Brief { trials, choice, .. }: &Brief) -> Verdict {
+    pub(crate) fn new(Brief { criteria, choice, .. }: &Brief) -> Verdict {
         match choice.decided_by {
             Some(row) => Verdict::Better(row),
-            None if (0..trials.sets()).all(|set| trials.lacks_quorum(set)) => Verdict::NoQuorum,
-            None if trials.n() >= Trials::FEWEST && are_equivalent(trials) => Verdict::Equivalent,
+            None if (0..criteria.sets()).all(|set| criteria.lacks_quorum(set)) => Verdict::NoQuorum,
+            None if criteria.n() >= Criteria::FEWEST && are_equivalent(criteria) => {
+                Verdict::Equivalent
+            }
             None => Verdict::Inconclusive,
         }
     }
@@ -35,17 +38,18 @@ impl Verdict {
 
 /// Returns whether the interval of every difference from the first rule set lies within the tie
 /// threshold.
-fn are_equivalent(trials: &Trials) -> bool {
+fn are_equivalent(criteria: &Criteria) -> bool {
     let is_tie = |set: usize, row: Criterion| {
-        let interval = trials.apart(row, [0, set]).as_ref().map(bounds);
+        let interval = criteria.apart(row, [0, set]).as_ref().map(bounds);
         let never_counts =
-            || [[0, set], [set, 0]].into_iter().all(|pair| trials.no_credit(row, pair).is_some());
-        let depends = trials.robustness(row, [0, set]).is_some_and(|it| it.verdict.is_unsettled());
+            || [[0, set], [set, 0]].into_iter().all(|pair| criteria.no_credit(row, pair).is_some());
+        let verdict = criteria.finding(row, [0, set]).and_then(Finding::verdict);
+        let depends = verdict.is_some_and(|it| it.is_unsettled());
         !depends
             && interval.is_none_or(|(low, high)| {
-                low >= -trials.matters(row) && high <= trials.matters(row)
+                low >= -criteria.matters(row) && high <= criteria.matters(row)
             })
             || never_counts()
     };
-    (1..trials.sets()).all(|set| trials.deciding_rows().all(|row| is_tie(set, row)))
+    (1..criteria.sets()).all(|set| criteria.deciding_rows().all(|row| is_tie(set, row)))
 }

@@ -20,12 +20,10 @@ pub(super) enum Measure {
     /// The share of all requested money that must pass the body with this name.
     DecidedBy(String),
     /// The fewest members whose absence makes a body miss its quorum.
-    Absentees {
-        quorum_path: String,
-        n_seats: u32,
-    },
-    /// A share from staged disputes, by the id of its metric.
-    Dispute(String),
+    Absentees { quorum_path: String, n_seats: u32 },
+    /// The share that a side stops or withdraws in staged disputes.
+    Dispute(Box<Side>, SideAction),
+    /// The mean wait of all requests.
     Wait,
 }
 
@@ -60,7 +58,7 @@ impl LeverColumn {
                 format!("Spending {} can stop{together}{}", side.who(), side.equal_blockers);
             columns.push(LeverColumn::new(
                 label,
-                Measure::Dispute(side.metric_id(SideAction::Stop, sets)),
+                Measure::Dispute(Box::new(side.clone()), SideAction::Stop),
             ));
         }
 
@@ -73,14 +71,14 @@ impl LeverColumn {
                 );
                 columns.push(LeverColumn::new(
                     label,
-                    Measure::Dispute(side.metric_id(SideAction::Withdraw, sets)),
+                    Measure::Dispute(Box::new(side.clone()), SideAction::Withdraw),
                 ));
             }
         }
 
         // The terms of exit move no request.
         if !lever.rule.is_exit_term() {
-            columns.push(LeverColumn::new("Mean wait for a yes or no, by amount", Measure::Wait));
+            columns.push(LeverColumn::new("Mean wait of all requests, by amount", Measure::Wait));
         }
         columns
     }
@@ -115,12 +113,12 @@ impl LeverColumn {
     pub(super) fn cells(&self, values: &[Option<f64>], scenario: &Scenario) -> Vec<LeverCell> {
         let least_scale = match self.measure {
             Measure::Absentees { n_seats, .. } => f64::from(n_seats),
-            Measure::DecidedBy(_) | Measure::Dispute(_) | Measure::Wait => 1.0,
+            Measure::DecidedBy(_) | Measure::Dispute(..) | Measure::Wait => 1.0,
         };
         let scale = values.iter().flatten().copied().fold(least_scale, f64::max);
 
         let words = |value: f64| match self.measure {
-            Measure::DecidedBy(_) | Measure::Dispute(_) => whole_percent(value),
+            Measure::DecidedBy(_) | Measure::Dispute(..) => whole_percent(value),
             Measure::Absentees { .. } => trimmed(value, 0),
             Measure::Wait => Quantity::of(id::REQUEST_WAIT_DAYS, scenario).level(value, None),
         };

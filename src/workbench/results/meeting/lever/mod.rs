@@ -3,16 +3,16 @@
 //! The rows and their words follow from the rules, so a page can lay the table out before any run.
 
 mod columns;
-mod runs;
-
-pub(crate) use runs::{LeverRuns, N_FIRST_RUNS};
+mod figures;
 
 use crate::editor::PRESENT_RULES;
 use crate::results::Halt;
+use crate::results::cache::Cache;
 use crate::roles::with_article;
 use crate::session::levers::{Lever, LeverValue};
 use crate::session::{Side, Staged};
 use columns::{LeverCell, LeverColumn};
+use figures::RowReader;
 use folkmoot_base::format::{count_of, distinct};
 use folkmoot_base::text::capital;
 use folkmoot_engine::scenario::Scenario;
@@ -111,15 +111,21 @@ impl LeverPlan {
     }
 
     /// Returns whether the cache has the figures of every row for `n_runs` runs.
-    pub(crate) fn is_known(&self, runs: &LeverRuns, n_runs: usize) -> bool {
-        self.scenarios.iter().all(|it| runs.is_known(it, &self.table.columns, n_runs))
+    pub(in crate::results) fn is_known(
+        &self,
+        cache: &Cache,
+        n_runs: usize,
+        stop: &AtomicBool,
+    ) -> bool {
+        let reader = RowReader { cache, columns: &self.table.columns, n_runs, stop };
+        self.scenarios.iter().all(|it| reader.is_known(it))
     }
 
     /// Returns the table with figures from up to `n_runs` runs for each row. With 0, the cells are
     /// marked as pending.
-    pub(crate) fn fill_in(
+    pub(in crate::results) fn fill_in(
         self,
-        runs: &LeverRuns,
+        cache: &Cache,
         n_runs: usize,
         stop: &AtomicBool,
     ) -> Result<LeverTable, Halt> {
@@ -131,9 +137,10 @@ impl LeverPlan {
             return Ok(table);
         }
 
+        let reader = RowReader { cache, columns: &table.columns, n_runs, stop };
         let mut figures = Vec::new();
         for scenario in &scenarios {
-            figures.push(runs.figures(scenario, &table.columns, n_runs, stop)?);
+            figures.push(reader.figures(scenario)?);
         }
         for (at, column) in table.columns.iter().enumerate() {
             let values: Vec<_> = figures.iter().map(|row| row.values[at]).collect();
@@ -143,7 +150,7 @@ impl LeverPlan {
         }
 
         let has_waits = table.columns.iter().any(LeverColumn::is_wait);
-        let most = if has_waits { n_runs } else { n_runs.min(runs.n_first_runs()) };
+        let most = if has_waits { n_runs } else { n_runs.min(cache.n_first_runs()) };
         let events = if has_events { " without the events" } else { "" };
         table.footnote = format!(
             "Means of up to {}{events}, not a forecast.",

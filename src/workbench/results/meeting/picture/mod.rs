@@ -6,7 +6,7 @@
 mod marks;
 mod moments;
 
-use super::Comparison;
+use super::ComparedPair;
 use folkmoot_base::format::{distinct, fixed, whole_percent, with_noun};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
@@ -106,7 +106,7 @@ struct Spread {
 impl RequestPicture {
     /// Builds the picture of where one typical run's requests go, under the present rules and under
     /// any amendment. Returns `None` if the requests have not been logged.
-    pub(crate) fn of_proposal(found: &Comparison) -> Option<RequestPicture> {
+    pub(crate) fn of_proposal(found: &ComparedPair) -> Option<RequestPicture> {
         let names = PROPOSAL_SIDES;
         let logs = found.logs.as_ref()?;
         let (selection, waits) = &found.waits()?;
@@ -177,7 +177,7 @@ impl RequestPicture {
 
 /// Returns the picture's title: the mean wait for a decision, or how the amendment changes it. May
 /// name the body that accounts for most of it.
-fn describe_wait(found: &Comparison, waits: &Waits) -> String {
+fn describe_wait(found: &ComparedPair, waits: &Waits) -> String {
     let Some(finding) = &found.wait else {
         return "No request is decided in time".to_owned();
     };
@@ -286,7 +286,7 @@ fn lines(run: &ShownRun, selection: &Selection) -> Vec<Line> {
 }
 
 fn body_box(
-    found: &Comparison,
+    found: &ComparedPair,
     run: &ShownRun,
     side: usize,
     selection: &Selection,

@@ -1,7 +1,7 @@
 //! The leads that a brief claims, and whether they hold under other assumptions.
 
+use crate::report::brief::analysis::criteria::Criteria;
 use crate::report::brief::analysis::priority::Priority;
-use crate::report::brief::analysis::trials::Trials;
 use folkmoot_runs::quantity::criterion::Criterion;
 
 /// Two values are about the same if they differ by less than this share of the larger, and the lead
@@ -20,7 +20,7 @@ pub struct LostLead {
     pub is_reversed: bool,
 }
 
-impl Trials {
+impl Criteria {
     /// Returns, in the order of the priorities, one criterion of each on which the first rule set
     /// clearly beats the second: the one that decides, or else the first. Empty if no rule set is
     /// recommended.
@@ -30,8 +30,7 @@ impl Trials {
         let is_lead = |row: &Criterion| {
             let has_eliminated = |out: &(usize, Criterion)| *out == (next, *row);
             shortlist.unworkable.iter().any(has_eliminated)
-                || self.clearly_worse(*row, [next, best]).is_some()
-                    && self.may_claim(row.metric_id(), [next, best])
+                || self.is_clearly_worse(*row, [next, best]) && self.may_claim(*row, [next, best])
         };
         let lead = |priority: Priority| {
             // What decides against the runner-up need not be a lead over another rule set.
@@ -46,7 +45,7 @@ impl Trials {
         self.priorities().iter().filter_map(lead).collect()
     }
 
-    /// Returns [`Trials::leads`], each with its size.
+    /// Returns [`Criteria::leads`], each with its size.
     pub(crate) fn sized_leads(&self, pair: [usize; 2]) -> Vec<(Criterion, f64)> {
         self.leads(pair)
             .into_iter()
@@ -54,7 +53,7 @@ impl Trials {
             .collect()
     }
 
-    /// Returns the `claimed` leads that these trials do not show.
+    /// Returns the `claimed` leads that these runs do not show.
     pub(crate) fn lost_leads(
         &self,
         claimed: &[(Criterion, f64)],
@@ -69,7 +68,7 @@ impl Trials {
         };
         let lost = |criterion: Criterion| LostLead {
             criterion,
-            is_reversed: self.clearly_worse(criterion, [best, next]).is_some(),
+            is_reversed: self.is_clearly_worse(criterion, [best, next]),
         };
         claimed.iter().filter(is_lost).map(|(row, _)| lost(*row)).collect()
     }

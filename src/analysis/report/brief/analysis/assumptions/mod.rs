@@ -3,4 +3,5 @@
 pub(super) mod final_say;
 pub(super) mod leads;
 pub(super) mod questions;
+mod runs;
 pub(super) mod screening;

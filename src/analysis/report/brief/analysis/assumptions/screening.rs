@@ -1,4 +1,4 @@
-//! Runs the rule sets under each other answer to a question, with few trials where the
+//! Runs the rule sets under each other answer to a question, with few runs where the
 //! recommendation is safe and many where it is not.
 //!
 //! # Why
@@ -7,33 +7,35 @@
 //! of half the best value can still turn it into a reversal.
 
 use super::questions::{Alternative, Assumption};
-use crate::report::brief::analysis::trial_runner::TrialRunner;
-use crate::report::brief::analysis::trials::{PowerDetail, Trials};
+use super::runs::AnswerRuns;
+use crate::compare::passes::Comparisons;
 use crate::report::brief::analysis::{
-    AssumptionResult, BriefRequest, Criterion, MAX_ANSWER_REPLICATES,
+    AssumptionResult, BriefRequest, Criteria, Criterion, MAX_ANSWER_REPLICATES,
 };
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::variants::Halt;
 use folkmoot_runs::{Pool, in_order};
+use std::sync::atomic::AtomicBool;
 
-/// The number of trials after which most reversals that were due to noise have disappeared.
+/// The number of runs after which most reversals that were due to noise have disappeared.
 const RECHECK_REPLICATES: u64 = 150;
 
-/// Trials of an answer that always measure formal power. It varies so little that these usually
+/// Runs of an answer that always measure formal power. It varies so little that these usually
 /// settle the comparison.
 const POWER_REPLICATES: u64 = 10;
 
-/// The recommendation under the stated assumptions, and the runner that tests it under other
-/// answers.
+/// The recommendation under the stated assumptions, to be tested under other answers.
 pub(crate) struct Screening<'a> {
     pub request: &'a BriefRequest<'a>,
-    /// The trials as assumed.
-    pub baseline: &'a Trials,
+    /// The runs as assumed.
+    pub comparisons: &'a Comparisons,
+    /// The criteria as assumed.
+    pub baseline: &'a Criteria,
     /// The recommended rule set and its reference.
     pub pair: [usize; 2],
     /// The leads of the recommended rule set over its reference, under the stated assumptions.
     pub leads: Vec<(Criterion, f64)>,
-    pub runner: &'a TrialRunner<'a>,
+    pub stop: &'a AtomicBool,
 }
 
 impl Screening<'_> {
@@ -52,7 +54,7 @@ impl Screening<'_> {
             .collect();
         let simulate = |job: u64| {
             let (at, Alternative { words, scenarios, .. }) = jobs[job as usize];
-            Some(self.simulate(scenarios).map(|trials| (at, self.reply(words, false, &trials))))
+            Some(self.simulate(scenarios).map(|found| (at, self.reply(words, false, &found))))
         };
 
         let mut answers = vec![Vec::new(); questions.len()];
@@ -80,27 +82,19 @@ impl Screening<'_> {
 
     /// Runs one answer, and adds replicates while it seems to reverse the recommendation or to
     /// remove a lead.
-    fn simulate(&self, scenarios: &[Scenario]) -> Result<Trials, Halt> {
+    fn simulate(&self, scenarios: &[Scenario]) -> Result<Criteria, Halt> {
         let BriefRequest { screened, trials, .. } = *self.request;
-        let mut found = self.runner.run(
-            scenarios,
-            0..POWER_REPLICATES.min(screened).min(trials),
-            PowerDetail::TopMember,
-        )?;
+        let mut runs = AnswerRuns::new(self, scenarios)?;
+        let mut found = runs.extend_to(POWER_REPLICATES.min(screened).min(trials), true)?;
 
         let is_attacked =
             scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some());
-        let first_look = screened.min(Trials::FEWEST as u64);
+        let first_look = screened.min(Criteria::FEWEST as u64);
         for to in [first_look, screened, RECHECK_REPLICATES, MAX_ANSWER_REPLICATES]
             .map(|to| to.min(trials))
         {
             if to > found.n() as u64 {
-                let power = if found.is_power_unsettled() {
-                    PowerDetail::TopMember
-                } else {
-                    PowerDetail::Omitted
-                };
-                found.extend(self.runner.run(scenarios, found.n() as u64..to, power)?);
+                found = runs.extend_to(to, found.is_power_unsettled())?;
             }
 
             let is_screened = to >= screened.min(trials);
@@ -113,7 +107,7 @@ impl Screening<'_> {
         Ok(found)
     }
 
-    fn seems_to_reverse(&self, found: &Trials) -> bool {
+    fn seems_to_reverse(&self, found: &Criteria) -> bool {
         let best = self.pair[0];
         let loses_more = found.loses(self.pair) && !self.baseline.loses(self.pair);
         let reverses =
@@ -123,37 +117,30 @@ impl Screening<'_> {
 
     /// Returns whether the means alone show no drawback: no other choice, no lost lead, and neither
     /// more loss nor less value.
-    fn is_safe(&self, trials: &Trials) -> bool {
+    fn is_safe(&self, criteria: &Criteria) -> bool {
         let is_behind = |row: Criterion| {
-            trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > trials.matters(row) / 2.0)
+            criteria
+                .lead(row, self.pair)
+                .is_some_and(|(lead, _)| -lead > criteria.matters(row) / 2.0)
         };
-        !(self.seems_to_reverse(trials)
+        !(self.seems_to_reverse(criteria)
             || is_behind(Criterion::Work)
             || is_behind(Criterion::Taken) && !self.baseline.loses(self.pair))
     }
 
-    /// Summarises the trials of one answer. The recommended rule set stays the choice unless the
+    /// Summarises the runs of one answer. The recommended rule set stays the choice unless the
     /// criteria eliminate it.
-    fn reply(&self, words: &str, assumed: bool, trials: &Trials) -> AssumptionResult {
-        let shortlist = trials.shortlist(trials.priorities());
-        let values = trials.all_values(0..trials.n());
+    fn reply(&self, words: &str, assumed: bool, criteria: &Criteria) -> AssumptionResult {
+        let shortlist = criteria.shortlist(criteria.priorities());
         AssumptionResult {
             words: words.to_owned(),
             assumed,
             best: shortlist.preferring(self.pair[0]),
-            means: trials.means(0..trials.n()),
-            n: trials.n(),
-            loses: trials.loses(self.pair),
+            means: criteria.means(0..criteria.n()),
+            n: criteria.n(),
+            loses: criteria.loses(self.pair),
             decided_by: shortlist.winner().map(|(_, row)| row),
-            lost_leads: trials.lost_leads(&self.leads, self.pair),
-            values: values
-                .iter()
-                .map(|values| Criterion::COMPARED.map(|row| values[row as usize]))
-                .collect(),
-            further_values: values
-                .iter()
-                .map(|values| values[Criterion::COMPARED.len()..].to_vec())
-                .collect(),
+            lost_leads: criteria.lost_leads(&self.leads, self.pair),
         }
     }
 }

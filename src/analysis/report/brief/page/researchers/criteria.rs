@@ -7,10 +7,11 @@ use crate::report::brief::page::context::Context;
 /// only reports.
 pub(crate) fn ordered_rows(context: &Context) -> Vec<Criterion> {
     let rows = |priority: Priority| priority.rows().iter().chain(priority.further_rows()).copied();
-    context.trials.priorities().iter().flat_map(rows).collect()
+    context.criteria.priorities().iter().flat_map(rows).collect()
 }
 
 /// Formats a value of a criterion.
 pub(crate) fn format_value(context: &Context, row: Criterion, value: f64) -> String {
-    context.quantity(row).level(value, context.trials.value_base(0))
+    let base = context.ordinary.index_base(Criterion::Work.metric_id());
+    context.quantity(row).level(value, base)
 }

@@ -139,8 +139,6 @@ mod tests {
             loses: false,
             decided_by: None,
             lost_leads: Vec::new(),
-            values: Vec::new(),
-            further_values: Vec::new(),
         };
         let switch = DecisiveAssumption {
             ask: String::new(),

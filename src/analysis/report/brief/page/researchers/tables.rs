@@ -3,18 +3,19 @@
 
 use super::criteria;
 use crate::compare::robustness::Coverage;
-use crate::report::brief::analysis::{AssumptionResult, Criterion, LEVEL, Trials, bounds};
+use crate::report::brief::analysis::{
+    AssumptionResult, Brief, Criteria, Criterion, LEVEL, LOSS_ADJUSTMENTS, bounds,
+};
 use crate::report::brief::page::PlainTable;
 use crate::report::brief::page::context::Context;
 use folkmoot_base::stats::{Interval, proportion, t_interval};
-use folkmoot_engine::metrics::id;
 use folkmoot_runs::folder::csv_table;
 use folkmoot_runs::quantity::Scale;
 
 /// Returns a criterion's name, the metrics from which it is computed and its unit.
 fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
     let name = if row == Criterion::Dependence {
-        context.balances[0].reserves_label()
+        context.ordinary.balances[0].reserves_label()
     } else {
         context.quantity(row).label
     };
@@ -55,7 +56,7 @@ fn listed_rows(context: &Context) -> impl Iterator<Item = Criterion> {
     let is_listed = |row: &Criterion| {
         !matches!(row, Criterion::Taken | Criterion::Paid)
             || context.has_attack()
-            || context.sets().any(|set| context.trials.typical(set, *row) > Some(0.0))
+            || context.sets().any(|set| context.criteria.typical(set, *row) > Some(0.0))
     };
     criteria::ordered_rows(context)
         .into_iter()
@@ -76,8 +77,8 @@ pub(crate) fn tables(context: &Context) -> Vec<PlainTable> {
 }
 
 /// Returns the 95 % interval of a criterion's typical value under a rule set.
-fn interval(trials: &Trials, set: usize, row: Criterion) -> Option<Interval> {
-    let values = trials.values(set, row);
+fn interval(criteria: &Criteria, set: usize, row: Criterion) -> Option<Interval> {
+    let values = criteria.values(set, row);
     match row {
         Criterion::Failed | Criterion::RunsOut => {
             proportion(values.iter().filter(|value| **value >= 0.5).count(), values.len(), LEVEL)
@@ -87,17 +88,17 @@ fn interval(trials: &Trials, set: usize, row: Criterion) -> Option<Interval> {
 }
 
 fn means_table(context: &Context) -> PlainTable {
-    let trials = context.trials;
+    let criteria = context.criteria;
     let cell = |set: usize, row: Criterion| {
-        let values = trials.values(set, row);
-        let interval = interval(trials, set, row);
-        let mean = trials
+        let values = criteria.values(set, row);
+        let interval = interval(criteria, set, row);
+        let mean = criteria
             .typical(set, row)
             .map_or_else(|| "no value".to_owned(), |mean| format_value(row, mean));
         let interval = interval.map_or_else(String::new, |it| {
             format!(" ({} to {})", format_value(row, it.low), format_value(row, it.high))
         });
-        let some = if values.len() < trials.n() {
+        let some = if values.len() < criteria.n() {
             format!(", {} trials", values.len())
         } else {
             String::new()
@@ -107,22 +108,22 @@ fn means_table(context: &Context) -> PlainTable {
 
     let line = |row: Criterion| {
         let [name, metric, unit] = labels_in(context, row);
-        let cells = (0..trials.sets()).map(|set| cell(set, row));
+        let cells = (0..criteria.sets()).map(|set| cell(set, row));
         [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
     };
 
     PlainTable {
-        title: format!("Means over {} trials; in brackets 95 % intervals", trials.n()),
+        title: format!("Means over {} trials; in brackets 95 % intervals", criteria.n()),
         head: ["what is compared".to_owned()].into_iter().chain(context.names.to_vec()).collect(),
         rows: listed_rows(context).map(line).collect(),
     }
 }
 
 fn differences_table(context: &Context) -> PlainTable {
-    let trials = context.trials;
-    let others: Vec<usize> = (1..trials.sets()).collect();
+    let criteria = context.criteria;
+    let others: Vec<usize> = (1..criteria.sets()).collect();
     let cell = |set: usize, row: Criterion| {
-        let Some(found) = trials.apart(row, [0, set]) else { return "no value".to_owned() };
+        let Some(found) = criteria.apart(row, [0, set]) else { return "no value".to_owned() };
         let (low, high) = bounds(&found);
         format!(
             "{} ({} to {})",
@@ -134,7 +135,7 @@ fn differences_table(context: &Context) -> PlainTable {
 
     let line = |row: Criterion| {
         let [name, threshold] =
-            [labels_in(context, row)[0].clone(), format_value(row, trials.matters(row))];
+            [labels_in(context, row)[0].clone(), format_value(row, criteria.matters(row))];
         [name]
             .into_iter()
             .chain(others.iter().map(|&set| cell(set, row)))
@@ -196,46 +197,38 @@ pub(crate) fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
     rows
 }
 
-/// The metrics by which the money lost differs from the money stolen.
-const ADJUSTMENTS: [&str; 2] = [id::MONEY_RECOVERED, id::CONTROL_COST];
+/// The number of criteria before the `LOSS_ADJUSTMENTS` in the table of runs.
+const N_FIRST_COLUMNS: usize = 9;
 
 /// Returns a CSV table with one row per run and rule set.
-pub(crate) fn trials_csv(trials: &Trials, names: &[String]) -> Vec<u8> {
-    let head = ["trial", "rule_set"]
-        .map(str::to_owned)
-        .into_iter()
-        .chain(Criterion::ALL.map(|row| row.metric_id().to_owned()));
-    let further = &Criterion::EVERY[Criterion::ALL.len()..];
-    let head = head.chain(
-        ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned),
-    );
+pub(crate) fn trials_csv(brief: &Brief, names: &[String]) -> Vec<u8> {
+    let criteria = &brief.criteria;
+    let (first, further) = Criterion::EVERY.split_at(N_FIRST_COLUMNS);
+    let head = ["trial", "rule_set"].into_iter().chain(first.iter().map(|row| row.metric_id()));
+    let head = head.chain(LOSS_ADJUSTMENTS).chain(further.iter().map(|row| row.id()));
+    let head = head.map(str::to_owned);
 
-    let adjustments: Vec<_> = (0..trials.sets())
-        .map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id)))
-        .collect();
     let record = |trial: usize, set: usize| {
-        let [recovered, fees] = adjustments[set].each_ref().map(|values| values[trial]);
+        let stated = &brief.comparisons.stated.samples[set];
+        let measured = |id: &str| stated.runs[trial].1[stated.index(id)];
         // The page inverts `survived` and adjusts `money_diverted`; the table has the metrics
         // themselves.
-        let metric = |row: Criterion, value: f64| match row {
-            Criterion::Failed => 1.0 - value,
-            Criterion::Taken => {
-                (100.0 * (value + recovered.unwrap_or(0.0) - fees.unwrap_or(0.0))).round().abs()
-                    / 100.0
-            }
-            _ => value,
+        let metric = |row: &Criterion| match row {
+            Criterion::Failed => criteria.value(set, trial, *row).map(|failed| 1.0 - failed),
+            Criterion::Taken => measured(row.metric_id()),
+            _ => criteria.value(set, trial, *row),
         };
-        let values =
-            Criterion::ALL.map(|row| trials.value(set, trial, row).map(|value| metric(row, value)));
-        let values = values
-            .into_iter()
-            .chain([recovered, fees])
-            .chain(further.iter().map(|row| trials.value(set, trial, *row)));
+        let values = first
+            .iter()
+            .map(metric)
+            .chain(LOSS_ADJUSTMENTS.map(measured))
+            .chain(further.iter().map(|row| criteria.value(set, trial, *row)));
         let cells = values.map(|value| value.map_or_else(String::new, |value| value.to_string()));
         [trial.to_string(), names[set].clone()].into_iter().chain(cells).collect::<Vec<String>>()
     };
 
-    let rows = (0..trials.n()).flat_map(|trial| (0..trials.sets()).map(move |set| (trial, set)));
+    let rows =
+        (0..criteria.n()).flat_map(|trial| (0..criteria.sets()).map(move |set| (trial, set)));
     csv_table(
         [head.collect::<Vec<String>>()]
             .into_iter()
@@ -267,7 +260,7 @@ fn reporting_checklist(context: &Context) -> PlainTable {
             "{n} questions, each halved and doubled for all rule sets, are in the table above."
         ),
     };
-    let sampled = context.trials.coverage().map(|Coverage { n_assumptions, n_sets, .. }| {
+    let sampled = context.criteria.coverage().map(|Coverage { n_assumptions, n_sets, .. }| {
         format!(" The verdicts come from a Latin hypercube of {n_sets} sets of {n_assumptions} assumptions.")
     });
     let varied = varied + &sampled.unwrap_or_default();
@@ -296,7 +289,7 @@ fn reporting_checklist(context: &Context) -> PlainTable {
         (
             "Experimentation (STRESS 4)",
             format!("{} trials of each rule set; trial r of all of them uses the same random numbers. Seed: {}. Left out of the numbers: {warm_up}.",
-                context.trials.n(), first.seed),
+                context.criteria.n(), first.seed),
         ),
         (
             "Implementation and code (STRESS 5 and 6)",
