@@ -4,6 +4,7 @@
 
 use crate::agents;
 use crate::event::Event;
+use crate::scenario::MAX_IDEAS;
 use crate::scenario::Scenario;
 use crate::world::{Idea, Intent, View, World};
 use folkmoot_base::units::{BodyId, Money, PartyId, SourceId, Tick, Ticks};
@@ -295,7 +296,7 @@ impl<'s> Simulation<'s> {
     fn bring_new_ideas(&mut self) {
         for source in (0..self.world.scenario().sources.len()).map(SourceId::at) {
             while let Some(idea) = self.world.next_idea(source) {
-                self.consider_submitting(idea);
+                self.submit_request(idea);
             }
         }
     }
@@ -364,18 +365,33 @@ impl<'s> Simulation<'s> {
         }
     }
 
-    fn consider_submitting(&mut self, idea: Idea) {
-        let mut idea = agents::adapt_proposal(View::new(&self.world), idea);
-        self.world.accommodate(&mut idea);
-        let view = View::new(&self.world);
-        let source = &self.world.rules().sources[idea.source.idx()];
-        if self.world.may_submit(source.kind)
-            && (!source.selective || agents::wants_to_submit(view, &idea))
-        {
+    /// Submits a request with the first idea that its proposer likes, or else with the last.
+    fn submit_request(&mut self, first: Idea) {
+        let source = &self.world.rules().sources[first.source.idx()];
+        let n_ideas = if source.selective { MAX_IDEAS } else { 1 };
+        let kind = source.kind;
+
+        let mut idea = self.shaped(first);
+        for attempt in 1..n_ideas {
+            if agents::wants_to_submit(View::new(&self.world), &idea) {
+                break;
+            }
+            let other = self.world.redraw_idea(&first, attempt);
+            idea = self.shaped(other);
+        }
+
+        if self.world.may_submit(kind) {
             self.world.submit_proposal(&idea, Money(0), false);
         } else {
-            self.world.withhold_idea(&idea);
+            self.world.keep_back(&idea);
         }
+    }
+
+    /// Returns an idea as its proposer shapes it for those who can stop it.
+    fn shaped(&mut self, idea: Idea) -> Idea {
+        let mut idea = agents::adapt_proposal(View::new(&self.world), idea);
+        self.world.accommodate(&mut idea);
+        idea
     }
 
     /// Collects the members' intents with the function `about`, and applies them.

@@ -138,7 +138,7 @@ pub enum Means {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
-    /// A member had an idea in this stream, but did not submit it.
+    /// A request of this stream was due while nothing of its kind could be submitted.
     KeptBack(SourceId),
     /// A proposal entered its route.
     Submitted(ProposalId),

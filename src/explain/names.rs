@@ -1,8 +1,8 @@
 //! Display names, taken from the scenario.
 //!
-//! A proposal is called by its source and which of the source's ideas it is, from 1: `gardens-7` is
-//! the seventh idea of `gardens` under every rule set, whatever was kept back and whatever else was
-//! submitted.
+//! A proposal is called by its source and which of the source's requests it is, from 1: `gardens-7`
+//! is the seventh request of `gardens` under every rule set, whatever was kept back and whatever
+//! else was submitted.
 
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Stage;

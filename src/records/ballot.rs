@@ -1,8 +1,8 @@
 //! A ballot, and how its choice is written.
 
 use crate::amount::Amount;
-use crate::moment::Moment;
 use folkmoot_base::units::Ratio;
+use folkmoot_scenario_file::table::moment::Moment;
 use std::fmt;
 
 /// One voter's last ballot on a proposal.

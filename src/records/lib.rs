@@ -11,7 +11,7 @@
 //! is either a *decision* between yes and no, or a *poll* among options. The functions `import`,
 //! `recount`, `fit` and `backtest` are the entry points, each in the module of its name.
 //!
-//! - `table` reads CSV, JSON and workbooks, and `moment` reads times. `import` interprets them.
+//! - `table` reads CSV, JSON and workbooks. `import` interprets them.
 //! - `store` and `folder` define the files of a saved record.
 //! - `rule` reads `rule.toml`. `count` applies it to decisions, with the engine's own quorums and
 //!   majorities, and `polls` counts polls by a `method`.
@@ -31,7 +31,6 @@ mod fit;
 mod folder;
 mod import;
 mod method;
-mod moment;
 mod outcomes;
 mod polls;
 mod record;

@@ -3,8 +3,8 @@
 use crate::amount::Amount;
 use crate::ballot::{Answer, Ballot, Choice};
 use crate::method::Method;
-use crate::moment::Moment;
 use crate::rule::Rules;
+use folkmoot_scenario_file::table::moment::Moment;
 use serde::Serialize;
 
 /// An organisation's past votes.
@@ -20,26 +20,7 @@ pub struct Record {
     pub(crate) rules: Rules,
 }
 
-/// What a record says became of a proposal.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Outcome {
-    /// The proposal was accepted.
-    Passed,
-    /// The proposal was voted down, or missed its quorum.
-    Failed,
-    /// The vote had not ended.
-    Open,
-    /// The proposal was withdrawn or cancelled.
-    Cancelled,
-}
-
-impl Outcome {
-    /// Returns the outcome's word in tables, such as `passed`.
-    pub fn word(self) -> &'static str {
-        ["passed", "failed", "open", "cancelled"][self as usize]
-    }
-}
+pub use folkmoot_scenario_file::table::outcomes::Outcome;
 
 /// A proposal that was put to the vote, with its ballots. Whatever the source does not state is
 /// `None` or empty.

@@ -26,7 +26,7 @@ pub struct StageResult {
 pub struct ProposalOutcome {
     /// The stream that the proposal came from.
     pub source: SourceId,
-    /// The proposal's number among the ideas of its source, from 0.
+    /// The proposal's number among the requests of its source, from 0.
     pub arrival: u32,
     /// Whether the proposal's true value is negative.
     pub harmful: bool,

@@ -12,7 +12,8 @@
 //! 1. `input` reads the bytes within a size limit and decodes them.
 //! 2. `syntax` parses the text into a `Document`, in which every value knows its place. It applies
 //!    the edits of `--set`, and then reads the document into a `ScenarioFile`.
-//! 3. `table` and `register` read the tables of members that the scenario names.
+//! 3. `register` and `requests` read the tables of members and of requests that the scenario names,
+//!    both through `table`.
 //! 4. `defaults` fills in what the author left out.
 //! 5. `syntax::write` writes the *resolved* text: the scenario with every default spelt out.
 //!
@@ -39,6 +40,7 @@ pub mod problem;
 pub mod quantity;
 pub mod register;
 pub mod report;
+pub mod requests;
 pub mod schema;
 pub mod settings;
 pub mod syntax;

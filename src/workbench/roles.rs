@@ -4,8 +4,9 @@ use crate::edit::Tree;
 use folkmoot_analysis::report::brief::page::numbers::duration_words;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Stage, route};
-use folkmoot_base::units::{Money, StageId};
+use folkmoot_base::units::StageId;
 use folkmoot_base::{format, text};
+use folkmoot_engine::control::CostBand;
 use folkmoot_engine::scenario::{Body, Change, Effect, Group, Kind, Scenario};
 use folkmoot_explain::authority::{self, AuthorityTable};
 use folkmoot_explain::words::has_proper_name;
@@ -78,7 +79,7 @@ pub(crate) fn groups_of<'s>(
     body.groups.iter().map(|id| &scenario.groups[id.idx()])
 }
 
-/// Returns the kind of decision of the proposal stream with the highest rate of ideas times mean
+/// Returns the kind of decision of the proposal stream with the highest rate of requests times mean
 /// cost. Ignores streams of motions, and returns `None` if there is no other.
 pub fn main_kind(scenario: &Scenario) -> Option<&Kind> {
     Some(&scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()])
@@ -106,12 +107,11 @@ pub(crate) fn only_advises(scenario: &Scenario, stage: &Stage) -> bool {
 /// Returns the stage among `usual_steps` whose cost limits admit the most money of
 /// `Scenario::dearest_source`, with its body. The earlier stage wins a tie.
 pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
-    let cost = &scenario.sources[scenario.dearest_source()?.idx()].cost;
-    let costs: Vec<_> = (0..100).map(|at| cost.quantile((f64::from(at) + 0.5) / 100.0)).collect();
+    let source = &scenario.sources[scenario.dearest_source()?.idx()];
     let money = |(stage, _): &Step| {
-        let above = stage.guard.cost_above.map_or(f64::NEG_INFINITY, Money::major);
-        let at_most = stage.guard.cost_at_most.map_or(f64::INFINITY, Money::major);
-        costs.iter().filter(|cost| above < **cost && **cost <= at_most).sum::<f64>()
+        let band = CostBand { above: stage.guard.cost_above, at_most: stage.guard.cost_at_most };
+        let admitted = source.expected().filter(|request| band.contains(request.cost));
+        admitted.map(|request| request.cost.major()).sum::<f64>()
     };
     usual_steps(scenario).rev().max_by(|one, other| money(one).total_cmp(&money(other)))
 }

@@ -82,7 +82,7 @@ fn approved_by(scenario: &Scenario, body: BodyId) -> HonestDemand {
             let is_own = |it: &Source| {
                 it.kind.idx() == at && scenario.approver(it, band.cost()) == Some(body)
             };
-            demand.add(HonestDemand::of(scenario, band, &is_own));
+            demand.add(&HonestDemand::of(scenario, band, &is_own));
         }
     }
     demand
@@ -134,7 +134,12 @@ fn paying_kinds(scenario: &Scenario) -> Vec<Holder> {
     let holder = |(at, kind): (usize, &Kind)| {
         let path = format!("decisions.{}", kind.name);
         let name = format!("{} decisions", scenario.called(&kind.name));
-        Some(Holder { path, name, limit: kind.limit, demand: demand(at).or(least)? })
+        Some(Holder {
+            path,
+            name,
+            limit: kind.limit,
+            demand: demand(at).or_else(|| least.clone())?,
+        })
     };
     scenario.kinds.iter().enumerate().filter(|(_, kind)| kind.pays_out).filter_map(holder).collect()
 }

@@ -18,7 +18,7 @@ use folkmoot_runs::plan::path_of;
 use folkmoot_runs::requests::demand::HonestDemand;
 
 /// A stage that can stop some request for money, with a body that decides there.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub struct MoneyStep<'s> {
     /// The kind of decision whose route has the stage.
     pub kind: &'s Kind,
@@ -150,7 +150,7 @@ fn steps_of<'s>(scenario: &'s Scenario, kind: &'s Kind, streams: &[&Source]) -> 
                 match steps.iter_mut().find(|it| it.id == id && it.body.name == body.name) {
                     Some(known) => {
                         known.is_usual |= is_usual;
-                        known.demand.add(demand);
+                        known.demand.add(&demand);
                     }
                     None => {
                         steps.push(MoneyStep { kind, id, stage, body, source, is_usual, demand })
@@ -170,12 +170,12 @@ fn by_decider(steps: Vec<MoneyStep<'_>>) -> Vec<Vec<MoneyStep<'_>>> {
     let mut gathered = Vec::new();
     for decider in distinct(steps.iter().map(|step| step.stage.decider)) {
         let own = steps.iter().filter(|step| step.stage.decider == decider);
-        gathered.push(own.copied().collect::<Vec<_>>());
+        gathered.push(own.cloned().collect::<Vec<_>>());
     }
 
     let total = |steps: &[MoneyStep]| {
         let mut demand = HonestDemand::default();
-        steps.iter().for_each(|step| demand.add(step.demand));
+        steps.iter().for_each(|step| demand.add(&step.demand));
         demand
     };
     gathered.stable_sort_by(|one, other| {
@@ -219,8 +219,10 @@ pub fn quorum_steps(scenario: &Scenario) -> Vec<Vec<(MoneyStep<'_>, QuorumKey)>>
 
     let mut bodies = Vec::new();
     for own in by_decider(steps) {
-        let mut keyed: Vec<_> =
-            own.into_iter().filter_map(|it| Some((it, quorum_key(scenario, &it)?))).collect();
+        let mut keyed: Vec<_> = own
+            .into_iter()
+            .filter_map(|it| quorum_key(scenario, &it).map(|key| (it, key)))
+            .collect();
         keyed.stable_sort_by_key(|(step, key)| (!step.is_usual, !key.quorum.is_stated()));
         let is_stated = keyed[0].1.quorum.is_stated();
         keyed.retain(|(_, key)| key.quorum.is_stated() == is_stated);

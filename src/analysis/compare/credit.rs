@@ -5,7 +5,7 @@
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;
 use folkmoot_base::sort::StableSort;
-use folkmoot_engine::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
+use folkmoot_engine::scenario::{Dues, Group, Income, Pays, RequestCosts, Scenario, Tranches};
 use folkmoot_runs::quantity::catalogue::Entry;
 use folkmoot_runs::quantity::criterion::Criterion;
 use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
@@ -51,8 +51,8 @@ pub(crate) struct Funding {
     pledges: Vec<Pledges>,
     /// The exit terms, income and dues of each version of the rules, without consecutive repeats.
     terms: Vec<(Exit, Option<Income>, Vec<Dues>)>,
-    /// The ideas per day and their cost, of each stream that pays for work or purchases.
-    requests: Vec<(f64, Distribution)>,
+    /// The requests a day and their cost, of each stream that pays for work or purchases.
+    requests: Vec<(f64, RequestCosts)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -91,7 +91,8 @@ impl Funding {
             .sources
             .iter()
             .filter(|it| it.per_day > 0.0 && matches!(it.pays, Pays::Work(_) | Pays::AtOnce));
-        let mut requests: Vec<_> = paying.map(|source| (source.per_day, source.cost)).collect();
+        let mut requests: Vec<_> =
+            paying.map(|source| (source.per_day, source.cost.clone())).collect();
         requests.stable_sort_by(|one, other| {
             one.0.total_cmp(&other.0).then(one.1.median().total_cmp(&other.1.median()))
         });

@@ -293,7 +293,7 @@ fn first_changes(
             keys.retain(|key| values.allows(key, &toml::Value::Boolean(false)));
             if !keys.is_empty() {
                 edits.extend(keys.iter().map(|key| (key.path(), "false".to_owned())));
-                notes.push(format!("People no longer withhold {requests} that they doubt: your facts count what was submitted."));
+                notes.push(format!("People now also submit {requests} that they doubt."));
             }
         }
     }
@@ -381,7 +381,7 @@ fn describe_offset(parameter: &FittedParameter, offset: f64) -> String {
     let factor = significant((100.0 * exp(offset)).round() / 100.0);
     let rises = offset > 0.0;
     match parameter.fact.measure {
-        Measure::Decided => format!("ideas arrive {factor} times as often"),
+        Measure::Decided => format!("requests come {factor} times as often"),
         Measure::Turnout | Measure::Lapsed => {
             format!("{} members take part", if rises { "more" } else { "fewer" })
         }

@@ -57,11 +57,11 @@ pub(super) fn splitting_edits(scenario: &Scenario, side: &Side) -> Vec<Edit> {
     edits
 }
 
-/// Returns whether a stream is of honest requests for work or purchases that have no fixed dates.
+/// Returns whether a stream is of honest requests for work or purchases that follow no `months`.
 fn can_split(source: &Source) -> bool {
     matches!(source.pays, Pays::AtOnce | Pays::Work(_))
         && source.per_day > 0.0
-        && source.dates.is_none()
+        && source.dates.months().is_none()
         && !source.is_attack()
 }
 

@@ -133,9 +133,9 @@ impl<'w> Workload<'w> {
         let mut all = HonestDemand::default();
         let mut stopped = HonestDemand::default();
         for (way, demand) in &self.ways {
-            all.add(*demand);
+            all.add(demand);
             if can_stop(self.world, way, members) {
-                stopped.add(*demand);
+                stopped.add(demand);
             }
         }
 

@@ -1,4 +1,4 @@
-//! Whether a member submits an idea. It submits what it likes, so honest proposals can be harmful.
+//! Which idea a member submits. It submits what it likes, so honest proposals can be harmful.
 
 use super::Opinion;
 use crate::world::{Idea, View};

@@ -1,7 +1,9 @@
 //! Cuts what members ask for down to what limits and wallets let them be paid in a run.
 
 use super::CostBand;
-use crate::scenario::{Approvers, Limit, Pays, Scenario, Source, SpendingControl, route_beyond};
+use crate::scenario::{
+    Approvers, ExpectedRequest, Limit, Pays, Scenario, Source, SpendingControl, route_beyond,
+};
 use folkmoot_base::rules::Route;
 use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::units::{BodyId, CellId, GroupId, KindId, Money, SourceId};
@@ -15,10 +17,8 @@ pub(super) struct Demand {
     pub route_beyond: Option<Route>,
     /// The body into whose wallet the money goes; `None` if the requests refill no wallet.
     pub refills: Option<BodyId>,
-    /// Equally likely costs of a request, which stand for the distribution of costs in the band.
-    pub costs: Vec<Money>,
-    /// The number of requests a day at each of the `costs`.
-    pub per_day: f64,
+    /// The requests that are expected in the band.
+    pub requests: Vec<ExpectedRequest>,
     /// The share of the requested money that can be paid and so counts, 0 to 1.
     pub share: f64,
 }
@@ -30,7 +30,12 @@ impl Demand {
         if self.source(rules).pays == Pays::Nothing {
             return 0.0;
         }
-        self.share * self.per_day * self.costs.iter().map(|cost| cost.major()).sum::<f64>()
+        self.share * self.requests.iter().map(ExpectedRequest::money_per_day).sum::<f64>()
+    }
+
+    /// Returns the number of requests a day.
+    pub(super) fn per_day(&self) -> f64 {
+        self.requests.iter().map(|request| request.per_day).sum()
     }
 
     fn source<'r>(&self, rules: &'r Scenario) -> &'r Source {
@@ -115,8 +120,8 @@ fn cut_to_body_limit(rules: &Scenario, demands: &mut Vec<Demand>, body: BodyId) 
     let largest = limit.largest_cost().unwrap_or(Money(u64::MAX));
     for demand in demands.iter_mut().filter(|demand| is_covered(demand)) {
         let Some(mut too_large) = referred(demand) else { continue };
-        too_large.costs.retain(|cost| *cost > largest);
-        demand.costs.retain(|cost| *cost <= largest);
+        too_large.requests.retain(|request| request.cost > largest);
+        demand.requests.retain(|request| request.cost <= largest);
         excess.push(too_large);
     }
 
@@ -127,7 +132,7 @@ fn cut_to_body_limit(rules: &Scenario, demands: &mut Vec<Demand>, body: BodyId) 
             .extend(too_many.map(|demand| Demand { share: (1.0 - fit) * demand.share, ..demand }));
         scale(demands, &is_covered, fit);
     }
-    demands.extend(excess.into_iter().filter(|demand| !demand.costs.is_empty()));
+    demands.extend(excess.into_iter().filter(|demand| !demand.requests.is_empty()));
 }
 
 /// Splits each demand for cells' budgets: the equal part of every cell that has a wallet becomes a
@@ -188,7 +193,7 @@ fn share_that_fits(rules: &Scenario, demands: &[Demand], is_covered: Filter, lim
     let Some(period) = limit.period_days() else { return 1.0 };
     let asks = |group: GroupId| {
         let mut covered =
-            demands.iter().filter(|demand| demand.per_day > 0.0 && is_covered(demand));
+            demands.iter().filter(|demand| demand.per_day() > 0.0 && is_covered(demand));
         covered.any(|demand| rules.bodies[demand.source(rules).body.idx()].groups.contains(&group))
     };
     let proposers = rules.groups.iter().enumerate().filter(|(at, _)| asks(GroupId::at(*at)));

@@ -2,7 +2,7 @@
 
 use super::{TABLES, reject_if_too_large};
 use crate::scenario::{Parameter, Problem, Problems, Scenario, load};
-use folkmoot_scenario_file::load::{MemberTables, with_authored_document, with_text};
+use folkmoot_scenario_file::load::{TableSource, with_authored_document, with_text};
 use folkmoot_scenario_file::parameters::parameter::parameters;
 use folkmoot_scenario_file::syntax::later_keys::write_identifying_text;
 use std::path::Path;
@@ -94,8 +94,8 @@ fn parse_at(
     load::parse(&path.display().to_string(), text, tables_beside(path), sets, &TABLES)
 }
 
-fn tables_beside(path: &Path) -> MemberTables<'_> {
-    path.parent().map_or(MemberTables::None, MemberTables::Folder)
+fn tables_beside(path: &Path) -> TableSource<'_> {
+    path.parent().map_or(TableSource::None, TableSource::Folder)
 }
 
 #[cfg(test)]

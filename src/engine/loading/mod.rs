@@ -7,7 +7,7 @@ mod files;
 use crate::metrics::{Columns, FamilyAxis, clash};
 use crate::scenario::result_tables::Tables;
 use crate::scenario::{ChangeSet, Problem, Problems, Scenario, Template, load, snapshot_text};
-use folkmoot_scenario_file::load::MemberTables;
+use folkmoot_scenario_file::load::TableSource;
 use folkmoot_scenario_file::syntax::later_keys::write_identifying_text;
 
 const TABLES: Tables = Tables {
@@ -24,7 +24,7 @@ impl Scenario {
         text: &str,
         sets: &[(String, String)],
     ) -> Result<(Scenario, Vec<Problem>), Problems> {
-        load::parse(name, text, MemberTables::None, sets, &TABLES)
+        load::parse(name, text, TableSource::None, sets, &TABLES)
     }
 
     /// Reads the scenario of one design point of a sweep, like [`Scenario::parse_of_any_size`].
@@ -34,7 +34,7 @@ impl Scenario {
         text: &str,
         sets: &[(String, String)],
     ) -> Result<(Scenario, Vec<Problem>), Problems> {
-        let tables = MemberTables::None;
+        let tables = TableSource::None;
         load::parse_with_writer(name, text, tables, sets, &TABLES, write_identifying_text)
     }
 
@@ -64,7 +64,7 @@ impl Scenario {
         text: &str,
         sets: &[(String, String)],
     ) -> Result<(Scenario, Vec<Problem>), Problems> {
-        load::parse(name, text, MemberTables::None, sets, &TABLES).and_then(reject_if_too_large)
+        load::parse(name, text, TableSource::None, sets, &TABLES).and_then(reject_if_too_large)
     }
 
     /// Reads a scenario like [`Scenario::parse_with`], with its tables of members. `tables` has the
@@ -78,7 +78,7 @@ impl Scenario {
         sets: &[(String, String)],
         tables: &[(&str, &[u8])],
     ) -> Result<(Scenario, Vec<Problem>), Problems> {
-        load::parse(name, text, MemberTables::Bytes(tables), sets, &TABLES)
+        load::parse(name, text, TableSource::Bytes(tables), sets, &TABLES)
             .and_then(reject_if_too_large)
     }
 
@@ -89,7 +89,7 @@ impl Scenario {
     pub fn snapshot(&self, begun: ChangeSet, in_force: ChangeSet) -> Option<Scenario> {
         let load = |has_departures| {
             let text = snapshot_text(self, begun, in_force, has_departures)?;
-            load::parse(&self.name, &text, MemberTables::None, &[], &TABLES).ok()
+            load::parse(&self.name, &text, TableSource::None, &[], &TABLES).ok()
         };
         load(true)
             .or_else(|| load(false))

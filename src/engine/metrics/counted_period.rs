@@ -5,7 +5,7 @@
 //! its route, and only in whole cycles of the calendar.
 
 use crate::control::bands;
-use crate::scenario::{Dates, Kind, Meetings, Scenario, Schedule, Source};
+use crate::scenario::{Dates, Kind, Meetings, RequestDates, Scenario, Schedule, Source};
 use folkmoot_base::rules::route;
 use folkmoot_base::rules::route::{Next, Stage};
 use folkmoot_base::units::{DAYS_PER_YEAR, Tick, Ticks};
@@ -46,11 +46,18 @@ impl CountedPeriod {
 
         let mut too_late = whole_run.end;
         let mut cycle: f64 = 1.0;
+        let mut listed_cycle: f64 = 0.0;
         for (.., rules) in scenario.all_versions() {
             if let Some(timetable) = Timetable::of(rules, kind) {
                 too_late = too_late.min(timetable.first_tick_too_late());
                 cycle = cycle.max(timetable.cycle_ticks());
+                listed_cycle = listed_cycle.max(timetable.listed_ticks());
             }
+        }
+
+        // A run that plays a table only once has no requests to spare, and counts all that had time.
+        if listed_cycle < f64::from(too_late.since(start).0) + 0.49 {
+            cycle = cycle.max(listed_cycle);
         }
 
         // A cycle need not be a whole number of ticks, so half a tick is allowed for rounding.
@@ -96,7 +103,7 @@ impl CountedPeriod {
 /// come by the calendar. Months differ in length, so six quarters can otherwise hold seven dates.
 fn with_usual_dates(scenario: &Scenario, kind: usize, period: Range<Tick>, latest: Tick) -> Tick {
     let own = scenario.sources.iter().filter(|it| it.kind.idx() == kind);
-    let dated = own.filter_map(|source| Some((source.per_day, source.dates.as_ref()?)));
+    let dated = own.filter_map(|source| Some((source.per_day, source.dates.months()?)));
     if dated.clone().next().is_none() {
         return period.end;
     }
@@ -159,8 +166,28 @@ impl<'s> Timetable<'s> {
             }
         }
 
-        let next_requests = self.sources.iter().map(|it| next_date(it.dates.as_ref(), too_late));
+        let next_requests = self.sources.iter().map(|it| self.next_request(it, too_late));
         next_requests.fold(horizon, Tick::min)
+    }
+
+    /// Returns the first tick, from `from` on, in which a stream can bring a request.
+    fn next_request(&self, source: &Source, from: Tick) -> Tick {
+        match &source.dates {
+            RequestDates::Rate => from,
+            RequestDates::Months(dates) => next_date(Some(dates), from),
+            RequestDates::Listed(list) => {
+                let tick_ms = self.rules.clock.tick_ms;
+                let n_earlier = list.n_within(u64::from(from.0).saturating_mul(tick_ms));
+                let number = u32::try_from(n_earlier).unwrap_or(u32::MAX);
+                u32::try_from(list.time_ms(number) / tick_ms).map_or(Tick::NEVER, Tick)
+            }
+        }
+    }
+
+    /// Returns the ticks after which the longest list of requests starts again; 0 without a list.
+    fn listed_ticks(&self) -> f64 {
+        let days = self.sources.iter().filter_map(|it| Some(it.list()?.cycle_days())).max();
+        f64::from(days.unwrap_or(0)) / self.rules.clock.days_per_tick()
     }
 
     /// Returns the tick by whose start a request has left these stages, if it meets no queue and
@@ -200,7 +227,7 @@ impl<'s> Timetable<'s> {
 
     /// Returns the longest cycle among the kind's windows, arrivals, rounds and meetings, in ticks.
     fn cycle_ticks(&self) -> f64 {
-        let arrivals = self.sources.iter().flat_map(|source| &source.dates);
+        let arrivals = self.sources.iter().filter_map(|source| source.dates.months());
         let dates = self.kind.windows.iter().chain(arrivals);
         let mut longest = dates.map(|it| self.cycle_of(it)).fold(0.0, f64::max);
 

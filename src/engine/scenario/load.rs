@@ -6,7 +6,7 @@ use super::{Scenario, report, write};
 use crate::problem::{Problem, Problems, Severity};
 use folkmoot_scenario_file::defaults;
 use folkmoot_scenario_file::file::ScenarioFile;
-use folkmoot_scenario_file::load::{MemberTables, read_scenario};
+use folkmoot_scenario_file::load::{TableSource, read_scenario};
 use folkmoot_scenario_file::versions::{VersionFiles, freeze};
 use std::path::Path;
 
@@ -15,7 +15,7 @@ use std::path::Path;
 pub(crate) fn parse(
     shown: &str,
     text: &str,
-    tables: MemberTables,
+    tables: TableSource,
     sets: &[(String, String)],
     results: &Tables,
 ) -> Result<(Scenario, Vec<Problem>), Problems> {
@@ -26,7 +26,7 @@ pub(crate) fn parse(
 pub(crate) fn parse_with_writer(
     shown: &str,
     text: &str,
-    tables: MemberTables,
+    tables: TableSource,
     sets: &[(String, String)],
     results: &Tables,
     writer: fn(ScenarioFile) -> String,
@@ -61,7 +61,7 @@ pub(crate) fn parse_with_writer(
     if let Some(names) = &file.under {
         let frozen = write::write(freeze(&document, &file, names).map_err(Problems)?);
         let (frozen, _) =
-            parse_with_writer(shown, &frozen, MemberTables::None, &[], results, writer)?;
+            parse_with_writer(shown, &frozen, TableSource::None, &[], results, writer)?;
         return Ok((Scenario { has_default_reference_cost, ..frozen }, warnings));
     }
 

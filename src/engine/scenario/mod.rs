@@ -10,8 +10,9 @@
 //! The public entry points, such as `Scenario::parse`, are in the crate's `loading` module.
 //!
 //! The other files answer questions about the rules without running them: `queries` in general,
-//! `limits` and `spending` about payments, `duties` about signatures, and `estimates` about time,
-//! money and memory. `template` swaps the adversary without reading the whole file again.
+//! `requests` about what is asked for, `limits` and `spending` about payments, `duties` about
+//! signatures, and `estimates` about time, money and memory. `template` swaps the adversary without
+//! reading the whole file again.
 //!
 //! A *change* (`changes`) can edit the rules during a run. The rules under each set of changes are
 //! a *version* (`versions`), which is itself a `Scenario` and is resolved at load time. A
@@ -38,6 +39,7 @@ mod preset;
 mod provenance;
 mod queries;
 pub mod report_scope;
+mod requests;
 mod resolve;
 pub(crate) mod result_tables;
 mod shared_defaults;
@@ -62,6 +64,8 @@ pub use outlook::Outlook;
 pub use preset::{PRESETS, Preset};
 pub use queries::favour_to_small_holders;
 pub use queries::has_deadline;
+pub(crate) use requests::MAX_IDEAS;
+pub use requests::{ExpectedRequest, RequestDates};
 pub use resolve::rounded_down;
 pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS, in_bytes, overflows};
 pub use shared_defaults::describe_value_unit;
@@ -94,6 +98,7 @@ pub use folkmoot_scenario_file::quantity::{Scale, all_shown, number, quantity, s
 pub use folkmoot_scenario_file::register::{
     ColumnChoice, NAMED_TWICE, Register, and_alike, repeated,
 };
+pub use folkmoot_scenario_file::requests::{ListedRequest, RequestCosts, RequestList};
 pub use folkmoot_scenario_file::schema::json_schema;
 pub use folkmoot_scenario_file::settings::{
     Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening,
@@ -352,15 +357,15 @@ pub struct Source {
     pub pays: Pays,
     /// The body whose members make the proposals.
     pub body: BodyId,
-    /// Ideas per day: a Poisson stream, or the mean if they come on `dates`.
+    /// The mean number of requests a day.
     pub per_day: f64,
-    /// The distribution of a proposal's cost, in major units.
-    pub cost: Distribution,
+    /// The costs of the requests.
+    pub cost: RequestCosts,
     /// The distribution of a proposal's merit.
     pub merit: Distribution,
     /// The distribution of a proposal's risk.
     pub risk: Distribution,
-    /// Whether proposers withhold the ideas that they themselves judge to be bad.
+    /// Whether a proposer who judges an idea to be bad draws another.
     pub selective: bool,
     /// Whether proposers shrink a proposal's step and cost when earlier proposals were stopped.
     pub anticipates: bool,
@@ -374,8 +379,8 @@ pub struct Source {
     pub is_motion: bool,
     /// The body that `own_cell` stands for: that of the cell which does the work, or else `body`.
     pub own_body: BodyId,
-    /// The dates on each of which the stream brings one proposal; `None` if ideas come at random.
-    pub dates: Option<Dates>,
+    /// When the requests come.
+    pub dates: RequestDates,
     /// The share of the way to the organisation's position that each accepted proposal moves the
     /// cells; `None` if they take no notice.
     pub aligns_cells: Option<Ratio>,

@@ -208,7 +208,7 @@ impl Scenario {
         stage.mechanism.draws(appeals).or(of_body)
     }
 
-    /// Returns the stream with the highest rate of ideas times mean cost, whether or not it pays
+    /// Returns the stream with the highest rate of requests times mean cost, whether or not it pays
     /// out money; the first of equals. Ignores streams of motions, and returns `None` if there is
     /// no other.
     pub fn dearest_source(&self) -> Option<SourceId> {

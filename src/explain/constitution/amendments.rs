@@ -34,8 +34,8 @@ pub(crate) fn alterations(change: &Change, versions: [&Scenario; 2]) -> Vec<Redl
     for (old, new) in versions[0].sources.iter().zip(&versions[1].sources) {
         let rates = [old, new].map(|source| {
             Prose::default().and_if(
-                source.dates.is_none(),
-                format!("ideas arise {}", frequency(source.per_day)),
+                source.dates.months().is_none(),
+                format!("requests are made {}", frequency(source.per_day)),
             )
         });
         found.extend((rates[0] != rates[1]).then(|| redline(versions[1].called(&new.name), rates)));

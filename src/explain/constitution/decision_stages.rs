@@ -148,7 +148,7 @@ impl TextRenderer<'_> {
             .and_any(sources().filter_map(|source| {
                 let who = self.the_body(source.body);
                 let name = self.scenario.called(&source.name);
-                Some(super::meetings::dates_clause(&who, &name, source.dates.as_ref()?))
+                Some(super::meetings::dates_clause(&who, &name, source.dates.months()?))
             }))
             .and_any(rule.open_at_most.map(open))
             .and_any(rule.again_after.map(pause))

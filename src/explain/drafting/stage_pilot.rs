@@ -12,10 +12,10 @@ use folkmoot_base::rules::Next;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::units::{Money, Ticks};
 use folkmoot_engine::control::{CostBand, bands};
-use folkmoot_engine::scenario::{Distribution, Length, Scenario};
+use folkmoot_engine::scenario::{Distribution, Length, RequestCosts, RequestDates, Scenario};
 
-/// The mean number of ideas in one run of a rehearsal.
-const IDEAS_PER_RUN: f64 = 12.0;
+/// The mean number of requests in one run of a rehearsal.
+const REQUESTS_PER_RUN: f64 = 12.0;
 
 /// The fewest days of a rehearsal run, unless the scenario's horizon is shorter. Members need time
 /// to settle.
@@ -25,7 +25,7 @@ const MIN_DAYS: u64 = 365;
 const MOTION_MERIT: f64 = 2.0;
 
 /// Returns a copy of the scenario for testing one stage; `None` if no way leads there. Of the
-/// stage's kind, only the context's stream has ideas. They have a fixed cost, go to the stage
+/// stage's kind, only the context's stream has requests. They have a fixed cost, go to the stage
 /// whatever the earlier outcomes, and are rejected after it.
 pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<Scenario> {
     let mut scenario = context.scenario.clone();
@@ -67,19 +67,20 @@ pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<
 
     scenario.horizon = needed_horizon(context, cost);
     let source = &mut scenario.sources[context.source.idx()];
-    (source.per_day, source.cost, source.anticipates) =
-        (IDEAS_PER_RUN / scenario.clock.days(scenario.horizon), Distribution::Fixed(cost), false);
-    source.dates = None;
+    source.per_day = REQUESTS_PER_RUN / scenario.clock.days(scenario.horizon);
+    source.cost = RequestCosts::Drawn(Distribution::Fixed(cost));
+    source.dates = RequestDates::Rate;
+    source.anticipates = false;
     if source.is_motion {
         source.merit = Distribution::Fixed(MOTION_MERIT);
     }
     Some(scenario)
 }
 
-/// Returns a horizon in which the ideas of a rehearsal seldom have to wait for each other: at least
+/// Returns a horizon in which the requests of a rehearsal seldom have to wait for each other: at least
 /// `MIN_DAYS`, but never more than the scenario's own horizon.
 ///
-/// * `cost`: the cost of each idea, in major units.
+/// * `cost`: the cost of each request, in major units.
 fn needed_horizon(context: &StageContext, cost: f64) -> Ticks {
     let scenario = context.scenario;
     let kind = &scenario.kinds[context.kind().idx()];
@@ -89,6 +90,6 @@ fn needed_horizon(context: &StageContext, cost: f64) -> Ticks {
         return scenario.horizon;
     };
 
-    let needed = Ticks(longest.0.saturating_mul(2 * IDEAS_PER_RUN as u32));
+    let needed = Ticks(longest.0.saturating_mul(2 * REQUESTS_PER_RUN as u32));
     needed.max(Length::days(MIN_DAYS).ticks(scenario.clock)).min(scenario.horizon)
 }

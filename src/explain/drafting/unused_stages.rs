@@ -11,7 +11,7 @@ use folkmoot_engine::control::{CostBand, bands};
 use folkmoot_engine::scenario::{Kind, Scenario, Source};
 use std::collections::VecDeque;
 
-/// A stage counts as unreachable if less than this share of ideas fall in its range of costs.
+/// A stage counts as unreachable if less than this share of requests fall in its range of costs.
 const NEGLIGIBLE_SHARE: f64 = 1e-3;
 
 /// A path to a stage: the earlier stages, each with the transition that must be taken from it.
@@ -217,20 +217,12 @@ fn cost_range_defect(
     sources: &[&Source],
     currency: &str,
 ) -> Option<Defect> {
-    const QUANTILE_STEPS: u64 = 1 << 30;
     let rate = Some(sources.iter().map(|source| source.per_day).sum::<f64>())
         .filter(|rate| *rate > 0.0)?;
 
     let up_to = |limit: Money| {
-        let steps = |source: &Source| {
-            least(QUANTILE_STEPS, |step| {
-                source.cost.quantile((step as f64 + 0.5) / QUANTILE_STEPS as f64) > limit.major()
-            })
-        };
-        sources
-            .iter()
-            .map(|source| source.per_day / rate * steps(source) as f64 / QUANTILE_STEPS as f64)
-            .sum::<f64>()
+        let per_day = |source: &&Source| source.per_day * source.cost.share_at_most(limit.major());
+        sources.iter().map(per_day).sum::<f64>() / rate
     };
 
     let share: f64 = costs

@@ -394,13 +394,9 @@ impl Scene<'_> {
         format!("stage {} of {}", kind.route[stage.idx()].name, kind.name)
     }
 
-    fn describe_unsubmitted(&self, source: SourceId, ideas: u32) -> String {
+    fn describe_unsubmitted(&self, source: SourceId, n_requests: u32) -> String {
         let name = &self.names.scenario.sources[source.idx()].name;
-        format!(
-            "{} of {name} {} not submitted",
-            counted(ideas, "idea"),
-            if ideas == 1 { "is" } else { "are" }
-        )
+        format!("{} of {name} cannot be submitted", counted(n_requests, "request"))
     }
 
     fn describe_ballot(

@@ -161,7 +161,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     let proposals = format::fixed(scenario.demand.proposals(), 0);
     let memory = in_bytes(scenario.demand.bytes());
     text += &format!(
-        "a run has {ticks}, {dates} and about {proposals} ideas for requests, and needs about {memory} of memory\n"
+        "a run has {ticks}, {dates} and about {proposals} requests, and needs about {memory} of memory\n"
     );
 
     let loads: Vec<String> = report

@@ -17,8 +17,8 @@ Examples:
       --set 'decisions.operational.route.review.optimistic.window=\"1 day\"'
   folkmoot trace partnership.toml --json | grep objected   one JSON object per event
 
-A proposal is named after its source and the number of the idea, counted from 1: `gardens-7` is the
-seventh idea of `gardens` under every rule set. Ideas that were never submitted are numbered too.
+A proposal is named after its source and its number, counted from 1: `gardens-7` is the seventh
+request of `gardens` under every rule set. Requests that could not be submitted are numbered too.
 Days count from 0, as in the metrics. Replicate 0 is the first row of runs.csv from `folkmoot run`.
 
 With --json: one object per event and line, in order: {tick, day, event}, and where they apply

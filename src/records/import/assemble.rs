@@ -12,10 +12,10 @@ use super::spreadsheet;
 use super::summary::{Dropped, ImportSummary};
 use crate::amount::{Amount, MAX, PLACES};
 use crate::ballot::{Answer, Choice};
-use crate::moment::Moment;
 use crate::record::Proposal;
 use folkmoot_base::sort::StableSort;
 use folkmoot_engine::scenario::{Problem, Problems};
+use folkmoot_scenario_file::table::moment::Moment;
 use std::collections::BTreeSet;
 
 /// A contract's amounts that are all below 10^12 are votes, as with NFTs, rather than a token's

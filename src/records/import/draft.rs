@@ -4,11 +4,11 @@
 use super::source::Sources;
 use crate::amount::Amount;
 use crate::ballot::Answer;
-use crate::moment::Moment;
 use crate::record::{ANONYMOUS, Proposal};
 use crate::rule::Keys;
 use crate::table::Row;
 use folkmoot_engine::scenario::Problem;
+use folkmoot_scenario_file::table::moment::Moment;
 use std::collections::{BTreeMap, BTreeSet};
 use unicode_normalization::UnicodeNormalization;
 

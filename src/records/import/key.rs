@@ -1,8 +1,8 @@
 //! The ids of proposals and voters, which may be made of several columns, the file and the day.
 
-use crate::moment::Moment;
 use crate::table::{Row, Table};
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::Moment;
 use serde::{Deserialize, Deserializer, de::Error};
 use std::borrow::Cow;
 use std::path::Path;

@@ -11,9 +11,9 @@ use super::source::{Layout, line};
 use super::summary::{Dropped, ImportSummary};
 use crate::amount::Amount;
 use crate::ballot::{Ballot, Choice};
-use crate::moment::Moment;
 use crate::table::plain_name;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::Moment;
 
 /// The fewest rows with one name for that name to count as a placeholder: first if it is on all
 /// rows of a proposal, then if it is on most.

@@ -3,9 +3,9 @@
 use super::draft::{Draft, Entry, ProposalDraft};
 use super::key::{DAY, FILE, text_of_token};
 use super::repeats::{Vote, is_later};
-use crate::moment::Moment;
 use crate::record::ANONYMOUS;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::Moment;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Ids with this many letters and digits in a row are hashes, which nobody uses twice.

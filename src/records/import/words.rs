@@ -2,7 +2,7 @@
 
 use super::mapping::{ChoiceWords, Mapping, OutcomeWords, Words};
 use crate::ballot::Answer;
-use crate::record::Outcome;
+use folkmoot_scenario_file::table::outcomes::{Outcome, OutcomeWord};
 
 /// In a list of the mapping, stands for every word that no list has.
 const ANY_OTHER: &str = "*";
@@ -33,36 +33,12 @@ const USUAL_CHOICES: [&str; 5] = [
     "not a member|not a member yet",
 ];
 
-const OUTCOMES: [Option<Outcome>; 5] = [
-    Some(Outcome::Passed),
-    Some(Outcome::Failed),
-    Some(Outcome::Open),
-    Some(Outcome::Cancelled),
-    None,
-];
-
-/// The usual words for each of [`OUTCOMES`].
-const USUAL_OUTCOMES: [&str; 5] = [
-    "passed|pass|accepted|approved|adopted|carried|enacted|succeeded|queued|executed",
-    "failed|fail|rejected|defeated|lost|lapsed",
-    "open|active|pending|draft",
-    "cancelled|canceled|withdrawn",
-    "|closed|finished",
-];
-
-/// Words that change no outcome, as in `Motion carried unanimously`.
-const BESIDE_OUTCOMES: [&str; 11] = [
-    "",
-    "motion",
-    "resolution",
-    "unanimously",
-    "by",
-    "a",
-    "majority",
-    "as",
-    "amended",
-    "nem",
-    "con",
+const OUTCOMES: [OutcomeWord; 5] = [
+    OutcomeWord::States(Outcome::Passed),
+    OutcomeWord::States(Outcome::Failed),
+    OutcomeWord::States(Outcome::Open),
+    OutcomeWord::States(Outcome::Cancelled),
+    OutcomeWord::StatesNothing,
 ];
 
 fn listed(lists: [&Words; 5], word: &str) -> Option<usize> {
@@ -116,50 +92,15 @@ impl ChoiceWords {
     }
 }
 
-/// What a known word says of an outcome.
-#[derive(Clone, Copy)]
-pub(crate) enum OutcomeWord {
-    States(Outcome),
-    StatesNothing,
-}
-
-impl OutcomeWord {
-    pub(crate) fn stated(self) -> Option<Outcome> {
-        match self {
-            OutcomeWord::States(outcome) => Some(outcome),
-            OutcomeWord::StatesNothing => None,
-        }
-    }
-}
-
 impl OutcomeWords {
     /// Returns the meaning of a word; `None` if it is not known.
     pub(crate) fn meaning(&self, word: &str) -> Option<OutcomeWord> {
         let lists = [&self.passed, &self.failed, &self.open, &self.cancelled, &self.unknown];
-        let at = listed(lists, word)
-            .or_else(|| usual(USUAL_OUTCOMES, word))
-            .or_else(|| listed(lists, ANY_OTHER));
-        match at {
-            Some(at) => Some(OUTCOMES[at].map_or(OutcomeWord::StatesNothing, OutcomeWord::States)),
-            None => outcome_of_phrase(word).map(OutcomeWord::States),
-        }
-    }
-}
-
-/// Reads what minutes write, such as `Carried unanimously`, `Lost (2-5)` or `Not carried`.
-fn outcome_of_phrase(text: &str) -> Option<Outcome> {
-    let text = text.to_lowercase();
-    let outcome = |word| OUTCOMES[usual(USUAL_OUTCOMES, word)?];
-    match text
-        .split(|c: char| !c.is_alphabetic())
-        .filter(|word| !BESIDE_OUTCOMES.contains(word))
-        .collect::<Vec<_>>()[..]
-    {
-        [word] => outcome(word),
-        ["not", word] => (outcome(word)? == Outcome::Passed
-            && !["queued", "executed", "enacted"].contains(&word))
-        .then_some(Outcome::Failed),
-        _ => None,
+        let mapped = |word| listed(lists, word).map(|at| OUTCOMES[at]);
+        mapped(word)
+            .or_else(|| OutcomeWord::usual(word))
+            .or_else(|| mapped(ANY_OTHER))
+            .or_else(|| Outcome::of_phrase(word).map(OutcomeWord::States))
     }
 }
 

@@ -2,8 +2,8 @@
 //! rows, so it is done on demand, once.
 
 use super::{Body, Row, Table, Writer};
-use crate::moment::{Moment, Orders, Written, Zone};
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::{Moment, Orders, Written, Zone};
 use folkmoot_scenario_file::table::{
     ColumnNumbers, DecimalMark, Figure, THOUSANDS_HINT, is_missing,
 };

@@ -27,9 +27,9 @@ pub(crate) use folkmoot_scenario_file::table::Score;
 pub(crate) use json::{parse_list, parse_objects};
 pub(crate) use row::Row;
 
-use crate::moment::Orders;
 use folkmoot_engine::scenario::{Problem, Problems};
 use folkmoot_scenario_file::input::decode;
+use folkmoot_scenario_file::table::moment::Orders;
 use folkmoot_scenario_file::table::{Cells, DecimalMark, TableText, is_blank};
 use std::cell::{Cell, OnceCell, RefCell};
 

@@ -2,9 +2,9 @@
 
 use super::columns::Clock;
 use super::{Row, Writer, plain_name};
-use crate::moment::{Moment, Orders, Written, Zone, time_of_day};
 use folkmoot_engine::scenario::Problems;
 use folkmoot_scenario_file::table::Figure;
+use folkmoot_scenario_file::table::moment::{Moment, Orders, Written, Zone, time_of_day};
 
 const FORMAT_HINT: &str = "write `2024-01-31 18:00`, or put its format at the top of the mapping: `time_format = \"%d/%m/%Y %H:%M\"`";
 

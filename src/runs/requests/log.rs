@@ -26,7 +26,7 @@ pub struct Log {
 pub struct LoggedRun {
     /// The history of each request.
     pub requests: Vec<Request>,
-    /// By source, the ideas that were not submitted.
+    /// By source, the requests that could not be submitted.
     pub n_kept_back: Vec<u32>,
     /// The meetings, notices and exits, each with its tick.
     pub incidents: Vec<(Tick, Incident)>,

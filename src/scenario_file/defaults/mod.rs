@@ -27,6 +27,9 @@ pub fn fill(file: &mut ScenarioFile) {
     }
     for (_, cell) in &mut file.cells.0 {
         cell.people = cell.people.clone().over(cell.archetype.traits());
+        if let Some(work) = &mut cell.work {
+            work.merit = Some(work.merit_or_default());
+        }
     }
 
     attendance::fill_attendance(file);
@@ -88,8 +91,8 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
         .0
         .iter()
         .filter_map(|(_, cell)| cell.work.as_ref())
-        .map(|work| (work.arrivals.per_day(), work.size.0));
-    let streams = file.proposals.0.iter().map(|(_, stream)| (stream.per_day(), stream.size.0));
+        .map(|work| (work.per_day(), work.costs()));
+    let streams = file.proposals.0.iter().map(|(_, stream)| (stream.per_day(), stream.costs()));
     let mut all: Vec<_> = work.chain(streams).collect();
     let flows: Vec<_> = all.iter().map(|(rate, cost)| rate * cost.moments().0).collect();
 

@@ -14,7 +14,7 @@ pub(super) fn fill_payments(file: &mut ScenarioFile) {
         let is_barred =
             kinds.any(|(name, kind)| *name == stream.kind && kind.moves_money == Some(false));
 
-        let is_paid = has_money && is_above_zero(stream.size) && !has_other_use && !is_barred;
+        let is_paid = has_money && !stream.costs().is_free() && !has_other_use && !is_barred;
         stream.pays.get_or_insert(if is_paid { Pays::AtOnce } else { Pays::Nothing });
     }
 }

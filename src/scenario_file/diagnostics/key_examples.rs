@@ -55,6 +55,7 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("proposals.*.arrivals", "\"2 per month\""),
     ("proposals.*.months", "[\"January\"]"),
     ("proposals.*.size", "5_000"),
+    ("proposals.*.requests", "[{ date = \"2026-03-04\", amount = 500 }]"),
     ("proposals.*.refills", "\"makers\""),
     ("proposals.*.admits", "\"partners\""),
     ("decisions.*.limit", "{ request = 30_000 }"),

@@ -16,7 +16,9 @@ pub struct FactsFile {
     #[serde(default = "default_days::<365>")]
     pub over: Length,
     /// Number of requests that were decided in that period, whatever the outcome, from 1. It also
-    /// tells how precise the other facts are.
+    /// tells how precise the other facts are. Absent: it is counted in the table of requests, like
+    /// `over`, `passed` and `wait`.
+    #[serde(default, skip_serializing_if = "is_uncounted")]
     pub decided: u32,
     /// Share of them that were accepted, 0 to 1. Absent: not known.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -49,4 +51,26 @@ pub struct FactsFile {
     /// rested on 100 requests. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub decided_is_guess: bool,
+}
+
+impl Default for FactsFile {
+    fn default() -> FactsFile {
+        FactsFile {
+            over: default_days::<365>(),
+            decided: 0,
+            passed: None,
+            turnout: None,
+            lapsed: None,
+            wait: None,
+            objected: None,
+            special_meetings: BTreeMap::new(),
+            fitted: Edits::default(),
+            decided_is_guess: false,
+        }
+    }
+}
+
+/// Returns whether `decided` still awaits its count, which no valid scenario does.
+fn is_uncounted(decided: &u32) -> bool {
+    *decided == 0
 }

@@ -6,9 +6,10 @@
 //!
 //! Start with `ScenarioFile` in this file, whose fields are the top-level keys. Then `people` has
 //! the groups and their traits, with defaults from `archetype_traits`; `work` has bodies, cells and
-//! streams of proposals; `meetings` has a body's meetings; and `route` has the kinds of decision
-//! and their stages. `adversary`, `blocs`, `changes`, `facts` and `protest` each define the table
-//! of that name. Tables that the engine uses nearly as written are in `settings`.
+//! streams of proposals, and `requests` their lists; `meetings` has a body's meetings; and
+//! `route` has the kinds of decision and their stages.
+//! `adversary`, `blocs`, `changes`, `facts` and `protest` each define the table of that name.
+//! Tables that the engine uses nearly as written are in `settings`.
 //!
 //! These types refer to groups and bodies by name, and keep times as written. Defaults that depend
 //! on other keys are filled in by `defaults`.
@@ -28,6 +29,7 @@ pub mod paths;
 pub mod people;
 pub mod protest;
 mod removal;
+pub mod requests;
 pub mod route;
 pub mod token_amount;
 pub mod work;
@@ -54,6 +56,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize, Serializer};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use work::TableKeys;
 
 /// A Folkmoot scenario: the members, their resources and preferences, and the rules by which they
 /// decide.
@@ -222,6 +225,19 @@ impl ScenarioFile {
     #[must_use]
     pub fn duplicate(&self) -> ScenarioFile {
         self.clone()
+    }
+
+    /// Returns the path of each stream, the work of cells first, with its keys for listed requests.
+    pub(crate) fn table_keys(&mut self) -> Vec<(String, TableKeys<'_>)> {
+        let mut all = Vec::new();
+        for (name, cell) in &mut self.cells.0 {
+            let keys = cell.work.as_mut().map(WorkFile::table_keys);
+            all.extend(keys.map(|keys| (format!("cells.{name}.work"), keys)));
+        }
+        for (name, stream) in &mut self.proposals.0 {
+            all.push((format!("proposals.{name}"), stream.table_keys()));
+        }
+        all
     }
 }
 

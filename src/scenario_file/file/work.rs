@@ -3,13 +3,15 @@
 use super::distribution::DistributionSpec;
 use super::meetings::MeetsFile;
 use super::people::Traits;
+use super::requests::{RequestColumns, RequestFile, RowFilter};
 use super::{ByName, default_percent};
 use crate::file::archetype::Archetype;
+use crate::requests::{RequestCosts, lists_refusal};
 use crate::settings::{BodyKind, Budget, Limit, Pays, ProposedFile, Wallet, with_defaults};
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Federation;
 use folkmoot_base::rules::election::Election;
-use folkmoot_base::units::Ratio;
+use folkmoot_base::units::{DAYS_PER_YEAR, Ratio};
 use folkmoot_base::written::{Length, NonNegative, Positive, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -191,24 +193,47 @@ pub struct CellFile {
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WorkFile {
-    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number
-    /// per day.
-    pub arrivals: Rate,
-    /// Cost of a proposal, in currency units.
+    /// Rate at which proposals are submitted, as a Poisson process: `"2 per month"`, or a number
+    /// per day. Absent: the requests are listed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub arrivals: Option<Rate>,
+    /// Cost of a proposal, in currency units. Absent: the requests are listed.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("x-unit" = "money"))]
-    pub size: DistributionSpec,
+    pub size: Option<DistributionSpec>,
+    /// A CSV, `.xlsx` or `.ods` file next to the scenario with your own requests, one in each row,
+    /// in place of `arrivals` and `size`. It needs a sum and a date, under usual headings such as
+    /// `Amount` and `Date`. Absent: requests are drawn.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table: Option<String>,
+    /// Column headings of the `table`, as in `columns = { decided = "Date" }`; `"none"` ignores a
+    /// column. Absent: columns are recognised by their headings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub columns: Option<RequestColumns>,
+    /// The rows of the `table` to read: by heading, a value or a list of values in any letter case,
+    /// as in `only = { Fund = "Travel" }`. Absent: all rows.
+    #[serde(default, skip_serializing_if = "RowFilter::is_empty")]
+    pub only: RowFilter,
+    /// The years of requests that a run plays in order, and repeats. A year begins on `starts_on`,
+    /// and is named by the year of that day. Absent: all requests must lie in one year.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub years: Vec<i32>,
+    /// Your own requests, listed inline in place of a `table`. Absent: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub requests: Vec<RequestFile>,
     /// Kind of decision under which the proposals are submitted. Default: `operational`.
     #[serde(default = "default_decision_kind")]
     pub kind: String,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
     /// 1, assumed: about a third of the ideas then do harm, and a fifth of what a selective
-    /// proposer submits.
-    #[serde(default = "default_merit")]
-    pub merit: DistributionSpec,
+    /// proposer submits. For listed requests without a refusal, mean 2 and deviation 0.5.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub merit: Option<DistributionSpec>,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
-    /// Whether a proposer withholds ideas that the proposer judges to be harmful. Default: true.
+    /// Whether a proposer who judges an idea to be harmful submits another in its place. Default:
+    /// true.
     #[serde(default = "default_selective")]
     pub selective: bool,
     /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of
@@ -234,12 +259,12 @@ pub struct ProposalsFile {
     /// of decision with `moves_money = false`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pays: Option<Pays>,
-    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number
-    /// per day. Absent: they follow `months`.
+    /// Rate at which proposals are submitted, as a Poisson process: `"2 per month"`, or a number
+    /// per day. Absent: they follow `months`, or are listed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub arrivals: Option<Rate>,
     /// Calendar months with exactly one proposal each, in place of `arrivals`, such as
-    /// `["January"]` for a yearly budget; see `starts_on`. The proposer does not withhold it,
+    /// `["January"]` for a yearly budget; see `starts_on`. The proposer takes its first idea,
     /// whatever `selective` says. Absent: they follow `arrivals`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub months: Option<Vec<String>>,
@@ -247,17 +272,40 @@ pub struct ProposalsFile {
     /// last day. Absent: the 1st.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub day: Option<u32>,
-    /// Cost of a proposal, in currency units.
+    /// Cost of a proposal, in currency units. Absent: the requests are listed.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("x-unit" = "money"))]
-    pub size: DistributionSpec,
+    pub size: Option<DistributionSpec>,
+    /// A CSV, `.xlsx` or `.ods` file next to the scenario with your own requests, one in each row,
+    /// in place of `arrivals` and `size`. It needs a sum and a date, under usual headings such as
+    /// `Amount` and `Date`. Absent: requests are drawn.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table: Option<String>,
+    /// Column headings of the `table`, as in `columns = { decided = "Date" }`; `"none"` ignores a
+    /// column. Absent: columns are recognised by their headings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub columns: Option<RequestColumns>,
+    /// The rows of the `table` to read: by heading, a value or a list of values in any letter case,
+    /// as in `only = { Fund = "Travel" }`. Absent: all rows.
+    #[serde(default, skip_serializing_if = "RowFilter::is_empty")]
+    pub only: RowFilter,
+    /// The years of requests that a run plays in order, and repeats. A year begins on `starts_on`,
+    /// and is named by the year of that day. Absent: all requests must lie in one year.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub years: Vec<i32>,
+    /// Your own requests, listed inline in place of a `table`. Absent: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub requests: Vec<RequestFile>,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
-    /// 1, or with `months` mean 2 and deviation 0.5; assumed.
+    /// 1; with `months`, or for listed requests without a refusal, mean 2 and deviation 0.5;
+    /// assumed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub merit: Option<DistributionSpec>,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
-    /// Whether a proposer withholds ideas that the proposer judges to be harmful. Default: true.
+    /// Whether a proposer who judges an idea to be harmful submits another in its place. Default:
+    /// true.
     #[serde(default = "default_selective")]
     pub selective: bool,
     /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of
@@ -293,12 +341,47 @@ pub struct ProposalsFile {
     pub aligns_cells: Option<Ratio>,
 }
 
+/// The keys of a stream or of a cell's work that loading reads and rewrites to list its requests.
+pub(crate) struct TableKeys<'f> {
+    pub table: &'f mut Option<String>,
+    pub columns: &'f mut Option<RequestColumns>,
+    pub only: &'f mut RowFilter,
+    pub years: &'f mut Vec<i32>,
+    pub requests: &'f mut Vec<RequestFile>,
+    pub anticipates: bool,
+}
+
+impl WorkFile {
+    /// Returns the stated merit, or else the default.
+    pub(crate) fn merit_or_default(&self) -> DistributionSpec {
+        self.merit.unwrap_or_else(|| default_merit_of(&self.requests))
+    }
+
+    /// Returns the mean number of requests a day.
+    pub fn per_day(&self) -> f64 {
+        self.arrivals.map_or_else(|| listed_per_day(&self.requests, &self.years), Rate::per_day)
+    }
+
+    /// Returns the costs of the requests.
+    pub fn costs(&self) -> RequestCosts {
+        RequestCosts::of(self.size, &self.requests)
+    }
+
+    pub(super) fn table_keys(&mut self) -> TableKeys<'_> {
+        let WorkFile { table, columns, only, years, requests, anticipates, .. } = self;
+        TableKeys { table, columns, only, years, requests, anticipates: *anticipates }
+    }
+}
+
 impl ProposalsFile {
-    /// Returns the stated merit, or else the default. A proposal that comes by the calendar cannot
-    /// be withheld, but it is prepared business such as a budget, and seldom does harm.
+    /// Returns the stated merit, or else the default. A proposal that comes by the calendar is
+    /// prepared business such as a budget, and seldom does harm.
     pub fn merit_or_default(&self) -> DistributionSpec {
-        let of_calendar = DistributionSpec(Distribution::Normal { mean: 2.0, sd: 0.5 });
-        self.merit.unwrap_or(if self.months.is_some() { of_calendar } else { default_merit() })
+        match self.merit {
+            Some(merit) => merit,
+            None if self.months.is_some() => PREPARED_MERIT,
+            None => default_merit_of(&self.requests),
+        }
     }
 
     /// Returns whether each accepted proposal is paid at once. The defaults must be filled in.
@@ -306,11 +389,43 @@ impl ProposalsFile {
         self.pays == Some(Pays::AtOnce)
     }
 
-    /// Returns the mean number of ideas a day.
+    /// Returns the mean number of requests a day.
     pub fn per_day(&self) -> f64 {
-        self.arrivals
-            .map_or_else(|| self.months.as_ref().map_or(0, Vec::len) as f64 / 365.0, Rate::per_day)
+        match (self.arrivals, &self.months) {
+            (Some(rate), _) => rate.per_day(),
+            (None, Some(months)) => months.len() as f64 / DAYS_PER_YEAR,
+            (None, None) => listed_per_day(&self.requests, &self.years),
+        }
     }
+
+    /// Returns the costs of the requests.
+    pub fn costs(&self) -> RequestCosts {
+        RequestCosts::of(self.size, &self.requests)
+    }
+
+    /// Returns whether the stream has a list of requests, or names a table that was not read.
+    pub fn is_listed(&self) -> bool {
+        self.table.is_some() || !self.requests.is_empty()
+    }
+
+    pub(super) fn table_keys(&mut self) -> TableKeys<'_> {
+        let ProposalsFile { table, columns, only, years, requests, anticipates, .. } = self;
+        TableKeys { table, columns, only, years, requests, anticipates: *anticipates }
+    }
+}
+
+/// The merit of proposals that seldom do harm.
+const PREPARED_MERIT: DistributionSpec =
+    DistributionSpec(Distribution::Normal { mean: 2.0, sd: 0.5 });
+
+/// Returns the default merit of a stream with these listed requests, which may be none. A list
+/// without a refusal holds what was found good enough.
+fn default_merit_of(requests: &[RequestFile]) -> DistributionSpec {
+    if requests.is_empty() || lists_refusal(requests) { default_merit() } else { PREPARED_MERIT }
+}
+
+fn listed_per_day(requests: &[RequestFile], years: &[i32]) -> f64 {
+    requests.len() as f64 / (DAYS_PER_YEAR * years.len().max(1) as f64)
 }
 
 with_defaults! {

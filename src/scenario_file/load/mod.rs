@@ -1,7 +1,8 @@
-//! Reads a scenario's text, its edits and its tables of members.
+//! Reads a scenario's text, its edits and its tables of members and requests.
 
 #[cfg(feature = "files")]
 mod files;
+mod request_tables;
 mod table_usage;
 
 #[cfg(feature = "files")]
@@ -17,10 +18,10 @@ use crate::syntax::document::Document;
 use crate::syntax::{ambiguity, counts, read, retired, set};
 use std::cell::LazyCell;
 
-/// Where to find the tables of members that a scenario names.
+/// Where to find the tables that a scenario names.
 #[derive(Clone, Copy)]
-pub enum MemberTables<'m> {
-    /// Nowhere: the scenario must list its members.
+pub enum TableSource<'m> {
+    /// Nowhere: the scenario must list its members and requests.
     None,
     /// In memory: the content of each table, by its name in the scenario.
     Bytes(&'m [(&'m str, &'m [u8])]),
@@ -29,21 +30,23 @@ pub enum MemberTables<'m> {
     Folder(&'m std::path::Path),
 }
 
-impl MemberTables<'_> {
+impl TableSource<'_> {
     /// Returns the content of the table `name`, and its name for messages. `missing` builds the
-    /// problem, from a message and a hint, if there is no such table.
+    /// problem, from a message and a hint, if there is no such table. `list` is the key that can
+    /// take its place.
     fn read(
         self,
         name: &str,
+        list: &str,
         missing: &dyn Fn(String, &str) -> Problem,
     ) -> Result<(Vec<u8>, String), Problems> {
         match self {
-            MemberTables::None => Err(missing(
+            TableSource::None => Err(missing(
                 "a table can only be used in a scenario that is read from a file".into(),
-                "list the `members` here",
+                &format!("list the `{list}` here"),
             )
             .into()),
-            MemberTables::Bytes(tables) => {
+            TableSource::Bytes(tables) => {
                 let found = tables.iter().find(|(known, _)| *known == name);
                 let (_, bytes) = found.ok_or_else(|| {
                     missing(format!("there is no table `{name}`"), "pass it under this name")
@@ -53,7 +56,7 @@ impl MemberTables<'_> {
                 Ok((bytes.to_vec(), name.to_owned()))
             }
             #[cfg(feature = "files")]
-            MemberTables::Folder(folder) => {
+            TableSource::Folder(folder) => {
                 let path = folder.join(name);
                 let shown = path.display().to_string();
                 if !path.is_file() {
@@ -70,12 +73,12 @@ impl MemberTables<'_> {
     }
 }
 
-/// Parses a scenario, applies the edits `sets`, and loads its tables of members. Returns the edited
+/// Parses a scenario, applies the edits `sets`, and loads its tables. Returns the edited
 /// document, as much of the scenario as could be read, and the problems found.
 pub fn read_scenario<'t>(
     shown: &'t str,
     text: &'t str,
-    tables: MemberTables,
+    tables: TableSource,
     sets: &'t [(String, String)],
 ) -> Result<(Document<'t>, ScenarioFile, Vec<Problem>), Problems> {
     let mut document = set::edited(shown, text, sets)?;
@@ -94,6 +97,7 @@ pub fn read_scenario<'t>(
     let has_tables = file.people.0.iter().any(|(_, group)| group.table.is_some());
     let unedited = if has_tables { before.as_ref() } else { None };
     load_member_tables(tables, &document, unedited, &mut file, &mut problems);
+    request_tables::load(tables, &document, &mut file, &mut problems);
 
     // Drop the entries of `without` whose rule an edit removed, as there is nothing to compare. An
     // entry whose rule never existed is a mistake, and is kept.
@@ -125,7 +129,7 @@ fn has_part(document: &Document, name: &str) -> bool {
 /// Puts the rows of every table in place of its name, and adds what is wrong with the tables to
 /// `problems`. `unedited`: the document before edits, if there are any.
 fn load_member_tables(
-    tables: MemberTables,
+    tables: TableSource,
     document: &Document,
     unedited: Option<&Document>,
     file: &mut ScenarioFile,
@@ -146,7 +150,7 @@ fn load_member_tables(
         }
 
         let table = if group.members.is_empty() {
-            tables.read(csv, &wrong)
+            tables.read(csv, "members", &wrong)
         } else {
             Err(wrong(
                 "a group has a `table` or `members`, not both".into(),
@@ -213,7 +217,7 @@ pub(crate) fn partnership(edits: &[(&str, &str)]) -> String {
         edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
     let text =
         std::fs::read_to_string("../../scenarios/partnership.toml").expect("a shipped scenario");
-    let (_, mut file, _) = read_scenario("partnership", &text, MemberTables::None, &edits)
+    let (_, mut file, _) = read_scenario("partnership", &text, TableSource::None, &edits)
         .expect("the edits are valid");
     crate::defaults::fill(&mut file);
     crate::syntax::write::write(file)

@@ -111,6 +111,8 @@ pub fn parameters(
 
 fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {
     match node.get_ref() {
+        // Listed requests are a record, in which nothing is assumed or chosen.
+        DeValue::Array(_) if path.ends_with(".requests") || path.ends_with(".years") => {}
         DeValue::Table(table) => {
             for (key, node) in in_order(table) {
                 // The keys of a change's `set` are paths themselves.

@@ -174,7 +174,7 @@ impl ResolvedScenario<'_> {
         }
 
         let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
-            let rows = node.get_ref().as_array().filter(|_| term.name == "members");
+            let rows = node.get_ref().as_array().filter(|_| is_list_of_rows(term));
             let is_edited = author.says("under") && (self.is_set_by_a_change)(&path);
             let (warrant, evidence) = if author.says(&path) || is_edited || term.default.is_empty()
             {
@@ -199,15 +199,19 @@ impl ResolvedScenario<'_> {
     }
 }
 
+fn is_list_of_rows(term: &Term) -> bool {
+    term.name == "members" || term.name == "requests"
+}
+
 /// Adds the values under `node` that are reported as a whole to `found`: values that contain no key
-/// with a default, and tables of members.
+/// with a default, and lists of members or requests.
 fn add_leaves<'n, 't>(
     path: String,
     node: &'n Node<'t>,
     found: &mut Vec<(String, &'static Term, &'n Node<'t>)>,
 ) {
     let is_whole = |term: &Term| {
-        term.name == "members" || term.descendants().iter().all(|part| part.default.is_empty())
+        is_list_of_rows(term) || term.descendants().iter().all(|part| part.default.is_empty())
     };
 
     match (Term::at(&path), node.get_ref()) {

@@ -27,13 +27,13 @@
 
 #[cfg(feature = "files")]
 mod design_points;
-mod errors;
-mod grid;
+pub(crate) mod errors;
+pub(crate) mod grid;
 mod headers;
 mod hxl;
-mod layout;
+pub(crate) mod layout;
 pub(crate) mod members;
-mod money;
+pub(crate) mod money;
 mod name_columns;
 mod names;
 mod namesakes;

@@ -75,7 +75,7 @@ fn says_recurring(cell: &str) -> bool {
 }
 
 /// Returns whether a heading is like `Amount (€000)` or `Amount (%)`.
-pub(super) fn is_scaled(heading: &str) -> bool {
+pub(crate) fn is_scaled(heading: &str) -> bool {
     let heading = heading.to_lowercase();
     let mut words = heading.split(|sign: char| !sign.is_alphanumeric());
     // In `Amount with 20% tax`, the sign is no unit.

@@ -25,8 +25,9 @@ const PLACEHOLDER_TOML: &str = "schema = 1\nquestion = \"-\"\nhorizon = \"1 day\
 /// columns.
 const MAX_NAMES_PER_SECTION: usize = 1000;
 
-/// The most entries of any list but `members`, and the most keys of any table but `[names]`. Some
-/// checks compare every pair of entries, and a table is read again after each error.
+/// The most entries of any list but `members` and `requests`, and the most keys of any table but
+/// `[names]`. Some checks compare every pair of entries, and a table is read again after each
+/// error.
 const MAX_ENTRIES: usize = 2 * MAX_NAMES_PER_SECTION;
 
 /// Deserialises as much of a scenario as can be read, and returns it with the problems of the rest.
@@ -164,7 +165,7 @@ fn oversized_list_error(
     found: usize,
     what: &str,
 ) -> Option<(Range<usize>, String)> {
-    let is_exempt = matches!((key, what), ("members", "entries") | ("names", "keys"));
+    let is_exempt = matches!((key, what), ("members" | "requests", "entries") | ("names", "keys"));
     (found > MAX_ENTRIES && !is_exempt)
         .then(|| (span.clone(), format!("expected at most {MAX_ENTRIES} {what}, found {found}")))
 }

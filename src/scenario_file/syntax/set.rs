@@ -204,7 +204,8 @@ fn presence(path: &[PathSegment]) -> Option<Presence> {
 /// Returns whether `none` is a value of this key, and so does not remove it.
 fn takes_word_none(path: &[PathSegment]) -> bool {
     match segment_names(path)[..] {
-        ["under"] | ["people", _, "columns", _] => true,
+        ["under"] | ["people" | "proposals", _, "columns", _] => true,
+        ["cells", _, "work", "columns", _] | [.., "only", _] => true,
         [_] => false,
         ref names => key_examples::whole_words(names).contains(&NONE),
     }
@@ -276,14 +277,23 @@ fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
     if path.is_empty() || table.contains_key(new) {
         return;
     }
+    let is_stream = matches!(segment_names(path)[..], ["proposals", _] | ["cells", _, "work"]);
     let alternatives: &[&str] = match (path[path.len() - 1].text, new) {
         ("meets", "every") => &["months", "day"],
         ("meets", "months") => &["every"],
         ("limit", "every") => &["per", "year_starts", "within"],
         ("limit", "per") => &["every", "within"],
         ("limit", "within") => &["every", "per", "year_starts"],
-        (_, "arrivals") if path[0].text == "proposals" => &["months", "day"],
-        (_, "months") if path[0].text == "proposals" => &["arrivals"],
+        (_, "arrivals") if is_stream => {
+            &["months", "day", "table", "columns", "only", "years", "requests"]
+        }
+        (_, "months") if is_stream => {
+            &["arrivals", "table", "columns", "only", "years", "requests"]
+        }
+        (_, "table") if is_stream => &["arrivals", "months", "day", "size", "requests", "years"],
+        (_, "requests") if is_stream => {
+            &["arrivals", "months", "day", "size", "table", "columns", "only", "years"]
+        }
         ("insiders", "office") => &["group"],
         ("insiders", "group") => &["office", "successors"],
         _ => &[],

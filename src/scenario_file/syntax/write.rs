@@ -4,7 +4,7 @@ use crate::file::{MemberFile, ScenarioFile};
 use crate::settings::Feelings;
 use crate::syntax::set::SETTINGS;
 use serde::Serialize;
-use toml_edit::{Array, ArrayOfTables, DocumentMut, Item, Table, Value};
+use toml_edit::{Array, ArrayOfTables, DocumentMut, Item, KeyMut, Table, Value};
 
 /// Returns the TOML text of a filled scenario, with every default written out.
 pub fn write(mut file: ScenarioFile) -> String {
@@ -103,17 +103,51 @@ fn into_table(item: Item) -> Table {
     item.into_table().unwrap_or_default()
 }
 
-/// Returns the scenario `text` with each reference to a table of members replaced by the members
-/// themselves, so that it needs no other file. They are taken from `resolved`, the resolved text of
-/// the same scenario.
+/// Returns the scenario `text` with each reference to a table replaced by its members or requests,
+/// so that it needs no other file. They are taken from `resolved`, the resolved text of the same
+/// scenario.
 pub fn portable(text: &str, resolved: &str) -> String {
     let parsed = text.parse::<DocumentMut>().ok().zip(resolved.parse::<DocumentMut>().ok());
     let Some((mut document, resolved)) = parsed else { return text.to_owned() };
-    let Some(people) = document.get_mut("people").and_then(Item::as_table_like_mut) else {
-        return text.to_owned();
-    };
 
-    for (name, group) in people.iter_mut() {
+    list_members(&mut document, &resolved);
+    for (name, stream) in entries_of(&mut document, "proposals") {
+        list_requests(stream, resolved.get("proposals").and_then(|all| all.get(name.get())));
+    }
+    for (name, cell) in entries_of(&mut document, "cells") {
+        if let Some(work) = cell.as_table_like_mut().and_then(|cell| cell.get_mut("work")) {
+            list_requests(
+                work,
+                resolved.get("cells").and_then(|it| it.get(name.get())?.get("work")),
+            );
+        }
+    }
+    document.to_string()
+}
+
+/// Returns the named entries of a section, if the document has it.
+fn entries_of<'d>(
+    document: &'d mut DocumentMut,
+    section: &str,
+) -> impl Iterator<Item = (KeyMut<'d>, &'d mut Item)> + use<'d> {
+    let section = document.get_mut(section).and_then(Item::as_table_like_mut);
+    section.into_iter().flat_map(|section| section.iter_mut())
+}
+
+/// Replaces a stream's table by the requests of its `resolved` form.
+fn list_requests(stream: &mut Item, resolved: Option<&Item>) {
+    let Some(stream) = stream.as_table_like_mut() else { return };
+    let Some(requests) = resolved.and_then(|resolved| resolved.get("requests")) else { return };
+    if stream.remove("table").is_some() {
+        stream.remove("columns");
+        stream.remove("only");
+        stream.insert("requests", requests.clone());
+    }
+}
+
+/// Replaces each table of members by the members of the `resolved` scenario.
+fn list_members(document: &mut DocumentMut, resolved: &DocumentMut) {
+    for (name, group) in entries_of(document, "people") {
         let Some(group) = group.as_table_like_mut() else { continue };
         let members =
             resolved.get("people").and_then(|people| people.get(name.get())?.get("members"));
@@ -130,8 +164,6 @@ pub fn portable(text: &str, resolved: &str) -> String {
             group.insert("members", members);
         }
     }
-
-    document.to_string()
 }
 
 /// Appends a zero to a number such as `1.559`, so that it is not taken for thousands.

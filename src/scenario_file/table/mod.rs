@@ -1,5 +1,5 @@
-//! Reads every table that users supply, as delimited text or as a workbook: members and seats, the
-//! points of a sweep, and voting records.
+//! Reads every table that users supply, as delimited text or as a workbook: members and seats,
+//! requests, the points of a sweep, and voting records.
 //!
 //! ```text
 //!   file -> delimited text -> cells -> a header and rows -> totals, notes and numbers
@@ -12,7 +12,8 @@
 //!
 //! `labels` recognises totals and footnotes. `number_formats` reads one number, helped by
 //! `currency`. A cell such as `1,500` has two meanings; `column_numbers` decides between them from
-//! the other numbers of the table, or leaves the cell ambiguous.
+//! the other numbers of the table, or leaves the cell ambiguous. `moment` reads dates, and
+//! `outcomes` the words for what became of a proposal.
 //!
 //! Rows are read one at a time, and each cell keeps its byte range for messages (`place`). Readers
 //! of members and points keep all rows, to report every fault with its place; readers of voting
@@ -23,7 +24,9 @@ mod column_numbers;
 pub(crate) mod currency;
 mod headings;
 mod labels;
+pub mod moment;
 mod number_formats;
+pub mod outcomes;
 mod place;
 mod rows;
 mod text;

@@ -19,7 +19,7 @@ use folkmoot_base::units::ChangeId;
 use order::ChangeOrder;
 
 /// The files of the versions beyond version 0, without what no edit can touch: changes, the
-/// adversary and lists of members.
+/// adversary, and lists of members and requests.
 #[derive(Clone, Default)]
 pub struct VersionFiles(Vec<(ChangeSet, ScenarioFile)>);
 
@@ -108,6 +108,7 @@ impl<'e> Editor<'e> {
             ..file.clone()
         };
         bare.people.0.iter_mut().for_each(|(_, group)| group.members = Vec::new());
+        bare.table_keys().into_iter().for_each(|(_, keys)| keys.requests.clear());
         defaults::unfill_stage_defaults(&mut bare);
         Ok(Editor {
             document,
@@ -208,8 +209,13 @@ pub fn with_rules_of(mut whole: ScenarioFile, edited: &ScenarioFile) -> Scenario
         group.seats.clone_from(&edited.seats);
         group.dues = edited.dues;
     }
+
+    let mut edited = edited.clone();
+    for ((_, bare), (_, listed)) in edited.table_keys().into_iter().zip(whole.table_keys()) {
+        std::mem::swap(bare.requests, listed.requests);
+    }
     let ScenarioFile {
         bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, ..
-    } = edited.clone();
+    } = edited;
     ScenarioFile { bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, ..whole }
 }

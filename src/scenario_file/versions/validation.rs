@@ -5,11 +5,23 @@ use crate::edits::split_path;
 use crate::problem::Problem;
 use crate::syntax::document::Document;
 
+/// The keys that choose a stream's listed requests.
+const TABLE_KEYS: [&str; 5] = ["table", "columns", "only", "years", "requests"];
+
 /// Returns a problem for each edit of something that is fixed for a whole run.
 pub(crate) fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Problem> {
     let problem = |change: &Declared, path: &str| {
         let parts: Vec<&str> = split_path(path).map(|(_, part)| part).collect();
+        let is_listed = |stream: &[&str]| {
+            let has = |key| document.says(&format!("{}.{key}", stream.join(".")));
+            has("table") || has("requests")
+        };
         let hint = match parts[..] {
+            ["proposals", _, key] | ["cells", _, "work", key]
+                if TABLE_KEYS.contains(&key) || is_listed(&parts[..parts.len() - 1]) =>
+            {
+                "remove this key: a table of requests is played unchanged throughout a run"
+            }
             ["decisions", kind]
                 if document.names("decisions").iter().any(|known| known == kind) =>
             {

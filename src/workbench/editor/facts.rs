@@ -2,7 +2,6 @@
 //! assumptions are fitted to that fact.
 
 use crate::edit::{Tree, apply, join, quoted, read_amount, rewrite};
-use crate::editor::authority::requests_a_year;
 use crate::editor::correct;
 use crate::rejection::Rejection;
 use crate::session::TRIALS_BEFORE_CHECK;
@@ -70,7 +69,7 @@ fn with_counts_held(side: &Side) -> Result<String, Problems> {
 fn guessed_count(scenario: &Scenario, rate: &Rate) -> f64 {
     let requests = scenario.sources.iter().filter(|it| !it.is_attack() && !it.is_motion);
     let own = requests.filter(|source| scenario.kinds[source.kind.idx()].name == rate.kind);
-    let estimate: f64 = own.map(requests_a_year).sum();
+    let estimate: f64 = own.map(|source| source.per_year()).sum();
 
     let is_near = (rate.n_decided - estimate).abs() <= MAX_GAP_OF_ESTIMATE * estimate;
     if is_near { estimate } else { rate.n_decided }

@@ -77,13 +77,11 @@ fn kind_flow(
             0 => {
                 let n_submitted = requests.len() as f64;
                 let length = duration_words(horizon);
-                let ideas =
-                    (n_kept_back > 0.0).then(|| per_run(n_submitted + n_kept_back) + " ideas, ");
-                format!(
-                    "{}{} submitted in {length}",
-                    ideas.unwrap_or_default(),
-                    per_run(n_submitted)
-                )
+                let submitted = format!("{} submitted in {length}", per_run(n_submitted));
+                if n_kept_back > 0.0 {
+                    return format!("{submitted}, {} kept back", per_run(n_kept_back));
+                }
+                submitted
             }
             _ if at == last => {
                 format!(

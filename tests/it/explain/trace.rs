@@ -75,7 +75,7 @@ fn every_event_has_a_sentence_of_its_own() {
         told += &format!("{}: {}\n", story::name(&event), scene.sentence(&strands[0].moments[0]));
     }
     let expected = expect![[r#"
-        kept_back: one idea of playbooks is not submitted
+        kept_back: one request of playbooks cannot be submitted
         submitted: the adversary, through core 1, asks for €100 000, of which €50 000 would be diverted (adversary-1, harmful: worth -1.62 on the merit scale)
         stage_opened: cell opens: core must consent
         read: community_representative reads it

@@ -7,7 +7,7 @@
 //!     +--> fates of proposals  --> what changed, and where their paths diverged
 //! ```
 //!
-//! Proposals are matched across rule sets by source and idea; common random numbers give them the
+//! Proposals are matched across rule sets by source and number; common random numbers give them the
 //! same merit, cost and readers. Memory does not grow with the number of proposals: one example is
 //! kept per kind of change.
 

@@ -113,7 +113,7 @@ fn elder_twins(rules: &Scenario) -> Vec<Option<usize>> {
 
         let streams = rules.sources.iter().filter(|it| !is_shared(it.body));
         let streams: Vec<_> = streams
-            .map(|it| (it.kind, it.per_day, it.cost, it.merit, it.risk, it.selective))
+            .map(|it| (it.kind, it.per_day, &it.cost, it.merit, it.risk, it.selective))
             .collect();
 
         let traits =

@@ -63,13 +63,13 @@ impl Scenario {
     }
 
     /// Returns whether the costs above `above` and up to `up_to` overlap the range from the
-    /// cheapest to the dearest idea that a stream is expected to have in a run.
+    /// cheapest to the dearest request that a stream is expected to have in a run.
     fn may_propose_in_range(&self, source: &Source, above: Option<Money>, up_to: Money) -> bool {
-        let ideas = source.per_day * self.clock.days(self.horizon);
-        let rarest = 1.0 / (1.0 + ideas.max(1.0));
+        let n_requests = source.per_day * self.clock.days(self.horizon);
+        let rarest = 1.0 / (1.0 + n_requests.max(1.0));
         let least = source.cost.quantile(rarest);
         let most = source.cost.quantile(1.0 - rarest);
-        ideas > 0.0 && least <= up_to.major() && above.is_none_or(|above| most > above.major())
+        n_requests > 0.0 && least <= up_to.major() && above.is_none_or(|above| most > above.major())
     }
 }
 

@@ -1,7 +1,6 @@
 //! Estimates, before any run, whether the cells' capacity and the money cover all that they submit.
 
 use crate::behaviour::capability::effective_members;
-use crate::scenario::expected_merit::submitted_by;
 use crate::scenario::{ChangeSet, Effect, Group, Movement, Pays, Scenario, Source};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, DAYS_PER_MONTH, GroupId, Ticks};
@@ -23,7 +22,7 @@ pub struct Outlook {
 impl Scenario {
     /// Estimates the cells' loads and the runway if every honest proposal were approved.
     ///
-    /// A cell's load is its submitted ideas a day, times their mean cost, over day rate, members
+    /// A cell's load is its requests a day, times their mean cost, over day rate, members
     /// and skill.
     pub fn outlook(&self) -> Outlook {
         let starts = self.earliest_starts();
@@ -197,11 +196,7 @@ impl Scenario {
 
     /// Returns the money that a stream is expected to ask for, in major units a day.
     fn daily_requested_cost(&self, source: &Source) -> f64 {
-        if source.per_day > 0.0 {
-            source.per_day * submitted_by(self, source).0 * source.cost.moments().0.max(0.0)
-        } else {
-            0.0
-        }
+        if source.per_day > 0.0 { source.per_day * source.cost.moments().0.max(0.0) } else { 0.0 }
     }
 
     /// Returns when founders and changes bring members to a group, and how many, if each change

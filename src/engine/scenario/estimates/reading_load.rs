@@ -1,6 +1,5 @@
 //! How many requests a body usually has to read at once.
 
-use super::expected_merit::submitted_by;
 use crate::scenario::cost_band::bands;
 use crate::scenario::{Scenario, Source};
 use folkmoot_base::rules::{Asks, route};
@@ -22,7 +21,6 @@ impl Scenario {
     /// Adds a stream's requests to the load of each body that they meet if all stages pass them.
     fn add_reading_load(&self, source: &Source, loads: &mut [f64]) {
         let route = &self.kinds[source.kind.idx()].route;
-        let per_day = source.per_day * submitted_by(self, source).0;
 
         for band in bands(route) {
             let [below, up_to_top] =
@@ -37,7 +35,8 @@ impl Scenario {
                     && !stage.at_meeting
                     && stage.mechanism.asks() != Asks::Nothing
                 {
-                    loads[body.idx()] += per_day * (up_to_top - below) * self.clock.days(window);
+                    loads[body.idx()] +=
+                        source.per_day * (up_to_top - below) * self.clock.days(window);
                 }
             }
         }

@@ -6,17 +6,16 @@
 //! are scheduled.
 
 use crate::attack::Inflow;
-use crate::scenario::expected_merit::submitted_by;
-use crate::scenario::{ChangeSet, Group, Length, Scenario};
+use crate::scenario::{ChangeSet, Group, Length, RequestDates, Scenario};
 use folkmoot_base::units::{GroupId, KindId, Ticks};
 
 /// The largest estimated memory of one run that is accepted, in bytes. A run may take twice its
 /// estimate, and has to stay within a gigabyte.
 pub const MOST_MEMORY: f64 = 4e8;
 
-/// The largest expected number of ideas in one run that is accepted. Hundreds of thousands that
+/// The largest expected number of proposals in one run that is accepted. Hundreds of thousands that
 /// wait at a time are read by nobody, and take minutes.
-pub(crate) const MOST_IDEAS: f64 = 100_000.0;
+pub(crate) const MOST_PROPOSALS: f64 = 100_000.0;
 
 /// The most ticks that one run may last.
 pub const MOST_TICKS: u32 = 10_000_000;
@@ -68,8 +67,8 @@ pub struct Demand {
 pub struct Stream {
     /// The path of the scenario key that sets the number of proposals.
     pub path: String,
-    /// Ideas expected within the horizon.
-    pub ideas: f64,
+    /// Proposals expected within the horizon.
+    pub proposals: f64,
     /// The expected number of the stream's proposals that are open at a time.
     pub open: f64,
 }
@@ -118,9 +117,9 @@ impl Demand {
         u64::from(self.dates) * self.dated as u64
     }
 
-    /// Returns the number of ideas expected within the horizon.
+    /// Returns the number of proposals expected within the horizon.
     pub fn proposals(&self) -> f64 {
-        self.streams.iter().map(|stream| stream.ideas).sum()
+        self.streams.iter().map(|stream| stream.proposals).sum()
     }
 
     /// Returns the expected number of proposals that are open at a time.
@@ -178,22 +177,25 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
                 .unwrap_or_default(),
         )
     };
-    let stream = |path: String, per_day: f64, submitted: f64, lasts: f64, kind: KindId| Stream {
+    let stream = |path: String, per_day: f64, lasts: f64, kind: KindId| Stream {
         path,
-        ideas: per_day * lasts.min(horizon),
-        open: per_day * submitted * way(kind).min(lasts).min(horizon),
+        proposals: per_day * lasts.min(horizon),
+        open: per_day * way(kind).min(lasts).min(horizon),
     };
 
     let of_source = |(at, source): (usize, &crate::scenario::Source)| {
         let of_cell = scenario.cells.iter().any(|cell| cell.name == source.name);
-        let key = if source.dates.is_some() { "months" } else { "arrivals" };
+        let key = match source.dates {
+            RequestDates::Rate => "arrivals",
+            RequestDates::Months(_) => "months",
+            RequestDates::Listed(_) => "requests",
+        };
         let path = if of_cell {
             format!("cells.{}.work.{key}", source.name)
         } else {
             format!("proposals.{}.{key}", source.name)
         };
-        let submitted = if source.per_day > 0.0 { submitted_by(scenario, source).0 } else { 0.0 };
-        let first = stream(path, source.per_day, submitted, horizon, source.kind);
+        let first = stream(path, source.per_day, horizon, source.kind);
 
         let faster = scenario
             .all_versions()
@@ -201,13 +203,7 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
         let surges = faster.map(|(_, changes, rules)| {
             let more = rules.sources[at].per_day - source.per_day;
             let lasts = days(longest_time_in_force(scenario, changes));
-            let surge = stream(
-                String::new(),
-                more,
-                submitted_by(rules, &rules.sources[at]).0,
-                lasts,
-                source.kind,
-            );
+            let surge = stream(String::new(), more, lasts, source.kind);
             let mut editors = changes
                 .iter()
                 .map(|change| &scenario.changes[change.idx()])
@@ -218,12 +214,16 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
                 || first.path.clone(),
                 |change| format!("changes.{}.set.\"{}\"", change.name, first.path),
             );
-            Stream { path, ideas: first.ideas + surge.ideas, open: first.open + surge.open }
+            Stream {
+                path,
+                proposals: first.proposals + surge.proposals,
+                open: first.open + surge.open,
+            }
         });
 
         surges.fold(first.clone(), |most, other| {
             let open = most.open.max(other.open);
-            Stream { open, ..if other.ideas > most.ideas { other } else { most } }
+            Stream { open, ..if other.proposals > most.proposals { other } else { most } }
         })
     };
     let mut streams: Vec<Stream> = scenario.sources.iter().enumerate().map(of_source).collect();
@@ -234,9 +234,8 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
         if let Some(Inflow { key, arrivals, lasts }) = step.inflow() {
             let path = format!("adversary.plan.{at}.{}.{key}", step.key());
             let lasts = lasts.map_or(horizon, Length::in_days);
-            streams.extend(
-                kinds().map(|kind| stream(path.clone(), arrivals.per_day(), 1.0, lasts, kind)),
-            );
+            streams
+                .extend(kinds().map(|kind| stream(path.clone(), arrivals.per_day(), lasts, kind)));
         }
     }
     streams

@@ -24,7 +24,7 @@ impl Scenario {
                 .iter()
                 .filter(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce));
             median_of_mixture(
-                &paying.map(|source| (source.per_day, source.cost)).collect::<Vec<_>>(),
+                &paying.map(|source| (source.per_day, source.cost.clone())).collect::<Vec<_>>(),
             )
         });
         median.map_or(Money(1), |cost| Money((cost * Money::MAJOR as f64).round() as u64))

@@ -7,7 +7,7 @@ use crate::attack::{Context, Move};
 use crate::scenario::file::{AdversaryFile, Length};
 use crate::scenario::{
     Adversary, Body, BodyKind, CaptureConditions, Distribution, Group, InsiderOffice, InsidersFile,
-    Kind, Pays, Price, Prices, Source, error_messages,
+    Kind, Pays, Price, Prices, RequestCosts, RequestDates, Source, error_messages,
 };
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::Draft;
@@ -87,8 +87,8 @@ impl Resolver<'_, '_> {
             body: body.unwrap_or(BodyId(0)),
             own_body: body.unwrap_or(BodyId(0)),
             per_day: 0.0,
-            dates: None,
-            cost: Distribution::Fixed(0.0),
+            dates: RequestDates::Rate,
+            cost: RequestCosts::Drawn(Distribution::Fixed(0.0)),
             merit: adversary.merit.0,
             risk: adversary.risk.0,
             selective: false,

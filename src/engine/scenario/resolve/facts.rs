@@ -19,7 +19,13 @@ impl Resolver<'_, '_> {
 
     fn check_facts_of(&mut self, path: &str, facts: &FactsFile) {
         self.check_nonzero_duration(&format!("{path}.over"), facts.over);
-        if facts.decided == 0 {
+        if facts.decided == 0 && !self.document.says(&format!("{path}.decided")) {
+            // A table that could not be read might have given the count.
+            if self.is_fully_parsed {
+                let hint = "write `decided = 40`: the number of requests decided in a year";
+                self.error_hint(path, "missing key `decided`", hint);
+            }
+        } else if facts.decided == 0 {
             self.error_hint(
                 &format!("{path}.decided"),
                 "expected at least one decided request, found 0",

@@ -6,9 +6,12 @@ use crate::scenario::error_messages::nearest_or_all;
 use crate::scenario::file::ProposalsFile;
 use crate::scenario::file::meetings::{MeetsFile, ReconveneFile, SpecialFile, WindowsFile};
 use crate::scenario::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
+use crate::scenario::{DayOfYear, RequestDates, RequestList};
+use folkmoot_base::format;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::Ticks;
+use std::sync::Arc;
 
 /// The day of the month on which a body meets unless the file says otherwise.
 const DEFAULT_DAY: u32 = 15;
@@ -172,11 +175,20 @@ impl Resolver<'_, '_> {
         &mut self,
         path: &str,
         stream: &ProposalsFile,
-    ) -> Option<Dates> {
+    ) -> RequestDates {
+        if stream.is_listed() {
+            return self.resolve_list(path, stream);
+        }
+
         self.check_day(path, stream.day, stream.months.is_some(), "arrivals");
         match (stream.arrivals, &stream.months) {
             (None, None) => {
-                let hint = "write `arrivals = \"2 per month\"`, or `months = [\"January\"]` for one proposal on each date";
+                let hint = if path.starts_with("cells.") {
+                    "write `arrivals = \"2 per month\"`, or name a `table` of your own requests"
+                } else {
+                    "write `arrivals = \"2 per month\"`, or `months = [\"January\"]` for one proposal on \
+                     each date, or name a `table` of your own requests"
+                };
                 self.error_hint(path, "missing key `arrivals`", hint);
             }
             (Some(_), Some(_)) => {
@@ -189,9 +201,10 @@ impl Resolver<'_, '_> {
             _ => {}
         }
 
+        let Some(months) = &stream.months else { return RequestDates::Rate };
         let dates = Dates::days(
             self.calendar(),
-            self.resolve_months(path, stream.months.as_ref()?),
+            self.resolve_months(path, months),
             stream.day.unwrap_or(1),
         );
 
@@ -208,7 +221,29 @@ impl Resolver<'_, '_> {
                 hint,
             )]);
         }
-        Some(dates)
+        RequestDates::Months(dates)
+    }
+
+    /// Places a stream's listed requests in the run, and warns if the run ends before the last.
+    fn resolve_list(&mut self, path: &str, stream: &ProposalsFile) -> RequestDates {
+        let starts_on = DayOfYear(self.calendar().first_day);
+        // Loading has reported a table that could not be read.
+        let Some(list) = RequestList::new(&stream.requests, &stream.years, starts_on) else {
+            return RequestDates::Rate;
+        };
+
+        let n_listed = list.requests().len() as u64;
+        let n_left_out = n_listed.saturating_sub(list.n_within(self.file.horizon.0));
+        if n_left_out > 0 && self.is_fully_parsed {
+            let message = format!(
+                "the run leaves out the last {} of the {} requests of `{path}`",
+                format::count(n_left_out),
+                format::count(n_listed)
+            );
+            let years = format::count_of(list.years().len(), "year");
+            self.warn("horizon", message, &format!("write `horizon = \"{years}\"`, or more"));
+        }
+        RequestDates::Listed(Arc::new(list))
     }
 
     /// Checks that `day` is a day of the month, and comes with `months`.

@@ -55,7 +55,7 @@ impl Shared {
                 .0
                 .iter()
                 .filter_map(|(_, cell)| cell.work.as_ref())
-                .map(|work| work.arrivals.per_day());
+                .map(|work| work.per_day());
             shared.has_arrivals |=
                 work.chain(streams().map(|stream| stream.per_day())).any(|per_day| per_day > 0.0);
         }

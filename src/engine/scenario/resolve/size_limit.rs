@@ -4,7 +4,7 @@ use crate::problem::Problem;
 use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::resource_demand::{
-    Demand, MOST_IDEAS, MOST_MEMORY, MOST_TICKS, MOST_VALUES, Stream, in_bytes, in_digits,
+    Demand, MOST_MEMORY, MOST_PROPOSALS, MOST_TICKS, MOST_VALUES, Stream, in_bytes, in_digits,
 };
 use crate::scenario::{Group, Membership, Scenario};
 
@@ -37,11 +37,11 @@ pub(crate) fn too_large(
         );
     }
 
-    if demand.proposals() > MOST_IDEAS {
+    if demand.proposals() > MOST_PROPOSALS {
         let stream = busiest_stream(demand);
         let all = in_digits(demand.proposals().round());
         let message = format!(
-            "expected a run of at most {MOST_IDEAS} proposals, found {all}, most of them from this key"
+            "expected a run of at most {MOST_PROPOSALS} proposals, found {all}, most of them from this key"
         );
         return Some(
             document.at(&stream.path, message).hint("lower the rate, or make the horizon shorter"),
@@ -78,7 +78,7 @@ struct CostlyKey {
 }
 
 /// Returns the key to blame for a run's memory: the size of the largest group or, if proposals
-/// weigh more, the rate of the stream with the most ideas.
+/// weigh more, the rate of the stream with the most proposals.
 fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     let [people, proposals, _] = demand.memory;
     let (group, place) = scenario
@@ -100,18 +100,22 @@ fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     }
 
     let stream = busiest_stream(demand);
-    let memory_bytes = (people + proposals) * stream.ideas / demand.proposals();
+    let memory_bytes = (people + proposals) * stream.proposals / demand.proposals();
     CostlyKey {
         path: stream.path.clone(),
-        count: stream.ideas.round(),
+        count: stream.proposals.round(),
         count_label: "proposals".to_owned(),
         memory_bytes,
     }
 }
 
-/// Returns the stream with the most ideas.
+/// Returns the stream with the most proposals.
 fn busiest_stream(demand: &Demand) -> &Stream {
-    demand.streams.iter().max_by(|a, b| a.ideas.total_cmp(&b.ideas)).expect("there are proposals")
+    demand
+        .streams
+        .iter()
+        .max_by(|a, b| a.proposals.total_cmp(&b.proposals))
+        .expect("there are proposals")
 }
 
 /// Returns the path of the key that accounts for most of a group's members.

@@ -1,8 +1,8 @@
 //! Resolves cells and proposal streams.
 
 use super::Resolver;
-use crate::scenario::file::{CellFile, DistributionSpec, ProposalsFile, WorkFile};
-use crate::scenario::{Body, Cell, Distribution, Kind, Pays, Source};
+use crate::scenario::file::{CellFile, ProposalsFile, WorkFile};
+use crate::scenario::{Body, Cell, Kind, Pays, Source};
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, CellId, DAY_MS, GroupId};
@@ -83,8 +83,8 @@ impl Resolver<'_, '_> {
         sources
     }
 
-    /// Returns the expected number of ideas for proposals in a whole run, at `per_day` ideas a day.
-    pub(super) fn expected_idea_count(&self, per_day: f64) -> f64 {
+    /// Returns the expected number of requests in a whole run, at `per_day` requests a day.
+    pub(super) fn expected_request_count(&self, per_day: f64) -> f64 {
         per_day * self.file.horizon.0 as f64 / DAY_MS as f64
     }
 
@@ -92,16 +92,14 @@ impl Resolver<'_, '_> {
     /// cost, or the adversary's proposals.
     pub(super) fn is_used_to_pay(&self, kind: &str) -> bool {
         let file = self.file;
-        let has_cost =
-            |size: &DistributionSpec| !matches!(size.0, Distribution::Fixed(cost) if cost <= 0.0);
         let mut work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref());
         let buys = |stream: &ProposalsFile| stream.pays_at_once() || stream.done_by.is_some();
-        work.any(|work| work.kind == kind && has_cost(&work.size))
+        work.any(|work| work.kind == kind && !work.costs().is_free())
             || file
                 .proposals
                 .0
                 .iter()
-                .any(|(_, it)| it.kind == kind && buys(it) && has_cost(&it.size))
+                .any(|(_, it)| it.kind == kind && buys(it) && !it.costs().is_free())
             || file
                 .adversary
                 .as_ref()
@@ -110,19 +108,37 @@ impl Resolver<'_, '_> {
 
     /// Resolves a cell's `work` as a stream that the cell's own body proposes.
     fn resolve_cell_stream(&mut self, i: usize, name: &str, work: &WorkFile) -> Source {
-        let WorkFile { arrivals, size, kind, merit, risk, selective, anticipates, half_life } =
-            work.clone();
+        let WorkFile {
+            arrivals,
+            size,
+            table,
+            columns,
+            only,
+            years,
+            requests,
+            kind,
+            merit,
+            risk,
+            selective,
+            anticipates,
+            half_life,
+        } = work.clone();
         let pays = Some(Pays::Work(CellId::at(i)));
         let body = name.to_owned();
         let stream = ProposalsFile {
             body,
             kind,
             pays,
-            arrivals: Some(arrivals),
+            arrivals,
             months: None,
             day: None,
             size,
-            merit: Some(merit),
+            table,
+            columns,
+            only,
+            years,
+            requests,
+            merit,
             risk,
             selective,
             anticipates,
@@ -142,12 +158,7 @@ impl Resolver<'_, '_> {
         name: &str,
         stream: &ProposalsFile,
     ) -> Source {
-        self.check_distribution_range(&format!("{path}.size"), stream.size.0, f64::INFINITY);
-        self.check_max_amount(
-            &format!("{path}.size"),
-            stream.size.0,
-            self.expected_idea_count(stream.per_day()),
-        );
+        self.check_size(path, stream);
         self.check_distribution_range(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
         if let Some(half_life) = stream.half_life {
             self.check_nonzero_duration(&format!("{path}.half_life"), half_life);
@@ -186,7 +197,7 @@ impl Resolver<'_, '_> {
             body,
             per_day: stream.per_day(),
             dates: self.resolve_stream_dates(path, stream),
-            cost: stream.size.0,
+            cost: stream.costs(),
             merit: stream.merit_or_default().0,
             risk: stream.risk.0,
             selective: stream.selective && stream.months.is_none(),
@@ -201,6 +212,20 @@ impl Resolver<'_, '_> {
                 .as_ref()
                 .map(|body| self.body_id(&format!("{path}.expels"), body)),
         }
+    }
+
+    fn check_size(&mut self, path: &str, stream: &ProposalsFile) {
+        let Some(size) = stream.size else {
+            if !stream.is_listed() {
+                let hint = "write `size = 5_000`, or name a `table` of your own requests";
+                self.error_hint(path, "missing key `size`", hint);
+            }
+            return;
+        };
+
+        let path = format!("{path}.size");
+        self.check_distribution_range(&path, size.0, f64::INFINITY);
+        self.check_max_amount(&path, size.0, self.expected_request_count(stream.per_day()));
     }
 
     fn check_stream_has_cell(&mut self, path: &str, name: &str, stream: &ProposalsFile) {

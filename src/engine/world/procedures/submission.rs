@@ -49,8 +49,8 @@ impl World<'_> {
         self.submit_proposal(&idea, Money(0), motion.insiders == Stance::Propose)
     }
 
-    /// Draws a source's next idea that arrives in this tick, skipping ideas that nobody can
-    /// propose; `None` if none is left.
+    /// Draws the first idea for a source's next request of this tick, skipping requests that nobody
+    /// can propose; `None` if none is left.
     #[inline(never)]
     pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
         loop {
@@ -77,8 +77,13 @@ impl World<'_> {
         self.attitudes.accommodate(known, &self.work, idea);
     }
 
-    /// Records that an idea's author has decided not to submit it.
-    pub(crate) fn withhold_idea(&mut self, idea: &Idea) {
+    /// Draws another idea for the request of the idea `first`. `attempt` counts from 1.
+    pub(crate) fn redraw_idea(&mut self, first: &Idea, attempt: u32) -> Idea {
+        self.decisions.with_content(&self.run, &self.work, *first, attempt)
+    }
+
+    /// Records that a request cannot be submitted.
+    pub(crate) fn keep_back(&mut self, idea: &Idea) {
         self.events.push(Event::KeptBack(idea.source));
     }
 

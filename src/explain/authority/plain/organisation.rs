@@ -8,6 +8,7 @@ use folkmoot_base::format;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::KindId;
+use folkmoot_engine::scenario::RequestDates;
 use folkmoot_engine::scenario::{Change, Kind, Scenario};
 
 /// A change that can begin during a run.
@@ -166,13 +167,19 @@ impl TextRenderer<'_> {
             let kind = decisions(&scenario.called(&scenario.kinds[source.kind.idx()].name));
             let route = Prose::of(format!("they come from {}", self.the_body(source.body)))
                 .and(format!("they take the steps of {kind}"));
-            let ideas = format::with_noun(format::trimmed(365.0 * source.per_day, 1), "idea");
+            let count = match &source.dates {
+                RequestDates::Rate => {
+                    let yearly = format::trimmed(source.per_year(), 1);
+                    Some(format!("members make {} a year", format::with_noun(yearly, "request")))
+                }
+                RequestDates::Months(_) => None,
+                RequestDates::Listed(list) => {
+                    Some(format!("they are your {}", list.describe(&scenario.currency)))
+                }
+            };
             let cost = source.cost.median();
             let workload = Prose::default()
-                .and_if(
-                    source.dates.is_none(),
-                    format!("members have {ideas} a year, and may not submit them all"),
-                )
+                .and_any(count)
                 .and_if(
                     cost > 0.0,
                     format!("a typical one costs {}", self.format_major_units(cost)),

@@ -58,7 +58,7 @@ With --all, --metrics, --json or --out, up to three findings get a tipping point
 assumption at which it is gone. --no-verdicts skips this check, and so do fewer than 100 replicates.
 
 All rule sets use common random numbers and the seed of the first scenario, so in each run the same
-members face the same ideas. They also use its unit of value. The columns are:
+members face the same requests. They also use its unit of value. The columns are:
   difference  mean of second minus first, run by run, with Student's 95 % interval (Newcombe's for
               yes/no metrics); differences of shares are in percentage points
   runs        runs in which both rule sets have a value. Means are over these runs, also for
@@ -75,7 +75,7 @@ An interval covers the true difference in about 95 % of comparisons. For a metri
 outliers, such as capture_day, coverage with 20 runs is only 55 to 70 %. No interval accounts for
 events that occurred in none of the runs.
 
-Requests are matched across rule sets by source and idea number. Where the outcome changed, the
+Requests are matched across rule sets by source and number. Where the outcome changed, the
 output shows the first step that ended differently, and two `folkmoot trace` commands for details.
 
 --tactics searches each rule set for what groups can gain by acting as blocs. A leading finding then

@@ -23,7 +23,7 @@ Examples:
   folkmoot run ours.toml
 
 For a scenario, it matches the figures under `[facts]` by moving assumptions, never a rule: how often
-ideas arrive, their merit, turnout, how readily members object, and how often special meetings are
+requests come, their merit, turnout, how readily members object, and how often special meetings are
 called. It says what it cannot match, and what else has moved. In `compare` and `brief`, other rule
 sets take the matched values, so fit only the present rules. With --json: {facts: [{kind, fact, body,
 known, simulated, agrees}], moves: [{kind, path, old, new}], sentences, also_moved, scenario}.

@@ -191,7 +191,7 @@ fn parse_focus(narrow: &TraceFilter, names: &Names) -> Result<Focus, Failure> {
 }
 
 /// Returns the error for a `--proposal` that was never submitted: its source is unknown, or the
-/// idea was kept back or never arose.
+/// request was kept back or never arose.
 fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failure {
     let world = sim.world();
     let sources = &names.scenario.sources;
@@ -213,9 +213,7 @@ fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failur
             match submitted.as_slice() {
                 [] => format!("`{source}` submits nothing in this run"),
                 [only] => format!("`{source}` submits only {only} in this run"),
-                [first, .., last] => format!(
-                    "`{source}` submits {n} from {first} to {last}; its other ideas were not submitted"
-                ),
+                [first, .., last] => format!("`{source}` submits {n} from {first} to {last}"),
             }
         }
         None => {

@@ -33,7 +33,7 @@ pub(super) fn render(archetype: &Term) -> String {
     rows.extend(archetype.options.iter().map(|option| simulated_row(&option.name)));
 
     let caption = "Simulated: the share of all requests that one such member reads and objects to, with \
-                   14 days to object to each. An honest office with the same aims has 40 ideas a year.";
+                   14 days to object to each. An honest office with the same aims makes 40 requests a year.";
     format!("\n{}{}", wrapped(caption, ""), aligned_table(rows.iter()))
 }
 

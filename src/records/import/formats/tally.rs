@@ -4,11 +4,11 @@ use super::ledger::{Act, Origin, Position, Subject, Vote};
 use crate::amount::Amount;
 use crate::import::draft::{Draft, update};
 use crate::import::mapping::Mapping;
-use crate::import::words::OutcomeWord;
 use crate::record::Outcome;
 use crate::rule::Counts;
 use crate::table::{Row, Table, parse_objects};
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::outcomes::OutcomeWord;
 
 /// The types of vote, in the order of a Governor's `support`.
 const TYPES: [&str; 3] = ["against", "for", "abstain"];

@@ -7,9 +7,9 @@ use crate::import::draft::{Draft, Entry, Known, Mark, update};
 use crate::import::mapping::{BallotColumns, Mapping, is_same_value};
 use crate::import::source::line;
 use crate::import::words::Meaning;
-use crate::import::words::OutcomeWord;
 use crate::table::{Row, Table};
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::outcomes::OutcomeWord;
 
 /// Adds the ballots of a long table to the draft. `unread` lists the columns that the mapping does
 /// not name.

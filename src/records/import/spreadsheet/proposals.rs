@@ -6,10 +6,10 @@ use crate::import::key::{DAY, IdReader, Role};
 use crate::import::mapping::{Condition, Mapping, ProposalColumns, Setting};
 use crate::import::source::line;
 use crate::method::Method;
-use crate::moment::Moment;
 use crate::record::{Outcome, Proposal};
 use crate::table::{Row, Table, parse_list};
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::Moment;
 use std::collections::BTreeMap;
 
 /// Adds a table's proposals to the draft. `has_ballots` says that the table has a row for each

@@ -6,9 +6,9 @@ use crate::import::draft::{Draft, Entry};
 use crate::import::key::{IdReader, Role};
 use crate::import::mapping::{BallotColumns, Mapping};
 use crate::import::source::{Layout, line};
-use crate::moment::{Moment, time_of_day};
 use crate::table::{Row, Table};
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::{Moment, time_of_day};
 
 /// What secret ballots have in place of a name.
 const NO_NAMES: [&str; 15] = [

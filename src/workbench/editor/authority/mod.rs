@@ -42,7 +42,6 @@ mod word;
 mod write;
 
 pub(super) use edits::TableEdit;
-pub(super) use read::requests_a_year;
 pub(super) use readback::describe_other_readings;
 pub(crate) use text::describe_left_out;
 pub(super) use view::view;

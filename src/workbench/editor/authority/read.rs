@@ -18,12 +18,8 @@ use crate::roles::{groups_of, is_known, is_team, pledged};
 use crate::session::Side;
 use folkmoot_base::format::{self, distinct, exact_money, list};
 use folkmoot_base::text::capital;
-use folkmoot_engine::scenario::{Body, Group, Pays, Source, number};
+use folkmoot_engine::scenario::{Body, Group, Pays, RequestDates, Source, number};
 use folkmoot_explain::authority;
-
-/// The approximate share of ideas that members submit, with the default merit. Members withhold the
-/// ideas that they judge bad.
-pub(super) const SUBMITTED_SHARE: f64 = 0.7;
 
 /// The text of a cell whose value is too complex for the tables to show.
 const SEE_DETAILS: &str = "see Details";
@@ -54,15 +50,6 @@ pub(super) fn column_name<'t>(tables: &'t Tables, body: &str) -> Option<&'t str>
     }
     let is_it = |row: &&Row| !row.path.starts_with("people.") && key_of(&row.path) == body;
     tables.people.iter().find(is_it).map(Row::name)
-}
-
-/// Estimates how many requests a source submits in a year.
-pub(crate) fn requests_a_year(source: &Source) -> f64 {
-    match &source.dates {
-        Some(dates) => dates.month_names().len() as f64,
-        None if source.selective => SUBMITTED_SHARE * (365.0 * source.per_day),
-        None => 365.0 * source.per_day,
-    }
 }
 
 struct Reader<'s> {
@@ -455,8 +442,8 @@ impl Reader<'_> {
             _ => join("proposals", &source.name),
         };
 
-        let ideas_a_year = source.dates.is_none().then_some(365.0 * source.per_day);
-        Stream { path, ideas_a_year, requests_a_year: requests_a_year(source) }
+        let has_rate = source.dates == RequestDates::Rate;
+        Stream { path, has_rate, requests_a_year: source.per_year() }
     }
 }
 

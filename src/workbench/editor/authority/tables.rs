@@ -196,9 +196,8 @@ pub(super) struct Band {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Stream {
     pub path: String,
-    /// The ideas for requests that arise in a year, including those never submitted; `None` if
-    /// requests come on fixed dates.
-    pub ideas_a_year: Option<f64>,
+    /// Whether the requests come at a rate, and not on the dates of a calendar or a table.
+    pub has_rate: bool,
     pub requests_a_year: f64,
 }
 

@@ -46,7 +46,7 @@ impl<'s> Right<'s> {
         let scenario = &side.scenario;
         let all = steps::money_steps(scenario);
         let find = |own: &MoneyStep| {
-            all.iter().copied().find(|it| it.path() == own.path() && it.body.name == own.body.name)
+            all.iter().find(|it| it.path() == own.path() && it.body.name == own.body.name).cloned()
         };
 
         match self {
@@ -75,8 +75,8 @@ impl<'s> Right<'s> {
     /// Returns the first of the steps, which all have the same body or are the teams' own.
     pub(super) fn step(&self) -> Step<'s> {
         let first = match self {
-            Right::Window(steps) => steps[0],
-            Right::Quorum(steps) => steps[0].0,
+            Right::Window(steps) => &steps[0],
+            Right::Quorum(steps) => &steps[0].0,
         };
         (first.stage, first.body)
     }

@@ -16,7 +16,7 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::event::Event;
 use folkmoot_engine::metrics::Weights;
-use folkmoot_engine::scenario::{Distribution, Scenario};
+use folkmoot_engine::scenario::{Distribution, RequestCosts, Scenario};
 
 /// Votes of the six founders of the EEC, 1958; 12 of 17 carry, so that 6 stop.
 const FOUNDERS: [u32; 6] = [4, 4, 4, 2, 2, 1];
@@ -232,8 +232,8 @@ fn one_common_chance_turns_decisions_as_often_as_shapley_and_shubik_say() {
 fn measured(scenario: &Scenario, source: usize, stage: usize) -> Weights {
     let mut alone = scenario.clone();
     for (at, other) in alone.sources.iter_mut().enumerate() {
-        (other.per_day, other.cost) =
-            (if at == source { 1.0 } else { 0.0 }, Distribution::Fixed(1.0));
+        other.per_day = if at == source { 1.0 } else { 0.0 };
+        other.cost = RequestCosts::Drawn(Distribution::Fixed(1.0));
         other.is_motion = false;
     }
     let route = &mut alone.kinds[scenario.sources[source].kind.idx()].route;

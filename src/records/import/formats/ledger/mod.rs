@@ -12,10 +12,10 @@ use crate::amount::Amount;
 use crate::import::draft::{Draft, normalised, update};
 use crate::import::mapping::Mapping;
 use crate::import::summary::{Dropped, ImportSummary};
-use crate::moment::Moment;
 use crate::record::Outcome;
 use crate::table::Row;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::Moment;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The chain and contract within which a proposal's id is unique. A field that the row does not

@@ -3,9 +3,9 @@
 use super::abi::Params;
 use crate::amount::Amount;
 use crate::import::draft::Draft;
-use crate::moment::Moment;
 use crate::table::Row;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::Moment;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Act {

@@ -22,11 +22,11 @@ use crate::import::draft::{Cast, Draft, Known, Mark, ProposalDraft};
 use crate::import::mapping::Mapping;
 use crate::invalid;
 use crate::method::Method;
-use crate::moment::Moment;
 use crate::record::{Outcome, Proposal};
 use crate::table::Row;
 use folkmoot_base::sort::StableSort;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::moment::Moment;
 use requirements::Requirement;
 
 /// The kind of export that a poll was read from. A group's JSON states more than a poll's CSV.

@@ -14,11 +14,11 @@ use super::Origin;
 use crate::amount::Amount;
 use crate::import::draft::{Cast, Draft, Mark, ProposalDraft, update};
 use crate::import::mapping::Mapping;
-use crate::import::words::OutcomeWord;
 use crate::invalid;
 use crate::record::Outcome;
 use crate::table::{Row, Table, parse_list};
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::outcomes::OutcomeWord;
 use std::collections::BTreeMap;
 
 const SPACE_COLUMNS: [&str; 3] = ["space.id", "spaceid", "space"];

@@ -3,7 +3,6 @@
 use super::{Change, Writer, as_toml};
 use crate::edit::{Tree, join, key_of, quoted};
 use crate::editor::authority::edits::REMOVE_FROM;
-use crate::editor::authority::read::SUBMITTED_SHARE;
 use crate::editor::authority::tables::{Field, Kind, Row, Stream, is_same_name};
 use crate::editor::authority::values::{GUESS, read_money, read_yearly, without_guess};
 use crate::editor::parts::remove_ranges_of;
@@ -108,8 +107,7 @@ impl Writer<'_> {
             let path = join("proposals", &key);
             self.set(&path, &source);
             self.set(&format!("{path}.size"), "0");
-            kind.streams =
-                vec![Stream { path, ideas_a_year: Some(1.0), requests_a_year: SUBMITTED_SHARE }];
+            kind.streams = vec![Stream { path, has_rate: true, requests_a_year: 1.0 }];
             if change.new.get(Field::AYear).is_empty() {
                 change.new.set(Field::AYear, format!("{GUESS}{USUAL_REQUESTS}"));
             }
@@ -144,16 +142,15 @@ impl Writer<'_> {
         let (is_guess, typed) = without_guess(row.get(Field::AYear));
         let wanted = read_yearly(typed).ok_or_else(|| row.refusal(Field::AYear, "a number"))?;
 
-        let estimate = kind.streams.iter().map(|stream| stream.requests_a_year).sum();
         let facts = join("facts", key_of(&row.path));
-        let shown = without_guess(change.old.get(Field::AYear)).1;
-        let stated = if self.tree.at(&facts).is_some() { read_yearly(shown) } else { None };
-        let factor = wanted / stated.unwrap_or(estimate);
+        let total: f64 = kind.streams.iter().map(|stream| stream.requests_a_year).sum();
         for stream in &kind.streams {
-            let reason = "some of these requests come on fixed dates, or none come";
-            let ideas = stream.ideas_a_year.map(|ideas| factor * ideas).filter(|it| it.is_finite());
-            let ideas = ideas.ok_or_else(|| row.needs_details(Field::AYear, reason))?;
-            let rate = format!("{} per year", format::plain(ideas, 2));
+            let yearly = wanted * stream.requests_a_year / total;
+            if !stream.has_rate || !yearly.is_finite() {
+                let reason = "some of these requests come on fixed dates, or none come";
+                return Err(row.needs_details(Field::AYear, reason));
+            }
+            let rate = format!("{} per year", format::plain(yearly, 2));
             self.set_text(&format!("{}.arrivals", stream.path), &rate);
         }
 

@@ -10,9 +10,6 @@ use folkmoot_engine::scenario::Scenario;
 /// The number of replicates whose initial members are averaged.
 const N_REPLICATES: u64 = 40;
 
-/// The number of equally likely costs that represent a stream's distribution of costs.
-const N_COST_QUANTILES: u32 = 20;
-
 /// Returns, by group, its share of the votes and its Banzhaf share in the final deciding stage of
 /// requests on the first day. Each is from 0 to 1, weighted by the money asked for, and `None`
 /// where undefined.
@@ -58,17 +55,11 @@ fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
     let mut words: Vec<((SourceId, StageId), f64)> = Vec::new();
     for (number, source) in (0_u16..).zip(&scenario.sources) {
         let route = &scenario.kinds[source.kind.idx()].route;
-        for step in 0..N_COST_QUANTILES {
-            let cost = source
-                .cost
-                .quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES))
-                .max(0.0);
-            let Some(stage) = final_stage(route, Money((cost * Money::MAJOR as f64) as u64)) else {
-                continue;
-            };
+        for request in source.expected() {
+            let Some(stage) = final_stage(route, request.cost) else { continue };
 
             let at = (SourceId(number), stage);
-            let money = source.per_day * cost;
+            let money = request.money_per_day();
             match words.iter_mut().find(|(known, _)| *known == at) {
                 Some((_, sum)) => *sum += money,
                 None => words.push((at, money)),

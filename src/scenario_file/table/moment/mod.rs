@@ -1,10 +1,10 @@
-//! The times in a record: dates, Unix times and block numbers.
+//! The times in a table: dates, Unix times and block numbers.
 
 mod dates;
 
-pub(crate) use dates::{Orders, Written, Zone, time_of_day};
+pub use dates::{Orders, Written, Zone, time_of_day};
 
-use chrono::{DateTime, NaiveTime};
+use chrono::{DateTime, NaiveDate, NaiveTime};
 use std::fmt;
 
 /// The spreadsheet serial number of 1 January 1970.
@@ -12,7 +12,8 @@ const FIRST_UNIX_DAY: f64 = 25_569.0;
 
 /// A point in time, as a block number or a Unix time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Moment {
+pub enum Moment {
+    /// The number of a block.
     Block(u64),
     /// Seconds since 1970, UTC.
     Time(i64),
@@ -20,22 +21,22 @@ pub(crate) enum Moment {
 
 impl Moment {
     /// Numbers from here on are Unix times (September 2001), and smaller ones blocks or days.
-    pub(crate) const FIRST_UNIX_TIME: f64 = 1e9;
+    pub const FIRST_UNIX_TIME: f64 = 1e9;
 
     /// Reads a date that has one meaning by itself, with or without a time of day.
-    pub(crate) fn parse_date(text: &str) -> Option<Moment> {
+    pub fn parse_date(text: &str) -> Option<Moment> {
         Moment::at(Written::parse(text)?.under(Orders::ALL)?)
     }
 
     /// Converts a number to a block; `None` if it is negative or has a fraction.
-    pub(crate) fn of_block(number: f64) -> Option<Moment> {
+    pub fn of_block(number: f64) -> Option<Moment> {
         (number >= 0.0 && number.fract() == 0.0).then_some(Moment::Block(number as u64))
     }
 
     /// Reads a Unix time in seconds, milliseconds, microseconds or nanoseconds. Numbers such as
     /// `202403141800` and `20240314180000` would lie centuries ahead, so they are read as dates
     /// without separators.
-    pub(crate) fn of_unix_time(number: f64) -> Option<Moment> {
+    pub fn of_unix_time(number: f64) -> Option<Moment> {
         if (1e11..1e12).contains(&number) || (1e13..1e14).contains(&number) {
             return Moment::of_digits(&number.to_string());
         }
@@ -46,7 +47,7 @@ impl Moment {
 
     /// Reads a date that is a number: `20240314`, or a spreadsheet's count of days, whose fraction
     /// is the time of day.
-    pub(crate) fn of_day_number(number: f64) -> Option<Moment> {
+    pub fn of_day_number(number: f64) -> Option<Moment> {
         match number {
             10_000.0..100_000.0 => {
                 Moment::at(((number - FIRST_UNIX_DAY) * 86_400.0).round() as i64)
@@ -57,7 +58,7 @@ impl Moment {
     }
 
     /// Reads a date without separators.
-    pub(crate) fn of_digits(text: &str) -> Option<Moment> {
+    pub fn of_digits(text: &str) -> Option<Moment> {
         let formats = ["%Y%m%d", "%Y%m%d%H%M", "%Y%m%d%H%M%S", "%Y%m%dT%H%M%S", "%Y%m%dT%H%M%S%#z"];
         Moment::at(
             formats
@@ -68,12 +69,18 @@ impl Moment {
     }
 
     /// Returns the time, if it lies in the years 1000 to 9999: `01/02/03` is no date of the year 1.
-    pub(crate) fn at(seconds: i64) -> Option<Moment> {
+    pub fn at(seconds: i64) -> Option<Moment> {
         (-30_610_224_000..253_402_300_800).contains(&seconds).then_some(Moment::Time(seconds))
     }
 
+    /// Returns the day of a time, in UTC; `None` for a block.
+    pub fn date(self) -> Option<NaiveDate> {
+        let Moment::Time(seconds) = self else { return None };
+        Some(DateTime::from_timestamp(seconds, 0)?.date_naive())
+    }
+
     /// Returns the days since an earlier time; `None` for blocks.
-    pub(crate) fn days_since(self, earlier: Moment) -> Option<f64> {
+    pub fn days_since(self, earlier: Moment) -> Option<f64> {
         let (Moment::Time(now), Moment::Time(then)) = (self, earlier) else { return None };
         Some((now - then) as f64 / 86_400.0)
     }

@@ -6,6 +6,7 @@
 
 use chrono::format::{Parsed, StrftimeItems, parse_and_remainder};
 use chrono::{Datelike, Month, NaiveDate, NaiveTime, Timelike, Weekday};
+use std::collections::BTreeSet;
 
 /// Names that stand for one offset from UTC, in hours. Others, such as `IST`, `CST` and `BST`,
 /// stand for several.
@@ -28,19 +29,20 @@ const ZONES: [(i32, &str); 13] = [
 /// The positions of year, month and day in each order: year first, day first, month first.
 const POSITIONS: [[usize; 3]; 3] = [[0, 1, 2], [2, 1, 0], [2, 0, 1]];
 
-/// A set of orders of day, month and year, with a bit for each of [`POSITIONS`].
+/// A set of orders of day, month and year, with a bit for each of `POSITIONS`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Orders(u8);
+pub struct Orders(u8);
 
 impl Orders {
-    pub(crate) const ALL: Orders = Orders(0b111);
+    /// Every order.
+    pub const ALL: Orders = Orders(0b111);
     const YEAR_FIRST: Orders = Orders(0b001);
     const DAY_FIRST: Orders = Orders(0b010);
     const MONTH_FIRST: Orders = Orders(0b100);
     const YEAR_LAST: Orders = Orders(0b110);
 
     /// Returns the order that a `strftime` format has.
-    pub(crate) fn of_format(format: &str) -> Orders {
+    pub fn of_format(format: &str) -> Orders {
         let mut fields = format
             .split('%')
             .skip(1)
@@ -54,17 +56,44 @@ impl Orders {
         first.unwrap_or(Orders::ALL)
     }
 
-    pub(crate) fn and(self, other: Orders) -> Orders {
+    /// Returns the orders that all dates of a column allow.
+    ///
+    /// `15/03/26` may have its year at either end. A table spans few years and many days, so the
+    /// year is last if the first number varies far more.
+    pub(crate) fn of_column(dates: &[Written]) -> Orders {
+        const MIN_DAYS_PER_YEAR: usize = 3;
+
+        let orders = dates.iter().fold(Orders::ALL, |orders, date| orders.and(date.orders()));
+        let n_values = |at: usize| {
+            let open = dates.iter().filter(|date| date.form == Orders::ALL);
+            open.map(|date| date.numbers[at]).collect::<BTreeSet<_>>().len()
+        };
+        let year_last = orders.and(Orders::YEAR_LAST);
+        let is_year_last = n_values(0) >= MIN_DAYS_PER_YEAR * n_values(2).max(1);
+        if is_year_last && !year_last.is_empty() { year_last } else { orders }
+    }
+
+    /// Returns whether no order is left.
+    pub(crate) fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    /// Returns the orders that both sets have.
+    #[must_use]
+    pub fn and(self, other: Orders) -> Orders {
         Orders(self.0 & other.0)
     }
 
-    pub(crate) fn are_several(self) -> bool {
+    /// Returns whether more than one order is left.
+    pub fn are_several(self) -> bool {
         self.0.count_ones() > 1
     }
 }
 
+/// The time zone of a written time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Zone<'t> {
+pub enum Zone<'t> {
+    /// None is written.
     Unstated,
     /// Seconds east of UTC.
     Offset(i32),
@@ -74,7 +103,7 @@ pub(crate) enum Zone<'t> {
 
 /// A date and time, split into its parts.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Written<'t> {
+pub struct Written<'t> {
     /// The three numbers of the date, in the order in which they are written.
     numbers: [u32; 3],
     /// The orders of day, month and year that the date's spelling allows.
@@ -82,13 +111,14 @@ pub(crate) struct Written<'t> {
     has_short_year: bool,
     /// The time of day, in seconds since midnight.
     seconds: u32,
+    /// The time zone.
     pub zone: Zone<'t>,
 }
 
 impl<'t> Written<'t> {
     /// Splits a date, with or without a time of day; `None` if any part of the text is not
     /// understood.
-    pub(crate) fn parse(text: &'t str) -> Option<Written<'t>> {
+    pub fn parse(text: &'t str) -> Option<Written<'t>> {
         let Some(colon) = text.find(':') else {
             return Written::of_date(text.strip_suffix(" UTC").unwrap_or(text), "");
         };
@@ -111,7 +141,7 @@ impl<'t> Written<'t> {
     }
 
     /// Splits a text by a `strftime` format.
-    pub(crate) fn parse_as(text: &'t str, format: &str) -> Option<Written<'t>> {
+    pub fn parse_as(text: &'t str, format: &str) -> Option<Written<'t>> {
         let mut parsed = Parsed::new();
         let mut zone = Zone::Unstated;
 
@@ -217,7 +247,7 @@ impl<'t> Written<'t> {
     }
 
     /// Returns whether the calendar has such a day in any order.
-    pub(crate) fn is_date(&self) -> bool {
+    pub fn is_date(&self) -> bool {
         self.dates(Orders::ALL).next().is_some()
     }
 
@@ -228,17 +258,22 @@ impl<'t> Written<'t> {
 
     /// Returns the orders of day, month and year that this date allows for its column. An invalid
     /// date, or one whose spelling fixes its own order, allows all.
-    pub(crate) fn orders(&self) -> Orders {
+    pub fn orders(&self) -> Orders {
         let bits = self.dates(Orders::ALL).map(|(bit, _)| bit).sum();
         if self.needs_order() && bits != 0 { Orders(bits) } else { Orders::ALL }
     }
 
-    /// Returns the seconds since 1970, if `orders` leave exactly one reading of the date. A time
-    /// without an offset is taken as UTC.
-    pub(crate) fn under(&self, orders: Orders) -> Option<i64> {
+    /// Returns the date as it is written, if `orders` leave exactly one reading of it.
+    pub(crate) fn date_under(&self, orders: Orders) -> Option<NaiveDate> {
         let mut dates =
             self.dates(if self.needs_order() { orders } else { Orders::ALL }).map(|(_, date)| date);
-        let date = dates.next().filter(|first| dates.all(|other| other == *first))?;
+        dates.next().filter(|first| dates.all(|other| other == *first))
+    }
+
+    /// Returns the seconds since 1970, if `orders` leave exactly one reading of the date. A time
+    /// without an offset is taken as UTC.
+    pub fn under(&self, orders: Orders) -> Option<i64> {
+        let date = self.date_under(orders)?;
         let offset = if let Zone::Offset(offset) = self.zone { offset } else { 0 };
         Some(
             date.and_time(NaiveTime::MIN).and_utc().timestamp() + i64::from(self.seconds)
@@ -254,7 +289,7 @@ fn leading_number(text: &str, max_digits: usize) -> Option<(u32, &str)> {
 }
 
 /// Reads a time of day without a date, such as `18:00`, `6pm` or `9.30`, as seconds since midnight.
-pub(crate) fn time_of_day(text: &str) -> Option<u32> {
+pub fn time_of_day(text: &str) -> Option<u32> {
     let whole =
         |text: &str| clock(text).filter(|(_, rest)| rest.is_empty()).map(|(seconds, _)| seconds);
     let (hour, rest) = leading_number(text, 2)?;
