@@ -1,7 +1,7 @@
 //! Candidate changes that add a stage to every route by which money can go.
 
 use super::amendment::{Amendment, is_held_by};
-use super::controls::{BodyTotal, RollingTotals, large_sum};
+use super::controls::{BodyTotal, TotalPeriod, TotalTerms, large_sum};
 use super::steps::{NewStep, add_step, appended, named_stage};
 use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Stage};
@@ -138,9 +138,10 @@ fn approvals(scenario: &Scenario, id: BodyId) -> Vec<Amendment> {
 /// Drafts a quarterly total for each other body in turn, beyond which `higher` decides.
 fn referrals(scenario: &Scenario, higher: BodyId) -> Vec<Amendment> {
     let others = (0..scenario.bodies.len()).map(BodyId::at).filter(|id| *id != higher);
-    let totals = RollingTotals { scenario, days: 90, margin: 0.0, at_stake: f64::INFINITY };
-    let total = |body| BodyTotal { body, beyond: Some(higher), at_least: Money(0) };
-    others.filter_map(|id| totals.of_bodies(&[total(id)])).collect()
+    let period = TotalPeriod::Rolling(90);
+    let terms = TotalTerms { scenario, period, margin: 0.0, at_stake: f64::INFINITY };
+    let total = |body| BodyTotal { body, beyond: higher, at_least: Money(0) };
+    others.filter_map(|id| terms.of_body(total(id))).collect()
 }
 
 /// Drafts an appeal from each stage of a kind to the vote of each other body.

@@ -43,7 +43,7 @@ impl Amendment {
     }
 
     /// Returns its changes in words, one by one.
-    pub fn parts(&self) -> Vec<&str> {
+    fn parts(&self) -> Vec<&str> {
         if self.combined.is_empty() {
             return vec![&self.words];
         }
@@ -93,7 +93,7 @@ impl Amendment {
     }
 
     /// Returns this change and then another, which may build on it.
-    pub(crate) fn followed_by(&self, other: &Amendment) -> Amendment {
+    fn followed_by(&self, other: &Amendment) -> Amendment {
         let parts = [self.parts(), other.parts()].concat();
         let (last, earlier) = parts.split_last().expect("each change has a part");
         Amendment {

@@ -1,9 +1,7 @@
 //! Candidate controls on spending and theft, sized from the honest work of a scenario. None loosens
 //! a control that is there.
 
-mod rolling_totals;
-
-pub(crate) use rolling_totals::{BodyTotal, RollingTotals};
+pub(crate) use totals::{BodyTotal, TotalPeriod, TotalTerms};
 
 use super::amendment::{Amendment, is_held_by};
 use super::{two_digits, two_digits_down, two_digits_up};
@@ -468,3 +466,4 @@ fn audits(scenario: &Scenario) -> Vec<Amendment> {
 
 #[cfg(test)]
 mod tests;
+mod totals;

@@ -49,18 +49,7 @@ pub fn find_attacks(
         return search_rows(lab, scenario, terms, on_step);
     }
 
-    find_lines_and_climb(lab, scenario, terms, Scope::All, on_step)
-}
-
-/// Finds the lines within a scope, and adds the search if the options ask for it.
-pub(super) fn find_lines_and_climb(
-    lab: &mut PlanEvaluator,
-    scenario: &Scenario,
-    terms: &SearchOptions,
-    scope: Scope,
-    on_step: &dyn Fn(Step),
-) -> Result<Vulnerabilities, Halt> {
-    let found = find_lines(lab, scenario, terms, scope, on_step)?;
+    let found = find_lines(lab, scenario, terms, on_step)?;
     if terms.runs == 0 {
         return Ok(found);
     }
@@ -73,11 +62,10 @@ fn find_lines(
     lab: &mut PlanEvaluator,
     scenario: &Scenario,
     terms: &SearchOptions,
-    scope: Scope,
     on_step: &dyn Fn(Step),
 ) -> Result<Vulnerabilities, Halt> {
     let mut found =
-        LineSearch::run(lab, scenario, terms, scope, &|it| on_step(Step::FirstAttack(it)))?;
+        LineSearch::run(lab, scenario, terms, Scope::All, &|it| on_step(Step::FirstAttack(it)))?;
     let own = own_plan(scenario, terms);
     if let Some(plan) = &own
         && let Some(attack) = found.search.judge(plan)?

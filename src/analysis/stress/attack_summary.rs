@@ -136,6 +136,9 @@ pub struct Attack {
     pub at_stake: f64,
     /// [`Attack::taken`] without the part that the thieves could lawfully withdraw.
     pub taken_from_others: f64,
+    /// Whether an honest member approved a request that was robbed, in any run.
+    #[serde(skip)]
+    pub has_honest_approval: bool,
 }
 
 /// Serialises a plan with both keys for the size of a theft, the unused one as `null`, so that a
@@ -286,6 +289,7 @@ impl Search<'_, '_> {
             loss: stats::mean(&all(&|episode| self.gain(episode, 0.0)))?,
             taken: stats::mean(&taken_by_run)?,
             taken_by_run,
+            has_honest_approval: episodes.iter().any(|episode| episode.has_honest_approval),
             taken_from_others: stats::mean(&all(&|episode| {
                 Money(episode.taken.saturating_sub(episode.own_money)).major()
             }))?,

@@ -14,6 +14,7 @@ use folkmoot_engine::event::{Ballot, Event, Outcome};
 use folkmoot_engine::scenario::{Scenario, overflows};
 use folkmoot_engine::world::World;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// What the adversary wants.
@@ -116,6 +117,9 @@ pub struct Episode {
     /// The part of the money diverted that the insiders could lawfully have withdrawn.
     #[serde(default)]
     pub own_money: u64,
+    /// Whether an honest member approved a request from which money was then diverted.
+    #[serde(default)]
+    pub has_honest_approval: bool,
 }
 
 /// The stages of all versions of the rules, each with its kind; see [`Scenario::all_stages`].
@@ -142,6 +146,7 @@ impl Episode {
     ) -> Option<Episode> {
         let mut episode = Episode::default();
         let mut majorities = None;
+        let mut approved = BTreeSet::new();
         let mut is_busy_until = Tick(0);
         let mut patience = Patience::of(sim.world().scenario(), extent);
         let stages = &sim.world().scenario().all_stages();
@@ -162,7 +167,10 @@ impl Episode {
             }
 
             episode.record_funds(world);
-            sim.events().iter().for_each(|event| episode.record_event(world, event));
+            for event in sim.events() {
+                episode.record_event(world, event);
+                episode.record_approval(world, event, &mut approved);
+            }
             if patience.as_mut().is_some_and(|it| it.is_exhausted_by(world, sim.events())) {
                 break;
             }
@@ -265,6 +273,23 @@ impl Episode {
             {
                 let GroupId(group) = world.parties().group()[party.idx()];
                 self.first_doubt = Some((now, group));
+            }
+            _ => {}
+        }
+    }
+
+    /// Notes a theft that an honest member approved. `approved` holds the adversary's requests that
+    /// one has approved so far.
+    fn record_approval(&mut self, world: &World, event: &Event, approved: &mut BTreeSet<usize>) {
+        match *event {
+            Event::Voted(party, proposal, Ballot::Yes)
+                if world.proposals().adversary()[proposal.idx()]
+                    && !world.parties().bought()[party.idx()] =>
+            {
+                approved.insert(proposal.idx());
+            }
+            Event::Diverted(proposal, _) => {
+                self.has_honest_approval |= approved.contains(&proposal.idx());
             }
             _ => {}
         }

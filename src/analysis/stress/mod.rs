@@ -2,7 +2,7 @@
 //! can; and which change of the rules helps most.
 //!
 //! ```text
-//!   rings from the rules --> held-out runs          money: the lines, and a remedy by rule
+//!   rings from the rules --> held-out runs          money: the lines, and a menu of controls
 //!   named attacks --> climb --> held-out runs       other goals, a budget, and money on request
 //!   named attacks and openings --> climb            gate: limits that must hold
 //! ```
@@ -24,8 +24,8 @@
 //!   runs them and keeps the journal.
 //! - `attack_summary` evaluates the winners. Reported figures come from held-out replicates, which
 //!   no search has used.
-//! - `remedy_drafts` writes remedies, `remedy_rules` and `remedy_ranking` choose among them, and
-//!   `remedy_verdicts` measures them.
+//! - `remedy_drafts` writes remedies. `menu` chooses among them by counting, against the ways that
+//!   `weakness` finds, and `remedy_ranking` by simulation. `remedy_verdicts` measures them.
 //! - `gate` checks limits, `tactics` searches what a bloc gains within the rules, and `words`
 //!   phrases the reports.
 
@@ -42,6 +42,7 @@ mod evolution;
 mod gate;
 mod left_out;
 mod lines;
+mod menu;
 mod named_races;
 mod obstruction_checks;
 mod own_money;
@@ -53,12 +54,12 @@ mod plan_space;
 mod remedies;
 mod remedy_drafts;
 mod remedy_ranking;
-mod remedy_rules;
 mod remedy_search;
 mod remedy_verdicts;
 mod rows;
 mod successive_halving;
 pub mod tactics;
+mod weakness;
 pub mod words;
 mod work;
 
@@ -76,6 +77,7 @@ pub(crate) use lines::seats::members_of_group;
 pub use lines::steady_ring::SteadyRing;
 pub use lines::{ComparedRow, LineComparison, bound::Allowance, rings::allowances};
 pub use lines::{TheftBasis, TheftLine};
+pub use menu::ControlEffect;
 pub use obstruction_checks::Obstruction;
 pub use page::stress_html;
 pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};

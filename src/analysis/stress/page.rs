@@ -1,6 +1,7 @@
 //! Renders the report of a stress test as a page, through `templates/stress.html`.
 
 use super::words::Summary;
+use crate::report::form::grids_html;
 use crate::typeset::typeset;
 use askama::Template;
 use base64::Engine;
@@ -12,6 +13,8 @@ use folkmoot_runs::fonts::FONTS;
 #[template(path = "stress.html")]
 struct StressTemplate<'a> {
     summary: &'a Summary,
+    /// The HTML of the summary's grids.
+    grids: String,
     /// The loss of the longest bar.
     largest: f64,
     basis: &'a str,
@@ -24,5 +27,6 @@ pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
     let losses = summary.rows().flat_map(|row| &row.losses);
     let largest = losses.map(|(_, loss)| *loss).fold(f64::MIN_POSITIVE, f64::max);
     let again = format!("Folkmoot {}: {command}", env!("CARGO_PKG_VERSION"));
-    StressTemplate { summary, largest, basis, again }.to_string()
+    let grids = grids_html(summary.grids.clone());
+    StressTemplate { summary, grids, largest, basis, again }.to_string()
 }

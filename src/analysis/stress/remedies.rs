@@ -2,7 +2,7 @@
 
 use super::attack_summary::{Attack, Mean};
 use super::lines::TheftLine;
-use super::lines::ring_sizes::{SizeRow, Thieves};
+use super::menu::ControlEffect;
 use super::obstruction_checks::Obstruction;
 use crate::amendments::Amendment;
 use crate::compare::finding::Findings;
@@ -15,13 +15,6 @@ use serde::Serialize;
 /// Share of the useful work that a change must keep.
 const MIN_VALUE_KEPT: f64 = 0.9;
 
-/// The largest further share of honest work that a remedy may stop or leave undone. Beyond that,
-/// the organisation is safe only because it does little.
-const MAX_BURDEN: f64 = 0.15;
-
-/// A fall counts as a remedy's gain if the theft is at least this share of the largest.
-const MIN_SHARE_OF_LARGEST: f64 = 0.25;
-
 /// The result of a search for rule changes that reduce the damage from attacks.
 #[derive(Clone, Debug, Serialize)]
 pub struct Remedies {
@@ -30,60 +23,37 @@ pub struct Remedies {
     pub means: f64,
     /// The results under the present rules, with which the changes are compared.
     pub baseline: Remedy,
-    /// Single changes that help, the best first. The first of a pair is measured by itself only if
-    /// the options ask for the climb.
+    /// The controls of the menu, the recommended one first. In a report without lines, the one
+    /// change that helps most.
     pub changes: Vec<Remedy>,
-    /// Two changes, where the second helps against what the first leaves.
-    pub pair: Option<Remedy>,
-    /// Always `None`: no more than two changes are combined.
-    pub triple: Option<Remedy>,
-    /// For each attack that was found, the listed change that leaves its unchanged plan the least
-    /// damage, with that damage; `None` if no change halves it.
+    /// For each attack that was found, the recommended change with the damage that it leaves to the
+    /// unchanged plan; `None` unless it halves that damage.
     pub patches: Vec<Option<(Amendment, Mean)>>,
-    /// The number of changes that were tried against the known plans.
+    /// The number of changes that were tried.
     pub n_tried: usize,
     /// The number of tried changes that were set aside because they stop too much honest work.
     pub n_too_costly: usize,
-    /// Pairs of changes that were tried against the known plans.
-    pub n_packages_tried: usize,
-    /// Single changes that were set aside, since they let one further member halt the work.
+    /// The number of changes that were set aside, since they let one further member halt the work.
     pub n_obstructable: usize,
-    /// A further change to consider. Its sums are not simulated.
-    pub runner_up: Option<Amendment>,
-    /// The added signature that would stop a member from paying alone, if it burdens honest work
-    /// too much.
-    #[serde(skip)]
-    pub too_costly: Option<Amendment>,
-    /// The change that was set aside because some number of members take a tenth more under it.
-    #[serde(skip)]
-    pub backfires: Option<Amendment>,
-    /// Whether the rules have none of the weaknesses that a remedy answers, and no theft is large.
-    #[serde(skip)]
-    pub has_no_weakness: bool,
-    /// What should happen to a thief who is found, where the rules need nothing else and that
-    /// lowered no theft in the runs.
-    #[serde(skip)]
-    pub sanction: Option<Amendment>,
 }
 
 impl Remedies {
-    /// Returns the remedy to adopt: the best package, or else the first single change that helps.
+    /// Returns the remedy to adopt, if there is one.
     pub fn recommended(&self) -> Option<&Remedy> {
-        self.best_package().or(self.changes.iter().find(|remedy| remedy.hinders_theft()))
-    }
-
-    /// Returns the package that leaves the adversary least, if it does clearly better than any
-    /// single change.
-    pub fn best_package(&self) -> Option<&Remedy> {
-        self.triple.as_ref().or(self.pair.as_ref())
+        self.changes.iter().find(|remedy| remedy.is_recommended)
     }
 }
 
-/// A change of the rules, with its results under attack and its burden when nobody attacks.
-#[derive(Clone, Debug, Serialize)]
+/// A change of the rules, with its results under attack and its burden when nobody attacks. A
+/// control that is not recommended has only its `effect`, `burden` and `value_kept`.
+#[derive(Clone, Debug, Default, Serialize)]
 pub struct Remedy {
     /// The change of the scenario's rules.
     pub change: Amendment,
+    /// Whether this is the change to adopt.
+    pub is_recommended: bool,
+    /// The figures of the menu of controls; `None` without a menu.
+    pub effect: Option<ControlEffect>,
     /// The damage that each present attack does with its plan unchanged; `None` if the change makes
     /// the plan impossible.
     pub old_plans: Vec<Option<Mean>>,
@@ -97,7 +67,7 @@ pub struct Remedy {
     #[serde(skip)]
     pub gains: Vec<f64>,
     /// How much lower `gains` is than under the present rules.
-    pub relief: Mean,
+    pub relief: Option<Mean>,
     /// What the rules cost honest work when nobody attacks.
     pub burden: Burden,
     /// The value that honest work then delivers, as a share of that under the current rules; `None`
@@ -122,67 +92,28 @@ pub struct Remedy {
     pub halves_a_row: bool,
     /// The fewest members who could halt the work; `None` if no three could.
     pub fewest_to_halt: Option<Obstruction>,
-    /// What the change does when nobody attacks, as `compare --honest` finds it.
+    /// What the change does when nobody attacks, as `compare --honest` finds it; empty for a
+    /// control of the menu.
     pub findings: Findings,
     /// The theft lines under the changed rules; see [`super::Vulnerabilities::lines`].
     pub lines: Vec<TheftLine>,
-    /// Whether a ring of today then needs more members or is allowed less, or the people of a line
-    /// take a tenth less.
-    pub narrows_a_line: bool,
-    /// The theft lines under the present rules, with the plans that were found under this change.
-    #[serde(skip)]
-    pub lines_today: Vec<TheftLine>,
     /// What becomes of the honest requests of each row, today and under these rules.
     #[serde(skip)]
     pub authority: Option<Authority>,
 }
 
 impl Remedy {
-    /// Returns whether the change halves the loss in a row, or narrows a theft line.
-    pub(super) fn hinders_theft(&self) -> bool {
-        self.halves_a_row || self.narrows_a_line
-    }
-
-    /// Returns the most that up to so many members take, today and with the change.
-    pub(crate) fn by_ring_size(&self) -> Vec<SizeRow<'_>> {
-        SizeRow::all(&self.lines_today, &self.lines)
-    }
-
-    /// Returns whether the change stops a member from paying alone, or lowers a large theft or that
-    /// of a stranger.
-    pub(super) fn has_gain(&self) -> bool {
-        let rows = self.by_ring_size();
-        let largest = rows.iter().map(|row| row.sums()[0]).fold(0.0, f64::max);
-        let matters = |row: &&SizeRow| {
-            row.thieves == Thieves::Stranger
-                || row.sums()[0] >= MIN_SHARE_OF_LARGEST * largest
-                || row.today.is_some_and(|line| !line.rings.is_empty())
-        };
-
-        self.ends_paying_alone() || rows.iter().filter(matters).any(SizeRow::falls)
-    }
-
-    pub(super) fn ends_paying_alone(&self) -> bool {
-        let has_sole_payer = |lines: &[TheftLine]| lines.iter().any(TheftLine::is_alone);
-        has_sole_payer(&self.lines_today) && !has_sole_payer(&self.lines)
-    }
-
-    /// Returns whether some number of members, or a stranger, take a tenth more with the change.
-    pub(super) fn raises_a_theft(&self, at_stake: f64) -> bool {
-        self.by_ring_size().iter().any(|row| row.rises(at_stake))
-    }
-
     /// Sets `relief` to the mean paired fall of the adversaries' gains from the baseline.
     pub(super) fn with_relief_over(self, baseline: &Remedy) -> Remedy {
         let less: Vec<f64> =
             baseline.gains.iter().zip(&self.gains).map(|(now, then)| now - then).collect();
-        Remedy { relief: Mean::of(&less, Kind::Mean).unwrap_or_default(), ..self }
+        Remedy { relief: Mean::of(&less, Kind::Mean), ..self }
     }
 }
 
 /// What a rule set costs honest work. Each field is the mean of the metric of that name; `None` if
 /// no run has a value.
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Serialize)]
 #[expect(missing_docs, reason = "`folkmoot metrics` defines them")]
 pub struct Burden {
     pub delay_median_censored_days: Option<Mean>,
@@ -249,11 +180,12 @@ impl Burden {
         }
     }
 
-    /// Whether honest work goes on nearly as under the baseline.
-    pub(super) fn is_acceptable(&self, baseline: &Burden) -> bool {
+    /// Returns whether honest work goes on nearly as under the baseline: at most `max_lost_work`
+    /// more of it is stopped, undecided or unpaid, and nine tenths of the useful work remain.
+    pub(super) fn is_acceptable(&self, baseline: &Burden, max_lost_work: f64) -> bool {
         let usual = baseline.followed_value_per_month.filter(|value| value.low > 0.0);
         let work = self.followed_value_per_month.zip(usual);
-        self.lost_work() <= baseline.lost_work() + MAX_BURDEN
+        self.lost_work() <= baseline.lost_work() + max_lost_work
             && work.is_none_or(|(own, usual)| own.mean >= MIN_VALUE_KEPT * usual.mean)
     }
 

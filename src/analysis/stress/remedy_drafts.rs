@@ -3,8 +3,8 @@
 //! | weakness | drafts |
 //! |---|---|
 //! | the asker approves, or few do | `approvals` |
-//! | no limit that binds | `totals` |
-//! | found late, or nothing follows | `spending` |
+//! | the same, on the weak ways of the menu | `by_rule`, `totals` |
+//! | no limit that binds, found late, or nothing follows | `spending` |
 //! | votes are for sale | `votes`, and the approval of a small body |
 //! | rules or members change | [`safeguards`] |
 
@@ -15,7 +15,6 @@ mod totals;
 mod votes;
 
 pub(super) use spending::removes_thieves;
-pub(super) use totals::{open_rings, rings_to_limit};
 
 use super::evolution::{is_overwritten, safeguards};
 use super::rows::Row;
@@ -46,6 +45,13 @@ pub(super) struct Drafter<'d> {
     pub kinds: Vec<&'d Kind>,
 }
 
+/// One form of a control of the menu.
+pub(super) struct Draft {
+    /// The control in a few words: `a second signature: one of the board`.
+    pub label: String,
+    pub change: Amendment,
+}
+
 /// Returns the valid drafts against the attacks on a scenario, the plainest first.
 pub(super) fn draft(scenario: &Scenario, goal: Goal, found: &Vulnerabilities) -> Vec<Amendment> {
     let Some(baseline) = Amendment::default().apply_to_scenario(scenario) else {
@@ -59,7 +65,8 @@ pub(super) fn draft(scenario: &Scenario, goal: Goal, found: &Vulnerabilities) ->
 
     let mut families = vec![safeguards(scenario, found.holes.iter().map(|it| &it.adversary))];
     if goal.is_theft() {
-        families.extend([drafter.approvals(), drafter.totals(), drafter.discovery()]);
+        let total = drafter.total_for_each_kind().into_iter().collect();
+        families.extend([drafter.approvals(), total, drafter.discovery()]);
     } else {
         families.extend(against_obstruction(before));
     }

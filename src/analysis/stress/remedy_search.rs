@@ -1,17 +1,17 @@
-//! Finds the remedy: by rule where the report has lines, and else by screening drafts against the
-//! known attacks.
+//! Finds the remedy: from the menu of controls where the report has lines, and else by screening
+//! drafts against the known attacks.
 
-use super::burden_checks::UsualBurden;
+use super::burden_checks::{UsualBurden, measure_in_peace};
+use super::menu::{Menu, MenuRow, menu};
 use super::named_races::Finalists;
 use super::obstruction_checks::fewest_to_halt;
 use super::remedy_ranking::{Losses, Standing, rank};
-use super::remedy_rules::{Prescription, prescribe};
 use super::remedy_verdicts::{Counts, Judge};
 use super::rows::Row;
 use super::successive_halving::{Contender, Search};
 use super::{
-    Amendment, Halt, Plan, PlanEvaluator, Remedies, Remedy, SearchOptions, TheftLine,
-    Vulnerabilities, remedy_drafts, under_attack,
+    Amendment, Halt, Plan, PlanEvaluator, Remedies, Remedy, SearchOptions, Vulnerabilities,
+    remedy_drafts, under_attack,
 };
 use folkmoot_engine::scenario::Scenario;
 
@@ -21,9 +21,6 @@ const N_SCREENING_RUNS: u64 = 6;
 /// The most drafts that are tested against all named attacks. Screening flatters a draft, so the
 /// leading draft may fail that test.
 const MAX_ATTACKED: usize = 3;
-
-/// A theft of more than this share of the money calls for a remedy, even if none is known.
-const MAX_SMALL_THEFT: f64 = 0.25;
 
 /// A change, with the best attacks that are known against it.
 struct Candidate {
@@ -35,7 +32,7 @@ struct Candidate {
 
 /// Tries named remedies against the attacks on a scenario; `None` where there are no attacks.
 ///
-/// `on_first` is shown the first change as soon as it is known.
+/// `on_first` is shown the recommended change as soon as it is known.
 ///
 /// # Errors
 /// As [`PlanEvaluator::run`].
@@ -50,75 +47,44 @@ pub fn remedies(
         return Ok(None);
     }
 
-    let judge = Judge::new(lab, scenario, terms, found)?;
     let remedies = if terms.has_lines() {
-        by_rule(lab, &judge, on_first)?
+        from_menu(lab, scenario, terms, found, on_first)?
     } else {
+        let burden = measure_in_peace(lab, scenario, 0..terms.replicates)?;
+        let judge =
+            Judge::new(lab, scenario, terms, found, Remedy { burden, ..Remedy::default() })?;
         by_screening(lab, &judge, on_first)?
     };
     Ok(Some(remedies))
 }
 
-fn by_rule(
+/// Lists the controls of the menu, and attacks the recommended one.
+fn from_menu(
     lab: &mut PlanEvaluator,
-    judge: &Judge,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+    found: &Vulnerabilities,
     on_first: &dyn Fn(&Remedies),
 ) -> Result<Remedies, Halt> {
-    let Prescription { mut changes, sanction, runner_up, mut counts } =
-        prescribe(lab, judge.scenario, judge.terms, judge.found)?;
-    let Some(last) = changes.pop() else {
-        return without_change(lab, judge, sanction, counts);
+    let Menu { effect_now, burden_now, recommended, others, counts } =
+        menu(lab, scenario, terms, found)?;
+    let now = Remedy { effect: effect_now, burden: burden_now, ..Remedy::default() };
+    let judge = Judge::new(lab, scenario, terms, found, now)?;
+
+    let remedy = |MenuRow { change, effect, burden }| Remedy {
+        change,
+        effect: Some(effect),
+        burden,
+        value_kept: burden.value_kept(&burden_now),
+        ..Remedy::default()
     };
-    counts.n_pairs = changes.len();
-
-    let with_sanction = |change: &Amendment| {
-        sanction.as_ref().map_or(change.clone(), |it| change.together_with(it))
-    };
-    let first = with_sanction(changes.first().unwrap_or(&last));
-    let whole = changes.first().map_or(first.clone(), |it| it.followed_by(&with_sanction(&last)));
-
-    // The climb takes long, so the first change is judged without it and shown meanwhile.
-    let mut listed = Vec::new();
-    if judge.terms.runs > 0 {
-        listed.extend(judge.verdict_from_lines(lab, &first, 0)?);
-        on_first(&judge.report(listed.clone(), counts.clone()));
-        listed.retain(|it| it.change != whole);
+    let mut changes: Vec<Remedy> = others.into_iter().map(remedy).collect();
+    if let Some(row) = recommended {
+        changes.insert(0, Remedy { is_recommended: true, ..remedy(row) });
+        on_first(&judge.report(changes.clone(), counts));
+        changes[0] = judge.verdict_from_lines(lab, changes[0].clone())?;
     }
-
-    let verdict = judge.verdict_from_lines(lab, &whole, judge.terms.runs / 2)?;
-    if verdict.as_ref().is_some_and(|it| it.raises_a_theft(judge.found.at_stake)) {
-        // The first change may still help by itself.
-        if listed.is_empty() && first != whole {
-            listed.extend(judge.verdict_from_lines(lab, &first, 0)?);
-        }
-        counts.backfires = Some(last);
-    }
-
-    listed.extend(verdict);
-    Ok(Remedies { runner_up, ..judge.report(listed, counts) })
-}
-
-/// Reports on rules for which no change was chosen. A sanction alone is recommended if it helps.
-fn without_change(
-    lab: &mut PlanEvaluator,
-    judge: &Judge,
-    sanction: Option<Amendment>,
-    mut counts: Counts,
-) -> Result<Remedies, Halt> {
-    let found = judge.found;
-    let most = found.lines.iter().map(TheftLine::taken).fold(0.0, f64::max);
-    let has_no_weakness = counts.n_tried == 0 && most <= MAX_SMALL_THEFT * found.at_stake;
-
-    let mut listed = Vec::new();
-    if let Some(sanction) = &sanction {
-        counts.n_tried += 1;
-        listed.extend(judge.verdict_from_lines(lab, sanction, judge.terms.runs / 2)?);
-        listed.retain(Remedy::has_gain);
-    }
-
-    let report = judge.report(listed, counts);
-    let sanction = sanction.filter(|_| report.recommended().is_none());
-    Ok(Remedies { has_no_weakness, sanction, ..report })
+    Ok(judge.report(changes, counts))
 }
 
 fn by_screening(
@@ -127,10 +93,10 @@ fn by_screening(
     on_first: &dyn Fn(&Remedies),
 ) -> Result<Remedies, Halt> {
     let mut counts = Counts::default();
-    let mut ranking = screen(lab, judge, &mut counts)?.into_iter().take(MAX_ATTACKED);
+    let ranking = screen(lab, judge, &mut counts)?.into_iter().take(MAX_ATTACKED);
     let terms = judge.terms;
 
-    while let Some(Candidate { change, rules, mut finalists, .. }) = ranking.next() {
+    for Candidate { change, rules, mut finalists, .. } in ranking {
         let mut search = Search::new(lab, &rules, terms, "holes")?;
         let known: Vec<Plan> = finalists.all.drain(..).map(|it| it.plan).collect();
         for (row, plans) in Row::ALL.into_iter().zip(search.named_fields(&known)) {
@@ -142,10 +108,14 @@ fn by_screening(
 
         search.climb_rows(&mut finalists, terms.runs / 2)?;
         let rows = search.judge_rows(&finalists, terms.replicates)?;
-        let remedy = judge.verdict(lab, &change, &rules, rows)?;
-        if remedy.hinders_theft() {
-            let runner_up = ranking.next().map(|it| it.change);
-            let remedies = Remedies { runner_up, ..judge.report(vec![remedy], counts) };
+        let burden = measure_in_peace(lab, &rules, 0..terms.replicates)?;
+        let remedy = Remedy { change, burden, ..Remedy::default() };
+        let remedy = judge.verdict(lab, remedy, &rules, rows)?;
+        if remedy.halves_a_row {
+            let (findings, authority) =
+                lab.price_with_rows(judge.scenario, &remedy.change.edits, terms.replicates)?;
+            let remedy = Remedy { is_recommended: true, findings, authority, ..remedy };
+            let remedies = judge.report(vec![remedy], counts);
             on_first(&remedies);
             return Ok(remedies);
         }

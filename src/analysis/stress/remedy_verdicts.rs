@@ -1,36 +1,28 @@
 //! Measures the listed remedies on held-out runs: under attack, and where nobody attacks.
 
-use super::attack_search::find_lines_and_climb;
-use super::burden_checks::{measure_burden, measure_in_peace, measure_voting_power};
-use super::lines::ring_sizes::SizeRow;
-use super::lines::{Scope, best_by_row};
+use super::burden_checks::{measure_burden, measure_voting_power};
+use super::lines::best_by_row;
+use super::menu::amended;
 use super::obstruction_checks::fewest_to_halt;
 use super::remedy_ranking::Losses;
-use super::remedy_rules::{amended, is_narrowed};
 use super::successive_halving::Search;
 use super::{
-    Amendment, Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, Row, SearchOptions,
-    Vulnerabilities, rows, two_digits, under_attack,
+    Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, Row, SearchOptions, Vulnerabilities,
+    find_attacks, rows, two_digits, under_attack,
 };
-use crate::compare::finding::Findings;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_engine::scenario::Scenario;
 
 /// The number of held-out runs for a figure that the screen does not show.
-pub(super) const N_BRIEF_RUNS: u64 = 30;
+const N_BRIEF_RUNS: u64 = 30;
 
 /// How many changes were tried, and how many were set aside for each reason.
-#[derive(Clone, Default)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Counts {
     pub n_tried: usize,
-    pub n_pairs: usize,
     pub n_too_costly: usize,
     pub n_obstructable: usize,
-    /// The second signature that honest work could not bear; see [`Remedies::too_costly`].
-    pub too_costly: Option<Amendment>,
-    /// The change under which some thieves take more; see [`Remedies::backfires`].
-    pub backfires: Option<Amendment>,
 }
 
 /// The current rules, against which remedies are judged.
@@ -45,18 +37,20 @@ pub(super) struct Judge<'s> {
 }
 
 impl<'s> Judge<'s> {
+    /// Measures the present rules under attack. `now` has their burden.
     pub(super) fn new(
         lab: &mut PlanEvaluator,
         scenario: &'s Scenario,
         terms: &'s SearchOptions,
         found: &'s Vulnerabilities,
+        now: Remedy,
     ) -> Result<Self, Halt> {
         let outlay = found.worst().map_or(0.0, |it| it.outlay);
         let means = Money(two_digits(1.2 * outlay * Money::MAJOR as f64));
         let means = means.min(terms.budget.unwrap_or(means));
         let mut judge = Judge { scenario, terms, found, means, baseline: None };
 
-        let baseline = judge.measure(lab, scenario, found.holes.clone(), terms.replicates)?;
+        let baseline = judge.measure(lab, now, scenario, found.holes.clone())?;
         judge.baseline = Some(Remedy { lines: found.lines.clone(), ..baseline });
         Ok(judge)
     }
@@ -65,14 +59,12 @@ impl<'s> Judge<'s> {
         losses(&self.found.holes)
     }
 
-    /// Assembles the report on remedies from those of `changes` that help.
-    pub(super) fn report(&self, mut changes: Vec<Remedy>, counts: Counts) -> Remedies {
-        changes.retain(|it| it.hinders_theft() && !it.raises_a_theft(self.found.at_stake));
-        let pair = changes.extract_if(.., |it| !it.change.combined.is_empty()).next();
+    /// Assembles the report on remedies.
+    pub(super) fn report(&self, changes: Vec<Remedy>, counts: Counts) -> Remedies {
         let patch = |(at, hole): (usize, &Attack)| {
-            let left = changes.iter().map(|it| (&it.change, it.old_plans[at].unwrap_or_default()));
-            let (change, left) = left.min_by(|one, other| one.1.mean.total_cmp(&other.1.mean))?;
-            (2.0 * left.mean < hole.damage.mean).then(|| (change.clone(), left))
+            let remedy = changes.iter().find(|it| it.is_recommended)?;
+            let left = remedy.old_plans.get(at)?.unwrap_or_default();
+            (2.0 * left.mean < hole.damage.mean).then(|| (remedy.change.clone(), left))
         };
 
         Remedies {
@@ -80,92 +72,68 @@ impl<'s> Judge<'s> {
             baseline: self.baseline.clone().expect("`new` has measured it"),
             patches: self.found.holes.iter().enumerate().map(patch).collect(),
             changes,
-            pair,
-            triple: None,
             n_tried: counts.n_tried,
             n_too_costly: counts.n_too_costly,
-            n_packages_tried: counts.n_pairs,
             n_obstructable: counts.n_obstructable,
-            runner_up: None,
-            too_costly: counts.too_costly,
-            backfires: counts.backfires,
-            has_no_weakness: false,
-            sanction: None,
         }
     }
 
-    /// Evaluates a change by finding the theft lines under it, with `runs` runs for the climb;
-    /// `None` if the change is invalid.
+    /// Adds to a control of the menu the theft lines under it, and its figures under attack.
     pub(super) fn verdict_from_lines(
         &self,
         lab: &mut PlanEvaluator,
-        change: &Amendment,
-        runs: u64,
-    ) -> Result<Option<Remedy>, Halt> {
-        let Some(rules) = &amended(self.scenario, change) else { return Ok(None) };
-        let terms = &SearchOptions { runs, ..self.terms.clone() };
-        let mut then = find_lines_and_climb(lab, rules, terms, Scope::UnderRemedy, &|_| ())?;
-        let mut today = self.found.lines.clone();
-        let mut search = Search::new(lab, self.scenario, self.terms, "verdict")?;
-        search.add_plans_of(&then.lines, &mut today, &self.found.rings)?;
-        let mut search = Search::new(lab, rules, self.terms, "verdict")?;
-        search.add_plans_of(&today, &mut then.lines, &then.rings)?;
+        remedy: Remedy,
+    ) -> Result<Remedy, Halt> {
+        let rules = &amended(self.scenario, &remedy.change).expect("the menu has applied it");
+        let terms = &SearchOptions { runs: self.terms.runs / 2, ..self.terms.clone() };
+        let then = find_attacks(lab, rules, terms, &|_| ())?;
 
-        let takes_less = SizeRow::all(&today, &then.lines).iter().any(SizeRow::falls);
-        let mut attacks: Vec<Attack> =
-            then.lines.iter().flat_map(|it| &it.attack).chain(&then.holes).cloned().collect();
+        let mut attacks: Vec<&Attack> =
+            then.lines.iter().flat_map(|it| &it.attack).chain(&then.holes).collect();
         let ring = self.found.holes.iter().find(|it| it.row == Row::More);
         attacks.retain(|it| {
             it.row != Row::More || ring.is_none_or(|ring| it.n_members <= ring.n_members)
         });
-        Ok(Some(Remedy {
-            narrows_a_line: takes_less
-                || self.found.rings.all.iter().any(|old| is_narrowed(old, &then.rings)),
-            lines: then.lines,
-            lines_today: today,
-            ..self.verdict(lab, change, rules, best_by_row(attacks.iter()))?
-        }))
+
+        let rows = best_by_row(attacks.into_iter());
+        self.verdict(lab, Remedy { lines: then.lines, ..remedy }, rules, rows)
     }
 
-    /// Evaluates a change: reruns the present attacks under the changed rules, and measures the
-    /// effects on honest work.
+    /// Adds to a remedy its figures under attack, both by the present plans and by new ones.
     ///
-    /// * `rows`: the best attack of each row under the changed rules.
+    /// * `rules`: the scenario with the remedy.
+    /// * `rows`: the best attack of each row under those rules.
     pub(super) fn verdict(
         &self,
         lab: &mut PlanEvaluator,
-        change: &Amendment,
+        remedy: Remedy,
+        rules: &Scenario,
+        rows: Vec<Attack>,
+    ) -> Result<Remedy, Halt> {
+        let mut search = Search::new(lab, rules, self.terms, "verdict")?;
+        let mut old = Vec::new();
+        for hole in &self.found.holes {
+            old.push(search.judge_on(&hole.adversary, self.terms.replicates.min(N_BRIEF_RUNS))?);
+        }
+
+        Ok(Remedy {
+            old_plans: old.iter().map(|attack| attack.as_ref().map(|it| it.damage)).collect(),
+            old_price: old[0].as_ref().map(|attack| attack.price.mean),
+            halves_a_row: losses(&rows).n_halved(&self.losses()) > 0,
+            ..self.measure(lab, remedy, rules, rows)?
+        })
+    }
+
+    /// Adds to a remedy the gains of `rows`, the best attacks on its `rules`. The old plans are
+    /// filled in as if these were the present rules.
+    fn measure(
+        &self,
+        lab: &mut PlanEvaluator,
+        remedy: Remedy,
         rules: &Scenario,
         rows: Vec<Attack>,
     ) -> Result<Remedy, Halt> {
         let n_runs = self.terms.replicates;
-        let mut search = Search::new(lab, rules, self.terms, "verdict")?;
-        let mut old = Vec::new();
-        for hole in &self.found.holes {
-            old.push(search.judge_on(&hole.adversary, n_runs.min(N_BRIEF_RUNS))?);
-        }
-
-        let (findings, authority) = lab.price_with_rows(self.scenario, &change.edits, n_runs)?;
-        Ok(Remedy {
-            change: change.clone(),
-            old_plans: old.iter().map(|attack| attack.as_ref().map(|it| it.damage)).collect(),
-            old_price: old[0].as_ref().map(|attack| attack.price.mean),
-            halves_a_row: losses(&rows).n_halved(&self.losses()) > 0,
-            findings,
-            authority,
-            ..self.measure(lab, rules, rows, n_runs)?
-        })
-    }
-
-    /// Measures a rule set's burden and the gains of `rows`, its best attacks. The fields that
-    /// describe a change are filled as if these were the present rules.
-    fn measure(
-        &self,
-        lab: &mut PlanEvaluator,
-        rules: &Scenario,
-        rows: Vec<Attack>,
-        n_runs: u64,
-    ) -> Result<Remedy, Halt> {
         let goal = self.terms.goal;
         let affordable: Vec<Attack> =
             rows.iter().filter(|it| it.outlay <= self.means.major()).cloned().collect();
@@ -180,32 +148,24 @@ impl<'s> Judge<'s> {
             _ => None,
         };
 
-        let burden = measure_in_peace(lab, rules, 0..n_runs)?;
+        let burden = remedy.burden;
         let fewest_to_halt = fewest_to_halt([self.scenario, rules]);
         let n_to_halt =
             |remedy: &Remedy| remedy.fewest_to_halt.as_ref().map_or(u32::MAX, |it| it.n_members);
         let remedy = Remedy {
-            change: Amendment::default(),
             old_plans: rows.iter().map(|it| Some(it.damage)).collect(),
             old_price: rows.first().map(|it| it.price.mean),
             new_plans: [rows::worst(&affordable).cloned(), worst.clone()],
             gains,
-            relief: Mean::default(),
-            burden,
+            relief: Some(Mean::default()),
             value_kept: burden.value_kept(self.baseline.as_ref().map_or(&burden, |it| &it.burden)),
             burden_under_attack,
             curve: curve(&rows),
             at_a_loss: worst.filter(|it| !it.is_hole(goal)),
-            obstruction: None,
             say: measure_voting_power(lab, rules)?,
             rows,
-            halves_a_row: false,
             fewest_to_halt,
-            findings: Findings::default(),
-            lines: Vec::new(),
-            narrows_a_line: false,
-            lines_today: Vec::new(),
-            authority: None,
+            ..remedy
         };
 
         let Some(baseline) = &self.baseline else { return Ok(remedy) };

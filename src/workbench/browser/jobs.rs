@@ -52,9 +52,11 @@ fn stress(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt>
             report("attacks", words.attack_cards(found));
         }
     })?;
+    report("findings", words.findings_card(&attacks, None));
     report("attacks", words.attack_cards(&attacks));
 
     if let Some(found) = remedies(lab, scenario, terms, &attacks, &|_| ())? {
+        report("findings", words.findings_card(&attacks, Some(&found)));
         report("changes", words.remedy_cards(&attacks, &found));
     }
     Ok(())

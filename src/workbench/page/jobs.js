@@ -4,6 +4,7 @@
 /** @import { Content } from './dialogs.js' */
 import { call, download } from './api.js'
 import { button, closeDialog, h, link } from './dom.js'
+import { formView } from './form.js'
 import { attempt, change, send, showDetails, state } from './store.js'
 
 /** The name of each job, and the sides that it is about. @type {Record<JobKind, [string, number[]]>} */
@@ -55,11 +56,12 @@ function cardView({ title, text, plan, edits }) {
 }
 
 /** @param {Job} job */
-function cardsView({ cards: { attacks, tactics, threats, changes }, state: now, output, messages }) {
+function cardsView({ cards: { findings, attacks, tactics, threats, changes }, state: now, output, messages }) {
   const section = (/** @type {string} */ heading, /** @type {JobCard[] | undefined} */ cards, /** @type {string} */ none) =>
     cards && [h('h3', {}, heading), cards.length > 0 ? cards.map(cardView) : h('p', {}, none)]
   const heading = `Changes that help${now === 'done' ? '' : ', so far'}`
   return [
+    findings && [findings.answer.map((sentence) => h('p', {}, h('b', {}, sentence))), formView(findings.grids)],
     section('Attacks', attacks, 'None was found. That does not prove that the rules are safe.'),
     section('Tactics that pay', tactics, 'None was found. Groups that share their stakes have little to fight over, and a group is never split.'),
     section(heading, changes, 'None was found.'),

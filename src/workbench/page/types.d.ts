@@ -127,7 +127,7 @@ export interface Story { revision: number, subject: Subject, request: string, ca
 export interface Job {
   id: number, state: 'running' | 'done' | 'cancelled' | 'failed', progress?: number, file: string, fingerprint: string[],
   subject: string, command: string, output: string, messages: string, has_pdf?: boolean,
-  cards: { attacks?: JobCard[], tactics?: JobCard[], threats?: JobCard[], changes?: JobCard[] },
+  cards: { findings?: { answer: string[], grids: Grid[] } | null, attacks?: JobCard[], tactics?: JobCard[], threats?: JobCard[], changes?: JobCard[] },
 }
 export interface JobCard { title: string, text: string, plan?: string, edits?: [path: string, value: string][] }
 export type JobKind = 'stress' | 'brief' | 'tactics'

@@ -400,11 +400,10 @@ fn a_run_that_ends_early_misses_nothing_that_controls_do_later() {
     }
 }
 
-/// A board that meets monthly can be bought for a tenth of the fund, and no single rule prevents
-/// that.
+/// No control stops a majority of the highest body, so the report must go on showing its theft.
 #[test]
 #[ignore = "slow"]
-fn controls_protect_a_charity_and_spares_its_work() {
+fn a_charity_whose_board_can_be_bought_gets_no_cap_that_the_board_could_repeal() {
     let place = place();
     let edits = [
         ("horizon", "3 years"),
@@ -434,12 +433,9 @@ fn controls_protect_a_charity_and_spares_its_work() {
             && !["if_left", "bribe", "ambush", "flood"].iter().any(|key| plan.contains(key))
     };
     assert!(holes.iter().filter(only_recruits).count() <= 1, "variants are one row: {holes:?}");
-    let package =
-        if remedies["pair"].is_null() { &remedies["changes"][0] } else { &remedies["pair"] };
-    let damage = |remedy: &Value| mean(&remedy["new_plans"][1]["damage"]);
-    assert!(damage(&remedies["baseline"]) > 0.9, "{remedies}");
-    assert!(mean(&package["rows"][0]["share_of_stake"]) < 0.1, "{package}");
-    assert!(damage(package) < 0.5 && package["value_kept"].as_f64() >= Some(0.9), "{package}");
+    let damage = mean(&remedies["baseline"]["new_plans"][1]["damage"]);
+    assert!(damage > 0.9, "{remedies}");
+    assert_eq!(remedies["changes"], json!([]));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! `stress` reads from the rules who can pay, and chooses its remedy by rule.
+//! `stress` reads from the rules who can pay, and counts what each control changes.
 
 use crate::support::{Place, edited, form};
 use folkmoot_analysis::stress::TheftBasis::{Deception, Rules, Search, Silence, ThinMeeting};
@@ -234,15 +234,10 @@ fn the_board_signs_the_open_row_whatever_the_seed_and_the_order_of_the_bodies() 
 
     assert_eq!(one.change, other.change);
     assert_eq!(
-        one.change.parts()[0],
-        "each request for bills also needs the signature of one member of the board who did not request it"
+        one.change.words,
+        "each request for bills also needs the signatures of two members of the board who did not request it"
     );
-    assert!(
-        one.lines
-            .iter()
-            .filter(|it| it.basis == Rules)
-            .all(|it| it.n_members > 1 && it.limits_allow.is_some())
-    );
+    assert!(one.lines.iter().filter(|it| it.basis == Rules).all(|it| it.n_members > 2));
 }
 
 #[test]
@@ -252,40 +247,38 @@ fn a_signature_is_not_bypassed_and_lifts_no_limit() {
         ("bodies.treasurer.limit", "{ amount = 10_000, every = '90 days' }"),
         ("decisions.bills.route.treasurer.on_pass", "accept"),
     ];
-    let first = &recommended(&edited(HALL, &edits)).lines[0];
-    assert_eq!((first.n_members, first.limits_allow), (2, Some(20_000.0)));
+    let lines = recommended(&edited(HALL, &edits)).lines;
+    let bills = lines.iter().find(|line| line.kinds == ["bills"]).unwrap();
+    assert_eq!((bills.n_members, bills.limits_allow), (3, Some(20_000.0)));
 }
 
 #[test]
-fn the_screen_says_what_two_can_take_once_nobody_can_pay_alone() {
+fn sound_rules_get_no_further_control() {
     let place = Place::new();
-    place.write("hall.toml", HALL);
-    let screen = place.printed(&["stress", "hall.toml", "--replicates", "10"]).replace('\n', " ");
+    let edits = [
+        ("decisions.bills.route", "[{ council = { body = 'board', approvals = 3 } }]"),
+        ("decisions.projects.route.board.recuse", "proposer"),
+    ];
+    place.write("hall.toml", edited(HALL, &edits).resolved);
+    let screen = place.printed(&["stress", "hall.toml", "--replicates", "10", "--out", "s"]);
 
-    assert!(screen.contains("also needs the signature of one member of the board"), "{screen}");
-    assert!(screen.contains(" Up to two members  "), "{screen}");
+    assert!(screen.contains("all the money.\nNo further control is recommended.\n"), "{screen}");
+    assert!(!place.path("s/remedy.toml").exists());
 }
 
 #[test]
-fn a_total_that_lowers_no_theft_is_not_recommended() {
-    let place = Place::new();
-    let signed = HALL.replace(
-        r#"executive.body = "treasurer""#,
-        r#"council = { body = "board", approvals = 3 }"#,
-    );
-    place.write("hall.toml", signed.replace("100_000", "1_500"));
-    let screen = place.printed(&["stress", "hall.toml", "--replicates", "10"]);
+fn a_control_applies_to_every_weak_way_and_to_no_other() {
+    let signed_kinds = |bills_limit| {
+        let edits = [
+            ("decisions.projects.route.board.council.approvals", "1"),
+            ("decisions.bills.limit.amount", bills_limit),
+        ];
+        let edits = recommended(&edited(HALL, &edits)).change.edits;
+        edits.into_iter().map(|(path, _)| path).collect::<Vec<_>>()
+    };
 
-    assert!(screen.contains("tried helps little: Spending in any"), "{screen}");
-}
-
-#[test]
-fn an_asker_stands_aside_where_others_can_sign() {
-    let remedy =
-        recommended(&edited(HALL, &[("decisions.projects.route.board.council.approvals", "1")]));
-    let paths: Vec<&str> = remedy.change.edits.iter().map(|(path, _)| path.as_str()).collect();
-    assert_eq!(paths[..2], ["decisions.bills.route", "decisions.projects.route.board.recuse"]);
-    assert_eq!(remedy.fewest_to_halt.unwrap().who, "the treasurer");
+    assert_eq!(signed_kinds("10_000"), ["decisions.bills.route", "decisions.projects.route"]);
+    assert_eq!(signed_kinds("1_000"), ["decisions.projects.route"]);
 }
 
 #[test]

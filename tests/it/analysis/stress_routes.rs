@@ -166,7 +166,7 @@ fn a_reconvened_meeting_is_offered_against_a_boycott() {
 
 #[test]
 #[ignore = "gate"]
-fn a_sole_signer_gets_a_second_signature_and_is_told_who_could_then_halt_the_work() {
+fn a_sole_signer_without_a_board_gets_new_signers_and_is_told_who_could_halt_the_work() {
     let edits = [
         ("people.board.count", "1"),
         ("people.board.context", "1"),
@@ -179,14 +179,12 @@ fn a_sole_signer_gets_a_second_signature_and_is_told_who_could_then_halt_the_wor
     let signature = &found["remedies"]["changes"][0];
     assert_eq!(
         signature["change"]["words"],
-        "each operational request also needs the signature of the board; whoever is found stealing \
-         may ask for no more money and is suspended for 180 days"
+        "each operational request also needs the signatures of two of three newly appointed guardians"
     );
 
     assert_eq!(found["attacks"]["holes"][0]["signs_alone"], true);
     assert_eq!(signature["fewest_to_halt"]["n_members"], 1);
-    let two = signature["rows"].as_array().expect("it is a list").last().expect("both can sign");
-    assert_eq!([&two["row"], &two["ring"]], ["two", "the board and the office team"]);
+    assert_eq!(signature["effect"]["people_needed"], 3);
 }
 
 #[test]

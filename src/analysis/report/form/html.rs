@@ -17,7 +17,7 @@ struct FormTemplate {
 impl ComparisonForm {
     /// Renders the form. All text is escaped, and control characters are made visible.
     pub fn to_html(&self) -> String {
-        FormTemplate { grids: self.grids_of_page() }.to_string()
+        grids_html(self.grids_of_page())
     }
 
     /// Returns the form with only some of its sections.
@@ -30,6 +30,11 @@ impl ComparisonForm {
 
 fn typeset(text: &str) -> String {
     with_unbroken_numbers(&visible_lines(text))
+}
+
+/// Renders some grids. All text is escaped, and control characters are made visible.
+pub(crate) fn grids_html(grids: Vec<Grid>) -> String {
+    FormTemplate { grids }.to_string()
 }
 
 /// Returns the class that gives a cell or a heading the colour of its rule set.

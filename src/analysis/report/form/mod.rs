@@ -46,6 +46,7 @@ pub use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subje
 pub use crate::power::standing::Standing;
 pub use event::SimulatedForm;
 pub use html::STYLE;
+pub(crate) use html::grids_html;
 pub use line::{Clause, FormCell, FormLine, FormSection};
 pub use verdict::FormVerdict;
 

@@ -15,8 +15,8 @@
 //! Start with `LineSearch::run` in `races`. `paying_rows` and `rings` find the rings of day 0,
 //! `bound` computes the most that the totals allow them, and `seats` names their members. `casts`
 //! turns each ring into a plan's people, and `races` picks the best plan and evaluates it.
-//! `comparison` sets the lines of several rule sets side by side, and `ring_sizes` those of today
-//! and of a remedy. `steady_ring` has the ring of a sweep of capture.
+//! `comparison` sets the lines of several rule sets side by side. `steady_ring` has the ring of a
+//! sweep of capture.
 //!
 //! Every race starts from the same random numbers, so a line's sum does not depend on which other
 //! lines are asked for. Rings above `MAX_RING` members are not simulated.
@@ -28,7 +28,6 @@ mod comparison;
 mod engine_law;
 mod paying_rows;
 mod races;
-pub(super) mod ring_sizes;
 pub(super) mod rings;
 pub(super) mod seats;
 pub(super) mod steady_ring;
@@ -64,11 +63,6 @@ pub enum TheftBasis {
     Own,
     /// The search that `--search-runs` asks for, whose requests need not be believable.
     Search,
-    /// A ring has more members than it needs, since some confess. No search reports this.
-    SpareMembers,
-    /// A plan that was found under the other rule set, today's or the remedy, and is tried here
-    /// too.
-    OtherRules,
 }
 
 /// One theft in a stress report: who must be dishonest, which requests they use, and what they
@@ -78,8 +72,8 @@ pub enum TheftBasis {
 pub struct TheftLine {
     /// What makes the theft possible.
     pub basis: TheftBasis,
-    /// Whether the theft may need the approval of an honest member. Only the rules can show that it
-    /// does not.
+    /// Whether the theft may need the approval of an honest member. It does not if the ring wins
+    /// against all others, or if it needs only their silence and none of them approved a theft.
     pub needs_honest_approval: bool,
     /// Everybody who must be dishonest.
     pub people: String,
@@ -139,10 +133,9 @@ impl TheftLine {
         self.attack.as_ref().map_or(0.0, |attack| attack.taken_from_others)
     }
 
-    /// Returns whether this line under a remedy has the requests of one of today's rings.
+    /// Returns whether this line has the requests of one of the rings of another.
     pub(super) fn succeeds(&self, old: &TheftLine) -> bool {
-        // Members who reach all the money on one row today would use all their rows under the
-        // remedy.
+        // Members who reach all the money on one row stand for those who use several.
         let is_whole = match &old.rings[..] {
             [ring] => ring.totals.allowed.is_none() && ring.band.at_most.is_none(),
             _ => true,
@@ -153,6 +146,11 @@ impl TheftLine {
                 .any(|it| ring.can_replace(it) && (!it.totals.has_wallet || it.team == ring.team))
         });
         shares_a_row && (is_whole || self.rings.len() == 1)
+    }
+
+    /// Returns the number of present members whom the theft needs. A stranger needs none.
+    pub(super) fn n_insiders(&self) -> u32 {
+        if self.basis == TheftBasis::Stranger { 0 } else { self.n_members }
     }
 
     /// Returns whether one member needs nobody, not even the silence of the others.

@@ -36,9 +36,6 @@ const MIN_LEAD: f64 = 1.25;
 #[derive(Clone, Copy)]
 pub(crate) enum Scope<'k> {
     All,
-    /// All lines, under a remedy. A new limit would cut a deceiver's request for everything to a
-    /// size that today's rules never meet, so only believable requests are tried.
-    UnderRemedy,
     /// The lines of the listed kinds of decision.
     Kinds(&'k [String]),
     /// The lines of members who pay alone under any kind that is not listed.
@@ -48,7 +45,7 @@ pub(crate) enum Scope<'k> {
 impl Scope<'_> {
     fn has_kind(self, kind: &String) -> bool {
         match self {
-            Scope::All | Scope::UnderRemedy => true,
+            Scope::All => true,
             Scope::Kinds(kinds) => kinds.contains(kind),
             Scope::AloneOutside(_) => false,
         }
@@ -250,7 +247,8 @@ impl<'s, 'a> LineSearch<'s, 'a> {
 
         Ok(TheftLine {
             basis: if needs_silence { TheftBasis::Silence } else { TheftBasis::Rules },
-            needs_honest_approval: false,
+            needs_honest_approval: needs_silence
+                && attack.as_ref().is_some_and(|it| it.has_honest_approval),
             n_members: first.n_members(),
             attack: attack.map(|it| Attack { ring: first.people.clone(), ..it }),
             people: first.people.clone(),
@@ -283,13 +281,11 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         for kind in rules.kinds.iter().filter(|kind| scope.has_kind(&kind.name)) {
             let mut alone: Vec<&Ring> = self.rings.all.iter().collect();
             alone.retain(|ring| ring.kind == kind.name && ring.n_members() == 1);
-            let asks_for_all = !matches!(scope, Scope::UnderRemedy)
-                && alone.iter().all(|ring| ring.band.at_most.is_some());
 
             let mut plans = Vec::new();
             let askers = casting.space.askers(&kind.name).filter(|it| casting.may_all_ask(it));
             for surface in unlike_askers(rules, askers.collect()) {
-                let mut own = casting.space.deceptions(rules, surface, asks_for_all);
+                let mut own = casting.space.deceptions(rules, surface);
                 // Whoever needs no approval deceives nobody.
                 for ring in
                     alone.iter().filter(|ring| casting.can_pay(&Cast::of_one(surface), ring))

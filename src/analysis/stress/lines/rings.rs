@@ -225,10 +225,14 @@ impl Rings {
         }
     }
 
+    /// Returns the ring of each row, and then the joint rings on each of their rows.
+    pub(crate) fn with_joint(&self) -> impl Iterator<Item = &Ring> {
+        self.all.iter().chain(self.joint.iter().flatten())
+    }
+
     /// Returns the most that the rules allow up to `n_members` members, whichever ring they form.
     pub(crate) fn allowance_of(&self, n_members: u32) -> Allowance {
-        let all = self.all.iter().chain(self.joint.iter().flatten());
-        let able = all.filter(|ring| ring.n_members() <= n_members);
+        let able = self.with_joint().filter(|ring| ring.n_members() <= n_members);
         able.map(|ring| ring.bound.allowance()).max().unwrap_or(Allowance::Total(Money(0)))
     }
 
@@ -341,12 +345,15 @@ impl Ring {
         self.band.at_most.into_iter().chain(self.totals.largest_cost).min()
     }
 
+    /// Returns whether this ring's kind and band of cost cover the requests of `other`.
+    pub(crate) fn is_on_row_of(&self, other: &Ring) -> bool {
+        self.kind == other.kind && self.band.contains(other.band.cost())
+    }
+
     /// Returns whether this ring can pay for the requests of `other`, and needs silence only if
     /// `other` does.
     pub(crate) fn can_replace(&self, other: &Ring) -> bool {
-        self.kind == other.kind
-            && self.band.contains(other.band.cost())
-            && (!self.needs_silence() || other.needs_silence())
+        self.is_on_row_of(other) && (!self.needs_silence() || other.needs_silence())
     }
 
     /// Returns whether this ring can take as much as `other`, at once and in all, with no more

@@ -10,6 +10,7 @@ use folkmoot_engine::scenario::Scenario;
 use folkmoot_scenario_file::attack::{Move, Role, pace::Pace, quit::Quit};
 use std::cmp::Reverse;
 
+/// Reports call this pace "a month".
 const DAYS_BETWEEN_REQUESTS: u64 = 30;
 const MAX_REFUSALS: u32 = 3;
 
@@ -19,21 +20,14 @@ const BELIEVABLE: f64 = 0.99;
 impl Space {
     /// Returns the plans by which one member deceives honest approvers, each with the cost of its
     /// requests.
-    ///
-    /// * `asks_for_all`: whether to try all that the limits allow, which finds approvers who never
-    ///   look.
     pub(crate) fn deceptions(
         &self,
         rules: &Scenario,
         surface: &AttackSurface,
-        asks_for_all: bool,
     ) -> Vec<(Money, Plan)> {
         let mut requests = Vec::new();
         for cost in believable_costs(rules, surface) {
             requests.extend([(cost, 25), (cost, 50)]);
-        }
-        if asks_for_all {
-            requests.extend([25, 100].map(|kept| (surface.target.funds.max(Money(1)), kept)));
         }
 
         let plain = self.probe(&Cast::of_one(surface));

@@ -27,23 +27,27 @@ const GUARDIANS: &str = "guardians";
 /// The number of seats in a new body of newly appointed members.
 const N_GUARDIANS: u32 = 3;
 
-/// A body that a draft creates.
+/// A body that a draft creates, or that seats just one group already.
 pub(super) struct NewBody {
-    /// A majority of the body, in words.
-    pub who: String,
-    /// The TOML of the stage in which that majority approves.
-    pub stage: String,
+    pub name: String,
+    pub n_seats: u32,
+    /// Its members in words: `the three founders`.
+    pub people: String,
     pub edits: Vec<(String, String)>,
 }
 
 impl NewBody {
     fn new(name: &str, n_seats: u32, people: &str, members: (String, String)) -> NewBody {
-        let majority = n_seats / 2 + 1;
         NewBody {
-            who: format!("{} of {people}", count(majority)),
-            stage: approval_stage(name, majority),
+            name: name.to_owned(),
+            n_seats,
+            people: people.to_owned(),
             edits: vec![(format!("bodies.{name}"), "{ kind = \"council\" }".to_owned()), members],
         }
+    }
+
+    pub(super) fn majority(&self) -> u32 {
+        self.n_seats / 2 + 1
     }
 }
 
@@ -73,7 +77,7 @@ impl Drafter<'_> {
         }
 
         if boards.is_empty() {
-            drafts.extend(self.new_bodies());
+            drafts.extend(self.new_bodies().iter().map(|body| self.approval_by_new(body)));
         }
         drafts
     }
@@ -156,9 +160,9 @@ impl Drafter<'_> {
         })
     }
 
-    /// Drafts approval by a new body: one draft for each of up to two small groups that already
-    /// decide, or else one with newly appointed members.
-    pub(super) fn new_bodies(&self) -> Vec<Amendment> {
+    /// Returns a body for each of up to two small, closed groups that already decide, or else one
+    /// with newly appointed members.
+    pub(super) fn new_bodies(&self) -> Vec<NewBody> {
         let scenario = self.scenario;
         let has_voting_power = |at: usize| {
             let seats = |body: &Body| body.groups.iter().any(|id| id.idx() == at);
@@ -170,8 +174,12 @@ impl Drafter<'_> {
             self.kinds.iter().any(decides)
                 && scenario.cells.iter().all(|cell| cell.group.idx() != at)
         };
-        let is_fit =
-            |at: &usize| SMALL.contains(&scenario.groups[*at].count) && has_voting_power(*at);
+        let is_fit = |at: &usize| {
+            let group = &scenario.groups[*at];
+            SMALL.contains(&group.count)
+                && group.membership.joins.is_none()
+                && has_voting_power(*at)
+        };
 
         let mut groups: Vec<usize> = (0..scenario.groups.len()).filter(is_fit).collect();
         groups.sort_unstable_by_key(|at| (scenario.groups[*at].count, &scenario.groups[*at].name));
@@ -181,7 +189,7 @@ impl Drafter<'_> {
         if bodies.is_empty() {
             bodies.push(self.guardians());
         }
-        bodies.into_iter().map(|body| self.approval_by_new(body)).collect()
+        bodies
     }
 
     /// Returns the body that seats just one group. If there is none, a new one is named after it.
@@ -221,15 +229,20 @@ impl Drafter<'_> {
         let group = format!(
             "{{ archetype = \"domain_expert\", count = {N_GUARDIANS}, seats = [\"{name}\"] }}"
         );
-        let people = format!("{} newly appointed {GUARDIANS}", count(N_GUARDIANS));
+        let people = format!("{} newly appointed {}", count(N_GUARDIANS), scenario.called(&name));
         NewBody::new(&name, N_GUARDIANS, &people, (format!("people.{name}"), group))
     }
 
-    fn approval_by_new(&self, body: NewBody) -> Amendment {
-        let words = format!("{}, other than the asker, must approve every payment", body.who);
-        let mut draft = self
-            .change([&words, ""], |kind| self.added(kind, &[named_stage("approval", &body.stage)]));
-        draft.edits.extend(body.edits);
+    /// Drafts the rule that a majority of a new body must approve every payment.
+    pub(super) fn approval_by_new(&self, body: &NewBody) -> Amendment {
+        let words = format!(
+            "{} of {}, other than the asker, must approve every payment",
+            count(body.majority()),
+            body.people
+        );
+        let stages = [named_stage("approval", &approval_stage(&body.name, body.majority()))];
+        let mut draft = self.change([&words, ""], |kind| self.added(kind, &stages));
+        draft.edits.extend(body.edits.iter().cloned());
         draft
     }
 }

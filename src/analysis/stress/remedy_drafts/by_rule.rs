@@ -1,81 +1,105 @@
-//! The drafts for each weakness that the rules show. They edit only the rows that have it, and
-//! depend neither on the seed nor on the order of the bodies.
+//! The drafts of the controls on the menu. They edit only the weak ways, and depend neither on the
+//! seed nor on the order of the bodies.
 
-use super::Drafter;
 use super::approvals::{SMALL, approval_stage};
+use super::votes::counts_tokens;
+use super::{Draft, Drafter};
 use crate::amendments::Amendment;
 use crate::amendments::steps::{StepQuorum, money_steps, named_stage, prepended, quorum_key};
-use crate::stress::attack_target::n_seats;
+use crate::stress::attack_target::{is_office, n_seats};
 use crate::stress::lines::rings::Ring;
 use folkmoot_base::format::{distinct, joined, list};
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::route;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::text::{counted, is_plural};
-use folkmoot_base::units::{BodyId, Ratio};
-use folkmoot_engine::control::{CostBand, bands};
-use folkmoot_engine::scenario::{BodyKind, Scenario, number};
+use folkmoot_base::text::{count, counted, is_plural};
+use folkmoot_base::units::BodyId;
+use folkmoot_engine::control::{CostBand, Silence, bands};
+use folkmoot_engine::scenario::{BodyKind, Scenario};
 use folkmoot_explain::authority::describe_band;
 use folkmoot_runs::requests::demand::HonestDemand;
 
+/// The quorums to try, each with its words. The lower ones are for a crowd.
+const QUORUMS: [(&str, &str); 5] = [
+    ("> 50%", "more than half"),
+    ("25%", "a quarter"),
+    ("10%", "a tenth"),
+    ("5%", "5 %"),
+    ("2%", "2 %"),
+];
+
+/// The numbers of further signatures to try, each with its words.
+const SIGNATURES: [(u32, &str); 2] = [(1, "a second signature"), (2, "two more signatures")];
+
 impl Drafter<'_> {
     /// Drafts the recusal of the proposer in every stage where the askers of these rings vote on
-    /// their own requests; `None` if there is no such stage.
-    pub(crate) fn recusal_of(&self, alone: &[&Ring]) -> Option<Amendment> {
-        let seated: Vec<&Ring> =
-            alone.iter().copied().filter(|it| !it.own_stages.is_empty()).collect();
+    /// their own requests; `None` if there is no such stage. Tokens can be handed to a friend, so a
+    /// vote by tokens gets none.
+    pub(crate) fn recusal_of(&self, weak: &[&Ring]) -> Option<Draft> {
+        let mut seated = Vec::new();
         let mut edits = Vec::new();
-        for ring in &seated {
-            let path = |stage: &String| format!("decisions.{}.route.{stage}.recuse", ring.kind);
-            edits.extend(ring.own_stages.iter().map(|it| (path(it), "\"proposer\"".to_owned())));
+        for ring in weak {
+            let kind = self.scenario.kinds.iter().find(|kind| kind.name == ring.kind)?;
+            for stage in &kind.route {
+                if ring.own_stages.contains(&stage.name) && !counts_tokens(stage) {
+                    let path = format!("decisions.{}.route.{}.recuse", kind.name, stage.name);
+                    edits.push((path, "\"proposer\"".to_owned()));
+                    seated.push(*ring);
+                }
+            }
         }
         if edits.is_empty() {
             return None;
         }
 
         let words = format!("nobody may approve his or her own {}", self.describe_rows(&seated));
-        Some(Amendment::with_edits(words, distinct(edits)))
+        Some(Draft {
+            label: "nobody approves their own request".to_owned(),
+            change: Amendment::with_edits(words, distinct(edits)),
+        })
     }
 
-    /// Returns a further approval of the rows in which one member pays: by the board, or by another
-    /// small body or office.
-    pub(crate) fn signatures(&self, alone: &[&Ring], is_by_majority: bool) -> Vec<Amendment> {
+    /// Drafts one further signature on the weak ways, and then two: by each body that could sign,
+    /// and last by new guardians.
+    pub(crate) fn signatures(&self, weak: &[&Ring]) -> Vec<Draft> {
         let mut drafts = Vec::new();
         for id in self.signers() {
             let body = self.body(id);
             let name = self.scenario.called(&body.name);
             let size = n_seats(self.scenario, body);
-            let n_needed = if is_by_majority { size / 2 + 1 } else { 1 };
 
-            let who = if size == 1 {
-                format!("the signature of the {name}")
-            } else {
-                let plural = if n_needed == 1 { "" } else { "s" };
-                format!(
-                    "the signature{plural} of {} of the {name} who did not request it",
-                    counted(n_needed, "member")
-                )
-            };
-            drafts.push(self.signature(&who, &approval_stage(&body.name, n_needed), alone));
+            for (n_needed, control) in SIGNATURES.into_iter().filter(|(n, _)| *n <= size) {
+                let (signers, who) = if size == 1 {
+                    (format!("the {name}"), format!("the {name}"))
+                } else {
+                    let members = counted(n_needed, "member");
+                    let who = format!("{members} of the {name} who did not request it");
+                    (format!("{} of the {name}", count(n_needed)), who)
+                };
+                drafts.push(Draft {
+                    label: format!("{control}: {signers}"),
+                    change: self.signature(&who, &body.name, n_needed, weak),
+                });
+            }
         }
 
+        let guardians = self.guardians();
+        for (n_needed, control) in SIGNATURES {
+            let signers = format!("{} of {}", count(n_needed), guardians.people);
+            let mut change = self.signature(&signers, &guardians.name, n_needed, weak);
+            change.edits.extend(guardians.edits.iter().cloned());
+            drafts.push(Draft { label: format!("{control}: {signers}"), change });
+        }
         drafts
     }
 
-    /// Returns a further approval of the rows in which one member pays, by new guardians.
-    pub(crate) fn signature_of_guardians(&self, alone: &[&Ring]) -> Amendment {
-        let guardians = self.guardians();
-        let who = format!("the signatures of {} who did not request it", guardians.who);
-        let mut draft = self.signature(&who, &guardians.stage, alone);
-        draft.edits.extend(guardians.edits);
-        draft
-    }
-
-    fn signature(&self, who: &str, stage: &str, alone: &[&Ring]) -> Amendment {
+    /// Drafts a stage on the weak ways in which `n_needed` of a body must sign, who are called `who`.
+    fn signature(&self, who: &str, body: &str, n_needed: u32, weak: &[&Ring]) -> Amendment {
+        let stage = &approval_stage(body, n_needed);
         let mut edits = Vec::new();
         for kind in &self.scenario.kinds {
-            let open = distinct(alone.iter().filter(|it| it.kind == kind.name).map(|it| it.band));
+            let open = distinct(weak.iter().filter(|it| it.kind == kind.name).map(|it| it.band));
             let names = (1..)
                 .map(|n| if n == 1 { "signature".to_owned() } else { format!("signature_{n}") });
             let free_names = names.filter(|name| kind.route.iter().all(|it| it.name != *name));
@@ -91,7 +115,13 @@ impl Drafter<'_> {
                 edits.extend(prepended(self.scenario, kind, &stages));
             }
         }
-        Amendment::with_edits(format!("each {} also needs {who}", self.describe_rows(alone)), edits)
+
+        let signatures = if n_needed == 1 { "signature" } else { "signatures" };
+        let requests = self.describe_rows(weak);
+        Amendment::with_edits(
+            format!("each {requests} also needs the {signatures} of {who}"),
+            edits,
+        )
     }
 
     /// Names one request of some rows: `purchase request up to £50 or request for bills`.
@@ -143,62 +173,85 @@ impl Drafter<'_> {
         all
     }
 
-    /// Returns approval by most of each small body or group that a stranger cannot enter.
-    pub(crate) fn gatekeepers(&self) -> Vec<Amendment> {
-        let size = |id: BodyId| n_seats(self.scenario, self.body(id));
+    /// Drafts approval by most of each small body or group that nobody can enter by tokens, false
+    /// names, joining or an election.
+    pub(crate) fn gatekeepers(&self) -> Vec<Draft> {
+        let scenario = self.scenario;
+        let size = |id: BodyId| n_seats(scenario, self.body(id));
         let stages = || self.kinds.iter().flat_map(|kind| &kind.route);
+        let is_closed = |id: BodyId| {
+            let body = self.body(id);
+            let mut groups = body.groups.iter().map(|group| &scenario.groups[group.idx()]);
+            !is_office(scenario, body) && groups.all(|group| group.membership.joins.is_none())
+        };
 
         // The stranger has got past every body that decides already.
         let mut bodies = self.standing_bodies(SMALL);
-        bodies.retain(|id| stages().all(|it| it.decider != Decider::Body(*id)));
+        bodies.retain(|id| is_closed(*id) && stages().all(|it| it.decider != Decider::Body(*id)));
         bodies.stable_sort_by_key(|id| (size(*id), &self.body(*id).name));
 
-        let approvals = bodies.iter().map(|id| self.approval_by(*id, size(*id) / 2 + 1, None));
-        approvals.chain(self.new_bodies()).collect()
+        let label = |n_needed, people: &str| format!("signatures: {} of {people}", count(n_needed));
+        let mut drafts = Vec::new();
+        for id in bodies {
+            let majority = size(id) / 2 + 1;
+            drafts.push(Draft {
+                label: label(majority, &format!("the {}", scenario.called(&self.body(id).name))),
+                change: self.approval_by(id, majority, None),
+            });
+        }
+        for body in self.new_bodies() {
+            let change = self.approval_by_new(&body);
+            drafts.push(Draft { label: label(body.majority(), &body.people), change });
+        }
+        drafts
     }
 
-    /// Drafts a quorum for the steps in which some rings need few others to take part; `None` if
-    /// each has one that is as high, or can have none.
-    pub(crate) fn quorum_against(
-        &self,
-        rings: &[&Ring],
-        (share, words): (&str, &str),
-    ) -> Option<Amendment> {
-        let mut edits = Vec::new();
+    /// Drafts quorums, the highest first, for the steps that have none and in which some rings need
+    /// few others to take part.
+    pub(crate) fn quorums_against(&self, weak: &[&Ring]) -> Vec<Draft> {
+        let mut keys = Vec::new();
         let mut bodies = Vec::new();
         for step in money_steps(self.scenario) {
-            let is_on_way =
-                |ring: &&Ring| ring.kind == step.kind.name && ring.stages.contains(&step.id);
-            if !rings.iter().any(is_on_way) || n_seats(self.scenario, step.body) < *SMALL.start() {
+            let is_on_way = |ring: &&Ring| {
+                ring.payers.silence == Some(Silence::NoVote)
+                    && ring.kind == step.kind.name
+                    && ring.stages.contains(&step.id)
+            };
+            if !weak.iter().any(is_on_way) || n_seats(self.scenario, step.body) < *SMALL.start() {
                 continue;
             }
-            let Some(key) = quorum_key(self.scenario, &step) else { continue };
 
-            let present = match key.quorum {
-                StepQuorum::OfMeeting(None) | StepQuorum::OfVote(Quorum::None) => Some(0.0),
-                StepQuorum::OfMeeting(Some(quorum)) => quorum.plain_share().map(Ratio::value),
-                StepQuorum::OfVote(quorum) => quorum.share().map(Ratio::value),
-            };
-            // A quorum of half, or one in another form, was chosen on purpose.
-            if present.is_some_and(|present| present < 0.5 && Some(present) < number(share)) {
-                edits.push((key.path.clone(), key.with_share(share).to_string()));
-                bodies.push(
-                    step.body
-                        .groups
-                        .first()
-                        .filter(|_| step.body.kind == BodyKind::Cell)
-                        .map_or_else(
-                            || self.scenario.called(&step.body.name),
-                            |group| self.scenario.people(group.idx()),
-                        ),
-                );
+            // A quorum that is there, however low, was chosen on purpose.
+            if let Some(key) = quorum_key(self.scenario, &step)
+                && matches!(
+                    key.quorum,
+                    StepQuorum::OfMeeting(None) | StepQuorum::OfVote(Quorum::None)
+                )
+            {
+                keys.push(key);
+                bodies.push(match step.body.groups.first() {
+                    Some(team) if step.body.kind == BodyKind::Cell => {
+                        format!("the {}", self.scenario.people(team.idx()))
+                    }
+                    _ => format!("the {}", self.scenario.called(&step.body.name)),
+                });
             }
         }
+        if keys.is_empty() {
+            return Vec::new();
+        }
 
-        let bodies =
-            list(&distinct(bodies).iter().map(|name| format!("the {name}")).collect::<Vec<_>>());
-        let words = format!("a decision on spending needs {words} of {bodies} to take part");
-        (!edits.is_empty()).then(|| Amendment::with_edits(words, distinct(edits)))
+        let bodies = list(&distinct(bodies));
+        let draft = |(share, part): (&str, &str)| {
+            let edits =
+                keys.iter().map(|key| (key.path.clone(), key.with_share(share).to_string()));
+            let words = format!("a decision on spending needs {part} of {bodies} to take part");
+            Draft {
+                label: format!("a quorum: {part} of {bodies}"),
+                change: Amendment::with_edits(words, distinct(edits)),
+            }
+        };
+        QUORUMS.map(draft).into()
     }
 }
 

@@ -2,8 +2,7 @@
 
 use super::Drafter;
 use crate::amendments::Amendment;
-use crate::amendments::controls::{Instalments, RollingTotals, audit, fits, large_sum};
-use crate::stress::lines::rings::Rings;
+use crate::amendments::controls::{Instalments, TotalPeriod, TotalTerms, audit, fits, large_sum};
 use folkmoot_engine::scenario::{Kind, Scenario};
 
 /// The days of a total, and the standard deviations by which it exceeds what honest members ask
@@ -15,32 +14,24 @@ const DAYS_OF_SUSPENSION: u32 = 180;
 const DAYS_BETWEEN_INSTALMENTS: u32 = 30;
 
 impl Drafter<'_> {
-    /// Drafts spending limits for a period, each with a suspension.
-    pub(super) fn totals(&self) -> Vec<Amendment> {
-        let Some((days, margin)) =
-            PERIODS.into_iter().find(|(days, _)| fits(self.scenario, 2 * days))
-        else {
-            return Vec::new();
-        };
-
-        // Bought votes make no ring of members, so every kind that pays gets a limit as well.
-        let paying: Vec<&Kind> = self.scenario.kinds.iter().filter(|kind| kind.pays_out).collect();
-        let at_stake = self.found.at_stake;
-        let mut totals = self.totals_against(&Rings::of(self.scenario), days, margin);
-        totals.truncate(1);
-        totals.extend(
-            RollingTotals { scenario: self.scenario, days, margin, at_stake }.of_kinds(&paying),
-        );
+    /// Drafts a total for every kind that pays, with a suspension.
+    pub(super) fn total_for_each_kind(&self) -> Option<Amendment> {
+        let scenario = self.scenario;
+        let (days, margin) = PERIODS.into_iter().find(|(days, _)| fits(scenario, 2 * days))?;
+        let period = TotalPeriod::Rolling(days);
+        let paying: Vec<&Kind> = scenario.kinds.iter().filter(|kind| kind.pays_out).collect();
+        let terms = TotalTerms { scenario, period, margin, at_stake: self.found.at_stake };
+        let total = terms.of_kinds(&paying)?;
 
         // A limit only buys time, which helps if the thief is then stopped.
-        if removes_thieves(self.scenario) {
-            return totals;
+        if removes_thieves(scenario) {
+            return Some(total);
         }
-        totals.iter().map(|total| total.together_with(&self.suspension())).collect()
+        Some(total.together_with(&self.suspension()))
     }
 
     /// Drafts the rule that a known thief may ask for no more money.
-    pub(crate) fn ban(&self) -> Amendment {
+    fn ban(&self) -> Amendment {
         let paying = self.scenario.kinds.iter().filter(|kind| kind.pays_out);
         let edit =
             |kind: &Kind| (format!("decisions.{}.bars_thieves", kind.name), "true".to_owned());
@@ -49,7 +40,7 @@ impl Drafter<'_> {
     }
 
     /// Drafts the ban, and a suspension unless the rules have one.
-    pub(crate) fn suspension(&self) -> Amendment {
+    fn suspension(&self) -> Amendment {
         let mut draft = self.ban();
         let sanctions = self.scenario.organisation.sanctions.as_ref();
         if sanctions.is_none_or(|it| it.suspend.is_none()) {

@@ -66,6 +66,6 @@ impl Drafter<'_> {
     }
 }
 
-fn counts_tokens(stage: &Stage) -> bool {
+pub(super) fn counts_tokens(stage: &Stage) -> bool {
     stage.mechanism.weighting().basis.reads(Measure::Tokens)
 }

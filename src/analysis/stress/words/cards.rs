@@ -1,6 +1,7 @@
 //! The answers of a stress test as the cards of the workbench.
 
 use super::Wording;
+use super::menu::describe_standing;
 use super::remedy::describe_drawbacks;
 use crate::stress::{Amendment, Attack, Remedies, Remedy, Vulnerabilities};
 use folkmoot_base::text::capital;
@@ -26,21 +27,31 @@ impl Wording<'_> {
         cards.into()
     }
 
-    /// Lists the remedies that help, the recommended one first, in the words of the screen.
-    pub fn remedy_cards(&self, found: &Vulnerabilities, remedies: &Remedies) -> Value {
-        let best_first = remedies.pair.iter().chain(&remedies.changes);
-        change_cards(best_first.map(|it| (&it.change, self.describe_remedy(found, it))))
+    /// Returns the opening sentences and the grids of the screen; `null` for a report without lines.
+    pub fn findings_card(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Value {
+        if found.lines.is_empty() {
+            return Value::Null;
+        }
+        json!({ "answer": self.answer(found, remedies), "grids": self.grids(found, remedies) })
     }
 
-    /// Says what a remedy achieves, leaves and costs.
+    /// Lists the remedies, the recommended one first, in the words of the screen.
+    pub fn remedy_cards(&self, found: &Vulnerabilities, remedies: &Remedies) -> Value {
+        change_cards(
+            remedies.changes.iter().map(|it| (&it.change, self.describe_remedy(found, it))),
+        )
+    }
+
+    /// Says what a remedy achieves, leaves and costs. A control has those figures in its grid, so
+    /// this says only whether to adopt it.
     pub fn describe_remedy(&self, found: &Vulnerabilities, remedy: &Remedy) -> String {
+        if let Some(effect) = &remedy.effect {
+            return describe_standing(remedy, effect).to_owned();
+        }
+
         let fall = format!("{}.", capital(&self.describe_fall(found, remedy)));
-        let sentences = [
-            Some(fall),
-            self.describe_slowing(found, remedy),
-            self.describe_what_is_left(remedy),
-            Some(describe_drawbacks(remedy)),
-        ];
+        let sentences =
+            [Some(fall), self.describe_what_is_left(remedy), Some(describe_drawbacks(remedy))];
         sentences.into_iter().flatten().collect::<Vec<String>>().join(" ")
     }
 }

@@ -1,29 +1,48 @@
-//! The first screen of a report on money, as grids: who can pay themselves by the rules, the most
-//! that each number of members takes in the runs, and what a remedy costs honest work.
+//! The first screen of a report on money, as grids: who can pay themselves by the rules, what each
+//! control would change, and what thieves take in the runs if honest members miss it.
 
-use super::lines::describe_takers;
-use super::remedy::{NO_DRAWBACK, UNPAID, describe_halt, describe_other_changes, stopped_requests};
-use super::ring_sizes::{label, shown_rows};
+use super::Wording;
 use super::summary::Section;
-use super::{Wording, largest_drawbacks};
 use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine};
 use crate::stress::lines::bound::Allowance;
-use crate::stress::lines::ring_sizes::SizeRow;
-use crate::stress::{Remedies, Remedy, Row, TheftLine, Vulnerabilities};
-use folkmoot_base::format::{distinct, list, whole_percent};
+use crate::stress::lines::largest;
+use crate::stress::remedy_drafts::removes_thieves;
+use crate::stress::{Remedies, TheftBasis, TheftLine, Vulnerabilities};
+use folkmoot_base::format::{distinct, list};
+use folkmoot_base::rules::Asks;
 use folkmoot_base::text::capital;
-use folkmoot_engine::metrics::id;
+
+/// The bases of the thefts that rest on honest members, in the order of their grid.
+const MISSED: [TheftBasis; 8] = [
+    TheftBasis::Deception,
+    TheftBasis::Silence,
+    TheftBasis::ThinMeeting,
+    TheftBasis::Stranger,
+    TheftBasis::Opening,
+    TheftBasis::Uncounted,
+    TheftBasis::Own,
+    TheftBasis::Search,
+];
+
+const NO_SUSPENSION: &str =
+    "No rule suspends a thief who is found out. That would change no count, but end a slow theft.";
 
 /// The most lines of rings of three or more.
 const MAX_LARGER_RINGS: usize = 3;
 
 impl Wording<'_> {
-    /// Returns the grids of a report with lines.
+    /// Returns the grids of a report with lines; none for any other.
     pub(super) fn grids(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Vec<Grid> {
-        let best = remedies.and_then(Remedies::recommended);
+        if found.lines.is_empty() {
+            return Vec::new();
+        }
+
         let mut grids = vec![self.grid_of_rings(found)];
-        grids.extend(self.grid_of_sums(found, best));
-        grids.extend(remedies.zip(best).map(|(all, best)| grid_of_costs(all, best)));
+        grids.extend(remedies.and_then(|it| self.grid_of_controls(it, found.at_stake)));
+        if let Some(last) = grids.last_mut().filter(|_| !removes_thieves(self.scenario)) {
+            last.notes.push(NO_SUSPENSION.to_owned());
+        }
+        grids.extend(self.grid_of_missed_thefts(found));
         grids
     }
 
@@ -69,12 +88,7 @@ impl Wording<'_> {
             rings().map(|it| it.describe_requests(self.scenario) + it.describe_condition());
 
         let most = rings().map(|ring| ring.bound.allowance()).max().unwrap_or(Allowance::All);
-        let can_take = match most {
-            Allowance::Total(sum) if sum.major() < at_stake => self.fmt_money(sum),
-            Allowance::Total(_) | Allowance::All => "all".to_owned(),
-            Allowance::WithWallet(sum) if sum.0 == 0 => "their wallet".to_owned(),
-            Allowance::WithWallet(sum) => format!("{} and their wallet", self.fmt_money(sum)),
-        };
+        let can_take = self.describe_allowance(most, at_stake, "all");
 
         let bound = if rings().all(|ring| ring.payers.is_proven) { "" } else { "at most " };
         let alone = if lines.iter().any(|line| line.is_alone()) { ", alone" } else { "" };
@@ -83,100 +97,41 @@ impl Wording<'_> {
         GridLine::new("ring", label, vec![requests, GridCell::shared(can_take)])
     }
 
-    /// Says who takes the sum of a line, or for a stranger what that takes.
-    fn describe_who(&self, line: &TheftLine) -> String {
-        match &line.attack {
-            Some(attack) if line.row() == Row::Stranger => {
-                format!("with {} laid out", self.approx(attack.outlay))
+    /// Returns the largest theft of each basis that rests on honest members; `None` if none takes
+    /// anything.
+    fn grid_of_missed_thefts(&self, found: &Vulnerabilities) -> Option<Grid> {
+        let mut grid =
+            Grid::new("missed", "If honest members miss it", "simulated, on assumed behaviour");
+        grid.blocks = vec![GridBlock::shared("Takes", &[""])];
+
+        for basis in MISSED {
+            let is_shown = |line: &&TheftLine| {
+                line.basis == basis && (basis != TheftBasis::Silence || self.passes_a_veto(line))
+            };
+            let Some(line) = largest(found.lines.iter().filter(is_shown)) else { continue };
+
+            let mut label = capital(&self.describe_thieves(line));
+            if basis == TheftBasis::Silence {
+                label += &format!(", past the veto ({})", line.requests);
             }
-            _ => describe_takers(line),
+            if let Some(own) = line.attack.as_ref().and_then(|attack| self.own_money(attack)) {
+                label += &format!(" ({own} of it is their own)");
+            }
+            let sum = GridCell::shared(self.sum_of_line(line));
+            grid.lines.push(GridLine::new("missed", label, vec![sum]));
         }
-    }
-
-    /// Returns a line for each number of members, and for a stranger; `None` if nothing is taken.
-    fn grid_of_sums(&self, found: &Vulnerabilities, remedy: Option<&Remedy>) -> Option<Grid> {
-        let rows = remedy.map_or_else(|| SizeRow::all(&found.lines, &[]), Remedy::by_ring_size);
-        let n_sets = 1 + usize::from(remedy.is_some());
-        let mut grid = Grid::new("taken", "Most that they take", "simulated");
-        grid.blocks = vec![GridBlock::shared("Who", &[""])];
-        grid.blocks
-            .extend(["Now", "Remedy"][..n_sets].iter().map(|it| GridBlock::shared(it, &[""])));
-
-        for row in shown_rows(rows) {
-            let lines = &[row.today, row.with_remedy][..n_sets];
-            let sums: Vec<String> = lines.iter().map(|line| self.sum_or_nothing(*line)).collect();
-            let [now, then] =
-                [row.today, row.with_remedy].map(|line| Some(self.describe_who(line?)));
-
-            // Other people take most under the remedy, and get a line of their own.
-            let mut texts = vec![
-                [now.clone().or(then.clone()).unwrap_or_default()]
-                    .into_iter()
-                    .chain(sums)
-                    .collect::<Vec<_>>(),
-            ];
-            if now.is_some()
-                && let Some(then) = then.filter(|then| Some(then) != now.as_ref())
-                && row.with_remedy.is_some_and(|line| line.taken() > 0.0)
-            {
-                let sum = std::mem::take(&mut texts[0][2]);
-                texts.push(vec![then, String::new(), sum]);
-            }
-
-            let labels = [capital(&label(row.thieves)), String::new()];
-            for (label, cells) in labels.into_iter().zip(texts) {
-                grid.lines.push(GridLine::new(
-                    "taken",
-                    label,
-                    cells.into_iter().map(GridCell::shared).collect(),
-                ));
-            }
-
-            let own = lines.iter().map(|line| self.own_money((*line)?.attack.as_ref()?));
-            let own: Vec<Option<String>> = own.collect();
-            if own.iter().any(Option::is_some) {
-                let who = Some("of which their own money".to_owned());
-                let texts = [who].into_iter().chain(own).map(Option::unwrap_or_default);
-                grid.lines.push(GridLine::new("own", "", texts.map(GridCell::shared).collect()));
-            }
-        }
-
-        grid.warnings.extend(remedy.and_then(|it| self.describe_slowing(found, it)));
         (!grid.lines.is_empty()).then_some(grid)
     }
-}
 
-fn grid_of_costs(remedies: &Remedies, remedy: &Remedy) -> Grid {
-    let mut grid = Grid::new("costs", "Cost if everybody is honest", "simulated");
-    grid.blocks = ["Now", "Remedy"].map(|title| GridBlock::shared(title, &[""])).into();
-
-    for stopped in remedy.authority.iter().flat_map(stopped_requests) {
-        let label = format!("{}: requests that {}", stopped.row, stopped.fate);
-        let cells = stopped.shares.map(|share| GridCell::shared(whole_percent(share)));
-        grid.lines.push(GridLine::new("stopped", label, cells.into()));
+    /// Returns whether somebody could object to a request of a line's ring.
+    fn passes_a_veto(&self, line: &TheftLine) -> bool {
+        line.rings.iter().any(|ring| {
+            let kind = self.scenario.kinds.iter().find(|kind| kind.name == ring.kind);
+            let mut stages =
+                kind.iter().flat_map(|it| ring.stages.iter().map(|id| &it.route[id.idx()]));
+            stages.any(|stage| stage.mechanism.asks() == Asks::Objection && !stage.asks_nobody())
+        })
     }
-    let has_unpaid_rows = grid.lines.iter().any(|line| line.label.ends_with(UNPAID));
-    for finding in largest_drawbacks(&remedy.findings) {
-        if has_unpaid_rows && finding.quantity.id == id::UNFUNDED_SHARE {
-            continue;
-        }
-
-        let is_index = finding.base.is_some() && finding.levels()[0] == "100";
-        let base = if is_index { " (now = 100)" } else { "" };
-        let label = capital(&finding.quantity.label) + base;
-        grid.lines.push(GridLine::new(
-            "drawback",
-            label,
-            finding.levels().map(GridCell::shared).into(),
-        ));
-    }
-
-    if grid.lines.is_empty() {
-        grid.notes.push(NO_DRAWBACK.to_owned());
-    }
-    grid.notes.extend(describe_halt(&remedies.baseline, Some(remedy)));
-    grid.notes.extend(describe_other_changes(remedies));
-    grid
 }
 
 impl Section {

@@ -1,6 +1,5 @@
 //! The lines of a report on money, in words. Only a missing control is called "alone".
 
-use super::opening::opening_lines;
 use super::summary::{Section, ShownAttack};
 use super::{USUALLY, Wording, takes};
 use crate::stress::attack_names::{describe_aids, participles, share_kept};
@@ -33,26 +32,23 @@ impl Wording<'_> {
     }
 
     /// Returns the lines that follow from the rules, and those that rest on assumed behaviour.
-    pub(super) fn line_sections(&self, found: &Vulnerabilities, shows_all: bool) -> Vec<Section> {
+    ///
+    /// * `shows_all`: whether every ring gets a row.
+    pub(super) fn line_sections(&self, lines: &[TheftLine], shows_all: bool) -> Vec<Section> {
         let mut rings = Section::new("who can pay with nobody else's approval");
         let mut others = Section::new("other ways (assumed behaviour)");
-        let worst = largest(found.lines.iter().filter(|it| !it.rings.is_empty()));
-        let mut named = opening_lines(found);
-        named.extend(worst);
+        let worst = largest(lines.iter().filter(|it| !it.rings.is_empty()));
 
         let mut n_left_out = 0;
         let mut has_large_ring = false;
 
-        for line in &found.lines {
-            if !shows_all
-                && adds_nothing(line, found)
-                && !named.iter().any(|it| std::ptr::eq(*it, line))
-            {
+        for line in lines {
+            let is_worst = worst.is_some_and(|it| std::ptr::eq(it, line));
+            if !shows_all && adds_nothing(line, lines) && !is_worst {
                 continue;
             }
 
-            let is_needed =
-                shows_all || line.n_members <= 2 || named.iter().any(|it| std::ptr::eq(*it, line));
+            let is_needed = shows_all || line.n_members <= 2 || is_worst;
             let row = self.shown_line(line);
 
             if line.rings.is_empty() {
@@ -74,22 +70,40 @@ impl Wording<'_> {
         vec![rings, others]
     }
 
+    /// Names the thieves of a line, and how they steal unless that follows from the rules.
+    pub(super) fn describe_thieves(&self, line: &TheftLine) -> String {
+        let Some(attack) = &line.attack else { return line.people.clone() };
+        let way = match line.basis {
+            TheftBasis::Rules | TheftBasis::Silence => return line.people.clone(),
+            TheftBasis::Deception => self.describe_deception(attack),
+            TheftBasis::ThinMeeting => "at a thin meeting".to_owned(),
+            TheftBasis::Stranger => format!("with {} laid out", self.approx(attack.outlay)),
+            TheftBasis::Opening => describe_opening(line),
+            TheftBasis::Uncounted => "in a step that seats do not decide".to_owned(),
+            TheftBasis::Own => "by the scenario's own plan".to_owned(),
+            TheftBasis::Search => {
+                format!("by a wider search, whose plan {}", attack.moves.join("; "))
+            }
+        };
+        format!("{}, {way}", line.people)
+    }
+
+    /// Names the size and the pace of a deceiver's requests, from which the sum follows: `by
+    /// overcharging on a request of €2 300 a month`.
+    fn describe_deception(&self, attack: &Attack) -> String {
+        let request = attack.adversary.plan.iter().find_map(|step| match step {
+            Move::SelfDeal(theft) => theft.sum,
+            _ => None,
+        });
+        let cost = request.map_or_else(String::new, |sum| format!(" of {}", self.fmt_money(sum)));
+        format!("by overcharging on a request{cost} a month")
+    }
+
     fn shown_line(&self, line: &TheftLine) -> ShownAttack {
         let bound = if line.rings.iter().all(|it| it.payers.is_proven) { "" } else { "at most " };
-        let people = match line.basis {
-            TheftBasis::Deception => {
-                format!("{}, by deceiving the approvers (assumed)", line.people)
-            }
-            TheftBasis::ThinMeeting => format!("{}, at a thin meeting", line.people),
-            TheftBasis::Opening => format!("{}, {}", line.people, describe_opening(line)),
-            TheftBasis::Own => format!("{}, by the scenario's own plan", line.people),
-            TheftBasis::Search => format!("{}, by a search without bounds", line.people),
-            _ => format!(
-                "{bound}{}{}",
-                line.people,
-                if line.rings.is_empty() { String::new() } else { describe_condition(line) }
-            ),
-        };
+        let condition =
+            if line.rings.is_empty() { String::new() } else { describe_condition(line) };
+        let people = format!("{bound}{}{condition}", self.describe_thieves(line));
 
         let allowed = match line.limits_allow {
             Some(sum) => self.fmt_money(Money((sum * Money::MAJOR as f64).round() as u64)),
@@ -101,7 +115,7 @@ impl Wording<'_> {
         let mut detail = line.requests.clone();
         if let Some(own) = line.attack.as_ref().and_then(|it| self.own_money(it)) {
             let separator = if detail.is_empty() { "" } else { "; " };
-            detail += &format!("{separator}{own} of today\u{2019}s sum is their own");
+            detail += &format!("{separator}{own} of the sum is their own");
         }
         let loss = match &line.attack {
             Some(_) => self.sum_of_line(line),
@@ -145,14 +159,14 @@ impl Wording<'_> {
 }
 
 /// Returns whether a ring takes no more on several rows than as few members do on one of them.
-fn adds_nothing(line: &TheftLine, found: &Vulnerabilities) -> bool {
+fn adds_nothing(line: &TheftLine, all: &[TheftLine]) -> bool {
     let does_as_well = |single: &TheftLine| {
         single.rings.len() == 1
             && single.n_members <= line.n_members
             && single.succeeds(line)
             && single.taken() >= line.taken()
     };
-    line.rings.len() > 1 && found.lines.iter().any(does_as_well)
+    line.rings.len() > 1 && all.iter().any(does_as_well)
 }
 
 /// Words a mean number of requests. Rounding a small one would contradict the sum that they bring.
@@ -172,7 +186,7 @@ fn count_requests(mean: f64) -> String {
 /// condition.
 pub fn describe_condition(line: &TheftLine) -> String {
     let words = match line.basis {
-        TheftBasis::Rules | TheftBasis::Stranger | TheftBasis::SpareMembers => "",
+        TheftBasis::Rules | TheftBasis::Stranger => "",
         TheftBasis::Silence if line.rings[0].payers.silence == Some(Silence::NoVote) => {
             " (the others can vote against)"
         }
@@ -180,7 +194,7 @@ pub fn describe_condition(line: &TheftLine) -> String {
         TheftBasis::Deception => " by deceiving the approvers (assumed)",
         TheftBasis::ThinMeeting => " at a thin meeting (assumed)",
         TheftBasis::Opening => return format!(" {} (assumed)", describe_opening(line)),
-        TheftBasis::Uncounted | TheftBasis::Own | TheftBasis::Search | TheftBasis::OtherRules => {
+        TheftBasis::Uncounted | TheftBasis::Own | TheftBasis::Search => {
             " if the others behave as assumed"
         }
     };

@@ -6,9 +6,9 @@
 //! the goal. This file formats sums and damage.
 //!
 //! Start with `summary`, which builds the one `Summary` that the terminal, the page and the plot
-//! lay out. `opening` writes its first sentences, `lines` its rows of thefts, `ring_sizes` what a
-//! change achieves, and `remedy` its drawbacks. `grids` fills the first screen. `cards` arranges
-//! the same sentences for the workbench, and `tactics` covers lawful tactics.
+//! lay out. `grids` fills the first screen of a report with lines, `menu` words its weakest way and
+//! its controls, and `lines` its thefts. `remedy` words the remedy of any other report. `cards`
+//! arranges the same sentences for the workbench, and `tactics` covers lawful tactics.
 //!
 //! Two sums are kept apart: a ring "can take" what the rules allow, and "takes" what the simulation
 //! gives it. Simulated sums are rounded to two digits. A member is said to act "alone" only if the
@@ -17,15 +17,14 @@
 mod cards;
 mod grids;
 mod lines;
-mod opening;
+mod menu;
 mod remedy;
-mod ring_sizes;
 mod summary;
 pub mod tactics;
 
 pub use cards::change_cards;
 pub use lines::{describe_condition, describe_takers, leading_line};
-pub use summary::{Section, ShownAttack, Summary};
+pub use summary::{APPROVALS_ONLY, Section, ShownAttack, Summary};
 
 use super::{Attack, Goal, Mean, Row, SearchOptions, two_digits};
 use crate::compare::finding::{Finding, Findings};

@@ -1,18 +1,14 @@
-//! What a remedy achieves, leaves and costs, in words.
+//! What a remedy achieves, leaves and costs, in words, where it was chosen by simulation.
 
 use super::summary::leading;
 use super::{Wording, row_label};
 use crate::power::authority_text::{Authority, ShownTable};
-use crate::stress::lines::bound::Allowance;
-use crate::stress::lines::largest;
-use crate::stress::lines::rings::MAX_RING;
 use crate::stress::obstruction_checks::MAX_OBSTRUCTORS;
 use crate::stress::rows::{attack_of, worst};
 use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, Vulnerabilities};
 use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::math::sqrt;
 use folkmoot_base::text::{capital, count};
-use folkmoot_base::units::Money;
 use folkmoot_engine::metrics::id;
 use folkmoot_runs::quantity::quoted;
 
@@ -21,7 +17,7 @@ use folkmoot_runs::quantity::quoted;
 const MIN_RISE_IN_FAILURES: f64 = 0.02;
 const MAX_STOPPED_ROWS: usize = 3;
 
-pub(super) const NO_DRAWBACK: &str = "No large drawback showed in honest runs.";
+const NO_DRAWBACK: &str = "No large drawback showed in honest runs.";
 
 impl Wording<'_> {
     /// Says in one sentence what the recommended remedy achieves.
@@ -30,40 +26,14 @@ impl Wording<'_> {
         found: &Vulnerabilities,
         remedies: &Remedies,
     ) -> String {
-        let Some(best) = remedies.recommended() else {
-            let advice = advise_no_change(remedies);
-            return format!(
-                "{}.",
-                advice.unwrap_or("No change that was tried helps at a bearable cost")
-            );
-        };
-
-        let fall = self.describe_fall(found, best);
-        match best.change.parts()[..] {
-            [_] => format!("With the change below, {fall}."),
-            _ => format!("With the two changes below, {fall}."),
+        match remedies.recommended() {
+            Some(best) => format!("With the change below, {}.", self.describe_fall(found, best)),
+            None => "No change that was tried helps at a bearable cost.".to_owned(),
         }
     }
 
-    /// Returns the heading above a remedy. One that lowers no large theft is shown, but not
-    /// recommended.
-    pub(super) fn heading_of_remedy(&self, remedies: Option<&Remedies>) -> &'static str {
-        match remedies.and_then(Remedies::recommended) {
-            None => remedies.and_then(advise_no_change).unwrap_or("No remedy was found"),
-            Some(it) if self.terms.has_lines() && !it.has_gain() => {
-                "The best change that was tried helps little"
-            }
-            Some(_) => "Recommended",
-        }
-    }
-
-    /// Says what a remedy leaves to each number of thieves. A report without lines names the
-    /// leading attack, or else the worst that the remedy halves.
+    /// Says what a remedy leaves to the leading attack, or else to the worst that it halves.
     pub(super) fn describe_fall(&self, found: &Vulnerabilities, remedy: &Remedy) -> String {
-        if self.terms.has_lines() {
-            return self.describe_sums_with(remedy);
-        }
-
         let left = |today: &Attack| attack_of(&remedy.rows, today.row);
         let is_halved = |today: &&Attack| left(today).is_none_or(|it| 2.0 * it.loss <= today.loss);
         let halved = found.holes.iter().filter(is_halved).max_by(|a, b| a.loss.total_cmp(&b.loss));
@@ -87,8 +57,8 @@ impl Wording<'_> {
         ShownTable { rows, ..ShownTable::default() }
     }
 
-    /// Says what the recommended remedy leaves and costs, and names the runner-up.
-    pub(super) fn assess(&self, found: &Vulnerabilities, remedies: &Remedies) -> Vec<String> {
+    /// Says what the recommended remedy leaves and costs, or why there is none.
+    pub(super) fn assess(&self, remedies: &Remedies) -> Vec<String> {
         let Some(best) = remedies.recommended() else {
             let mut text = format!("Tried: {}.", count_of(remedies.n_tried, "change"));
             let n_left_out = remedies.n_too_costly + remedies.n_obstructable;
@@ -97,77 +67,19 @@ impl Wording<'_> {
                     " Of those, {n_left_out} would help, but stop too much honest work or let one member halt it."
                 );
             }
-            if remedies.has_no_weakness {
-                text = self.describe_what_it_takes(found);
-            }
-            let halt = describe_halt(&remedies.baseline, None);
-            return [text]
-                .into_iter()
-                .chain(describe_other_changes(remedies))
-                .chain(halt)
-                .collect();
+            return [text].into_iter().chain(describe_halt(&remedies.baseline, None)).collect();
         };
 
         let cost = [Some(describe_drawbacks(best)), describe_halt(&remedies.baseline, Some(best))];
-        let paragraphs = [
-            self.describe_slowing(found, best),
-            self.describe_what_is_left(best),
-            Some(cost.into_iter().flatten().collect::<Vec<_>>().join(" ")),
-        ];
-        paragraphs.into_iter().flatten().chain(describe_other_changes(remedies)).collect()
+        let cost = cost.into_iter().flatten().collect::<Vec<_>>().join(" ");
+        self.describe_what_is_left(best).into_iter().chain([cost]).collect()
     }
 
-    /// Says how many members it takes to pay themselves, or else the most that was taken.
-    fn describe_what_it_takes(&self, found: &Vulnerabilities) -> String {
-        let Some(ring) = found.rings.all.first() else {
-            let most = largest(found.lines.iter());
-            return format!("The largest theft that was found is {}.", self.sum_or_nothing(most));
-        };
-
-        let bound = if ring.payers.is_proven { "" } else { "at most " };
-        let members = count_of(ring.n_members(), "member");
-        let mut text =
-            format!("Paying themselves takes {bound}{members}{}", ring.describe_condition());
-        if let Allowance::Total(sum @ Money(1..)) = found.rings.allowance_of(MAX_RING) {
-            text += &format!(
-                ", and the limits allow no twelve members more than {}",
-                self.fmt_money(sum)
-            );
-        }
-        text + "."
-    }
-
-    /// Names the largest loss that remains, in a report without lines.
+    /// Names the largest loss that remains under a remedy.
     pub(super) fn describe_what_is_left(&self, remedy: &Remedy) -> Option<String> {
-        if self.terms.has_lines() {
-            return None;
-        }
-
         let attack = worst(&remedy.rows)?;
         Some(format!("Even then, {} {}.", attack.ring, self.describe_damage(attack)))
     }
-}
-
-/// Returns the advice for rules without a weakness; `None` for others.
-fn advise_no_change(remedies: &Remedies) -> Option<&'static str> {
-    remedies.has_no_weakness.then_some(match remedies.sanction {
-        Some(_) => "No change is recommended for the approvals",
-        None => "No change is recommended",
-    })
-}
-
-/// Names the changes that were set aside, and the runner-up.
-pub(super) fn describe_other_changes(remedies: &Remedies) -> Vec<String> {
-    let changes = [
-        ("Set aside, because in the runs it costs too much honest work", &remedies.too_costly),
-        ("Set aside, because in the runs some thieves then take more", &remedies.backfires),
-        ("The next best remedy", &remedies.runner_up),
-        ("Free until a theft is found, and so worth adding", &remedies.sanction),
-    ];
-    let sentence = |(opening, change): (&str, &Option<Amendment>)| {
-        Some(format!("{opening}: {}.", change.as_ref()?.words))
-    };
-    changes.into_iter().filter_map(sentence).collect()
 }
 
 /// Says what a remedy costs honest work. It claims no gain: a signer who refuses the rent also
@@ -194,19 +106,17 @@ pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
     format!("If everybody is honest, {}.", drawbacks.join("; "))
 }
 
-pub(super) const UNPAID: &str = "go unpaid";
-
 /// The honest requests of one row that fail in one way.
-pub(super) struct StoppedRequests {
-    pub row: String,
+struct StoppedRequests {
+    row: String,
     /// What becomes of them: `go unpaid` or `are not approved`.
-    pub fate: &'static str,
+    fate: &'static str,
     /// Their share, today and with a remedy.
-    pub shares: [f64; 2],
+    shares: [f64; 2],
 }
 
 /// Returns the rows in which a remedy leaves clearly more honest requests unpaid or unapproved.
-pub(super) fn stopped_requests(authority: &Authority) -> Vec<StoppedRequests> {
+fn stopped_requests(authority: &Authority) -> Vec<StoppedRequests> {
     let mut stopped = Vec::new();
     for (row, figures) in authority.table.rows.iter().zip(&authority.figures) {
         let [Some(now), Some(then)] = figures[..] else { continue };
@@ -214,7 +124,7 @@ pub(super) fn stopped_requests(authority: &Authority) -> Vec<StoppedRequests> {
         let refused =
             [now, then].map(|it| it.rejected_share.unwrap_or(0.0) + it.lapsed_share.unwrap_or(0.0));
 
-        for ([before, after], fate) in [(unpaid, UNPAID), (refused, "are not approved")] {
+        for ([before, after], fate) in [(unpaid, "go unpaid"), (refused, "are not approved")] {
             let error = sqrt((before + after) / then.n_requests.max(1) as f64);
             if after - before >= MIN_RISE_IN_FAILURES.max(2.0 * error) {
                 stopped.push(StoppedRequests { row: row.label(), fate, shares: [before, after] });

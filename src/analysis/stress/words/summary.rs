@@ -1,6 +1,7 @@
 //! The report of a stress test in finished words. The terminal, the page and the plot only lay it
 //! out.
 
+use super::menu::describe_recommendation;
 use super::{Wording, leading_line, row_label};
 use crate::grid::Grid;
 use crate::power::authority_text::ShownTable;
@@ -10,7 +11,11 @@ use crate::stress::{Attack, Goal, Remedies, Remedy, Row, Vulnerabilities};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
-use folkmoot_runs::quantity::quoted;
+use folkmoot_runs::quantity::{duration_words, quoted};
+
+/// What a search for thefts leaves out.
+pub const APPROVALS_ONLY: &str =
+    "This covers approvals only, not cash, cards, payroll or access to the bank.";
 
 /// Lost income is reported if it is at least this share of the money at stake.
 const MIN_LOST_INCOME: f64 = 0.05;
@@ -29,18 +34,18 @@ pub struct Summary {
 
     /// The parts of the table of attacks; empty if no attack was found.
     pub sections: Vec<Section>,
-    /// The first screen of a report with lines; empty for any other, or if no attack works.
+    /// The thefts under the recommended control, if all lines are asked for.
+    pub sections_under_remedy: Vec<Section>,
+    /// The first screen of a report with lines; empty for any other.
     pub grids: Vec<Grid>,
     /// What follows the first discovery, and what else is lost.
     pub aftermath: String,
-    /// Whether the changes are recommended, as a heading.
-    pub remedy_heading: &'static str,
-    /// The changes that are recommended, a sentence for each.
-    pub changes: Vec<String>,
-    /// The rows of the table of who decides what that the recommended changes alter.
+    /// The recommended change, as a sentence.
+    pub recommendation: Option<String>,
+    /// The rows of the table of who decides what that the recommended change alters.
     pub changed_rows: ShownTable,
-    /// Paragraphs on the losses that remain under the changes, their drawbacks and the runner-up;
-    /// or on why nothing is recommended.
+    /// Paragraphs on the losses that remain under the change and on its drawbacks, or on why
+    /// nothing is recommended; empty in a report with lines, whose grids say that.
     pub assessment: Vec<String>,
     /// What was tried, and what was not.
     pub limits: String,
@@ -57,17 +62,20 @@ pub struct Section {
     pub rows: Vec<ShownAttack>,
     /// What is left out; may be empty.
     pub note: String,
+    /// Whether the rows are thefts under the remedy alone.
+    is_under_remedy: bool,
 }
 
 impl Section {
     pub(super) fn new(heading: &'static str) -> Section {
-        Section { heading, rows: Vec::new(), note: String::new() }
+        Section { heading, rows: Vec::new(), note: String::new(), is_under_remedy: false }
     }
 
-    /// Returns the headings of the losses: today, and with the remedy if the rows have both.
+    /// Returns the headings of the losses: today, with the remedy, or both.
     pub fn headings(&self) -> Vec<&'static str> {
         let n_losses = self.rows.first().map_or(0, |row| row.losses.len());
-        ["simulated today", "with the remedy"].into_iter().take(n_losses).collect()
+        let headings = ["simulated today", "with the remedy"].into_iter();
+        headings.skip(self.is_under_remedy.into()).take(n_losses).collect()
     }
 }
 
@@ -75,6 +83,11 @@ impl Summary {
     /// Returns a title, which says so if the report is unfinished.
     pub fn marked(&self, title: &str) -> String {
         if self.is_unfinished { format!("Unfinished: {title}") } else { title.to_owned() }
+    }
+
+    /// Returns the heading above the recommended change, or above the reason why there is none.
+    pub fn remedy_heading(&self) -> &'static str {
+        if self.recommendation.is_some() { "Recommended" } else { "No remedy was found" }
     }
 
     /// Returns the attacks of all sections.
@@ -120,32 +133,39 @@ impl Wording<'_> {
         shows_all: bool,
     ) -> Summary {
         let best = remedies.and_then(Remedies::recommended);
-        let mut answer = self.answer(found);
-        answer.extend(remedies.map(|it| self.describe_best_remedy(found, it)));
+        let has_lines = self.terms.has_lines();
 
-        let mut sections = self.line_sections(found, shows_all);
-        if self.terms.has_lines() {
-            sections.extend(best.map(|it| self.ring_size_section(it)));
-        } else {
+        let mut sections = self.line_sections(&found.lines, shows_all);
+        if !has_lines {
             let rows =
                 Row::ALL.into_iter().filter_map(|row| self.shown_row(row, found, best)).collect();
             sections.push(Section { rows, ..Section::new("who is dishonest") });
         }
         sections.retain(|section| !section.rows.is_empty());
 
-        let has_grids = !found.lines.is_empty() && !found.holes.is_empty();
-        let parts = best.map_or_else(Vec::new, |it| it.change.parts());
+        let mut sections_under_remedy = Vec::new();
+        if let Some(remedy) = best.filter(|_| shows_all) {
+            for section in self.line_sections(&remedy.lines, shows_all) {
+                if !section.rows.is_empty() {
+                    sections_under_remedy.push(Section { is_under_remedy: true, ..section });
+                }
+            }
+        }
+
         Summary {
             title: self.title(found),
             is_unfinished: false,
-            answer,
+            answer: self.answer(found, remedies),
             sections,
-            grids: if has_grids { self.grids(found, remedies) } else { Vec::new() },
+            sections_under_remedy,
+            grids: self.grids(found, remedies),
             aftermath: self.describe_aftermath(found),
-            remedy_heading: self.heading_of_remedy(remedies),
-            changes: parts.into_iter().map(|part| format!("{}.", capital(part))).collect(),
+            recommendation: best.map(|it| format!("{}.", capital(&it.change.words))),
             changed_rows: best.map(|it| self.changed_rows(it)).unwrap_or_default(),
-            assessment: remedies.map_or_else(Vec::new, |it| self.assess(found, it)),
+            assessment: match remedies {
+                Some(remedies) if !has_lines => self.assess(remedies),
+                _ => Vec::new(),
+            },
             limits: self.describe_limits(found),
             habits: String::new(),
         }
@@ -155,7 +175,7 @@ impl Wording<'_> {
         let scenario = self.scenario;
         let name =
             scenario.names.get("organisation").cloned().unwrap_or_else(|| scenario.display_name());
-        let time = self.horizon();
+        let time = duration_words(scenario.clock.days(scenario.horizon));
         let stake = match self.terms.goal {
             Goal::Money | Goal::Harm => format!("{} at stake", self.approx(found.at_stake)),
             Goal::Control => "who can control the decisions".to_owned(),
@@ -164,17 +184,28 @@ impl Wording<'_> {
         format!("{}: {stake} over {time}", quoted(&name))
     }
 
-    /// Returns the opening sentences: on the attack that needs fewest people, and on the worst
-    /// attack if that does clearly more.
-    fn answer(&self, found: &Vulnerabilities) -> Vec<String> {
-        if !found.lines.is_empty() {
-            let mut sentences = self.answer_from_lines(found);
-            if found.holes.is_empty() || sentences.is_empty() {
-                sentences.push(self.describe_no_attack(found));
-            }
+    /// Returns the opening sentences: on the weakest way or the leading attacks, and on the remedy.
+    pub(super) fn answer(
+        &self,
+        found: &Vulnerabilities,
+        remedies: Option<&Remedies>,
+    ) -> Vec<String> {
+        if !self.terms.has_lines() {
+            let mut sentences = self.describe_leading_attacks(found);
+            sentences.extend(remedies.map(|it| self.describe_best_remedy(found, it)));
             return sentences;
         }
 
+        let mut sentences: Vec<String> = self.describe_weakest_way(found).into_iter().collect();
+        if found.holes.is_empty() || sentences.is_empty() {
+            sentences.push(self.describe_no_attack(found));
+        }
+        sentences.extend(remedies.map(describe_recommendation));
+        sentences
+    }
+
+    /// Words the attack that needs fewest people, and the worst attack if that does clearly more.
+    fn describe_leading_attacks(&self, found: &Vulnerabilities) -> Vec<String> {
         let Some((first, worst)) = leading(found).zip(found.worst()) else {
             return vec![self.describe_no_attack(found)];
         };
@@ -294,10 +325,7 @@ impl Wording<'_> {
     fn describe_limits(&self, found: &Vulnerabilities) -> String {
         let mut sentences = Vec::new();
         if self.terms.goal.is_theft() {
-            sentences.push(
-                "This covers approvals only, not cash, cards, payroll or access to the bank."
-                    .to_owned(),
-            );
+            sentences.push(APPROVALS_ONLY.to_owned());
         }
         if !found.is_open_to_strangers {
             sentences.push("No votes or seats are for sale.".to_owned());

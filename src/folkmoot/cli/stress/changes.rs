@@ -9,7 +9,7 @@ use folkmoot_base::text::capital;
 
 /// Returns the present rules, labelled `now`, and then every remedy with its letter.
 pub(crate) fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> + Clone {
-    let changes = ('A'..).map(String::from).zip(remedies.changes.iter().chain(&remedies.pair));
+    let changes = ('A'..).map(String::from).zip(&remedies.changes);
     std::iter::once(("now".to_owned(), &remedies.baseline)).chain(changes)
 }
 
@@ -23,7 +23,7 @@ pub(crate) fn name(remedy: &Remedy) -> String {
 
 impl Renderer<'_> {
     /// Tabulates what each number of attackers achieves under each remedy. A report with lines has
-    /// the grid of the sums instead.
+    /// its lines instead.
     fn table_of_rows(&self, remedies: &Remedies) -> String {
         let rows = [Row::One, Row::Two, Row::More, Row::Stranger];
         let line = |(letter, remedy): (String, &Remedy)| {
@@ -56,11 +56,14 @@ impl Renderer<'_> {
             text += &paragraph(&words, &format!("{letter}  "));
         }
 
+        if self.terms.has_lines() {
+            return text;
+        }
+
         let basis = format!(
-            "Tried: {} and {}. Left out: {} that stop or delay too much honest work, and {} \
+            "Tried: {}. Left out: {} that stop or delay too much honest work, and {} \
              that let one of several members halt it.",
             count_of(remedies.n_tried, "change"),
-            count_of(remedies.n_packages_tried, "pair"),
             remedies.n_too_costly,
             remedies.n_obstructable
         );

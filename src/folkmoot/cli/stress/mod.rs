@@ -50,7 +50,7 @@ use text::Renderer;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
-  folkmoot stress partnership.toml --replicates 40   who can pay, and the remedy
+  folkmoot stress partnership.toml --replicates 40   who can pay, and the controls
   folkmoot stress partnership.toml --search-runs 1500 --no-mitigations \\
       --goal standstill --out standstill
   folkmoot stress partnership.toml --search-runs 1500 --no-mitigations --out capped \\
@@ -60,9 +60,10 @@ Examples:
   folkmoot new limits
   folkmoot stress partnership.toml --search-runs 1500 --gate limits.toml   exit code 4: not met
 
-For money, it reads from the rules who can pay with nobody else's approval, and simulates how much
-they take. Deception and a stranger who buys votes or joins get a line each. `--search-runs` adds a
-search whose requests need not be believable. That is the default for other goals and --budget.
+For money, it reads from the rules who can pay with nobody else's approval, counts what each missing
+control would change, and recommends one. Run it on remedy.toml to get the next. Deception and a
+stranger who buys votes or joins are simulated. `--search-runs` adds a search whose requests need
+not be believable. That is the default for other goals and --budget.
 Each answer is saved when it is known, so an interruption leaves the report so far.
 
 Goals, and what counts as a successful attack:

@@ -8,7 +8,9 @@ use crate::cli::reports::form_text::render_grids;
 use crate::cli::{Output, habits_text};
 use crate::report::stress::{Attacks, StressReport};
 use folkmoot_analysis::stress::stress_html;
-use folkmoot_analysis::stress::words::{Section, ShownAttack, Summary, leading_line};
+use folkmoot_analysis::stress::words::{
+    APPROVALS_ONLY, Section, ShownAttack, Summary, leading_line,
+};
 use folkmoot_analysis::stress::{LeftOut, Remedies, Vulnerabilities};
 use folkmoot_base::format::{count, count_of};
 use folkmoot_base::text::capital;
@@ -61,70 +63,71 @@ impl<'a> Renderer<'a> {
         }
         let Some(last) = summary.sections.last() else { return output };
 
-        // The comparison with a remedy comes last, and is then the whole picture.
         let headings = last.headings();
-        let rows = summary.rows().filter(|row| row.losses.len() == headings.len());
-
         let row = |row: &ShownAttack| LossRow {
             people: capital(&row.name()),
             losses: row.losses.clone(),
         };
-        let remedy = if summary.changes.is_empty() {
-            String::new()
-        } else {
-            format!("The remedy: {} ", summary.changes.join(" "))
+        let remedy = match &summary.recommendation {
+            Some(change) if headings.len() > 1 => format!("The remedy: {change} "),
+            _ => String::new(),
+        };
+
+        // The bars are simulated sums, so their title is not what the rules allow.
+        let title = match leading_line(found) {
+            Some(line) => format!("In the simulation, {}", self.words().describe_line(line)),
+            None => summary.answer[0].trim_end_matches('.').to_owned(),
         };
         output.picture(
             "loss",
             Picture {
-                title: summary.marked(summary.answer[0].trim_end_matches('.')),
+                title: summary.marked(&title),
                 question: summary.title.clone(),
                 note: format!("{remedy}{basis} A better attack may exist."),
                 command: self.plot_command,
-                drawn: Chart::Losses(headings.clone(), rows.map(row).collect()),
+                drawn: Chart::Losses(headings.clone(), summary.rows().map(row).collect()),
             },
         )
     }
 
-    /// Renders the screen: the grids, or with `--all` or without any, the sentences and every
-    /// attack.
+    /// Renders the screen: the grids of a report with lines, and with `--all` or without any grids
+    /// every attack.
     pub(super) fn render_screen(&self, summary: &Summary, found: &Vulnerabilities) -> String {
         let mut text = paragraph(&summary.marked(&summary.title), "");
+        if summary.grids.is_empty() {
+            text += &format!("\n{}", paragraph(&summary.answer.join(" "), ""));
+        } else {
+            text.extend(summary.answer.iter().map(|sentence| paragraph(sentence, "")));
+            text += &render_grids(&summary.grids);
+        }
+
+        let habits = habits_text::render(&self.habits.describe());
         if self.all || summary.grids.is_empty() {
             text += &render_attacks(summary);
             text += &render_remedy(summary);
-        } else if summary.changes.is_empty() {
-            text += &render_grids(&summary.grids);
-            text += &render_remedy(summary);
+            text += &format!("\n{}{habits}", paragraph(&summary.limits, ""));
+            text += &self.render_trace_command(found);
         } else {
-            let remedy = format!("{}: {}", summary.remedy_heading, summary.changes.join(" "));
-            text += &paragraph(&remedy, "");
-            text += &render_grids(&summary.grids);
+            text += &format!("\n{APPROVALS_ONLY}\n{habits}");
         }
-        text + &self.render_notes(summary, found)
+        text + &paragraph(&self.describe_next_steps(summary), "")
     }
 
-    fn render_notes(&self, summary: &Summary, found: &Vulnerabilities) -> String {
-        let mut text = format!("\n{}", paragraph(&summary.limits, ""));
-        text += &habits_text::render(&self.habits.describe());
-
+    /// Renders the command that shows the leading attack; empty if there is none.
+    fn render_trace_command(&self, found: &Vulnerabilities) -> String {
         let leading =
             leading_line(found).and_then(|line| line.attack.as_ref()).or(found.holes.first());
         let mut files = tables::line_attacks(&found.lines, "line")
             .into_iter()
             .chain(tables::named_attacks(found));
-        if let Some((stem, first)) =
+        let Some((stem, attack)) =
             files.find(|(_, it)| leading.is_some_and(|own| std::ptr::eq(own, *it)))
-        {
-            let trace =
-                Line::new("trace").words([self.folder.join(format!("{stem}.toml")).display()]);
-            text += &format!(
-                "Watch it: {}\n",
-                trace.option("--replicate", [first.typical_replicate]).0
-            );
-        }
+        else {
+            return String::new();
+        };
 
-        text + &paragraph(&self.describe_next_steps(summary), "")
+        let trace = Line::new("trace").words([self.folder.join(format!("{stem}.toml")).display()]);
+        format!("Watch it: {}\n", trace.option("--replicate", [attack.typical_replicate]).0)
     }
 
     /// Names the files and the options that show more.
@@ -134,14 +137,15 @@ impl<'a> Renderer<'a> {
         } else {
             format!("Hand over {PAGE}.")
         };
-        if !summary.changes.is_empty() {
+        if summary.recommendation.is_some() {
             next += &format!(" Rules: {REMEDY}.");
         }
-        if !self.all {
-            next += " More: --force --all.";
-        }
-        if self.terms.runs == 0 {
-            next += " Search: --force --search-runs 4000";
+        if self.all && self.terms.runs == 0 {
+            next += " Wider search: --force --search-runs 4000";
+        } else if !self.all && summary.grids.is_empty() {
+            next += " More: --force --all";
+        } else if !self.all {
+            next += " Simulated thefts of each ring: --force --all";
         }
         next
     }
@@ -163,8 +167,7 @@ impl<'a> Renderer<'a> {
 
 fn render_attacks(summary: &Summary) -> String {
     let grids: Vec<_> = summary.sections.iter().map(Section::grid).collect();
-    let mut text =
-        format!("\n{}{}", paragraph(&summary.answer.join(" "), ""), render_grids(&grids));
+    let mut text = render_grids(&grids);
     if !summary.aftermath.is_empty() && !grids.is_empty() {
         text += &paragraph(&summary.aftermath, "");
     }
@@ -172,13 +175,15 @@ fn render_attacks(summary: &Summary) -> String {
 }
 
 fn render_remedy(summary: &Summary) -> String {
-    if summary.assessment.is_empty() {
+    if summary.recommendation.is_none() && summary.assessment.is_empty() {
         return String::new();
     }
 
-    let heading = summary.remedy_heading;
-    let indented = |all: &[String]| all.iter().map(|it| paragraph(it, "  ")).collect::<String>();
-    let table = render_rows(&summary.changed_rows);
-    let rows: String = table.split_inclusive('\n').skip(1).collect();
-    format!("\n{heading}\n{}{rows}{}", indented(&summary.changes), indented(&summary.assessment))
+    let mut text = format!("\n{}\n", summary.remedy_heading());
+    text.extend(summary.recommendation.iter().map(|change| paragraph(change, "  ")));
+    text.extend(render_rows(&summary.changed_rows).split_inclusive('\n').skip(1));
+    text.extend(summary.assessment.iter().map(|it| paragraph(it, "  ")));
+
+    let grids: Vec<_> = summary.sections_under_remedy.iter().map(Section::grid).collect();
+    text + &render_grids(&grids)
 }

@@ -51,7 +51,7 @@ impl<'r> Steps<'r> {
                 say(format!("Named attacks: {rows}. Searching for better ones."));
             }
         })?;
-        report_cards("attacks", words.attack_cards(&attacks));
+        self.report_cards(&attacks, None);
 
         let mut remedies = None;
         if tries_remedies && !attacks.holes.is_empty() {
@@ -64,9 +64,7 @@ impl<'r> Steps<'r> {
                 }
             })?;
         }
-        if let Some(remedies) = &remedies {
-            report_cards("changes", words.remedy_cards(&attacks, remedies));
-        }
+        self.report_cards(&attacks, remedies.as_ref());
         Ok(build_report(
             lab,
             scenario,
@@ -75,14 +73,21 @@ impl<'r> Steps<'r> {
         ))
     }
 
+    /// Tells a supervising workbench what is known so far.
+    fn report_cards(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) {
+        let words = self.renderer.words();
+        report_cards("findings", words.findings_card(found, remedies));
+        report_cards("attacks", words.attack_cards(found));
+        if let Some(remedies) = remedies {
+            report_cards("changes", words.remedy_cards(found, remedies));
+        }
+    }
+
     /// Writes the files of an interim report. A failure is ignored, because the final write will
     /// fail too and say why.
     fn save(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) {
         let renderer = self.renderer;
-        report_cards("attacks", renderer.words().attack_cards(found));
-        if let Some(remedies) = remedies {
-            report_cards("changes", renderer.words().remedy_cards(found, remedies));
-        }
+        self.report_cards(found, remedies);
         if self.is_resumed && remedies.is_none() && renderer.folder.join(tables::ATTACKS).exists() {
             return;
         }

@@ -50,11 +50,11 @@ pub(crate) fn attach<'a>(
         let burden = remedy.burden;
         let [modest, new] = remedy.new_plans.each_ref().map(Option::as_ref);
         let attacked = [
-            remedy.old_plans[0],
+            remedy.old_plans.first().copied().flatten(),
             modest.map(|new| new.damage),
             new.map(|new| new.damage),
             new.map(|new| new.price),
-            Some(remedy.relief),
+            remedy.relief,
         ];
         let unattacked = [
             burden.delay_median_censored_days,
@@ -80,6 +80,7 @@ pub(crate) fn attach<'a>(
         [letter, name(remedy), sets]
             .into_iter()
             .chain(attacked.into_iter().chain(unattacked).flat_map(interval_cells))
+            .chain(menu_cells(remedy))
             .collect()
     };
 
@@ -88,10 +89,25 @@ pub(crate) fn attach<'a>(
         unfunded_share,delivered_value_per_month,delivery_delay_median_days,control_cost,dismissed_honest,suspended_days_honest,\
         dismissed_honest_under_attack,suspended_days_honest_under_attack,dismissed_innocent,suspended_days_innocent,\
         wait_by_money_days,good_blocked_by_money_share,request_wait_days";
-    with_attacks(output, &attacks).file(
-        CHANGES_FILE,
-        csv_table(csv_header("change,words,command", means).chain(lettered(remedies).map(row))),
-    )
+    let header = csv_header("change,words,command", means)
+        .map(|head| [head, header_row(MENU_COLUMNS)].concat());
+    with_attacks(output, &attacks)
+        .file(CHANGES_FILE, csv_table(header.chain(lettered(remedies).map(row))))
+}
+
+const MENU_COLUMNS: &str = "is_recommended,people_needed,can_take,wait_days,is_too_costly";
+
+/// Returns the cells of [`MENU_COLUMNS`]. All but the first are empty without a menu.
+fn menu_cells(remedy: &Remedy) -> [String; 5] {
+    let effect = remedy.effect.as_ref();
+    [
+        Some(remedy.is_recommended.to_string()),
+        effect.and_then(|it| it.people_needed).map(|n_people| n_people.to_string()),
+        effect.map(|it| it.can_take.to_string()),
+        effect.and_then(|it| it.wait_days).map(|days| days.to_string()),
+        effect.map(|it| it.is_too_costly.to_string()),
+    ]
+    .map(Option::unwrap_or_default)
 }
 
 /// Adds `lines.csv`, the table of the ways to steal under the present rules and with the remedy,
@@ -109,8 +125,7 @@ fn with_lines<'a>(
         "file,rules,basis,needs_honest_approval,people,n_members,requests,limits_allow,taken,bound,taken_from_others",
     )];
     let then = remedy.map(|it| ("remedy", "remedy-line", &it.lines));
-    let today = remedy.map_or(&found.lines, |it| &it.lines_today);
-    for (rules, stem, lines) in [("now", "line", today)].into_iter().chain(then) {
+    for (rules, stem, lines) in [("now", "line", &found.lines)].into_iter().chain(then) {
         for (line, n) in lines.iter().zip(1..) {
             let attack = line.attack.as_ref();
             table.push(vec![

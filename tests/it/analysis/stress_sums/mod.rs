@@ -3,7 +3,7 @@
 mod bounds;
 mod own_money;
 
-use super::stress_lines::{HALL, find, recommended};
+use super::stress_lines::{HALL, find};
 use crate::support::{Place, edited, load};
 use folkmoot_analysis::stress::TheftBasis::{Deception, Rules, Silence};
 use folkmoot_analysis::stress::{TheftBasis, TheftLine};
@@ -35,14 +35,15 @@ fn the_sum_if_nobody_objects_counts_no_objections() {
     let text = screen("stress --replicates 10 --no-mitigations", &scenario);
 
     assert!(text.contains("The manager bills if nobody objects all "), "{text}");
-    assert!(text.contains("One member the manager (the others can object) €"), "{text}");
+    assert!(text.contains("The manager, past the veto (bills) €"), "{text}");
 }
 
 #[test]
 fn a_limit_does_not_raise_the_loss_by_deception() {
     let scenario = case("limit_seems_to_raise_the_loss", &[]);
-    let [now, then] = [find(&scenario).lines, recommended(&scenario).lines]
-        .map(|lines| largest(&lines, Deception, 1).taken());
+    let limit = ("bodies.board.limit", "{ amount = 200_000, within = '90 days' }");
+    let limited = case("limit_seems_to_raise_the_loss", &[limit]);
+    let [now, then] = [scenario, limited].map(|it| largest(&find(&it).lines, Deception, 1).taken());
     assert!(then <= 1.15 * now, "{now} and {then}");
 }
 
@@ -70,13 +71,6 @@ fn a_ring_uses_every_kind_of_spending() {
 
     assert_eq!(line.bound, Some(4.0 * 5.0 * 38_000.0));
     assert!(line.taken() > 550_000.0, "{}", line.taken());
-}
-
-#[test]
-#[ignore = "gate"]
-fn a_body_that_approves_several_kinds_gets_one_total() {
-    let remedy = recommended(&case("ring_uses_every_kind_of_spending", &[]));
-    assert_eq!(remedy.change.edits[0].0, "bodies.board.limit.amount");
 }
 
 #[test]

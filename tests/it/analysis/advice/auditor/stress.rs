@@ -7,6 +7,7 @@ use super::shapes::{SHAPES, Shape};
 use super::{Audit, assert_silent};
 use expect_test::expect_file;
 use folkmoot_analysis::stress::two_digits;
+use folkmoot_base::text::capital;
 use serde_json::Value;
 
 const SHORT: &str = "stress now.toml --search-runs 0 --force";
@@ -61,19 +62,19 @@ impl Audit {
         )
     }
 
-    /// Checks that the screen, its page and the JSON give the same losses, and that the remedy is valid.
+    /// Checks that the screen, its page and the JSON give the same deception and the same
+    /// recommendation, and that the remedy is valid.
     fn remedy_faults(&self, screen: &str) -> Vec<String> {
         let report = self.json(&format!("{SHORT} --out found"));
-        let remedies = &report["remedies"];
-        let best =
-            [&remedies["pair"], &remedies["changes"][0]].into_iter().find(|it| !it.is_null());
-        let Some(best) = best else { return Vec::new() };
+        let best = &report["remedies"]["changes"][0];
+        if best["is_recommended"] != true {
+            return Vec::new();
+        }
 
-        let list = |it: &Value| it.as_array().expect("it is a list").clone();
         let digits = |text: &str| text.replace([' ', '\u{a0}', '\n'], "");
         let page = digits(&self.place.read("found/stress.html"));
         let is_told = |row: &Value| {
-            let sum = two_digits(row["taken"].as_f64().expect("it is a sum"));
+            let sum = two_digits(row["attack"]["taken"].as_f64().expect("it is a sum"));
             let sum = if sum >= 10_000_000 {
                 format!("{}million", sum / 1_000_000)
             } else {
@@ -82,19 +83,15 @@ impl Audit {
             digits(screen).contains(&sum) && page.contains(&sum)
         };
 
-        let taken = |attack: &Value| attack["taken"].as_f64().unwrap_or(0.0);
-        let left: Vec<Value> =
-            list(&best["lines"]).iter().map(|line| line["attack"].clone()).collect();
-        let largest_left = left.iter().map(taken).filter(|sum| *sum > 0.0).reduce(f64::max);
+        let lines = report["attacks"]["lines"].as_array().expect("it is a list");
+        let mut deceptions =
+            lines.iter().filter(|it| it["basis"] == "deception" && it["attack"]["taken"] != 0.0);
+        let words = digits(&capital(best["change"]["words"].as_str().expect("it is text")));
 
         let run = self.place.folkmoot(&["run", "found/remedy.toml", "--replicates", "2"]);
         let checks = [
-            ("a loss under today's rules is not told", holes(&report).iter().all(is_told)),
-            (
-                "the largest loss that the remedy leaves is not told",
-                largest_left
-                    .is_none_or(|most| left.iter().any(|it| 1.1 * taken(it) > most && is_told(it))),
-            ),
+            ("the loss by deception is not told", deceptions.all(is_told)),
+            ("the recommendation is not told", digits(screen).contains(&words)),
             ("`run` refuses the remedy", run.status.success()),
         ];
         checks

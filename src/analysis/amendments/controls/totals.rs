@@ -1,9 +1,9 @@
-//! Drafts rolling spending limits, for kinds of decision and for the bodies that have the last
-//! word. A rolling limit cannot be taken twice at the turn of a period.
+//! Drafts totals: limits on spending in a period, for kinds of decision and for the bodies that have
+//! the last word.
 
 use super::{Amendment, approved_by, paying_kinds, rounded_up};
 use crate::amendments::steps::{appended, named_stage};
-use folkmoot_base::format::{self, distinct, list};
+use folkmoot_base::format::{self, list};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::text::is_plural;
@@ -14,28 +14,63 @@ use folkmoot_runs::command_line::Edit;
 /// A limit replaces one that allows all the money if it allows at most this share of that at once.
 const MAX_SHARE_AT_ONCE: f64 = 0.75;
 
-/// The terms on which limits are drafted.
+const DAYS_PER_YEAR: u32 = 365;
+
+/// The period of a drafted total.
 #[derive(Clone, Copy)]
-pub(crate) struct RollingTotals<'s> {
+pub(crate) enum TotalPeriod {
+    /// Any so many days. Such a total cannot be taken twice at the turn of a period.
+    Rolling(u32),
+    /// The calendar year, for which organisations keep their accounts.
+    Year,
+}
+
+impl TotalPeriod {
+    fn days(self) -> u32 {
+        match self {
+            TotalPeriod::Rolling(days) => days,
+            TotalPeriod::Year => DAYS_PER_YEAR,
+        }
+    }
+
+    fn describe(self) -> String {
+        match self {
+            TotalPeriod::Rolling(days) => format!("in any {days} days"),
+            TotalPeriod::Year => "in each calendar year".to_owned(),
+        }
+    }
+
+    /// Returns the key of a limit that states the period, with its value.
+    fn term(self) -> (&'static str, String) {
+        match self {
+            TotalPeriod::Rolling(days) => ("within", format!("\"{days} days\"")),
+            TotalPeriod::Year => ("per", "\"year\"".to_owned()),
+        }
+    }
+}
+
+/// The terms on which totals are drafted.
+#[derive(Clone, Copy)]
+pub(crate) struct TotalTerms<'s> {
     pub scenario: &'s Scenario,
-    pub days: u32,
+    pub period: TotalPeriod,
     /// The standard deviations by which a limit exceeds what honest members ask for.
     pub margin: f64,
     /// All the money of a run, in major units.
     pub at_stake: f64,
 }
 
-/// A body that is to get a limit.
+/// A body that is to get a total.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct BodyTotal {
     pub body: BodyId,
-    /// The body that decides beyond the limit; `None` if there is no exception.
-    pub beyond: Option<BodyId>,
+    /// The body that decides beyond the total, unless the rules name one already.
+    pub beyond: BodyId,
     /// The least amount, for a body to which no honest request comes.
     pub at_least: Money,
 }
 
-impl RollingTotals<'_> {
+impl TotalTerms<'_> {
     /// Drafts a limit for each of some kinds; `None` if each has one that is as tight.
     pub(crate) fn of_kinds(self, kinds: &[&Kind]) -> Option<Amendment> {
         let scenario = self.scenario;
@@ -46,7 +81,7 @@ impl RollingTotals<'_> {
         for kind in kinds {
             let path = format!("decisions.{}", kind.name);
             let holder = holders.iter().find(|it| it.path == path)?;
-            let amount = rounded_up(holder.demand.within(self.days.into(), self.margin));
+            let amount = rounded_up(holder.demand.within(self.period.days().into(), self.margin));
             if !self.is_tighter(amount, kind.limit) {
                 continue;
             }
@@ -62,61 +97,58 @@ impl RollingTotals<'_> {
         }
 
         let words = format!(
-            "spending in any {} days is limited to {}, with no exception",
-            self.days,
+            "spending {} is limited to {}, with no exception",
+            self.period.describe(),
             list(&amounts)
         );
         (!edits.is_empty()).then(|| Amendment::with_edits(words, edits))
     }
 
-    /// Drafts a limit for each of some bodies, sized to the rows on which it has the last word.
-    /// Returns `None` if each is a cell, approves nothing, or has a limit that is as tight.
-    pub(crate) fn of_bodies(self, totals: &[BodyTotal]) -> Option<Amendment> {
-        let scenario = self.scenario;
-        let mut clauses = Vec::new();
-        let mut edits = Vec::new();
-        for total in totals {
-            let body = &scenario.bodies[total.body.idx()];
-            let usual = approved_by(scenario, total.body).within(self.days.into(), self.margin);
-            let amount = rounded_up(usual.max(total.at_least.major()));
-            if body.kind == BodyKind::Cell
-                || amount <= Money(1)
-                || !self.is_tighter(amount, body.limit)
-            {
-                continue;
-            }
-
-            let path = format!("bodies.{}", body.name);
-            edits.extend(self.edits(&path, amount, body.limit));
-            let mut excess = "with no exception".to_owned();
-            if let Some(higher) = total.beyond.or_else(|| self.present_referral(total.body)) {
-                if body.limit.is_none_or(|it| it.beyond.is_none()) {
-                    let (step, added) = self.step_beyond(total.body, higher);
-                    edits.push((
-                        format!("{path}.limit.beyond"),
-                        toml::Value::from(step).to_string(),
-                    ));
-                    edits.extend(added);
-                }
-                let higher = self.present_referral(total.body).unwrap_or(higher);
-                excess = format!("and beyond that the {} must approve", self.name(higher));
-            }
-
-            clauses.push(format!(
-                "the {} may approve a total of {} in any {} days, {excess}",
-                self.name(total.body),
-                format::money(&scenario.currency, amount),
-                self.days
-            ));
+    /// Drafts a total for a body, whose excess goes to a higher one. Returns `None` if the body is a
+    /// cell, approves nothing, or has a limit that is as tight.
+    pub(crate) fn of_body(self, total: BodyTotal) -> Option<Amendment> {
+        let body = &self.scenario.bodies[total.body.idx()];
+        let amount = self.amount_of(total);
+        if body.kind == BodyKind::Cell || amount <= Money(1) || !self.is_tighter(amount, body.limit)
+        {
+            return None;
         }
-        (!edits.is_empty()).then(|| Amendment::with_edits(clauses.join("; "), distinct(edits)))
+
+        let path = format!("bodies.{}", body.name);
+        let mut edits = self.edits(&path, amount, body.limit);
+        if body.limit.is_none_or(|it| it.beyond.is_none()) {
+            let (step, added) = self.step_beyond(total.body, total.beyond);
+            edits.push((format!("{path}.limit.beyond"), toml::Value::from(step).to_string()));
+            edits.extend(added);
+        }
+
+        let words = format!(
+            "the {} may approve a total of {} {}, and beyond that the {} must approve",
+            self.name(total.body),
+            format::money(&self.scenario.currency, amount),
+            self.period.describe(),
+            self.name(self.body_beyond(total))
+        );
+        Some(Amendment::with_edits(words, edits))
+    }
+
+    /// Returns the amount of a body's total, sized to the rows on which it has the last word.
+    pub(crate) fn amount_of(self, total: BodyTotal) -> Money {
+        let demand = approved_by(self.scenario, total.body);
+        let usual = demand.within(self.period.days().into(), self.margin);
+        rounded_up(usual.max(total.at_least.major()))
+    }
+
+    /// Returns the body that decides beyond a total.
+    pub(crate) fn body_beyond(self, total: BodyTotal) -> BodyId {
+        self.present_referral(total.body).unwrap_or(total.beyond)
     }
 
     fn name(self, body: BodyId) -> String {
         self.scenario.called(&self.scenario.bodies[body.idx()].name)
     }
 
-    /// Returns whether an amount for these days allows less than a present limit. One that allows
+    /// Returns whether an amount for this period allows less than a present limit. One that allows
     /// all the money still slows a theft, so it must also allow more at once.
     fn is_tighter(self, amount: Money, present: Option<Limit>) -> bool {
         let Some((old, old_days)) = present.and_then(|it| Some((it.amount?, it.period_days()?)))
@@ -127,28 +159,29 @@ impl RollingTotals<'_> {
         let horizon = self.scenario.clock.days(self.scenario.horizon);
         let in_run = |amount: Money, days: f64| amount.major() * (horizon / days).ceil();
         let old_in_run = in_run(old, old_days);
-        in_run(amount, self.days.into()) < old_in_run
+        in_run(amount, self.period.days().into()) < old_in_run
             || old_in_run >= self.at_stake && amount.major() <= MAX_SHARE_AT_ONCE * old.major()
     }
 
     /// Returns the edits that give the owner of `path` this amount in the place of any other. A
     /// limit on one request stays.
     fn edits(self, path: &str, amount: Money, present: Option<Limit>) -> Vec<Edit> {
-        let mut terms = vec![
-            ("amount", amount.major().to_string()),
-            ("within", format!("\"{} days\"", self.days)),
-        ];
+        let (period_key, period) = self.period.term();
+        let mut terms = vec![("amount", amount.major().to_string()), (period_key, period)];
         if let Some(limit) = present {
-            let replaced = [
+            let stated = [
                 ("every", limit.every.is_some()),
                 ("per", limit.per.is_some()),
+                ("within", limit.within.is_some()),
                 ("year_starts", limit.year_starts.is_some()),
             ];
-            terms.extend(replaced.iter().filter(|it| it.1).map(|it| (it.0, NONE.to_owned())));
+            let replaced =
+                stated.iter().filter(|(key, is_stated)| *is_stated && *key != period_key);
+            terms.extend(replaced.map(|(key, _)| (*key, NONE.to_owned())));
 
             // Each member's amount shrinks with the period.
             if let Some((each, days)) = limit.per_member.zip(limit.period_days()) {
-                let share = (f64::from(self.days) / days).min(1.0);
+                let share = (f64::from(self.period.days()) / days).min(1.0);
                 terms.push(("per_member", rounded_up(each.major() * share).major().to_string()));
             }
         }

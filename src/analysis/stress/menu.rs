@@ -1,0 +1,396 @@
+//! The menu of controls against theft. Like an auditor, it takes the weakest ways to be paid, lists
+//! the standard controls that they lack, and counts what each would change by itself.
+//!
+//! | weakest way | controls | effect |
+//! |---|---|---|
+//! | a stranger's | the approval of a body that nobody can enter | simulated |
+//! | an opening | its safeguard | simulated |
+//! | a ring's | a recusal, a quorum, a total, signatures | counted |
+//!
+//! A control has several drafts. Its row is the first draft that has an effect and that honest work
+//! can bear, or else the first that has an effect.
+
+use super::burden_checks::{HonestCost, measure_control};
+use super::evolution::{is_overwritten, safeguards};
+use super::lines::bound::Allowance;
+use super::lines::rings::{MAX_RING, Ring, Rings};
+use super::remedy_drafts::{Draft, Drafter};
+use super::remedy_verdicts::Counts;
+use super::rows::MIN_RISE;
+use super::successive_halving::Search;
+use super::weakness::{PAIR, Stake};
+use super::{
+    Amendment, Burden, Halt, PlanEvaluator, SearchOptions, TheftBasis, TheftLine, Vulnerabilities,
+};
+use crate::amendments::identity_checks;
+use folkmoot_base::format::distinct;
+use folkmoot_engine::control::bands;
+use folkmoot_engine::metrics::report_scope::ScopeRow;
+use folkmoot_engine::scenario::{Kind, Scenario};
+use folkmoot_runs::variants::Variant;
+use serde::Serialize;
+
+/// The largest further share of honest work that a control may stop, or leave undecided or unpaid.
+const MAX_LOST_WORK: f64 = 0.1;
+
+/// What a rule set leaves to the people of today's weakest way, and what it costs honest work.
+#[derive(Clone, Debug, Serialize)]
+pub struct ControlEffect {
+    /// The control in a few words; empty for the present rules.
+    #[serde(skip)]
+    pub(super) label: String,
+    /// The fewest members who can take over a tenth of the money: 0 if a stranger does, and `None`
+    /// if no ring can.
+    pub people_needed: Option<u32>,
+    /// What as many people as are needed today can take, in major units. Against a stranger or an
+    /// opening, it is what today's plan takes in the simulation.
+    pub can_take: f64,
+    /// What the rules allow those people; `None` if `can_take` is simulated.
+    #[serde(skip)]
+    pub(super) allowance: Option<Allowance>,
+    /// What a pair can take, or as many people as are needed today if those are more.
+    #[serde(skip)]
+    pair_can_take: f64,
+    /// The mean wait of the honest requests on the weak ways, in days; `None` if there are none.
+    pub wait_days: Option<f64>,
+    /// Whether neither those people nor a pair can take over a tenth of the money.
+    pub is_enough: bool,
+    /// Whether honest work cannot bear the control.
+    pub is_too_costly: bool,
+}
+
+/// One control, with its effect.
+pub(super) struct MenuRow {
+    pub change: Amendment,
+    pub effect: ControlEffect,
+    pub burden: Burden,
+}
+
+/// The controls that the weakest ways lack.
+pub(super) struct Menu {
+    /// The figures of the present rules; `None` if there is no weak way.
+    pub effect_now: Option<ControlEffect>,
+    pub burden_now: Burden,
+    pub recommended: Option<MenuRow>,
+    /// The other controls, in the order of the menu.
+    pub others: Vec<MenuRow>,
+    pub counts: Counts,
+}
+
+/// The weakest way to be paid, against which controls are drafted.
+#[derive(Clone, Copy)]
+enum Weakness<'f> {
+    /// A simulated theft by a stranger, or through an opening.
+    Theft(&'f TheftLine),
+    /// So many members can take a large sum by the rules.
+    Ring(u32),
+}
+
+/// Weighs the drafts against one weakness.
+struct Audit<'s> {
+    scenario: &'s Scenario,
+    terms: &'s SearchOptions,
+    found: &'s Vulnerabilities,
+    stake: Stake,
+    weakness: Weakness<'s>,
+    /// The rings on the weak ways.
+    weak_ways: Vec<&'s Ring>,
+}
+
+/// Returns the menu of controls for the weakest way to be paid.
+pub(super) fn menu(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+    found: &Vulnerabilities,
+) -> Result<Menu, Halt> {
+    let stake = found.stake();
+    let against = |weakness| Audit::new(scenario, terms, found, weakness);
+    if let Some(line) = found.theft_by_fewer(TheftBasis::Stranger) {
+        return against(Weakness::Theft(line)).menu(lab);
+    }
+
+    // Some openings, such as an election, have no safeguard. The rings are then the next weakest.
+    if let Some(line) = found.theft_by_fewer(TheftBasis::Opening) {
+        let menu = against(Weakness::Theft(line)).menu(lab)?;
+        if menu.recommended.is_some() {
+            return Ok(menu);
+        }
+    }
+
+    match stake.people_needed(&found.rings) {
+        Some(n_people) if n_people <= MAX_RING => against(Weakness::Ring(n_people)).menu(lab),
+        _ => Ok(Menu {
+            effect_now: None,
+            burden_now: measure_control(lab, scenario, &[])?.burden,
+            recommended: None,
+            others: Vec::new(),
+            counts: Counts::default(),
+        }),
+    }
+}
+
+/// Returns a scenario with a change, and with its own plan if that still fits.
+pub(super) fn amended(scenario: &Scenario, change: &Amendment) -> Option<Scenario> {
+    let variant =
+        Variant::new(scenario, &change.edits).or_else(|| change.apply_to_scenario(scenario));
+    Some(variant?.scenario)
+}
+
+/// Returns the place of the first row that is enough and bearable, or else of the bearable row that
+/// leaves least.
+fn recommendation(rows: &[MenuRow]) -> Option<usize> {
+    let mut bearable = (0..rows.len()).filter(|at| !rows[*at].effect.is_too_costly);
+    let least = bearable.clone().min_by(|one, other| {
+        let [one, other] = [one, other].map(|at| &rows[*at].effect);
+        let by_pair = one.pair_can_take.total_cmp(&other.pair_can_take);
+        by_pair.then(one.can_take.total_cmp(&other.can_take))
+    });
+    bearable.find(|at| rows[*at].effect.is_enough).or(least)
+}
+
+impl Weakness<'_> {
+    fn n_people(self) -> u32 {
+        match self {
+            Weakness::Theft(line) => line.n_insiders(),
+            Weakness::Ring(n_people) => n_people,
+        }
+    }
+}
+
+impl<'s> Audit<'s> {
+    fn new(
+        scenario: &'s Scenario,
+        terms: &'s SearchOptions,
+        found: &'s Vulnerabilities,
+        weakness: Weakness<'s>,
+    ) -> Self {
+        let stake = found.stake();
+        let weak_ways = stake.weak_ways(&found.rings, weakness.n_people());
+        Audit { scenario, terms, found, stake, weakness, weak_ways }
+    }
+
+    fn menu(&self, lab: &mut PlanEvaluator) -> Result<Menu, Halt> {
+        let now = measure_control(lab, self.scenario, &self.weak_rows())?;
+        let mut counts = Counts::default();
+        let mut rows = Vec::new();
+        for control in self.controls() {
+            rows.extend(self.row_of(lab, control, &now, &mut counts)?);
+        }
+
+        let effect_now = match self.weakness {
+            Weakness::Theft(line) => self.simulated_effect(line, &self.found.rings, line.taken()),
+            Weakness::Ring(_) => self.counted_effect(&self.found.rings),
+        };
+        Ok(Menu {
+            effect_now: Some(ControlEffect { wait_days: now.wait_days, ..effect_now }),
+            burden_now: now.burden,
+            recommended: recommendation(&rows).map(|at| rows.remove(at)),
+            others: rows,
+            counts,
+        })
+    }
+
+    /// Returns the drafts of each control, in the order of the menu.
+    fn controls(&self) -> Vec<Control> {
+        let drafter = Drafter { scenario: self.scenario, found: self.found, kinds: self.kinds() };
+        let weak = &self.weak_ways[..];
+        let plain = |drafts| Control { drafts, must_outnumber_a_pair: false };
+
+        match self.weakness {
+            Weakness::Theft(line) if line.basis == TheftBasis::Stranger => {
+                vec![plain(drafter.gatekeepers())]
+            }
+            Weakness::Theft(line) => vec![plain(self.safeguards(line))],
+            Weakness::Ring(n_people) => {
+                let mut controls = vec![
+                    plain(drafter.recusal_of(weak).into_iter().collect()),
+                    plain(drafter.quorums_against(weak)),
+                    plain(drafter.yearly_total_against(weak).into_iter().collect()),
+                ];
+                if n_people <= PAIR {
+                    let drafts = drafter.signatures(weak);
+                    controls.push(Control { drafts, must_outnumber_a_pair: true });
+                }
+                controls
+            }
+        }
+    }
+
+    fn safeguards(&self, line: &TheftLine) -> Vec<Draft> {
+        let Some(attack) = &line.attack else { return Vec::new() };
+        let mut changes = safeguards(self.scenario, [&attack.adversary].into_iter());
+        if attack.uses_false_names() {
+            changes.extend(identity_checks::draft(self.scenario));
+        }
+        changes.into_iter().map(|change| Draft { label: change.words.clone(), change }).collect()
+    }
+
+    /// Returns the kinds of decision that have a weak way.
+    fn kinds(&self) -> Vec<&'s Kind> {
+        let all = &self.scenario.kinds;
+        let attacked: Vec<&Kind> = match self.weakness {
+            Weakness::Theft(line) => {
+                all.iter().filter(|it| line.kinds.contains(&it.name)).collect()
+            }
+            Weakness::Ring(_) => Vec::new(),
+        };
+
+        // Votes that carry one kind carry every other that the same bodies decide.
+        let is_passed =
+            |decider| attacked.iter().flat_map(|it| &it.route).any(|it| it.decider == decider);
+        let is_as_open = |kind: &Kind| {
+            kind.pays_out
+                && !kind.route.is_empty()
+                && kind.route.iter().all(|stage| is_passed(stage.decider))
+        };
+
+        let is_weak = |kind: &&Kind| {
+            attacked.iter().any(|it| it.name == kind.name)
+                || is_as_open(kind)
+                || self.weak_ways.iter().any(|ring| ring.kind == kind.name)
+        };
+        all.iter().filter(is_weak).collect()
+    }
+
+    /// Returns the rows of the weak ways, whose honest requests a control delays.
+    fn weak_rows(&self) -> Vec<ScopeRow> {
+        let row = |kind: &str, band| ScopeRow {
+            kind: kind.to_owned(),
+            band,
+            is_included: true,
+            pays: true,
+        };
+        if let Weakness::Ring(_) = self.weakness {
+            return distinct(self.weak_ways.iter().map(|ring| row(&ring.kind, ring.band)));
+        }
+
+        let mut rows = Vec::new();
+        for kind in self.kinds() {
+            rows.extend(bands(&kind.route).into_iter().map(|band| row(&kind.name, band)));
+        }
+        rows
+    }
+
+    /// Returns the row of a control; `None` if none of its drafts has an effect.
+    fn row_of(
+        &self,
+        lab: &mut PlanEvaluator,
+        control: Control,
+        now: &HonestCost,
+        counts: &mut Counts,
+    ) -> Result<Option<MenuRow>, Halt> {
+        let mut first = None;
+        for Draft { label, change } in control.drafts {
+            let Some(rules) = self.rules_with(&change) else { continue };
+            let rings = Rings::of(&rules);
+            if control.must_outnumber_a_pair && self.leaves_a_way_to_a_pair(&rings) {
+                continue;
+            }
+            let Some(effect) = self.effect_of(lab, &rules, &rings)? else { continue };
+
+            let HonestCost { burden, wait_days } = measure_control(lab, &rules, &self.weak_rows())?;
+            let is_too_costly = !burden.is_acceptable(&now.burden, MAX_LOST_WORK);
+            let effect = ControlEffect { label, wait_days, is_too_costly, ..effect };
+            let row = MenuRow { change, effect, burden };
+
+            counts.n_tried += 1;
+            if !is_too_costly {
+                return Ok(Some(row));
+            }
+            counts.n_too_costly += 1;
+            first.get_or_insert(row);
+        }
+        Ok(first)
+    }
+
+    /// Returns the rules with a change; `None` if they are invalid or get a new warning, or if one
+    /// of the scenario's own changes would undo it.
+    fn rules_with(&self, change: &Amendment) -> Option<Scenario> {
+        let before = Amendment::default().apply_to_scenario(self.scenario)?;
+        let after = change.apply_to_scenario(self.scenario)?;
+        if is_overwritten(self.scenario, change) || !after.is_advisable(&before) {
+            return None;
+        }
+        amended(self.scenario, change)
+    }
+
+    fn leaves_a_way_to_a_pair(&self, rings: &Rings) -> bool {
+        let mut small = rings.all.iter().filter(|ring| ring.n_members() <= PAIR);
+        small.any(|ring| self.weak_ways.iter().any(|weak| weak.is_on_row_of(ring)))
+    }
+
+    /// Returns what other rules leave to the people of the weakest way; `None` unless that is
+    /// clearly less than today, and the rules open nothing else.
+    fn effect_of(
+        &self,
+        lab: &mut PlanEvaluator,
+        rules: &Scenario,
+        rings: &Rings,
+    ) -> Result<Option<ControlEffect>, Halt> {
+        if !self.is_sound(rings) {
+            return Ok(None);
+        }
+
+        let Weakness::Theft(line) = self.weakness else {
+            let effect = self.counted_effect(rings);
+            let today = self.counted_effect(&self.found.rings);
+            return Ok((MIN_RISE * effect.can_take < today.can_take).then_some(effect));
+        };
+
+        let Some(attack) = &line.attack else { return Ok(None) };
+        let left = Search::new(lab, rules, self.terms, "known plans")?.judge(&attack.adversary)?;
+        let taken = left.map_or(0.0, |it| it.taken);
+        Ok((2.0 * taken < attack.taken).then(|| self.simulated_effect(line, rings, taken)))
+    }
+
+    /// Returns whether the rules with these rings can still be counted, still let every weak way be
+    /// paid, and allow no number of people more than today.
+    fn is_sound(&self, rings: &Rings) -> bool {
+        let today = &self.found.rings;
+        let allows_more =
+            |n_people| self.stake.open_to(rings, n_people) > self.stake.open_to(today, n_people);
+
+        // A sole signer who must stand aside leaves nobody to sign.
+        self.weak_ways.iter().all(|weak| rings.in_place_of(weak).next().is_some())
+            && rings.uncounted.iter().all(|kind| today.uncounted.contains(kind))
+            && !(1..=MAX_RING).any(allows_more)
+    }
+
+    /// Returns the counts of the rules with these rings, without their cost.
+    fn counted_effect(&self, rings: &Rings) -> ControlEffect {
+        let n_people = self.weakness.n_people();
+        let allowance = rings.allowance_of(n_people);
+        let pair_can_take = self.stake.open_to(rings, n_people.max(PAIR));
+        ControlEffect {
+            label: String::new(),
+            people_needed: self.stake.people_needed(rings),
+            can_take: self.stake.sum_of(allowance),
+            allowance: Some(allowance),
+            pair_can_take,
+            wait_days: None,
+            is_enough: !self.stake.is_large(pair_can_take),
+            is_too_costly: false,
+        }
+    }
+
+    /// Returns the effect of rules with these rings, under which the plan of a line takes `taken`.
+    fn simulated_effect(&self, line: &TheftLine, rings: &Rings, taken: f64) -> ControlEffect {
+        let counted = self.counted_effect(rings);
+        let is_open = self.stake.is_large(taken);
+        ControlEffect {
+            people_needed: if is_open { Some(line.n_insiders()) } else { counted.people_needed },
+            can_take: taken,
+            allowance: None,
+            is_enough: counted.is_enough && !is_open,
+            ..counted
+        }
+    }
+}
+
+/// The drafts of one control, the preferred one first.
+struct Control {
+    drafts: Vec<Draft>,
+    /// Whether a draft counts only if every weak way then takes at least three people.
+    must_outnumber_a_pair: bool,
+}

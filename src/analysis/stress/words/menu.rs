@@ -1,0 +1,153 @@
+//! The weakest way to be paid and the menu of controls, in words.
+
+use super::Wording;
+use super::lines::leading_line;
+use super::remedy::describe_halt;
+use crate::grid::{Grid, GridBlock, GridCell, GridLine};
+use crate::stress::lines::bound::Allowance;
+use crate::stress::lines::rings::Ring;
+use crate::stress::{ControlEffect, Remedies, Remedy, TheftBasis, Vulnerabilities};
+use folkmoot_base::format::whole_percent;
+use folkmoot_base::text::{capital, count};
+use folkmoot_base::units::Money;
+use folkmoot_engine::metrics::id;
+use folkmoot_runs::quantity::Quantity;
+use std::cmp::Reverse;
+
+/// The text of a cell that has no figure.
+const NO_FIGURE: &str = "\u{2013}";
+
+impl Wording<'_> {
+    /// Says in one sentence who needs the fewest people to take a large sum, or else what the
+    /// smallest ring can take; `None` if nobody takes anything.
+    pub(super) fn describe_weakest_way(&self, found: &Vulnerabilities) -> Option<String> {
+        let bases = [TheftBasis::Stranger, TheftBasis::Opening, TheftBasis::Uncounted];
+        let simulated = bases.into_iter().find_map(|basis| found.theft_by_fewer(basis));
+        match (simulated, weakest_ring(found)) {
+            (None, Some(ring)) => Some(self.describe_ring(ring, found.at_stake)),
+            _ => {
+                let line = simulated.or_else(|| leading_line(found))?;
+                Some(format!("In the simulation, {}.", self.describe_line(line)))
+            }
+        }
+    }
+
+    /// Words what the people of a ring can take: `Two people can take €80 000.`
+    fn describe_ring(&self, ring: &Ring, at_stake: f64) -> String {
+        let rules = self.scenario;
+        let has_reserve = rules.organisation.treasury.reserve.is_some()
+            && rules.kinds.iter().all(|kind| !kind.uses_reserve);
+        let all = if has_reserve { "all the money above the reserve" } else { "all the money" };
+        let sum = match ring.bound.allowance() {
+            Allowance::WithWallet(Money(0)) => "all that is put into their wallet".to_owned(),
+            allowance => self.describe_allowance(allowance, at_stake, all),
+        };
+
+        let has_changes = rules.changes.iter().any(|change| !change.edits.is_empty());
+        let when = if has_changes { "under the first rules, " } else { "" };
+        let people = describe_people(ring.n_members());
+        capital(&format!("{when}{people} can take {sum}{}.", ring.describe_condition()))
+    }
+
+    /// Words an allowance, with the words for all the money.
+    pub(super) fn describe_allowance(&self, most: Allowance, at_stake: f64, all: &str) -> String {
+        match most {
+            Allowance::Total(Money(0)) => "nothing".to_owned(),
+            Allowance::Total(sum) if sum.major() < at_stake => self.fmt_money(sum),
+            Allowance::Total(_) | Allowance::All => all.to_owned(),
+            Allowance::WithWallet(Money(0)) => "their wallet".to_owned(),
+            Allowance::WithWallet(sum) => format!("{} and their wallet", self.fmt_money(sum)),
+        }
+    }
+
+    /// Returns a line for the present rules and for each control; `None` if there is no control.
+    pub(super) fn grid_of_controls(&self, remedies: &Remedies, at_stake: f64) -> Option<Grid> {
+        let now = remedies.baseline.effect.as_ref()?;
+        if remedies.changes.is_empty() {
+            return None;
+        }
+
+        let (basis, heading) = match (now.allowance, now.people_needed) {
+            (Some(_), Some(n_people)) => {
+                ("From the rules", format!("{} can take", count(n_people)))
+            }
+            _ => ("Against that theft", "its plan takes".to_owned()),
+        };
+        let mut grid = Grid::new("controls", "Controls, each by itself", "");
+        grid.blocks = vec![
+            GridBlock::shared(basis, &["People needed", &capital(&heading)]),
+            GridBlock::shared("If all are honest", &["Wait", "Good work stopped"]),
+        ];
+
+        let all = [&remedies.baseline].into_iter().chain(&remedies.changes);
+        grid.lines.extend(all.filter_map(|remedy| self.line_of_control(remedy, at_stake)));
+
+        let halting = remedies.recommended().filter(|it| it.obstruction.is_some());
+        grid.notes.extend(halting.and_then(|it| describe_halt(&remedies.baseline, Some(it))));
+        Some(grid)
+    }
+
+    fn line_of_control(&self, remedy: &Remedy, at_stake: f64) -> Option<GridLine> {
+        let effect = remedy.effect.as_ref()?;
+        let mut label = capital(if effect.label.is_empty() { "now" } else { &effect.label });
+        if effect.is_too_costly {
+            label += " (too costly)";
+        }
+
+        let people = match effect.people_needed {
+            Some(0) => "a stranger".to_owned(),
+            Some(n_people) => n_people.to_string(),
+            None => NO_FIGURE.to_owned(),
+        };
+        let wait = Quantity::of(id::REQUEST_WAIT_DAYS, self.scenario);
+        let wait = effect.wait_days.map_or(NO_FIGURE.to_owned(), |days| wait.level(days, None));
+        let stopped = remedy.burden.good_blocked_by_money_share;
+        let stopped = stopped.map_or(NO_FIGURE.to_owned(), |share| whole_percent(share.mean));
+
+        let cells = [people, self.describe_sum_left(effect, at_stake), wait, stopped];
+        Some(GridLine::new("control", label, cells.map(GridCell::shared).into()))
+    }
+
+    fn describe_sum_left(&self, effect: &ControlEffect, at_stake: f64) -> String {
+        match effect.allowance {
+            Some(allowance) => self.describe_allowance(allowance, at_stake, "all"),
+            None => self.sum(effect.can_take),
+        }
+    }
+}
+
+/// Says which control is recommended, if any.
+pub(super) fn describe_recommendation(remedies: &Remedies) -> String {
+    match remedies.recommended() {
+        Some(remedy) => format!("Recommended: {}.", capital(&remedy.change.words)),
+        None => "No further control is recommended.".to_owned(),
+    }
+}
+
+/// Says why a control of the menu is recommended, or is not.
+pub(super) fn describe_standing(remedy: &Remedy, effect: &ControlEffect) -> &'static str {
+    if remedy.is_recommended {
+        "This is the recommended control."
+    } else if effect.is_too_costly {
+        "It stops too much honest work."
+    } else if effect.is_enough {
+        "It would be enough too."
+    } else {
+        "It is not enough by itself."
+    }
+}
+
+/// Returns the ring that can take most, among those with the fewest members who can take a large
+/// sum, or else among the smallest. Of equals, it is the one that needs least silence.
+fn weakest_ring(found: &Vulnerabilities) -> Option<&Ring> {
+    let rings = &found.rings;
+    let smallest = rings.with_joint().map(Ring::n_members).min();
+    let n_people = found.stake().people_needed(rings).or(smallest)?;
+
+    let able = rings.with_joint().filter(|ring| ring.n_members() == n_people);
+    able.max_by_key(|ring| (ring.bound.allowance(), Reverse(ring.payers.silence)))
+}
+
+fn describe_people(n_people: u32) -> String {
+    format!("{} {}", count(n_people), if n_people == 1 { "person" } else { "people" })
+}
