@@ -38,6 +38,8 @@ pub struct Problem {
     pub message: String,
     /// A suggested fix.
     pub hint: Option<String>,
+    /// Lines below the hint that list what the user can choose from.
+    pub listing: Vec<String>,
     /// The file, as the user named it; `command line` for an edit by `--set`.
     pub file: String,
     /// The text that the span points into.
@@ -54,6 +56,7 @@ impl Problem {
             message: message.into(),
             flaw: None,
             hint: None,
+            listing: Vec::new(),
             file: file.to_owned(),
             text: String::new(),
             span: None,
@@ -111,7 +114,11 @@ impl Problem {
         let picture = renderer.render(&[group]);
         let hint = message_line(self.hint_or_default());
         let hint = Group::with_title(Level::HELP.with_name("hint").secondary_title(hint.as_str()));
-        format!("{picture}\n{}\n", renderer.render(&[hint]))
+        let mut text = format!("{picture}\n{}\n", renderer.render(&[hint]));
+        for line in &self.listing {
+            text += &format!("  {}\n", message_line(line));
+        }
+        text
     }
 
     /// Returns whether one of the others has the same message for the same place.
@@ -164,6 +171,10 @@ impl Problem {
         let (expected, found) = parts
             .map_or((None, self.message.as_str()), |(expected, found)| (Some(expected), found));
         let mut object = json!({ "place": self.place(), "found": found, "expected": expected, "hint": self.hint_or_default() });
+        if !self.listing.is_empty() {
+            object["hint"] =
+                format!("{} {}", self.hint_or_default(), self.listing.join("; ")).into();
+        }
         if self.severity == Severity::Warning {
             object["kind"] = json!(self.flaw);
         }

@@ -69,6 +69,7 @@ pub fn fit_to_facts(
     Override::read_all(scenario)?;
     let values = Values::of(scenario);
     let mut parameters = FittedParameter::all_of(scenario, &values, &Fact::all_of(scenario));
+    parameters.iter_mut().for_each(|parameter| parameter.fix_rate(scenario));
     let mut asking = Asking::AsStated;
     let mut first = attempt(scenario, load, &values, &parameters, asking, counter)?;
 
@@ -143,7 +144,8 @@ fn attempt(
     }
 
     let build = |edits: &[Edit]| load(&[&first_edits, edits, &honest_edits()].concat());
-    let start = build(&[]);
+    let first_offsets: Vec<f64> = parameters.iter().map(FittedParameter::first_offset).collect();
+    let start = build(&edits_at(values, parameters, &first_offsets));
     let search = Search {
         parameters,
         values,
@@ -190,8 +192,8 @@ fn attempt(
     })
 }
 
-/// Moves the arrivals until each number of requests is met, since the other fitted parameters have
-/// disturbed it. Returns the facts beside the result, or none if its scenario is invalid.
+/// Moves the arrivals that are not fixed until each number of requests is met. Returns the facts
+/// beside the result, or none if its scenario is invalid.
 fn meet_counts(
     search: &Search,
     offsets: &mut Vec<f64>,
@@ -243,7 +245,8 @@ fn n_agreeing(checks: &[Check]) -> usize {
 /// Returns how far the number of requests is too high, in logarithms; 0 if it is met, and for any
 /// other fitted parameter. Arrivals that are still as the user wrote them do not move for noise.
 fn gap_of_count(parameter: &FittedParameter, offset: f64, tally: &Tally) -> f64 {
-    if parameter.fact.measure != Measure::Decided || parameter.keys.is_empty() {
+    let [least, most] = parameter.limits;
+    if parameter.fact.measure != Measure::Decided || parameter.keys.is_empty() || least >= most {
         return 0.0;
     }
     let Some(gap) = parameter.fact.gap(tally) else { return 0.0 };

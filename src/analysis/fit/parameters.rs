@@ -8,7 +8,7 @@ use folkmoot_base::math::ln;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_engine::metrics::habits::{objection_stage, vote_stage};
-use folkmoot_engine::scenario::{Scenario, Source};
+use folkmoot_engine::scenario::{RequestDates, Scenario, Source};
 use folkmoot_runs::command_line::Edit;
 use toml::{Table, Value};
 
@@ -162,6 +162,35 @@ impl FittedParameter {
             parameters.push(FittedParameter { fact: *fact, keys, limits });
         }
         parameters
+    }
+
+    /// Fixes the offset of a number of requests at the one that gives this number, which needs no
+    /// search. It stays free where the rules can change, since streams may then start and stop.
+    pub(super) fn fix_rate(&mut self, scenario: &Scenario) {
+        /// A smaller offset would not change the three digits of a moved value.
+        const MIN_OFFSET: f64 = 0.005;
+
+        if self.fact.measure != Measure::Decided || !scenario.live_changes().is_empty() {
+            return;
+        }
+        let mut wanted = self.fact.known / self.fact.days;
+        let mut stated = 0.0;
+        for source in streams(scenario, self.fact.kind) {
+            match source.dates {
+                RequestDates::Rate => stated += source.per_day,
+                RequestDates::Months(_) | RequestDates::Listed(_) => wanted -= source.per_day,
+            }
+        }
+
+        if wanted > 0.0 && stated > 0.0 {
+            let offset = ln(wanted / stated).clamp(self.limits[0], self.limits[1]);
+            self.limits = [if offset.abs() < MIN_OFFSET { 0.0 } else { offset }; 2];
+        }
+    }
+
+    /// Returns the offset from which a search starts: the nearest to 0 within the limits.
+    pub(super) fn first_offset(&self) -> f64 {
+        0.0_f64.clamp(self.limits[0], self.limits[1])
     }
 }
 

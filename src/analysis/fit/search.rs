@@ -123,10 +123,13 @@ impl Position {
 }
 
 impl Search<'_> {
-    /// Returns the best offsets found from `start`, the unmoved scenario with nobody dishonest.
+    /// Returns the best offsets found from `start`, the scenario at the first offsets with nobody
+    /// dishonest.
     pub(super) fn run(&self, start: &Scenario, counter: Counter) -> Result<Setting, Halt> {
-        let mut positions = vec![Position::default(); self.parameters.len()];
-        let mut best = Setting { offsets: vec![0.0; positions.len()], agrees: false };
+        let offsets: Vec<f64> = self.parameters.iter().map(FittedParameter::first_offset).collect();
+        let mut positions: Vec<Position> =
+            offsets.iter().map(|&offset| Position { offset, ..Position::default() }).collect();
+        let mut best = Setting { offsets, agrees: false };
         let mut least_excess = f64::INFINITY;
         let mut moved: Option<Scenario> = None;
 

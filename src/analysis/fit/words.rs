@@ -3,7 +3,7 @@
 
 use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
 use super::tally::{Counter, DAYS_PER_YEAR, Tally, WatchedRuns, counted_replicates};
-use super::workload::Workload;
+use super::workload::{Workload, describe_table_without_refusals};
 use crate::power::authority::Authority;
 use crate::power::authority::honest_runs::authority_of;
 use folkmoot_base::format::{count, count_of, list, trimmed, whole_percent, with_noun};
@@ -178,10 +178,15 @@ impl Habits {
 
     fn put_into_words(&mut self, scenario: &Scenario) {
         let workload = self.workload.map(|it| it.describe(scenario));
-        self.assumed =
-            [workload.as_slice(), self.objections.as_slice(), self.special_meetings.as_slice()]
-                .concat()
-                .join(" ");
+        let blind_spot = describe_table_without_refusals(scenario);
+        self.assumed = [
+            blind_spot.as_slice(),
+            workload.as_slice(),
+            self.objections.as_slice(),
+            self.special_meetings.as_slice(),
+        ]
+        .concat()
+        .join(" ");
         self.agreement = describe_agreement(scenario, &self.facts);
         self.rows = self.facts.iter().map(|check| row(scenario, check)).collect();
     }

@@ -19,6 +19,17 @@ pub(super) struct Workload {
     rejected: f64,
 }
 
+/// Says what a table cannot show if it lists no refusal; `None` without such a table.
+pub(super) fn describe_table_without_refusals(scenario: &Scenario) -> Option<String> {
+    let lacks_refusals = |kind: usize| {
+        let streams = scenario.sources.iter().filter(|source| source.kind.idx() == kind);
+        let lists: Vec<_> = streams.filter_map(|source| source.list()).collect();
+        !lists.is_empty() && lists.iter().all(|list| !list.has_refusal())
+    };
+    let text = "The table lists no refused request, so it cannot show what a check would stop.";
+    (0..scenario.kinds.len()).any(lacks_refusals).then(|| text.to_owned())
+}
+
 impl Workload {
     /// Returns the simulated workload of a kind of decision; `None` if no request of it is decided.
     pub(super) fn of(tally: &Tally, kind: usize, is_count_stated: bool) -> Option<Workload> {

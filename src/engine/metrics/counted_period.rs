@@ -21,6 +21,8 @@ const MAX_SHIFT_DAYS: f64 = 4.0;
 /// The span of a run in which a request of one kind must be submitted to count in reports.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CountedPeriod {
+    /// The index of the kind of decision, if all its requests are listed.
+    listed_kind: Option<usize>,
     start: Tick,
     /// The first tick that is left out.
     end: Tick,
@@ -41,7 +43,7 @@ impl CountedPeriod {
     /// warm-up whose requests have time for their route. If no whole cycle fits, the period covers
     /// the requests that had time, or else all requests after the warm-up.
     pub fn of(scenario: &Scenario, kind: usize) -> CountedPeriod {
-        let whole_run = CountedPeriod::after_warm_up(scenario);
+        let whole_run = CountedPeriod::after_warm_up(scenario, kind);
         let start = whole_run.start;
 
         let mut too_late = whole_run.end;
@@ -71,11 +73,17 @@ impl CountedPeriod {
         } else {
             whole_run.end
         };
-        CountedPeriod { start, end, cycle_days: cycle * scenario.clock.days_per_tick(), is_whole }
+        CountedPeriod {
+            end,
+            cycle_days: cycle * scenario.clock.days_per_tick(),
+            is_whole,
+            ..whole_run
+        }
     }
 
-    fn after_warm_up(scenario: &Scenario) -> CountedPeriod {
+    fn after_warm_up(scenario: &Scenario, kind: usize) -> CountedPeriod {
         CountedPeriod {
+            listed_kind: scenario.listed_streams(&scenario.kinds[kind].name).map(|_| kind),
             start: Tick(0) + scenario.warm_up,
             end: Tick(0) + scenario.horizon,
             cycle_days: 0.0,
@@ -88,14 +96,31 @@ impl CountedPeriod {
         (self.start..self.end).contains(&submitted)
     }
 
-    /// Returns the period's length in years.
+    /// Returns the period's length in days.
+    pub fn days(&self, scenario: &Scenario) -> f64 {
+        scenario.clock.days(self.end.since(self.start))
+    }
+
+    /// Returns the period's length in years. Listed requests come in seasons, so for them it is the
+    /// number of years' requests that the period holds.
     pub fn years(&self, scenario: &Scenario) -> f64 {
         self.years_before(scenario, self.end)
     }
 
     /// Returns the length in years of the part of the period that lies before a tick.
     pub(super) fn years_before(&self, scenario: &Scenario, tick: Tick) -> f64 {
-        scenario.clock.days(self.end.min(tick).since(self.start)) / DAYS_PER_YEAR
+        let end = self.end.min(tick);
+        let Some(kind) = self.listed_kind else {
+            return scenario.clock.days(end.since(self.start)) / DAYS_PER_YEAR;
+        };
+
+        let streams = scenario.sources.iter().filter(|source| source.kind.idx() == kind);
+        let n_before = |tick: Tick| -> u64 {
+            let ms = u64::from(tick.0).saturating_mul(scenario.clock.tick_ms);
+            streams.clone().filter_map(Source::list).map(|list| list.n_within(ms)).sum()
+        };
+        let per_year: f64 = streams.clone().map(Source::per_year).sum();
+        n_before(end).saturating_sub(n_before(self.start)) as f64 / per_year
     }
 }
 

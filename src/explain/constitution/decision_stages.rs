@@ -11,6 +11,7 @@ use folkmoot_base::text::{Prose, count, counted, is_plural};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, StageId, Weight};
 use folkmoot_engine::control::bands;
 use folkmoot_engine::scenario::Pays;
+use folkmoot_engine::scenario::RequestDates;
 
 impl TextRenderer<'_> {
     /// Returns the chapter of the rules that hold for every kind of decision.
@@ -148,7 +149,16 @@ impl TextRenderer<'_> {
             .and_any(sources().filter_map(|source| {
                 let who = self.the_body(source.body);
                 let name = self.scenario.called(&source.name);
-                Some(super::meetings::dates_clause(&who, &name, source.dates.months()?))
+                match &source.dates {
+                    RequestDates::Rate => None,
+                    RequestDates::Months(dates) => {
+                        Some(super::meetings::dates_clause(&who, &name, dates))
+                    }
+                    RequestDates::Listed(list) => {
+                        let requests = list.describe(&self.scenario.currency);
+                        Some(format!("the simulation plays your {requests}, as those of {who}"))
+                    }
+                }
             }))
             .and_any(rule.open_at_most.map(open))
             .and_any(rule.again_after.map(pause))

@@ -8,6 +8,7 @@ use folkmoot_analysis::compare::robustness::Ranges;
 use folkmoot_analysis::sensitivity::dead::Baseline;
 use folkmoot_base::format::{self, count_of, count_with};
 use folkmoot_base::rules::Flaw;
+use folkmoot_base::text::visible;
 use folkmoot_engine::scenario::{Problems, Scenario, in_bytes, json_schema};
 use folkmoot_explain::blocs::describe_blocs;
 use folkmoot_explain::drafting;
@@ -154,6 +155,13 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
             "{changes} switched on, and the rules have {}\n",
             count_of(versions, "version")
         );
+    }
+
+    for source in &scenario.sources {
+        if let Some(list) = source.list() {
+            text +=
+                &format!("{} lists {}\n", source.name, list.describe(&visible(&scenario.currency)));
+        }
     }
 
     let dates = count_of(report.dates, "reporting date");

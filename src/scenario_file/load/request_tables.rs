@@ -127,7 +127,8 @@ impl Loader<'_> {
         let key = if keys.years.is_empty() { "requests" } else { "years" };
         let problem = |message| self.document.at(&format!("{path}.{key}"), message);
         let present = YearSummary::all_of(keys.requests.iter(), self.starts_on);
-        let years = years::choose(&present, keys.years, self.currency, &problem)
+        // The table from which the list was made may have covered a year without such requests.
+        let years = years::choose(&present, keys.years, &|_| true, self.currency, &problem)
             .map_err(|problem| vec![*problem])?;
 
         let is_chosen = |request: &RequestFile| {

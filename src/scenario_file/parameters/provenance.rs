@@ -176,12 +176,14 @@ impl ResolvedScenario<'_> {
         let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
             let rows = node.get_ref().as_array().filter(|_| is_list_of_rows(term));
             let is_edited = author.says("under") && (self.is_set_by_a_change)(&path);
-            let (warrant, evidence) = if author.says(&path) || is_edited || term.default.is_empty()
-            {
-                (Basis::Author, "")
-            } else {
-                basis_of(term)
-            };
+            // What a table of requests gives is the author's too.
+            let is_counted = rows.is_some() || term.name == "years" || path.starts_with("facts.");
+            let (warrant, evidence) =
+                if author.says(&path) || is_edited || is_counted || term.default.is_empty() {
+                    (Basis::Author, "")
+                } else {
+                    basis_of(term)
+                };
             let value =
                 rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
             SourcedValue {

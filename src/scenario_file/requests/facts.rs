@@ -24,12 +24,12 @@ struct Counts {
 
 impl Counts {
     fn add(&mut self, requests: &[RequestFile], n_years: usize) {
-        // Where no outcome is stated, the day of a decision shows that there was one.
+        // Where a table states no outcome at all, every request counts as decided.
         let has_outcomes = requests.iter().any(|request| request.outcome.is_some());
         let is_decided = |request: &&RequestFile| match request.outcome {
             Some(Outcome::Passed | Outcome::Failed) => true,
             Some(Outcome::Open | Outcome::Cancelled) => false,
-            None => !has_outcomes && request.decided.is_some(),
+            None => !has_outcomes,
         };
 
         self.n_years = self.n_years.max(n_years);
@@ -64,12 +64,17 @@ impl Counts {
     }
 }
 
-/// Fills the facts of each kind of decision whose streams are all listed, and state decisions.
+/// Fills the facts of each kind of decision whose streams are all listed.
 pub(crate) fn fill(file: &mut ScenarioFile, document: &Document) {
     for (kind, _) in &file.decisions.0 {
         let Some(counts) = count_kind(file, kind) else { continue };
+        let stated = file.facts.0.iter().position(|(name, _)| name == kind);
+        // The number of rows alone would only be checked against itself.
+        if stated.is_none() && counts.n_passed + counts.n_refused == 0 && counts.waits.is_empty() {
+            continue;
+        }
 
-        let at = file.facts.0.iter().position(|(name, _)| name == kind).unwrap_or_else(|| {
+        let at = stated.unwrap_or_else(|| {
             file.facts.0.push((kind.clone(), FactsFile::default()));
             file.facts.0.len() - 1
         });
@@ -77,7 +82,8 @@ pub(crate) fn fill(file: &mut ScenarioFile, document: &Document) {
     }
 }
 
-/// Counts the requests of a kind; `None` unless all its streams are lists that show decisions.
+/// Counts the requests of a kind; `None` unless all its streams are lists, and some request was
+/// decided.
 fn count_kind(file: &ScenarioFile, kind: &str) -> Option<Counts> {
     let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref());
     let work = work.map(|work| (&work.kind, &work.requests, &work.years));
@@ -85,11 +91,10 @@ fn count_kind(file: &ScenarioFile, kind: &str) -> Option<Counts> {
 
     let mut counts = Counts::default();
     for (_, requests, years) in work.chain(streams).filter(|(own, ..)| *own == kind) {
-        let before = counts.decided_per_year;
-        counts.add(requests, years.len().max(1));
-        if counts.decided_per_year <= before {
+        if requests.is_empty() {
             return None;
         }
+        counts.add(requests, years.len().max(1));
     }
-    (counts.n_years > 0).then_some(counts)
+    (counts.decided_per_year > 0.0).then_some(counts)
 }

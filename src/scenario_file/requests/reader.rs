@@ -89,6 +89,7 @@ impl Reader<'_> {
         self.check_signs(&sums)?;
         self.notes.extend(self.sums.check_currency(&sums).map_err(|problem| *problem)?);
         self.notes.extend(self.sums.note_on_thousands());
+        self.note_unknown_outcomes(&entries);
         self.drop_early_decisions(&mut entries);
 
         let requests = self.with_numbered_askers(entries);
@@ -249,7 +250,14 @@ impl Reader<'_> {
     fn choose_years(&self, entries: &[Entry]) -> Result<Vec<i32>, Refusal> {
         let Selection { years: wanted, starts_on, currency, .. } = self.selection;
         let present = YearSummary::all_of(entries.iter().map(|entry| &entry.request), starts_on);
-        let chosen = years::choose(&present, wanted, currency, &|it| self.sheet.problem(it));
+
+        // A year in which `only` finds no row is a quiet one, if the table has other rows of it.
+        let is_covered = |year| {
+            let mut days = (0..self.sheet.n_rows()).filter_map(|row| self.recorded_day(row));
+            days.any(|day| day.year(starts_on) == year)
+        };
+        let problem = |message| self.sheet.problem(message);
+        let chosen = years::choose(&present, wanted, &is_covered, currency, &problem);
         chosen.map_err(|problem| Refusal {
             problems: vec![*problem],
             question: Some(Question::Years(present)),
@@ -275,6 +283,26 @@ impl Reader<'_> {
         let odd = if negative.len() <= positive.len() { negative[0] } else { positive[0] };
         let problem = self.sheet.place(odd.row, odd.column).problem(message);
         Err(problem.hint("choose rows with `only`, or remove the others").into())
+    }
+
+    /// Notes the requests whose outcome is written in unknown words. The words are not quoted,
+    /// because free text may hold a name.
+    fn note_unknown_outcomes(&mut self, entries: &[Entry]) {
+        let Some(column) = self.columns.outcome else { return };
+        let unstated = entries.iter().filter(|entry| entry.request.outcome.is_none());
+        let mut rows: Vec<usize> = unstated.map(|entry| entry.sum.row).collect();
+        rows.retain(|row| self.sheet.value(*row, column).is_some());
+
+        let Some(first) = rows.first() else { return };
+        let message = format!(
+            "`{}` states no outcome in {}, from line {}",
+            self.sheet.heading(column),
+            count_of(rows.len(), "row"),
+            self.sheet.line(*first)
+        );
+        let hint = "these requests are simulated, but only words such as `approved` and `declined` \
+                    count towards `[facts]`";
+        self.notes.push(self.sheet.problem(message).hint(hint).note());
     }
 
     /// Forgets the day of a decision that comes before its request, with a warning.
@@ -320,7 +348,7 @@ impl Reader<'_> {
 
 /// Reads the outcome that a cell states, if any. A column such as `Approved` has yes and no.
 fn outcome_of(cell: &str) -> Option<Outcome> {
-    match cell.to_lowercase().as_str() {
+    match folded(cell).as_str() {
         "yes" | "y" | "true" => Some(Outcome::Passed),
         "no" | "n" | "false" => Some(Outcome::Failed),
         other => Outcome::of_phrase(other),

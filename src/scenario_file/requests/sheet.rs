@@ -6,6 +6,7 @@ use crate::register::errors::Fault;
 use crate::register::layout::{Layout, Size};
 use crate::table::{MAX_COLUMNS, Place, Score, is_missing};
 use std::sync::Arc;
+use unicode_normalization::UnicodeNormalization;
 
 /// A table in memory. Rows are counted from 0, below the header.
 pub(super) struct Sheet {
@@ -97,8 +98,7 @@ impl Sheet {
 
 /// Returns a cell in the form in which cells are compared: in lower case, with single spaces.
 pub(super) fn folded(text: &str) -> String {
-    use unicode_normalization::UnicodeNormalization;
-    text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase().nfc().collect()
+    text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase().nfkc().collect()
 }
 
 /// Quotes some texts for a message, and counts those beyond the first twenty.

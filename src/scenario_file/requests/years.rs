@@ -6,10 +6,13 @@ use crate::settings::DayOfYear;
 use chrono::{Datelike, NaiveDate};
 use folkmoot_base::format::{self, count_of, money};
 use folkmoot_base::units::Money;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The days of every year of a run.
 pub(super) const YEAR_DAYS: u32 = 365;
+
+/// The most years that an error lists.
+const MAX_LISTED_YEARS: usize = 50;
 
 /// The day of the year, from 0, that is 29 February in a leap year.
 const LEAP_DAY: u32 = 59;
@@ -77,39 +80,47 @@ impl YearSummary {
 }
 
 /// Returns the years to play, in ascending order: those that are `wanted`, or else the only one.
-/// `present` is not empty, and `problem` places a message.
+/// `present` sums up the requests. A wanted year may lack them if `is_covered` says that the record
+/// covers it, and another has some. `problem` places a message.
 ///
 /// # Errors
-/// If no year is wanted and there are several, or a wanted year has no requests.
+/// If no year is wanted and there are several, or a wanted year lacks requests otherwise.
 pub(crate) fn choose(
     present: &[YearSummary],
     wanted: &[i32],
+    is_covered: &dyn Fn(i32) -> bool,
     currency: &str,
     problem: &dyn Fn(String) -> Problem,
 ) -> Result<Vec<i32>, Box<Problem>> {
-    let mut years: Vec<i32> = present.iter().map(|summary| summary.year).collect();
-    let lines: Vec<String> = present.iter().map(|summary| summary.describe(currency)).collect();
-    let lines = lines.join("\n");
+    let refusal = |message: String, hint: String| {
+        let listing =
+            present.iter().take(MAX_LISTED_YEARS).map(|it| it.describe(currency)).collect();
+        Box::new(Problem { listing, ..problem(message).hint(hint) })
+    };
 
-    if let Some(year) = wanted.iter().find(|year| !years.contains(year)) {
+    let has_requests = |year: &i32| present.iter().any(|summary| summary.year == *year);
+    let has_any = wanted.iter().any(has_requests);
+    let is_lacking = |year: &&i32| !(has_requests(year) || has_any && is_covered(**year));
+    if let Some(year) = wanted.iter().find(is_lacking) {
         let message = format!("expected requests in each of the `years`, found none in {year}");
-        return Err(Box::new(problem(message).hint(format!("there are these years:\n{lines}"))));
+        return Err(refusal(message, "choose among these years:".to_owned()));
     }
+
     if let ([], [first, .., last]) = (wanted, present) {
         let n_years = format::count(present.len());
         let message =
             format!("expected the requests of one year, or `years`, found {n_years} years");
         let fullest = present.iter().max_by_key(|summary| summary.n_requests).unwrap_or(last);
-        let mut hint = format!("choose whole years, as in `years = [{}]`", fullest.year);
+        let mut hint = format!("choose whole years, as in `years = [{}]`:", fullest.year);
         if let Some(start) = start_of_one_year(first.first, last.last) {
             let start = String::from(start);
-            hint += &format!(", or make them one year with `starts_on = \"{start}\"`");
+            hint = format!("make them one year with `starts_on = \"{start}\"`, or {hint}");
         }
-        return Err(Box::new(problem(message).hint(format!("{hint}:\n{lines}"))));
+        return Err(refusal(message, hint));
     }
 
-    years.retain(|year| wanted.is_empty() || wanted.contains(year));
-    Ok(years)
+    let only = present.iter().map(|summary| summary.year).filter(|_| wanted.is_empty());
+    Ok(only.chain(wanted.iter().copied()).collect::<BTreeSet<i32>>().into_iter().collect())
 }
 
 /// Returns a start of the year under which two days lie in one year, if there is any: the first of

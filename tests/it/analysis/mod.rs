@@ -5,6 +5,7 @@ mod brief;
 mod compare;
 mod facts;
 mod form;
+mod own_requests;
 mod patterns;
 mod reform;
 mod rights;

@@ -39,5 +39,6 @@ pub mod power;
 pub mod random;
 pub mod reactions;
 mod relations;
+mod requests;
 pub mod turnout;
 mod voters;

@@ -4,6 +4,7 @@ mod edit;
 mod hints;
 mod member_columns;
 mod registers;
+mod requests;
 pub mod scenario;
 mod size_limits;
 mod tables;

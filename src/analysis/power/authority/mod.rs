@@ -8,14 +8,12 @@ mod voting_power;
 pub(crate) use voting_power::others_of;
 pub use voting_power::{Bar, Segment};
 
-use folkmoot_base::units::share_of;
+use folkmoot_base::units::{Money, share_of};
 use folkmoot_engine::metrics::CountedPeriod;
 use folkmoot_engine::metrics::report_scope::{ReportScope, RowSum, ScopeMetric};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::{AuthorityTable, Row};
 use serde::Serialize;
-
-const DAYS_PER_YEAR: f64 = 365.0;
 
 /// Requests that lapse, or find no money, are shown apart from this share on.
 pub(crate) const MIN_NOTABLE_FAILURES: f64 = 0.03;
@@ -83,7 +81,7 @@ impl Authority {
             let Some(at) = place_in(scope, row) else { continue };
             for (set, figures) in figures.iter_mut().enumerate() {
                 let sum = |sum| mean(set, &ScopeMetric::Row(at, sum).id());
-                *figures = RowFigures::new(scenarios[set], &row.kind, n_runs[set], &sum);
+                *figures = RowFigures::new(scenarios[set], row, n_runs[set], &sum);
             }
         }
         authority.say = voting_power::segments(scenarios, scope, mean);
@@ -168,18 +166,18 @@ impl RowFigures {
 
     fn new(
         scenario: &Scenario,
-        kind: &str,
+        row: &Row,
         n_runs: u64,
         mean: &dyn Fn(RowSum) -> Option<f64>,
     ) -> Option<RowFigures> {
-        let kind = scenario.kinds.iter().position(|it| it.name == kind);
-        let period = kind.map(|at| CountedPeriod::of(scenario, at).years(scenario));
+        let kind = scenario.kinds.iter().position(|it| it.name == row.kind);
+        let period = kind.map(|at| CountedPeriod::of(scenario, at));
         // A rule set that lacks the kind has no such request in any period.
-        let years = period.unwrap_or(1.0);
+        let years = period.map_or(1.0, |period| period.years(scenario));
 
         let n = mean(RowSum::Requests)?;
         let n_decided = mean(RowSum::Decided)?;
-        Some(RowFigures {
+        let figures = RowFigures {
             n_requests: (mean(RowSum::Submitted)? * n_runs as f64).round() as u64,
             requests_per_year: share_of(n, years)?,
             money_per_year: share_of(mean(RowSum::Money)?, years)?,
@@ -189,8 +187,23 @@ impl RowFigures {
             rejected_share: share_of(mean(RowSum::Rejected)?, n_decided),
             lapsed_share: share_of(mean(RowSum::Lapsed)?, n_decided),
             no_money_share: share_of(mean(RowSum::NoMoney)?, n_decided),
-            counted_days: period.map(|years| (DAYS_PER_YEAR * years * 1e6).round() / 1e6),
-        })
+            counted_days: period.map(|period| (period.days(scenario) * 1e6).round() / 1e6),
+        };
+        let Some(streams) = scenario.listed_streams(&row.kind) else { return Some(figures) };
+
+        // A table is counted whole, whichever part of it the runs had time for.
+        let mut listed = RowFigures { requests_per_year: 0.0, money_per_year: 0.0, ..figures };
+        for list in streams.iter().filter_map(|source| source.list()) {
+            let costs = list.requests().iter().map(|request| request.cost);
+            let costs = costs.filter(|cost| row.band.contains(*cost));
+            let hundredths: f64 = costs.clone().map(|cost| cost.0 as f64).sum();
+            let n_years = list.years().len() as f64;
+            listed.requests_per_year += costs.count() as f64 / n_years;
+            listed.money_per_year += hundredths / Money::MAJOR as f64 / n_years;
+        }
+        listed.decided_per_year =
+            Some(listed.requests_per_year * share_of(n_decided, n).unwrap_or(0.0));
+        Some(listed)
     }
 }
 

@@ -195,7 +195,11 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
         } else {
             format!("proposals.{}.{key}", source.name)
         };
-        let first = stream(path, source.per_day, horizon, source.kind);
+        let mut first = stream(path, source.per_day, horizon, source.kind);
+        if let Some(list) = source.list() {
+            let ms = u64::from(scenario.horizon.0).saturating_mul(scenario.clock.tick_ms);
+            first.proposals = list.n_within(ms) as f64;
+        }
 
         let faster = scenario
             .all_versions()

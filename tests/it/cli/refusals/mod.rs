@@ -44,7 +44,7 @@ macro_rules! transcripts {
 }
 
 transcripts! {
-    check_adversary, check_clauses, check_scenario, check_size, compare, discover, member_tables,
+    check_adversary, check_clauses, check_scenario, check_requests, check_size, compare, discover, member_tables,
     merge, new, plot, power, replay, run, sensitivity, summarize, sweep, sweep_answers,
     sweep_resume, sweep_series, sweep_vary, trace, validate
 }

@@ -4,6 +4,7 @@
 //! A fact has one line, so a body's new quorum is not repeated in each row that the body decides.
 
 mod clauses;
+mod own_requests;
 mod rows;
 mod settings;
 
@@ -39,6 +40,12 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
     }
 
     section.grids = grids_of(&sets, table, &section.lines);
+    if let Some(note) = own_requests::describe(&sets, table) {
+        for grid in section.grids.iter_mut().filter(|grid| grid.id == grids::steps::ID) {
+            grid.notes.insert(0, note.clone());
+        }
+        section.notes.insert(0, note);
+    }
     if table.has_phases {
         let note = "The steps are those of the first day; the rules can change later.";
         section.notes.push(note.to_owned());

@@ -7,6 +7,7 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::text::{Prose, counted};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::plain::{Owner, Topic};
+use folkmoot_runs::sha256;
 use std::collections::{BTreeMap, BTreeSet};
 use toml::{Table, Value};
 
@@ -56,8 +57,9 @@ const WORDED_OF_GROUP: &[&str] = &[
     "limit",
     "wallet",
 ];
-const WORDED_OF_STREAM: &[&str] =
-    &["body", "kind", "arrivals", "months", "day", "expels", "admits", "refills", "done_by"];
+const WORDED_OF_STREAM: &[&str] = &[
+    "body", "kind", "arrivals", "months", "day", "years", "expels", "admits", "refills", "done_by",
+];
 
 /// The most differing settings that are listed; the rest are only counted. Two registers can differ
 /// in thousands of entries.
@@ -141,6 +143,12 @@ impl Settings {
             law.remove("median");
         }
         stream.retain(|key, value| key != "size" || value.is_table());
+
+        // A list has its sentence too, but two lists can have the same number and sum.
+        if let Some(requests) = stream.remove("requests") {
+            let digest = sha256(requests.to_string().as_bytes());
+            stream.insert("checksum_of_the_table".to_owned(), digest[..8].into());
+        }
         self.add(Owner::Stream(name.to_owned()), stream, WORDED_OF_STREAM);
     }
 
