@@ -50,6 +50,9 @@ impl Scenario {
 
     pub(crate) fn load(source: Source, edits: Vec<Edit>) -> Result<Scenario, Problems> {
         let (loaded, warnings) = source.load(&edits)?;
+        if let Some(listed) = source.without_request_tables(&edits, &loaded)? {
+            return Ok(Scenario::from_parts(listed, Vec::new(), loaded, warnings));
+        }
         Ok(Scenario::from_parts(source, edits, loaded, warnings))
     }
 }

@@ -3,7 +3,7 @@
 use folkmoot_engine::scenario::{Problem, Problems, Scenario, portable};
 use folkmoot_runs::sha256;
 use folkmoot_scenario_file::input::{Decoded, Limit, decode, is_workbook};
-use folkmoot_workbench::edit::{Tree, apply, join, quoted};
+use folkmoot_workbench::edit::{NamedTable, Tree, apply, named_tables, quoted};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
@@ -29,16 +29,15 @@ impl Source {
 
     /// Creates the source of a loaded scenario file, and reads in its tables of members. Each table
     /// is named after its content, so that the tables of several scenarios can share a folder.
-    /// Members from a workbook are written into the text.
+    /// Members from a workbook are written into the text, and so are requests.
     pub(crate) fn of_file(path: &Path, text: &str, loaded: &Scenario) -> Result<Source, Problems> {
         let tree = Tree::parse("", text)?;
         let mut tables = Tables::new();
         let mut edits = Vec::new();
-        for (group, keys) in tree.at("people").map_or(&[][..], Tree::entries) {
-            let Some(name) = keys.at("table").map(Tree::plain) else { continue };
+        for NamedTable { key, file: name, has_requests } in named_tables(&tree) {
             let bytes = Limit::TABLE.read(&path.with_file_name("").join(name)).ok();
             let Some(Decoded { text: csv, .. }) =
-                bytes.filter(|it| !is_workbook(it)).and_then(|it| decode(it).ok())
+                bytes.filter(|it| !is_workbook(it) && !has_requests).and_then(|it| decode(it).ok())
             else {
                 return Ok(Source::new(
                     &loaded.name,
@@ -46,7 +45,7 @@ impl Source {
                     Tables::new(),
                 ));
             };
-            edits.push((join("people", group) + ".table", quoted(&table_name(&csv))));
+            edits.push((key, quoted(&table_name(&csv))));
             tables.insert(table_name(&csv), csv);
         }
 
@@ -57,6 +56,20 @@ impl Source {
     pub(crate) fn load(&self, edits: &[Edit]) -> Result<(Scenario, Vec<Problem>), Problems> {
         let tables = self.tables.iter().map(|(name, csv)| (name.as_str(), csv.as_bytes()));
         Scenario::parse_with_tables(&self.file(), &self.text, edits, &tables.collect::<Vec<_>>())
+    }
+
+    /// Returns the source after `edits` with all its tables written into the text, if it has tables
+    /// and lists requests. A table of requests may have names, which must reach no file and no other process.
+    pub(crate) fn without_request_tables(
+        &self,
+        edits: &[Edit],
+        loaded: &Scenario,
+    ) -> Result<Option<Source>, Problems> {
+        if self.tables.is_empty() || loaded.sources.iter().all(|source| source.list().is_none()) {
+            return Ok(None);
+        }
+        let text = self.edited_text(edits)?;
+        Ok(Some(Source::new(&self.name, &portable(&text, &loaded.resolved), Tables::new())))
     }
 
     pub(crate) fn edited_text(&self, edits: &[Edit]) -> Result<String, Problems> {

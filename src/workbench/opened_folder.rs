@@ -1,7 +1,7 @@
 //! The opened folder, which is the working directory. No path that a scenario names may lead out of
 //! it.
 
-use crate::edit::Tree;
+use crate::edit::{NamedTable, Tree, named_tables};
 use folkmoot_engine::scenario::{Document, Problems};
 use std::fs;
 use std::path::{Component, Path, PathBuf};
@@ -20,7 +20,7 @@ pub fn contains(path: &Path) -> bool {
     })
 }
 
-/// Returns the paths of the member tables that the groups of the scenario at `path` name.
+/// Returns the paths of the tables that the scenario at `path` names.
 ///
 /// # Errors
 /// When a table lies outside the opened folder, or the text is not TOML.
@@ -28,17 +28,15 @@ pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
     let name = path.display().to_string();
     let folder = path.parent().unwrap_or(path);
     let tree = Tree::parse(&name, text)?;
-    let groups = tree.at("people").map_or(&[][..], Tree::entries).iter();
-    let check = |(group, table): (&String, &str)| {
+    let check = |NamedTable { key, file: table, .. }| {
         if contains(&folder.join(table)) {
             return Ok(folder.join(table));
         }
         let message = format!("expected a table inside the opened folder, found `{table}`");
-        let problem = Document::parse(&name, text)?
-            .at(&(crate::edit::join("people", group) + ".table"), message);
+        let problem = Document::parse(&name, text)?.at(&key, message);
         Err(problem.hint("copy the table into the folder of the scenario").into())
     };
-    groups.filter_map(|(group, keys)| Some((group, keys.at("table")?.plain()))).map(check).collect()
+    named_tables(&tree).into_iter().map(check).collect()
 }
 
 /// The modification time and the size in bytes of each of a list of files; `None` where they cannot

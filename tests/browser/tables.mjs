@@ -209,3 +209,22 @@ task('the tables are saved without leaving them', async ({ set, save }, page) =>
   assert.match(await save(), /Hill Farm/)
   await page.locator('header').getByText('unsaved').waitFor({ state: 'detached' })
 })
+
+task('a treasurer pastes her own requests, chooses their column and year, and removes them again', async (bench, page) => {
+  const cell = page.getByLabel(/: A year$/).first()
+  await page.getByRole('button', { name: /Use our own requests$/ }).first().click()
+  await page.getByLabel('Rows of requests').fill('Day\tAmount\tPayee\n2025-12-01\t70\tQuercus\n2026-02-01\t100\tZelkova\n2026-03-01\t900\tQuercus\n')
+  await bench.click('Use them')
+  await page.getByLabel('Which column has the days').selectOption('Day')
+  await bench.click('Use them')
+  await page.getByLabel('2026: 2 requests').check()
+  await bench.press('Use them')
+  await page.getByRole('button', { name: /Remove the table$/ }).waitFor()
+  assert.equal(await cell.inputValue(), '2, from your table')
+  assert.match(await page.getByLabel(/: Typically$/).first().inputValue(), /500$/)
+  assert.doesNotMatch(await bench.save(), /Zelkova/)
+
+  await page.getByRole('button', { name: /Remove the table$/ }).click()
+  await page.getByRole('button', { name: /Remove the table$/ }).waitFor({ state: 'detached' })
+  assert.equal(await cell.inputValue(), 'about 2')
+})

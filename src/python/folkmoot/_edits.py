@@ -33,17 +33,21 @@ def to_edits(changes: Mapping[str, Any]) -> list[Edit]:
 
 
 def with_tables(changes: Mapping[str, Any]) -> tuple[list[Edit], dict[str, str]]:
-    """Returns the edits, with a CSV table by its name for each data frame of `members`."""
+    """Returns the edits, with a CSV table by its name for each data frame of members or requests."""
     if not isinstance(changes, Mapping):
         return to_edits(changes), {}
     edits, tables = [], dict[str, str]()
     for path, value in changes.items():
         group = re.fullmatch(r"(people\..+)\.members", str(path))
+        stream = re.fullmatch(r"(proposals\..+|cells\..+\.work)\.requests", str(path))
         if group and hasattr(value, "columns"):
             old_keys = {f"{group[1]}.{key}" for key in ("columns", "count", "repeats")}
             replaced = {path} | (old_keys - changes.keys())
             edits += to_edits(dict.fromkeys(sorted(replaced)))
             edits += to_edits({f"{group[1]}.table": _add_table(path, value, tables)})
+        elif stream and hasattr(value, "columns"):
+            # Naming a table removes the stream's earlier years, so it comes before other changes.
+            edits = to_edits({f"{stream[1]}.table": _add_requests(path, value, tables)}) + edits
         else:
             edits += to_edits({path: value})
     return edits, tables
@@ -61,7 +65,23 @@ def to_text(scenario: Mapping[str, Any]) -> tuple[str, dict[str, str]]:
     for name, group in people.items() if isinstance(people, dict) else ():
         if isinstance(group, dict) and hasattr(group.get("members"), "columns"):
             group["table"] = _add_table(f"people.{name}.members", group.pop("members"), tables)
+    for path, stream in _streams(scenario):
+        if hasattr(stream.get("requests"), "columns"):
+            stream["table"] = _add_requests(f"{path}.requests", stream.pop("requests"), tables)
     return _sections([], scenario), tables
+
+
+def _streams(scenario: dict[str, Any]) -> list[tuple[str, dict[str, Any]]]:
+    """Returns each stream of proposals, and the work of each cell, with its path."""
+    found = []
+    for section in ("cells", "proposals"):
+        parts = scenario.get(section)
+        for name, part in parts.items() if isinstance(parts, dict) else ():
+            if section == "cells" and isinstance(part, dict):
+                found.append((f"cells.{name}.work", part.get("work")))
+            else:
+                found.append((f"{section}.{name}", part))
+    return [(path, stream) for path, stream in found if isinstance(stream, dict)]
 
 
 def _sections(place: list[str], table: Mapping[str, Any]) -> str:
@@ -89,21 +109,35 @@ def grid(values: Mapping[str, Iterable[Any]]) -> dict[str, list[Any]]:
 
 
 def _add_table(path: str, frame: Any, tables: dict[str, str]) -> str:
-    """Adds a data frame to the CSV tables, and returns its name there."""
+    """Adds a data frame of members to the CSV tables, and returns its name there."""
     if hasattr(frame, "isna"):
         frame = _with_index_as_column(frame)
 
+    rows = _rows(path, frame)
+    for number in (number for number, row in enumerate(rows) if not any(row)):
+        raise invalid(path, f"nothing in row {number}", "a member", "give it a name, or drop it")
+    return _add_csv([list(frame.columns), *rows], tables)
+
+
+def _add_requests(path: str, frame: Any, tables: dict[str, str]) -> str:
+    """Adds a data frame of requests to the CSV tables, and returns its name there."""
+    if hasattr(frame, "isna") and any(frame.index.names):
+        frame = frame.reset_index(allow_duplicates=True)
+    return _add_csv([list(frame.columns), *_rows(path, frame)], tables)
+
+
+def _rows(path: str, frame: Any) -> list[tuple[str, ...]]:
+    """Returns the rows of a data frame as the cells of a CSV table."""
     headings = list(frame.columns)
     for heading in headings:
         if headings.count(heading) > 1:
             hint = "drop or rename one; a named index counts as a column"
             raise invalid(path, f"`{heading}` twice", "every column once", hint)
+    return list(zip(*(_cells(frame[heading]) for heading in headings), strict=True))
 
-    columns = [_cells(frame[heading]) for heading in headings]
-    rows = list(zip(*columns, strict=True))
-    for number in (number for number, row in enumerate(rows) if not any(row)):
-        raise invalid(path, f"nothing in row {number}", "a member", "give it a name, or drop it")
-    text = _native.csv_table([list(map(str, row)) for row in (headings, *rows)])
+
+def _add_csv(rows: Iterable[Iterable[Any]], tables: dict[str, str]) -> str:
+    text = _native.csv_table([list(map(str, row)) for row in rows])
     name = _native.table_name(text)
     tables[name] = text
     return name

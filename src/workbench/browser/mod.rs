@@ -12,7 +12,7 @@
 mod jobs;
 
 use crate::app::{App, Host, Source, parse};
-use crate::edit::Tree;
+use crate::edit::{Tree, named_tables};
 use crate::editor::problems;
 use crate::export::{Format, Snapshot};
 use crate::jobs::{JobKind, first_status};
@@ -127,14 +127,9 @@ impl Host for Page {
     fn autosave(&self, _: &Session, _: bool) {}
 
     fn create(&self, stem: &str, text: &str, revision: u64) -> Result<Session, Rejection> {
-        let has_table = |tree: Tree| {
-            tree.at("people").is_some_and(|it| {
-                it.entries().iter().any(|(_, group)| group.child("table").is_some())
-            })
-        };
-        if Tree::parse("", text).is_ok_and(has_table) {
+        if Tree::parse("", text).is_ok_and(|tree| !named_tables(&tree).is_empty()) {
             return Err(Rejection::invalid(format!(
-                "This page cannot read a table of members. The command \u{2018}folkmoot serve {stem}.toml --out {stem}.html\u{2019} writes a page that has it."
+                "This page cannot read a table of members or requests. The command \u{2018}folkmoot serve {stem}.toml --out {stem}.html\u{2019} writes a page that has it."
             )));
         }
         Ok(Session::of_texts(&format!("{stem}.toml"), [text, text].map(str::to_owned), revision))

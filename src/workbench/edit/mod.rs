@@ -118,6 +118,31 @@ fn drop_dangling_references(before: &Tree, after: &mut Tree) {
     }
 }
 
+/// A table of members or requests that a scenario names.
+pub struct NamedTable<'t> {
+    /// The path of the key `table`.
+    pub key: String,
+    /// The file, relative to the scenario's folder.
+    pub file: &'t str,
+    /// Whether the table lists requests, and not members.
+    pub has_requests: bool,
+}
+
+/// Lists the tables that a scenario names.
+pub fn named_tables(scenario: &Tree) -> Vec<NamedTable<'_>> {
+    let mut tables = Vec::new();
+    for (section, key) in [("people", "table"), ("cells", "work.table"), ("proposals", "table")] {
+        for (name, part) in scenario.at(section).map_or(&[][..], Tree::entries) {
+            tables.extend(part.at(key).map(|file| NamedTable {
+                key: format!("{}.{key}", join(section, name)),
+                file: file.plain(),
+                has_requests: section != "people",
+            }));
+        }
+    }
+    tables
+}
+
 /// Lists the names of the groups, bodies, cells, streams, kinds of decision, changes and stages.
 pub fn part_names(scenario: &Tree) -> Vec<String> {
     let sections = ["people", "bodies", "cells", "proposals", "decisions", "changes"]

@@ -219,9 +219,9 @@ impl<'p> Form<'p> {
                 .for_each(|_| self.add_settings(mechanism, &path, "", controls));
         }
 
-        // Routes have their diagram, and tables of members are too long for a field.
+        // Routes have their diagram, and lists of members or requests are too long for a field.
         let is_elsewhere = |setting: &Term| {
-            ["route", "columns"].contains(&setting.name.as_str())
+            ["route", "columns", "only", "years", "requests"].contains(&setting.name.as_str())
                 || ["people.*.members", "people.*.repeats"].contains(&setting.path.as_str())
         };
         others

@@ -13,6 +13,7 @@
 //!   and the card that a click on the map opens.
 //! - `parts.rs`, `bodies.rs` and `facts.rs`: corrections. `guesses.rs` lists the guesses that await
 //!   one.
+//! - `own_requests.rs`: a table of requests in place of a rate, which is a correction too.
 //! - `choices.rs` and `levers.rs`: choosing what-ifs, and values of a single rule.
 //! - `authority`: the editable tables "Who is there?" and "Who decides what?".
 //! - `controls.rs` and `values.rs`: form controls, generated from the catalogue of keys.
@@ -33,6 +34,7 @@ mod levers;
 mod map;
 mod meeting;
 mod operations;
+mod own_requests;
 mod parts;
 mod problems;
 mod values;
@@ -44,6 +46,7 @@ pub(crate) use facts::state_fact;
 pub(crate) use levers::{PRESENT_RULES, assume};
 pub use meeting::{MAX_NAMED_PROPOSALS, Meeting};
 pub use operations::Operation;
+pub(crate) use own_requests::OwnRequests;
 pub(crate) use parts::{checked_name, correct, free_key};
 pub use problems::problems;
 

@@ -6,6 +6,7 @@ import { download } from './api.js'
 import { SIDES, button, closeDialog as close, h, mark } from './dom.js'
 import { addContent, copyContent, keepContent, partContent } from './forms.js'
 import { isCurrentJob, jobContent } from './jobs.js'
+import { requestsContent } from './own_requests.js'
 import { openKind } from './route.js'
 import { cancelSlides, homeContent } from './saving.js'
 import { attempt, change, send, state, waitingText } from './store.js'
@@ -46,6 +47,7 @@ function content(dialog, editor) {
     case 'part': return partContent(dialog.path, editor)
     case 'add': return addContent(dialog.part)
     case 'row': return rowContent(dialog)
+    case 'requests': return requestsContent(dialog)
     case 'paste': return pasteContent()
     case 'copy': return copyContent(dialog.text)
     case 'keep': return keepContent()

@@ -4,6 +4,7 @@
 /** @import { Content } from './dialogs.js' */
 import { button, h, link, mark } from './dom.js'
 import { copyText, field, form } from './forms.js'
+import { ownRequestsLink } from './own_requests.js'
 import { showStart } from './start.js'
 import { change, current, send, showDetails, state } from './store.js'
 import { fileView, logo, saveRulesView, warningsView } from './toolbar.js'
@@ -140,7 +141,8 @@ function decisionsView({ columns, decisions }, selected) {
 function decisionView(decision, at, isSelected, hasOthers) {
   const { path, label, above, values, cells, others, warning } = decision
   const [name, ...rest] = values.map((value) => (above === null
-    ? h('td', { 'data-label': value.heading, class: value.field }, valueView(path, value, `${values[0].text}: ${value.heading}`))
+    ? h('td', { 'data-label': value.heading, class: value.field }, valueView(path, value, `${values[0].text}: ${value.heading}`),
+      value.field === 'a_year' && ownRequestsLink(decision))
     : h('td.same', {}, value.field === 'decision' && h('b', {}, value.text))))
   const select = () => state.selectedRow === at || change({ selectedRow: at })
 

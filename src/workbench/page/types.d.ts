@@ -37,7 +37,7 @@ export interface TableCell {
 }
 export interface TableDecision {
   path: string, label: string, above: number | null, limit: string, costs: string, can_split: boolean, values: TableValue[], cells: TableCell[],
-  can_recuse: boolean, others: FixedStage[], way: string, bodies: string[], warning: string | null,
+  can_recuse: boolean, has_requests: boolean, is_listed: boolean, others: FixedStage[], way: string, bodies: string[], warning: string | null,
 }
 export interface Tables {
   is_proposed: boolean, general: TableValue[], people: { path: string, name: string, values: TableValue[] }[], columns: string[],
@@ -160,9 +160,13 @@ export interface SavePreview {
   receipt?: string, is_conflict: boolean,
   preview: { lines: { sign: string, line: number, text: string }[], mentions: { message: string }[] },
 }
+export type RequestsQuestion = { text: string, key: string, headings: string[] } | { text: string, years: { year: number, text: string }[] }
+export interface RequestsDialog {
+  kind: 'requests', row: string, table?: string, columns: Record<string, string>, years?: number[], question?: RequestsQuestion,
+}
 export type Dialog =
   | { kind: 'save', save: SavePreview } | { kind: 'trace', story: Story } | { kind: 'part', path: string } | { kind: 'add', part: PartKind }
-  | { kind: 'row', edit: string, label: string, row?: string } | { kind: 'copy', text: string }
+  | { kind: 'row', edit: string, label: string, row?: string } | { kind: 'copy', text: string } | RequestsDialog
   | { kind: 'export' | 'steps' | 'paste' | 'keep' | 'home' | JobKind }
 
 export interface Example { name: string, title: string, about: string, steps?: string[] }

@@ -206,7 +206,7 @@ export async function call(path, body) {
   const answer = await askEditor(path === 'open' ? await opening(body) : { post: { action: path, body } })
   if (path === 'open' && !body.revised_answers) keptAs = body.kept ?? body.kept_as ?? ''
   // What was only opened can be opened again, and needs no place in the browser.
-  const isOwnWork = path === 'edit' || path === 'pin' || path === 'fact' || body.answers || body.revised_answers
+  const isOwnWork = ['edit', 'pin', 'fact', 'requests'].includes(path) || body.answers || body.revised_answers
   if (path === 'open') receive('unkept', false)
   if (saved && isOwnWork) {
     if (!keptAs || isKeptByAnother(keptAs)) keptAs = freeName(saved.stem)

@@ -1,4 +1,4 @@
-//! Stores each list of members of a saved meeting once, and limits their size.
+//! Stores each list of members or requests of a saved meeting once, and limits the members.
 
 use crate::rejection::Rejection;
 use folkmoot_base::format::count;
@@ -9,16 +9,21 @@ use toml_edit::{Document, Item};
 /// The most listed members in a saved meeting. This many take about 800 MB to prepare and to edit.
 const MAX_LISTED_MEMBERS: usize = 20_000;
 
-/// The most bytes to which the lists of members in one scenario text may unpack.
+/// The most bytes to which the lists in one scenario text may unpack.
 const MAX_LIST_BYTES: usize = 100_000_000;
 
-/// Replaces each inline `members` value under `[people]` in a scenario text with the result of
+/// Replaces each inline value of `members` or `requests` in a scenario text with the result of
 /// `replace`, which gets the value and its text. A value stays if the result is `None`. Invalid
 /// TOML is returned unchanged.
 fn replace_lists(text: &str, replace: &mut dyn FnMut(&Item, &str) -> Option<String>) -> String {
     let Ok(document) = Document::parse(text) else { return text.to_owned() };
-    let people = document.get("people").and_then(Item::as_table_like);
-    let lists = people.into_iter().flat_map(|it| it.iter()).filter_map(|(_, it)| it.get("members"));
+    let parts = |section| {
+        let section = document.get(section).and_then(Item::as_table_like);
+        section.into_iter().flat_map(|it| it.iter()).map(|(_, part)| part)
+    };
+    let streams = parts("cells").filter_map(|cell| cell.get("work")).chain(parts("proposals"));
+    let members = parts("people").filter_map(|group| group.get("members"));
+    let lists = members.chain(streams.filter_map(|stream| stream.get("requests")));
 
     let mut replacements = Vec::new();
     for list in lists.filter(|list| list.is_value()) {
@@ -41,7 +46,7 @@ fn spliced(text: &str, mut replacements: Vec<(Range<usize>, String)>) -> String 
     result + &text[end..]
 }
 
-/// Moves a scenario text's inline lists of members into `tables`, where equal lists share an entry.
+/// Moves a scenario text's inline lists into `tables`, where equal lists share an entry.
 /// Returns the text with each list replaced by its index there.
 pub(super) fn without_lists(text: &str, tables: &mut Vec<String>) -> String {
     replace_lists(text, &mut |_, list| {
@@ -53,7 +58,7 @@ pub(super) fn without_lists(text: &str, tables: &mut Vec<String>) -> String {
     })
 }
 
-/// Replaces the indices in a packed scenario text with their lists of members. Stops at
+/// Replaces the indices in a packed scenario text with their lists. Stops at
 /// `MAX_LIST_BYTES`, so that a small file cannot unpack to a huge one.
 pub(super) fn with_lists(text: &str, tables: &[String]) -> String {
     let mut n_bytes = 0;

@@ -8,6 +8,7 @@
 
 mod deck;
 mod for_others;
+mod former_rates;
 mod members;
 mod page;
 mod setup;

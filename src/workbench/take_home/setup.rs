@@ -5,6 +5,7 @@
 //! A setup may be sent to others. So one that is made from a session holds no comment, and no undo
 //! history. A page and a link hold the copy that `for_others` makes.
 
+use super::former_rates;
 use super::members::{with_lists, without_lists};
 use crate::edit::{Difference, Tree, differences, without_comments};
 use crate::editor::MAX_NAMED_PROPOSALS;
@@ -43,6 +44,9 @@ pub struct Setup {
     /// The version of the storage format. Pages of 0.2.0 lack both this and `model_version`.
     format: Option<u32>,
     model_version: Option<String>,
+    /// Whether the rates of an earlier model have been rescaled, which must happen only once.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    has_rescaled_rates: bool,
 }
 
 /// A serialised meeting, in either the plain or the packed format.
@@ -59,6 +63,8 @@ struct Stored {
     answers: Option<Answers>,
     format: Option<u32>,
     model_version: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_rescaled_rates: bool,
 }
 
 #[derive(Deserialize, Serialize)]
@@ -85,12 +91,28 @@ fn contradicts_an_answer(difference: &Difference) -> bool {
 
 impl From<Stored> for Setup {
     fn from(
-        Stored { texts, tables, events, named, lever, answers, format, model_version }: Stored,
+        Stored {
+            texts,
+            tables,
+            events,
+            named,
+            lever,
+            answers,
+            format,
+            model_version,
+            has_rescaled_rates,
+        }: Stored,
     ) -> Setup {
         let is_packed = format == Some(PACKED_FORMAT);
         let has_former_defaults = former_defaults::applied_in(model_version.as_deref());
+        let counted_ideas = former_rates::applied_in(model_version.as_deref());
         let migrated = |text: String| {
-            if has_former_defaults { former_defaults::in_scenario(&text) } else { text }
+            let text = if has_former_defaults { former_defaults::in_scenario(&text) } else { text };
+            if counted_ideas && !has_rescaled_rates {
+                former_rates::in_scenario(text)
+            } else {
+                text
+            }
         };
         let whole =
             |text: String| migrated(if is_packed { with_lists(&text, &tables) } else { text });
@@ -107,7 +129,16 @@ impl From<Stored> for Setup {
         // One more than is allowed shows that there are too many.
         let named = named.into_iter().take(MAX_NAMED_PROPOSALS + 1).map(proposal).collect();
         let format = if is_packed { Some(PLAIN_FORMAT) } else { format };
-        Setup { texts, events, named, lever, answers, format, model_version }
+        Setup {
+            texts,
+            events,
+            named,
+            lever,
+            answers,
+            format,
+            model_version,
+            has_rescaled_rates: counted_ideas,
+        }
     }
 }
 
@@ -129,6 +160,7 @@ impl Setup {
             answers: None,
             format: Some(PLAIN_FORMAT),
             model_version: Some(MODEL_VERSION.to_owned()),
+            has_rescaled_rates: false,
         }
     }
 
@@ -164,7 +196,16 @@ impl Setup {
     /// Serialises the meeting for a page or the browser's storage, with each inline list of members
     /// stored once.
     pub fn packed(&self) -> Value {
-        let Setup { texts, events, named, lever, answers, format: _, model_version } = self.clone();
+        let Setup {
+            texts,
+            events,
+            named,
+            lever,
+            answers,
+            format: _,
+            model_version,
+            has_rescaled_rates,
+        } = self.clone();
         let mut tables = Vec::new();
         let texts = texts.map(|text| without_lists(&text, &mut tables));
         let packed = |NamedProposal { name, summary, texts: [_, text] }| StoredProposal::Packed {
@@ -181,7 +222,8 @@ impl Setup {
             lever,
             answers,
             format: Some(PACKED_FORMAT),
-            model_version
+            model_version,
+            has_rescaled_rates
         })
     }
 

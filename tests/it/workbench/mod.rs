@@ -10,6 +10,8 @@ mod nothing_lost;
 #[cfg(all(unix, feature = "serve"))]
 mod one_figure;
 mod operations;
+#[cfg(feature = "serve")]
+mod own_requests;
 mod partnerships;
 mod requests;
 mod same_bylaws;

@@ -71,8 +71,8 @@ pub(super) fn run(request: &Request) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Returns the text of a scenario with the paths to its tables of members rewritten, so that they
-/// work from `folder`.
+/// Returns the text of a scenario with the paths to its tables rewritten, so that they work from
+/// `folder`.
 fn with_tables_seen_from(folder: &Path, scenario: &Path, text: &str) -> Result<String, Failure> {
     let name = scenario.display().to_string();
     let tree = Tree::parse(&name, text)?;
@@ -80,17 +80,15 @@ fn with_tables_seen_from(folder: &Path, scenario: &Path, text: &str) -> Result<S
         |path: &Path| Path::new(".").join(path).canonicalize().map_err(Error::io("find", path));
 
     let mut edits = Vec::new();
-    for (key, group) in tree.at("people").map_or(&[][..], Tree::entries) {
-        let Some(table) = group.child("table") else { continue };
-
+    for table in edit::named_tables(&tree) {
         std::fs::create_dir_all(folder).map_err(Error::io("create", folder))?;
         let from = absolute(folder)?;
         let to = absolute(folder_and_name(scenario).0)?;
         let n_shared = from.iter().zip(&to).take_while(|(one, other)| one == other).count();
         let up = from.iter().skip(n_shared).map(|_| OsStr::new(".."));
-        let path = up.chain(to.iter().skip(n_shared)).collect::<PathBuf>().join(table.plain());
+        let path = up.chain(to.iter().skip(n_shared)).collect::<PathBuf>().join(table.file);
 
-        edits.push((edit::join("people", key) + ".table", edit::quoted(&path.to_string_lossy())));
+        edits.push((table.key, edit::quoted(&path.to_string_lossy())));
     }
     Ok(edit::apply(&name, text, &edits)?)
 }

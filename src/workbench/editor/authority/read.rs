@@ -14,6 +14,7 @@ use super::values::{
 };
 use super::word::Word;
 use crate::edit::{Tree, join, key_of, kind_path};
+use crate::editor::own_requests::{FROM_TABLE, median_of_lists};
 use crate::roles::{groups_of, is_known, is_team, pledged};
 use crate::session::Side;
 use folkmoot_base::format::{self, distinct, exact_money, list};
@@ -406,6 +407,10 @@ impl Reader<'_> {
 
         let facts = self.side.scenario.facts.iter().find(|(key, _)| key == key_of(&kind.row.path));
         let yearly = match facts {
+            _ if requests.iter().all(|source| source.list().is_some()) => {
+                let n: f64 = requests.iter().map(|source| source.per_year()).sum();
+                format!("{}{FROM_TABLE}", format::trimmed(n, 1))
+            }
             Some((_, facts)) => {
                 let guess = if facts.decided_is_guess { GUESS } else { "" };
                 let n = 365.0 * f64::from(facts.decided) / facts.over.in_days();
@@ -426,7 +431,10 @@ impl Reader<'_> {
                 && self.side.scenario.kinds[source.kind.idx()].moves_money
         };
         let paying = requests.iter().filter(|it| it.pays != Pays::Nothing || awaits_money(it));
-        let costs = distinct(paying.map(|source| in_hundredths(source.cost.median())));
+        let costs = match median_of_lists(paying.clone().copied()) {
+            Some(median) => vec![in_hundredths(median)],
+            None => distinct(paying.map(|source| in_hundredths(source.cost.median()))),
+        };
         match costs[..] {
             [] => {}
             [only] => kind.row.set(Field::Typically, exact_money(self.tables.currency(), only)),

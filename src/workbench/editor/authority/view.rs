@@ -9,6 +9,7 @@ use super::values::{MANNERS, PROXIES, allowed, read_count, without_guess};
 use super::word::{RECUSAL, Rule};
 use super::{Unwritten, common_table, shown, text};
 use crate::edit::{key_of, stage_path};
+use crate::editor::own_requests::FROM_TABLE;
 use crate::session::{Pair, Session, Side};
 use folkmoot_base::format::{distinct, exact_money};
 use folkmoot_base::rules::Stage;
@@ -70,6 +71,10 @@ struct Decision {
     /// Whether a cell can exclude the proposer. False for a kind with no stream of requests, such
     /// as a motion, in which the accused never votes anyway.
     can_recuse: bool,
+    /// Whether the kind has requests, which a table could list.
+    has_requests: bool,
+    /// Whether a table lists them.
+    is_listed: bool,
     /// The fields of the kind of decision, which all of its bands share.
     values: Vec<Value>,
     cells: Vec<Cell>,
@@ -243,6 +248,8 @@ impl Viewer<'_> {
             },
             can_split: pays,
             can_recuse: !kind.streams.is_empty(),
+            has_requests: !kind.streams.is_empty(),
+            is_listed: kind.row.get(Field::AYear).ends_with(FROM_TABLE),
             values: self.values(&kind.row, now.map(|now| &now.row), &fields),
             cells: self
                 .tables

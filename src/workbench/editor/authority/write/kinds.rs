@@ -5,6 +5,7 @@ use crate::edit::{Tree, join, key_of, quoted};
 use crate::editor::authority::edits::REMOVE_FROM;
 use crate::editor::authority::tables::{Field, Kind, Row, Stream, is_same_name};
 use crate::editor::authority::values::{GUESS, read_money, read_yearly, without_guess};
+use crate::editor::own_requests::FROM_TABLE;
 use crate::editor::parts::remove_ranges_of;
 use crate::rejection::Rejection;
 use folkmoot_base::format;
@@ -48,6 +49,14 @@ impl Writer<'_> {
             self.add_source(&mut kind, &mut change)?;
         } else if change.has(Field::AskedBy) {
             self.write_asker(&kind)?;
+        }
+        if change.old.get(Field::AYear).ends_with(FROM_TABLE) {
+            let mut counted = [Field::AYear, Field::Typically].into_iter();
+            if let Some(field) = counted.find(|field| change.has(*field)) {
+                return Err(kind
+                    .row
+                    .refusal(field, "the figure of your table, until you remove it"));
+            }
         }
         if change.has(Field::AYear) {
             self.write_count(&kind, &change)?;
@@ -139,7 +148,7 @@ impl Writer<'_> {
         if kind.streams.is_empty() {
             return Err(row.refusal(Field::AYear, "nothing, since this decision follows an event"));
         }
-        let (is_guess, typed) = without_guess(row.get(Field::AYear));
+        let (is_guess, typed) = without_guess(row.get(Field::AYear).trim_end_matches(FROM_TABLE));
         let wanted = read_yearly(typed).ok_or_else(|| row.refusal(Field::AYear, "a number"))?;
 
         let facts = join("facts", key_of(&row.path));

@@ -1,0 +1,106 @@
+//! "Use our own requests", and the rates of meetings that an earlier model saved.
+
+use super::map::post;
+use super::tables::WORKSHOP;
+use crate::support::parse;
+use base64::Engine;
+use folkmoot_workbench::browser::Worker;
+use folkmoot_workbench::take_home::Setup;
+use serde_json::{Value, json};
+
+const TABLE: &str = "Day\tAmount\tApplicant\n2025-12-01\t70\tQuercus\n2026-02-01\t100\tZelkova\n\
+                     2026-03-01\t900\tQuercus\n2026-04-01\t300\tZelkova\n";
+
+/// Opens the workshop's tables, and returns the path of their first kind of decision with requests.
+fn workshop() -> (Worker, String) {
+    let mut worker = Worker::new(|_, _| ());
+    post(&mut worker, "open", json!({ "tables": WORKSHOP })).expect("the tables are valid");
+    let scenario = parse(&texts(&mut worker)[0]);
+    (worker, format!("decisions.{}", scenario.kinds[scenario.sources[0].kind.idx()].name))
+}
+
+fn texts(worker: &mut Worker) -> [String; 2] {
+    let mut setup = post(worker, "setup", json!({})).expect("a scenario is open");
+    serde_json::from_value(setup["texts"].take()).expect("it has two texts")
+}
+
+fn send(worker: &mut Worker, row: &str, mut choices: Value) -> Value {
+    choices["row"] = row.into();
+    choices["table"] = base64::engine::general_purpose::STANDARD.encode(TABLE).into();
+    post(worker, "requests", choices).expect("the table is read")
+}
+
+fn with_table() -> (Worker, String) {
+    let (mut worker, row) = workshop();
+    send(&mut worker, &row, json!({ "columns": { "date": "Day" }, "years": [2026] }));
+    (worker, row)
+}
+
+#[test]
+fn the_reader_asks_for_a_column_and_then_for_the_years_and_changes_nothing() {
+    let (mut worker, row) = workshop();
+    let before = texts(&mut worker);
+
+    let question = send(&mut worker, &row, json!({}))["question"].take();
+    assert_eq!([&question["key"], &question["headings"][0]], ["date", "Day"]);
+    let question =
+        send(&mut worker, &row, json!({ "columns": { "date": "Day" } }))["question"].take();
+    assert_eq!([&question["years"][0]["year"], &question["years"][1]["year"]], [2025, 2026]);
+    assert_eq!(texts(&mut worker), before);
+}
+
+#[test]
+fn a_table_enters_both_rule_sets_without_its_names_in_one_step_of_undo() {
+    let (mut worker, _) = with_table();
+    for text in texts(&mut worker) {
+        assert_eq!(parse(&text).sources[0].list().unwrap().money().0, 130_000);
+        assert!(!text.contains("Zelkova"));
+    }
+
+    post(&mut worker, "edit", json!({ "op": "undo" })).unwrap();
+    assert_eq!(texts(&mut worker), texts(&mut workshop().0));
+}
+
+#[test]
+fn a_removed_table_leaves_its_rate_and_its_median() {
+    let (mut worker, row) = with_table();
+    post(&mut worker, "requests", json!({ "row": row })).unwrap();
+
+    let scenario = parse(&texts(&mut worker)[1]);
+    let source = &scenario.sources[0];
+    assert!(source.list().is_none());
+    assert!((source.per_year() - 3.0).abs() < 1e-9 && (source.cost.median() - 300.0).abs() < 1e-6);
+}
+
+#[test]
+fn a_saved_meeting_and_a_link_keep_the_list_and_store_it_once() {
+    let (mut worker, _) = with_table();
+    let setup: Setup =
+        serde_json::from_value(post(&mut worker, "meeting", json!({})).unwrap()).unwrap();
+    let packed = setup.packed();
+    assert_eq!(packed.to_string().matches("2026-03-01").count(), 1);
+
+    let opened: Setup = serde_json::from_value(packed).unwrap();
+    assert_eq!(parse(&opened.texts[1]).sources[0].list().unwrap().requests().len(), 3);
+}
+
+#[test]
+fn a_meeting_of_an_earlier_model_opens_with_the_number_that_its_table_showed() {
+    let rules = "schema = 1\nquestion = '?'\nhorizon = '1 year'\n\
+                 cells.team = { members = 3, work = { arrivals = '17.14 per year', size = 5 } }\n\
+                 decisions.operational.route = []\n";
+    for (model, per_year) in [("0.13.0", 12.0), ("0.14.0", 12.0), ("0.15.0", 17.14)] {
+        let kept = json!({ "name": "Kept", "texts": [rules, rules] });
+        let stored = json!({
+            "texts": [rules, rules], "events": {}, "named": [kept], "format": 1, "model_version": model,
+        });
+
+        // A page passes its meeting on to its workers, and stores it again.
+        let opened: Setup = serde_json::from_value(stored).unwrap();
+        let passed_on: Setup = serde_json::from_value(json!(opened)).unwrap();
+        let reopened: Setup = serde_json::from_value(passed_on.packed()).unwrap();
+        for text in reopened.texts.iter().chain(&reopened.named[0].texts) {
+            assert!((parse(text).sources[0].per_year() - per_year).abs() < 1e-9, "{model}: {text}");
+        }
+    }
+}
