@@ -17,6 +17,7 @@ const N_RUNS: usize = 4;
 const ASSOCIATION: &str = r#"
 schema = 1
 title = "An association"
+question = "How long should owners have to object?"
 horizon = "1 year"
 [people.owners]
 archetype = "community_member"
@@ -42,7 +43,7 @@ name = "board"
 vote = { body = "board", period = "10 days" }
 [[decisions.expense.route]]
 name = "review"
-optimistic = { body = "owners", window = "7 days" }
+optimistic = { body = "owners", window = "7 days", objections = { seats = 2 } }
 "#;
 
 static NEVER: AtomicBool = AtomicBool::new(false);
@@ -151,12 +152,12 @@ fn compare_the_brief_and_the_workbench_fill_in_the_same_form() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_form_is_the_same_with_its_verdicts() {
     let mut session = association();
     amend(&mut session, 0);
     let compared = report(&session, "compare", &["--replicates", "100"]);
-    assert_eq!(form::remark(form::line(&compared, "mean_wait")), "holds");
+    assert_eq!(form::remark(form::line(&compared, "mean_wait")), "firm");
 
     assert_same_form(&report(&session, "brief", &["--replicates", "100"]), &compared);
     let meeting = report(&session, "brief", &["--replicates", "100", "--interactive"]);
