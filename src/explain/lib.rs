@@ -6,6 +6,7 @@
 //! - `constitution` writes the full text of a scenario's rules, and `rule_summary` a short one.
 //! - `authority` builds the table of who decides what, and `control` says who can pass or stop a
 //!   decision.
+//! - `leaving` says whether an outvoted funder can leave before a payment.
 //! - `drafting` warns about rules that are valid but probably unintended.
 //! - `story` turns the events of a run into sentences, and `attack_plan` describes the adversary.
 //! - `odd` describes the model for one scenario, following the ODD protocol for agent-based models.
@@ -20,6 +21,7 @@ mod change_conditions;
 pub mod constitution;
 pub mod control;
 pub mod drafting;
+pub mod leaving;
 pub mod limit_words;
 pub mod line_diff;
 pub mod markdown;

@@ -192,7 +192,7 @@ impl Exit {
                 "members leave only by a joint departure",
             )
             .and(format!(
-                "it begins once members who paid in more than {} of the money have given notice",
+                "a joint departure begins once members who paid in more than {} of the money have given notice",
                 exact_part(above)
             ))
             .and(format!("until then a notice may{not} be taken back"))

@@ -1,10 +1,12 @@
 //! Finds departures that ignore what `[exit]` says about when a member may leave.
 
 use super::length;
+use crate::leaving::{Grace, has_refund};
 use folkmoot_base::format::list;
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_base::rules::{Defect, Flaw, Mechanism};
+use folkmoot_base::rules::{Defect, Flaw, Mechanism, Stage};
 use folkmoot_base::units::{ChangeId, Tick, Ticks};
+use folkmoot_engine::control::bands;
 use folkmoot_engine::scenario::{Change, ChangeSet, Document, Effect, Group, Movement, Scenario};
 
 /// The time of a member's departure, from the start of the run: exactly then (`On`), or then at the
@@ -66,28 +68,29 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     found
 }
 
-/// Returns a warning if the exit notice outlasts the longest timelock on payments, so that an
-/// outvoted funder cannot leave in time. Applies only to an exit with a refund, without a fork, and
-/// with `bound_by_yes`, which shows that the timelock is meant as a grace period.
+/// Returns a warning if an outvoted funder cannot leave within any grace period on payments.
+/// Applies only to an exit with a refund, and with `bound_by_yes`, which shows that a timelock is
+/// meant as a grace period.
 fn grace_period_defect(scenario: &Scenario) -> Option<Defect> {
     let exit = &scenario.organisation.exit;
-    if !exit.bound_by_yes || exit.takes == Takes::Nothing || exit.fork.is_some() {
+    if !exit.bound_by_yes || !has_refund(scenario) || exit.fork.is_some() {
         return None;
     }
 
-    let mut longest = Ticks(0);
-    for stage in scenario.kinds.iter().filter(|kind| kind.pays_out).flat_map(|kind| &kind.route) {
-        if let Mechanism::Timelock(timelock) = &stage.mechanism {
-            longest = longest.max(timelock.delay);
-        }
+    let is_timelock = |stage: &Stage| matches!(stage.mechanism, Mechanism::Timelock(_));
+    let mut graces = Vec::new();
+    for kind in scenario.kinds.iter().filter(|it| it.pays_out && it.route.iter().any(is_timelock)) {
+        let costs = bands(&kind.route).into_iter().map(|band| band.cost());
+        graces.extend(costs.filter_map(|cost| Grace::of(&kind.route, cost)));
     }
-    if longest == Ticks(0) || exit.notice.length <= longest {
+    let longest = graces.iter().map(|grace| grace.stated).max()?;
+    if longest == Ticks(0) || graces.iter().any(|grace| grace.escape(scenario).is_some()) {
         return None;
     }
 
     let [notice, grace] = [exit.notice.length, longest].map(|it| length(scenario, it.0.into()));
     let message = format!(
-        "the notice of {notice} outlasts the grace period of {grace}: an outvoted member cannot leave before the payment"
+        "the notice of {notice} ends too late for the grace period of {grace}: an outvoted member cannot leave before the payment"
     );
     let hint =
         "shorten the notice, as in `notice = { length = \"0 days\" }`, or lengthen the timelock";

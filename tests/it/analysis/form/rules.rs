@@ -129,7 +129,7 @@ fn a_review_of_instalments_is_a_step() {
 #[test]
 fn a_funder_leaves_in_time_only_if_the_payment_waits_out_the_notice() {
     let with_grace = format!(r#"[{POLL}, {{ timelock = {{ delay = "7 days" }} }}]"#);
-    for (days, expected) in [(0, "yes"), (7, "yes"), (8, "no")] {
+    for (days, expected) in [(0, "yes"), (6, "yes"), (7, "no")] {
         let exit = format!(r#"{{ takes = "pro_rata", notice = {{ length = "{days} days" }} }}"#);
         let lines =
             amended(&[(ROUTE, &with_grace), ("exit", &exit)], &[(ROUTE, &format!("[{POLL}]"))]);

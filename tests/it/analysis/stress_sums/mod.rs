@@ -93,10 +93,10 @@ fn only_a_refundable_pledge_is_a_thiefs_own_money() {
 
 #[test]
 fn check_warns_of_a_notice_that_outlasts_the_grace_period() {
-    for (notice, warns) in [("7 days", false), ("8 days", true)] {
+    for (notice, warns) in [("6 days", false), ("7 days", true)] {
         let text =
             screen("check", &case("ring_steals_its_own_money", &[("exit.notice.length", notice)]));
-        assert_eq!(text.contains("outlasts the grace period"), warns, "{text}");
+        assert_eq!(text.contains("ends too late for the grace period"), warns, "{text}");
     }
 }
 
