@@ -133,7 +133,13 @@ fn render_section(folder: &'static str, kind: Kind, heading: &str) -> String {
     let mut presets: Vec<&Preset> = shipped::in_folder(folder).collect();
     // The order that suits a newcomer: the headline comparison, then `PRESETS`.
     let order = [
-        &["partnership", "partnership_budgets", "funder_approval", "funder_control"][..],
+        &[
+            "partnership",
+            "partnership_budgets",
+            "partnership_recall",
+            "funder_approval",
+            "funder_control",
+        ][..],
         &PRESETS.map(|preset| preset.name),
     ]
     .concat();
