@@ -7,6 +7,9 @@ use folkmoot_base::units::ChangeId;
 use folkmoot_engine::scenario::{Adversary, ChangeSet, Scenario};
 use folkmoot_scenario_file::attack::{Move, Pick, Wording, recruit::Recruit};
 
+/// What follows the name of an office whose later holders are insiders too.
+pub const OF_THE_DAY: &str = " of the day";
+
 /// Describes the attack: who the insiders are, and what each move does. `None` if nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let adversary = scenario.organisation.adversary.as_ref()?;
@@ -14,7 +17,7 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let seats = adversary.insiders.1;
     let who = members_in_words(&people, seats, size);
     let who = match adversary.office {
-        Some(office) if seats > 0 && office.successors => format!("{who} of the day"),
+        Some(office) if seats > 0 && office.successors => format!("{who}{OF_THE_DAY}"),
         Some(_) if seats > 0 => format!("{who} first in office"),
         _ => who,
     };

@@ -86,10 +86,32 @@ pub enum Chart<'s> {
     Arrows(Vec<Arrow>),
     /// Who pays, who decides, and what each side can do.
     Rights(folkmoot_analysis::power::Rights),
+    /// Who can replace those who decide, and what they spend until then, beside the wait.
+    Backstop(BackstopChart),
     /// The names of the rule sets, and what attacks take under each.
     Losses(Vec<&'static str>, Vec<LossRow>),
     /// Each body's part of the wait.
     Waits(folkmoot_runs::requests::Waits),
+}
+
+/// The backstop of several rule sets, with their waits.
+#[derive(Clone, Debug, PartialEq)]
+pub struct BackstopChart {
+    /// What the side can do under each rule set.
+    pub backstop: folkmoot_analysis::power::Backstop,
+    /// A row for each rule set, in the same order.
+    pub rows: Vec<BackstopRow>,
+}
+
+/// A rule set in the plot of the backstop.
+#[derive(Clone, Debug, PartialEq)]
+pub struct BackstopRow {
+    /// What people call the rule set.
+    pub name: String,
+    /// The mean wait in days; `None` if no run has one.
+    pub wait_days: Option<f64>,
+    /// The mean wait as the report words it.
+    pub wait: String,
 }
 
 /// The money that one set of attackers can take.

@@ -26,8 +26,9 @@ mod rule_set;
 pub mod survey;
 
 pub use data::{
-    Arrow, Bar, BarEnd, Chart, Course, Dot, Effect, FindingSpread, GainRow, Head, Influence,
-    LossRow, Peel, Picture, Plane, Ranking, RankingDetail, RecountChart, Region, Side, Spot, Track,
+    Arrow, BackstopChart, BackstopRow, Bar, BarEnd, Chart, Course, Dot, Effect, FindingSpread,
+    GainRow, Head, Influence, LossRow, Peel, Picture, Plane, Ranking, RankingDetail, RecountChart,
+    Region, Side, Spot, Track,
 };
 pub use drawing::{Drawing, lacks_letters};
 pub use formats::Plots;

@@ -66,7 +66,7 @@ pub fn missing_sides(plan: &Plan) -> Vec<Caveat> {
     let never = AtomicBool::new(false);
 
     let mut caveats = Vec::new();
-    for id in plan.dispute_metrics() {
+    for id in plan.dispute_metrics().into_iter().filter(|id| *id != id::UNPREVENTABLE_SPENDING) {
         if plan
             .points
             .iter()

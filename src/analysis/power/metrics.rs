@@ -4,7 +4,7 @@
 use super::accounts::total_stopped;
 use super::dispute::{Abort, Action, Dispute, NewVoter, Outcome, Replicate, Stager};
 use super::largest_funder::LargestFunder;
-use super::{OtherAims, Side, SideRole};
+use super::{Backstop, OtherAims, Side, SideRole};
 use folkmoot_base::format::distinct;
 use folkmoot_engine::agents::Voter;
 use folkmoot_engine::metrics::{SideAction, SideMembers, SideMetric, id};
@@ -42,6 +42,8 @@ pub struct DisputeMetrics<'s> {
     pub(super) stager: Stager<'s>,
     disputes: Vec<MeasuredDispute>,
     other_aims: Option<OtherAimsRun>,
+    /// The index in a run of the spending that cannot be prevented, and that sum once it is needed.
+    backstop: Option<(usize, OnceLock<Option<f64>>)>,
 }
 
 /// The run with other aims, and the index of its value in a run.
@@ -128,6 +130,7 @@ impl<'s> DisputeMetrics<'s> {
             stager: Stager::new(scenario, stop),
             disputes: Vec::new(),
             other_aims: None,
+            backstop: None,
         };
         for (column, id) in ids.into_iter().enumerate() {
             if let Some(metric) = DisputeMetric::parse(&[scenario], id) {
@@ -135,6 +138,8 @@ impl<'s> DisputeMetrics<'s> {
             } else if id == id::VALUE_FOR_MONEY_OTHER_AIMS {
                 let run = |aims| OtherAimsRun { aims, column, scenario: OnceLock::new() };
                 metrics.other_aims = OtherAims::of(&[scenario]).map(run);
+            } else if id == id::UNPREVENTABLE_SPENDING {
+                metrics.backstop = Some((column, OnceLock::new()));
             }
         }
         metrics
@@ -251,6 +256,11 @@ impl<'s> DisputeMetrics<'s> {
             && let Ok(scenario) = run.scenario(&self.stager)
         {
             values[run.column] = self.stager.value_for_money(scenario, replicate)?;
+        }
+        if let Some((column, sum)) = &self.backstop {
+            let count =
+                || Backstop::of(&[self.stager.scenario])?.by_rule_set[0].unpreventable_spending;
+            values[*column] = *sum.get_or_init(count);
         }
         Ok(())
     }

@@ -24,6 +24,8 @@
 //! members can do on a row. `side_lines` and `working` put results into words, and `file` stores
 //! `sides.csv`.
 //!
+//! `backstop` counts how soon those who decide can be replaced, and what they spend until then.
+//!
 //! `authority` adds the figures of the runs to the table of who decides what, and `authority_text`
 //! lays that table out.
 //!
@@ -33,6 +35,7 @@ pub mod absence;
 mod accounts;
 pub mod authority;
 pub mod authority_text;
+mod backstop;
 pub(crate) mod blocking;
 
 mod dispute;
@@ -64,6 +67,7 @@ mod voting_power;
 pub(crate) mod watched_rows;
 mod working;
 
+pub use backstop::{Backstop, BackstopFigures, Replacement};
 pub use holders::{Holder, N_COLOURS};
 pub use kept_runs::KeptRuns;
 pub use largest_funder::explain_missing_lead;
@@ -75,7 +79,7 @@ pub use runner::DisputeRunner;
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub use side_lines::{differ_in_time_to_retract, exit_caveats};
 pub use side_measures::{SideMeasure, side_measures};
-pub use sweep_sides::describe_other_cases;
+pub use sweep_sides::describe_splitting;
 pub use sweep_sides::{describe_sides, sweep_metrics};
 
 pub use sides::{Side, SideRole};
@@ -102,6 +106,9 @@ pub struct Rights {
     pub sides: Vec<SidePower>,
     /// How voting power is divided under each rule set.
     pub voting_power: VotingPower,
+    /// Who can replace those who decide, and what is spent until then; `None` if no rule set lets
+    /// anything be spent against that side.
+    pub backstop: Option<Backstop>,
     /// By rule set, what further runs showed of the changed rows; empty unless a form needs it.
     #[serde(skip)]
     pub(crate) watched: Vec<watched_rows::WatchedRows>,
@@ -160,9 +167,13 @@ pub struct SideFigures {
 }
 
 impl Rights {
-    /// Computes the part of the power balance that needs no runs: the voting power.
+    /// Computes the part of the power balance that needs no runs: the voting power and the backstop.
     pub fn of_rules(scenarios: &[&Scenario]) -> Rights {
-        Rights { voting_power: VotingPower::of(scenarios), ..Rights::default() }
+        Rights {
+            voting_power: VotingPower::of(scenarios),
+            backstop: Backstop::if_needed(scenarios),
+            ..Rights::default()
+        }
     }
 
     /// Adds what the sides can do to the result of [`Rights::of_rules`] for the same scenarios.

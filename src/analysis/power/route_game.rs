@@ -68,38 +68,58 @@ pub(super) fn can_block_by_absence(
     members: &[PartyId],
     holds: &dyn Fn(&StageSeats, PartyId) -> bool,
 ) -> bool {
+    boycotted_routes(route, cost, seats, holds).any(|route| match solve(&route, cost, seats) {
+        Ok(game) => game.can(Acts::Stop, members),
+        Err(reason) => reason == Compound::NEVER,
+    })
+}
+
+/// Returns what becomes of a route for each choice of the stages from which some members stay away.
+///
+/// * `holds`: whether a seat with this holder is one of theirs.
+pub(super) fn boycotted_routes<'r>(
+    route: &'r Route,
+    cost: Money,
+    seats: &[StageSeats],
+    holds: &dyn Fn(&StageSeats, PartyId) -> bool,
+) -> impl Iterator<Item = Route> + use<'r> {
     let mut effects: Vec<(StageId, Absence)> = Vec::new();
     for id in route::reachable(route, cost) {
         let own = &seats[id.idx()];
         effects.extend(effect_of_absence(own, &|party| holds(own, party)).map(|it| (id, it)));
     }
     // In a staged dispute, too, no request waits for advice that is boycotted.
-    effects.retain(|(id, _)| !route::is_advice(route, *id, cost));
+    effects.retain(|(id, _)| route::decides(route, *id, cost));
     effects.truncate(MAX_BOYCOTTED_STAGES);
 
-    // The others support the request, so it gets past a rule that is no vote of seats.
-    let mut attended = route.clone();
-    for stage in attended.iter_mut().filter(|stage| stage.mechanism.play().is_err()) {
-        *stage = leading_to(stage, stage.on_pass);
-    }
-
-    for choice in 1..1_usize << effects.len() {
-        let mut boycotted = attended.clone();
+    (1..1_usize << effects.len()).map(move |choice| {
+        let mut boycotted = attended(route);
         for (_, (id, effect)) in
             effects.iter().enumerate().filter(|(bit, _)| choice >> bit & 1 == 1)
         {
             boycotted[id.idx()] = after_absence(&route[id.idx()], *effect);
         }
+        boycotted
+    })
+}
 
-        let is_blocked = match solve(&boycotted, cost, seats) {
-            Ok(game) => game.can(Acts::Stop, members),
-            Err(reason) => reason == Compound::NEVER,
-        };
-        if is_blocked {
-            return true;
-        }
+/// Returns a route on which a request gets past every rule that is no vote of seats, because those
+/// who want it support it there.
+pub(super) fn attended(route: &Route) -> Route {
+    let mut attended = route.clone();
+    for stage in attended.iter_mut().filter(|stage| stage.mechanism.play().is_err()) {
+        *stage = leading_to(stage, stage.on_pass);
     }
-    false
+    attended
+}
+
+/// Returns the route of an urgent request, which nobody is asked about in the stages that it skips.
+pub(super) fn urgent_route(route: &Route) -> Route {
+    let mut urgent = route.clone();
+    for stage in urgent.iter_mut().filter(|stage| stage.is_skipped_if_urgent) {
+        *stage = leading_to(stage, Next::Continue);
+    }
+    urgent
 }
 
 fn solve(route: &Route, cost: Money, seats: &[StageSeats]) -> Result<Compound, &'static str> {

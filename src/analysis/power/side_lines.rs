@@ -47,20 +47,19 @@ pub fn differ_in_time_to_retract(sets: [&Scenario; 2]) -> bool {
 }
 
 impl SidePower {
-    /// Says what else the side can stop: `54 % if they always take part, and 0 % if requests are
-    /// split`. Returns `None` if neither changes much under this rule set.
-    pub fn describe_other_cases(&self, set: usize) -> Option<String> {
-        let figures = &self.by_rule_set[set];
+    /// Says what the side can stop if requests are split: `0 % if requests are split`. Returns
+    /// `None` if that changes little under this rule set.
+    pub fn describe_splitting(&self, set: usize) -> Option<String> {
+        let share = self.by_rule_set[set].notable_share_if_split()?;
+        Some(format!("{} if requests are split", whole_percent(share)))
+    }
+
+    /// Says in a sentence what the side can stop under a single rule set if its members always take
+    /// part; `None` if that adds little.
+    pub fn describe_full_turnout(&self) -> Option<String> {
+        let share = whole_percent(self.by_rule_set[0].stop_share_full_turnout?);
         let who = if self.side.members > 1 { "they always take" } else { "it always takes" };
-        let present = figures
-            .stop_share_full_turnout
-            .map(|it| format!("{} if {who} part", whole_percent(it)));
-
-        let split = figures.notable_share_if_split();
-        let split = split.map(|share| format!("{} if requests are split", whole_percent(share)));
-
-        let cases: Vec<String> = present.into_iter().chain(split).collect();
-        (!cases.is_empty()).then(|| cases.join(", and "))
+        Some(format!("{} can stop {share} if {who} part.", capital(&self.side.who())))
     }
 
     /// Says what the side can stop or withdraw under a single rule set, in words that follow its
@@ -69,7 +68,7 @@ impl SidePower {
         let figures = &self.by_rule_set[0];
         let of_what = if is_first { " of the spending" } else { "" };
         let mut text = format!("can stop {}{of_what}", whole_percent(figures.stop_share?));
-        text.extend(self.describe_other_cases(0).map(|more| format!(" ({more})")));
+        text.extend(self.describe_splitting(0).map(|more| format!(" ({more})")));
 
         text.extend(self.describe_leaving(scenario).map(|more| format!(", or {more}")));
         Some(text)

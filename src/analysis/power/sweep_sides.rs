@@ -4,7 +4,7 @@ use super::dispute::Action;
 use super::metrics::DisputeMetric;
 use super::side_measures::MeasuredSide;
 use super::sides::group_name;
-use super::{DisputeMetrics, DisputeRunner, KeptRuns, Side, SidePower, SideRole};
+use super::{DisputeMetrics, DisputeRunner, KeptRuns, Side, SideRole};
 use folkmoot_base::format::{count_of, distinct, list, whole_percent};
 use folkmoot_engine::metrics::{SideAction, id};
 use folkmoot_engine::scenario::Scenario;
@@ -64,13 +64,13 @@ pub fn sweep_metrics(sets: &[&Scenario], is_only_exit: bool) -> Vec<String> {
     ids
 }
 
-/// Says what the sides of these metrics can stop under a scenario if they always take part, or if
-/// requests are split, where that changes five points. Adds how they are assumed to take part.
-pub fn describe_other_cases(
+/// Says what the sides of these metrics can stop under a scenario if requests are split; `None`
+/// unless that changes five points.
+pub fn describe_splitting(
     scenario: &Scenario,
     ids: &[&str],
     runner: &DisputeRunner,
-) -> Vec<String> {
+) -> Option<String> {
     let mut sides = Vec::new();
     for id in ids {
         if let Some(DisputeMetric { side, action: Action::Refuse, .. }) =
@@ -80,6 +80,7 @@ pub fn describe_other_cases(
         }
     }
     sides.retain(|side| side.has_deciding_seat(scenario, &[]) && side.has_whole_groups());
+    sides.retain(|side| side.can_be_avoided(scenario));
     for side in &mut sides {
         side.leaves = false;
         side.shows_stopping = true;
@@ -88,28 +89,15 @@ pub fn describe_other_cases(
     // The sweep is complete without these runs.
     let figures =
         runner.measure(scenario, &sides, false, &mut KeptRuns::default()).unwrap_or_default();
-    let mut sentences = Vec::new();
-    let mut if_split = Vec::new();
-    for (side, figures) in sides.into_iter().zip(figures) {
-        let who = side.who();
-        if figures.stop_share_full_turnout.is_none() {
-            let share = figures.notable_share_if_split().map(whole_percent);
-            if_split.extend(share.map(|share| format!("{who} can stop {share}")));
-            continue;
-        }
-
-        let power = SidePower { side, by_rule_set: vec![figures] };
-        if let Some(more) = power.describe_other_cases(0) {
-            sentences.push(format!("Under the present rules, {who} can stop {more}."));
-            sentences.extend(power.side.describe_taking_part(scenario));
-        }
+    let mut clauses = Vec::new();
+    for (side, figures) in sides.iter().zip(figures) {
+        let share = figures.notable_share_if_split().map(whole_percent);
+        clauses.extend(share.map(|share| format!("{} can stop {share}", side.who())));
     }
-
-    if !if_split.is_empty() {
-        let clauses = if_split.join("; ");
-        sentences.push(format!("If requests are split under the present rules, {clauses}."));
+    if clauses.is_empty() {
+        return None;
     }
-    sentences
+    Some(format!("If requests are split under the present rules, {}.", clauses.join("; ")))
 }
 
 /// Says who is on the sides of the metrics of roles among these. Readers take "funders" for the

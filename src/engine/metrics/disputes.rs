@@ -83,14 +83,24 @@ pub const OTHER_AIMS_METRIC: &Metric = &Metric {
     ..Metric::with_defaults(Topic::Speed, "other aims; see docs/model.md")
 };
 
-/// Returns the metrics with a fixed id that take further runs, in the order of their columns.
+/// The sum of the backstop. It is counted from the rules, and so is the same in every replicate.
+const BACKSTOP_METRIC: &Metric = &Metric {
+    id: id::UNPREVENTABLE_SPENDING,
+    name: "usual spending that cannot be prevented",
+    definition: "The usual spending that the funders, or else the largest unelected body, cannot block before they have replaced \
+                 those who decide; empty if a step cannot be counted. Only in sweeps that name it.",
+    unit: Unit::Money,
+    ..Metric::with_defaults(Topic::Power, "counted from the rules; see docs/reference/findings.md")
+};
+
+/// Returns the metrics with a fixed id that a study fills in, in the order of their columns.
 pub fn staged_metrics() -> impl Iterator<Item = &'static Metric> {
-    DISPUTE_METRICS.iter().chain([OTHER_AIMS_METRIC])
+    DISPUTE_METRICS.iter().chain([OTHER_AIMS_METRIC, BACKSTOP_METRIC])
 }
 
-/// Returns whether a metric takes further runs: in a dispute, or with other aims.
+/// Returns whether a study fills a metric in: from a dispute, a run with other aims, or the rules.
 pub fn is_staged_metric(id: &str) -> bool {
-    is_dispute_metric(id) || id == OTHER_AIMS_METRIC.id
+    is_dispute_metric(id) || [OTHER_AIMS_METRIC.id, BACKSTOP_METRIC.id].contains(&id)
 }
 
 /// What a side does in a staged dispute.
@@ -235,7 +245,7 @@ pub fn dispute_metric_hint(id: &str) -> Option<&'static str> {
     if id == OTHER_AIMS_METRIC.id {
         return Some("only a sweep measures it, if `metrics` in the experiment names it");
     }
-    is_dispute_metric(id).then_some(
+    is_staged_metric(id).then_some(
         "only a sweep measures it, if `metrics` in the experiment names it; `run` and `compare` show it under \"Power balance\"",
     )
 }

@@ -119,6 +119,7 @@ pub(crate) const SWUNG_SHARE_TOP: &str = "swung_share_top";
 pub const TEAM_AUTONOMY_SHARE: &str = "team_autonomy_share";
 pub const THEIL_WEIGHT: &str = "theil_weight";
 pub const UNFUNDED_SHARE: &str = "unfunded_share";
+pub const UNPREVENTABLE_SPENDING: &str = "unpreventable_spending";
 pub const UNSPENT_SHARE: &str = "unspent_share";
 pub const VALUE_FOR_MONEY: &str = "value_for_money";
 pub const VALUE_FOR_MONEY_OTHER_AIMS: &str = "value_for_money_other_aims";

@@ -10,7 +10,7 @@ use folkmoot_base::units::{BodyId, CellId, Money, StageId, Tick, Ticks};
 
 /// Returns a copy of a route for proposals that exceed the limit of `body`, in which that body's
 /// approval escalates to the limit's `beyond` stage; `None` if the route has no such stage.
-pub(crate) fn route_beyond(route: &Route, body: BodyId) -> Option<Route> {
+pub fn route_beyond(route: &Route, body: BodyId) -> Option<Route> {
     let target = stage_beyond(route, body)?;
     let mut route = route.clone();
     for stage in route.iter_mut().filter(|stage| stage.decider == Decider::Body(body)) {

@@ -286,7 +286,7 @@ impl<'s> World<'s> {
     }
 
     /// Returns a function that gives the weight of each elector's votes in a regular election.
-    pub(crate) fn elector_weights<'w>(
+    pub fn elector_weights<'w>(
         &'w self,
         election: &Election,
     ) -> impl Fn(PartyId) -> u64 + use<'w, 's> {

@@ -18,7 +18,7 @@
 //!   power  throughput  delay_and_errors  money  people             the plots of a run
 //!   run_data  titles                                               their data and titles
 //!   survey  effects  prim_boxes  sensitivity  tornado  verdicts    sweeps, comparisons, analyses
-//!   power_and_throughput  scatter                                  several rule sets
+//!   power_and_throughput  scatter  backstop                        several rule sets
 //!   recount                                                        a voting record
 //!   scenario_page  multi_scenario_page  panel  legend              shared layout
 //!   lines  ribbon  small_multiples  interval_rows  trend  phases   kinds of panel
@@ -29,6 +29,7 @@
 //! ```
 
 mod axis;
+mod backstop;
 mod canvas;
 mod chart;
 mod courses;
@@ -123,6 +124,7 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
         }
         Chart::Arrows(arrows) => effects::draw(picture, arrows),
         Chart::Rights(rights) => voting_power_bars::draw(picture, rights),
+        Chart::Backstop(chart) => backstop::draw(picture, chart),
         Chart::Losses(sides, rows) => losses::draw(picture, sides, rows),
         Chart::Waits(waits) => wait_parts::draw(picture, waits),
         Chart::Gains(panels) => gains::draw(picture, panels),

@@ -1,6 +1,7 @@
 //! What readers of a sweep must know beyond its tables: the present rules, the attack, and the
 //! alerts.
 
+use super::counted::Counts;
 use super::failing::Outcomes;
 use super::lever::is_quorum;
 use super::power::Absentees;
@@ -14,8 +15,9 @@ use folkmoot_analysis::power::{
 };
 use folkmoot_base::format::{count, distinct, list, whole_percent, with_noun};
 use folkmoot_base::stats::mean;
-use folkmoot_base::text::capital;
+use folkmoot_base::text::{capital, is_plural};
 use folkmoot_base::units::BodyId;
+use folkmoot_engine::control::step_seats::body_name;
 use folkmoot_engine::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id};
 use folkmoot_engine::scenario::{Scenario, split_path};
 use folkmoot_runs::plan::{Plan, counts_thieves};
@@ -51,6 +53,7 @@ pub struct SweepContext {
     /// The values of the levers, for each setting with an attack in any world.
     pub(super) attacked: BTreeSet<Vec<String>>,
     pub(super) absentees: Absentees,
+    pub(super) counts: Counts,
     pub(super) outcomes: Outcomes,
     /// The paths of the varied steps in which members may object.
     pub(super) veto_paths: Vec<String>,
@@ -144,6 +147,7 @@ impl SweepContext {
             lever_paths: levers.iter().map(|axis| plan.axes[*axis].path.clone()).collect(),
             attacked,
             absentees: Absentees::of(plan),
+            counts: Counts::of(plan),
             outcomes: Outcomes::of(plan, mean_at),
             veto_paths: veto_steps(varied_steps(plan)).iter().map(MoneyStep::path).collect(),
             unmeasured: describe_unmeasured(plan).unwrap_or_default(),
@@ -270,7 +274,19 @@ fn describe_assumption(plan: &Plan) -> Option<String> {
         let body = rules.bodies.iter().position(|it| it.name == step.body.name)?;
         steps.push((step.stage, BodyId::at(body)));
     }
-    describe_taking_part_in(rules, &steps).map(|habit| format!("Assumed: each member {habit}."))
+
+    let mut clauses = Vec::new();
+    for body in distinct(steps.iter().map(|(_, body)| *body)) {
+        let own: Vec<_> = steps.iter().copied().filter(|(_, it)| *it == body).collect();
+        let is_team = rules.cells.iter().any(|cell| cell.body == body);
+        let who = match body_name(rules, body) {
+            _ if is_team => "each member of a team".to_owned(),
+            name if is_plural(&name) => format!("each of the {name}"),
+            name => format!("each member of the {name}"),
+        };
+        clauses.extend(describe_taking_part_in(rules, &own).map(|habit| format!("{who} {habit}")));
+    }
+    (!clauses.is_empty()).then(|| format!("Assumed: {}.", distinct(clauses).join("; ")))
 }
 
 /// Returns the steps on money that an axis changes, or whose meetings it changes.

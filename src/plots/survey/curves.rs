@@ -3,9 +3,9 @@
 //! The lever with the most numbers is the axis. Each setting of the other levers is a line, and a
 //! setting without a number there, such as the control, is a level line.
 
+use super::counted::UNOPPOSED_RING;
 use super::lever::OrderedValues;
 use super::{Response, SAMPLED, Survey, THEFTS, value_label};
-use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_engine::metrics::{REQUEST_WAIT, is_dispute_metric};
 use folkmoot_engine::scenario::NONE;
@@ -13,10 +13,8 @@ use folkmoot_engine::scenario::NONE;
 /// The most lines that a reader can tell apart, and the most level lines beside them.
 const MAX_LINES: usize = 6;
 const MAX_LEVELS: usize = 3;
-/// The most panels for metrics of the author's own choice.
-const MAX_CHOSEN_PANELS: usize = 3;
-/// The most panels of power balance and what it buys and costs.
-const MAX_PANELS: usize = 4;
+/// The most panels of a plot.
+const MAX_PANELS: usize = 3;
 /// Two measures of power are the same curve if they never differ by this share of the money.
 const MIN_DISTANCE: f64 = 0.05;
 /// A second measure of power comes before other outcomes if it moves by this share of the money.
@@ -66,6 +64,7 @@ pub(crate) enum Subject {
     Stopping,
     Absentees,
     Withdrawing,
+    Counted,
     Theft,
     Wait,
     Work,
@@ -78,6 +77,7 @@ impl Subject {
         match id {
             _ if seen.is_stop_share() => Subject::Stopping,
             _ if seen.is_withdraw_share() => Subject::Withdrawing,
+            _ if seen.is_exact => Subject::Counted,
             _ if THEFTS.contains(&id) => Subject::Theft,
             _ if seen.is_work() => Subject::Work,
             REQUEST_WAIT => Subject::Wait,
@@ -187,18 +187,10 @@ impl Survey {
 
     /// Words the values of some levers at a setting, with their names if there are several.
     fn describe_values(&self, setting: usize, levers: &[usize]) -> String {
-        let mut parts = Vec::new();
-        for &lever in levers {
-            let name = &self.levers[lever].name;
-            let cell = &self.settings[setting][lever];
-            let value = value_label(name, cell);
-            let needs_name = levers.len() > 1
-                && value == *cell
-                && !self.phrases.contains(cell)
-                && !self.names_itself(lever);
-            parts.push(if needs_name { format!("{name}: {value}") } else { value });
+        match levers {
+            [only] => value_label(&self.levers[*only].name, &self.settings[setting][*only]),
+            _ => self.name_values(setting, levers).unwrap_or_default(),
         }
-        distinct(parts).join("; ")
     }
 
     /// Chooses the outcomes: power balance or theft, and then what that costs. Metrics of another
@@ -217,10 +209,10 @@ impl Survey {
         let has_theft = has(Subject::Theft);
         let has_dispute = self.metrics.iter().any(|seen| is_dispute_metric(&seen.measure.id));
         if has(Subject::Other) || !has_theft && !has_dispute {
-            asked.truncate(MAX_CHOSEN_PANELS);
+            asked.truncate(MAX_PANELS);
             let ids = self.metrics.iter().map(|seen| seen.measure.id.as_str());
             let lacks_room = |id: &&str| {
-                asked.len() == MAX_CHOSEN_PANELS && asked.iter().all(|it| it.seen.measure.id != *id)
+                asked.len() == MAX_PANELS && asked.iter().all(|it| it.seen.measure.id != *id)
             };
             let left_out = ids.filter(lacks_room).collect();
             return (asked, left_out);
@@ -247,6 +239,9 @@ impl Survey {
             panels.extend(own.into_iter().map(|seen| Panel { seen, subject }));
         }
 
+        panels.extend(self.counted_panel(&panels, &asked));
+        panels.stable_sort_by_key(|panel| panel.subject);
+
         // Beside a theft, a flat curve of work is the answer: the rule costs nothing.
         if !has_theft && panels.iter().any(|it| !self.is_still(it.seen)) {
             panels.retain(|it| !self.is_still(it.seen));
@@ -255,6 +250,26 @@ impl Survey {
 
         let left_out = self.add_moving_panels(&mut panels, asked);
         (panels, left_out)
+    }
+
+    /// Returns the panel of a count from the rules: one that was asked for and moves, or else one
+    /// that shows what a rule protects where the other `panels` have only its cost.
+    fn counted_panel<'s>(&'s self, panels: &[Panel], asked: &[Panel<'s>]) -> Option<Panel<'s>> {
+        let moves = |it: &Panel| !self.is_still(it.seen);
+        let shows_benefit =
+            |it: &Panel| matches!(it.subject, Subject::Stopping | Subject::Theft) && moves(it);
+
+        // No dispute shows what a quorum protects.
+        let is_needed = |seen: &&Response| {
+            seen.measure.id == UNOPPOSED_RING && panels.len() < MAX_PANELS
+                || !panels.iter().any(shows_benefit)
+        };
+
+        let seen = match asked.iter().find(|it| it.subject == Subject::Counted && moves(it)) {
+            Some(panel) => panel.seen,
+            None => self.plotted_count().filter(is_needed)?,
+        };
+        Some(Panel { seen, subject: Subject::Counted })
     }
 
     /// Adds a panel for each metric that moves, and whose curves are not drawn yet. Returns the ids

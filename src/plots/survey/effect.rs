@@ -6,11 +6,12 @@
 //! nothing.
 
 use super::{Lever, Response, Survey, SweepContext, THEFTS, is_same_everywhere};
+use folkmoot_analysis::amendments::two_digits;
 use folkmoot_base::format::{self, count_with};
 use folkmoot_base::stats::RankedSetting;
 use folkmoot_base::text::capital;
 use folkmoot_engine::metrics::{Unit, id, is_dispute_metric, is_formal_power};
-use folkmoot_runs::quantity::{Scale, Threshold, note_of, score_in_words};
+use folkmoot_runs::quantity::{Scale, Threshold, note_of, rounded_money, score_in_words};
 use folkmoot_runs::tables::Measure;
 use std::collections::BTreeSet;
 
@@ -26,6 +27,9 @@ struct SettingMean {
 }
 
 impl Response {
+    /// The threshold of a whole number that is counted from the rules.
+    pub(super) const EXACT_THRESHOLD: f64 = 0.5;
+
     /// Builds the response of a metric from its ranked settings.
     pub fn new(measure: Measure, sights: Vec<RankedSetting>, context: &SweepContext) -> Response {
         let mut response = Response {
@@ -43,8 +47,11 @@ impl Response {
             trends: Vec::new(),
         };
 
-        // Without a unit, nobody knows what is small.
-        if let Some((unit, range)) = response.measure.unit.zip(response.range()) {
+        // Any difference in a count is real. Without a unit, nobody knows what is small.
+        if response.measure.id == id::UNPREVENTABLE_SPENDING {
+            response.is_exact = true;
+            response.threshold = Response::EXACT_THRESHOLD;
+        } else if let Some((unit, range)) = response.measure.unit.zip(response.range()) {
             response.threshold =
                 Threshold::of(&response.measure.id, unit, context.paid_in).at(range);
         }
@@ -244,9 +251,13 @@ impl Survey {
         format::distinct(range.map(|mean| self.level(seen, mean))).join(" to ")
     }
 
-    pub(crate) fn level(&self, seen: &Response, mean: f64) -> String {
+    /// Formats a mean of a metric for a sentence.
+    pub fn level(&self, seen: &Response, mean: f64) -> String {
         let id = &seen.measure.id;
         match seen.measure.unit.map(|unit| Scale::of(unit, &self.context.currency)) {
+            Some(Scale::Money(currency)) if seen.is_exact => {
+                rounded_money(&currency, two_digits(mean) as f64)
+            }
             _ if seen.is_index() || seen.is_exact => format::fixed(mean, 0),
             Some(Scale::Share) if is_dispute_metric(id) || is_formal_power(id) => {
                 format::whole_percent(mean)

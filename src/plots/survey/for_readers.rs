@@ -9,6 +9,9 @@ use folkmoot_engine::scenario::{NONE, UNCHANGED};
 /// The metrics of the money that an attack takes.
 pub const THEFTS: [&str; 3] = [id::DRAINED_SHARE, NET_LOSS, id::MONEY_DIVERTED];
 
+/// What a lever reads at a setting that leaves it unchanged.
+pub(super) const AS_STATED: &str = "as stated";
+
 impl Survey {
     /// Makes useful work an index, names the control, and leaves out levers with a single value.
     #[must_use]
@@ -75,7 +78,7 @@ impl Survey {
             if is_switch {
                 *cell = value_label(name, cell);
             } else if cell == UNCHANGED {
-                "as stated".clone_into(cell);
+                AS_STATED.clone_into(cell);
             }
         }
     }
@@ -88,9 +91,8 @@ impl Survey {
         }
 
         let follows = |lever: &usize| {
-            self.settings
-                .iter()
-                .all(|it| it[*lever] != UNCHANGED && (it[*lever] == NONE) == (it[switch] == NONE))
+            let goes_along = |it: &Vec<String>| (it[*lever] == NONE) == (it[switch] == NONE);
+            !self.is_switch(*lever) && self.settings.iter().all(goes_along)
         };
         let inner: Vec<usize> =
             (0..self.levers.len()).filter(|it| *it != switch).filter(follows).collect();

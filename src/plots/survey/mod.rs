@@ -12,6 +12,7 @@
 //! - `index` rescales useful work so that a base setting is 100.
 //! - `failing` leaves out the figures that failing requests distort.
 //! - `power` chooses the measure of power to show.
+//! - `counted` has the lines from the rules that differ between the settings.
 //! - `curves` chooses the axis, the lines and the panels of the usual plot.
 //! - `effect` says in words what the levers do to a metric.
 //!
@@ -19,6 +20,7 @@
 //! threshold, which is the threshold that comparisons use.
 
 mod context;
+mod counted;
 #[cfg(feature = "draw")]
 mod curves;
 mod effect;
@@ -37,14 +39,17 @@ pub use lever::Lever;
 pub use lever::is_quorum;
 
 use super::{Head, RuleSetSummary};
+use counted::CountedLine;
 use failing::Outcome;
 use folkmoot_base::format::{self, list};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{RankedSetting, Summary};
 use folkmoot_engine::scenario::{NONE, UNCHANGED, all_shown};
 use folkmoot_runs::folder::{Date, Kind};
+use folkmoot_runs::plan::{SUM_OF_THEFT, THIEVES};
 use folkmoot_runs::quantity::quoted;
 use folkmoot_runs::tables::{Measure, Over, Settings, Standing};
+use for_readers::AS_STATED;
 
 /// The largest number of settings that are drawn one by one. More are treated as a sample.
 pub const SAMPLED: usize = 60;
@@ -137,6 +142,8 @@ pub struct Survey {
     pub honest_settings: Vec<usize>,
     /// The fewest absentees who can stop a body, if the levers change that number.
     pub absentees: Option<Response>,
+    /// The lines from the rules that differ between the settings, and are not among the `metrics`.
+    pub counted: Vec<CountedLine>,
     /// The intervals of the metrics that are shown as indices.
     pub index_intervals: IndexIntervals,
     /// What gets done and what fails at each setting; empty unless that is known.
@@ -166,7 +173,12 @@ impl Survey {
             *cell = value_words(path, cell);
         }
 
+        let mut counted =
+            if has_all_levers { context.counts.at(&settings.cells) } else { Vec::new() };
+        counted.retain(|line| metrics.iter().all(|seen| seen.measure.id != line.id));
+
         Survey {
+            counted,
             head: Head::default(),
             over: settings.over,
             drawn: metrics.len(),
@@ -237,13 +249,40 @@ impl Survey {
     }
 
     /// Returns a short label for a setting, with its values only: `3 days, 2`. A part of the
-    /// scenario goes by its name: `without ‘review’, with ‘exit’`.
+    /// scenario goes by its name: `without ‘review’, with ‘exit’`. Where the settings leave some
+    /// levers unchanged, it names those that it changes: `objections needed: 4`.
     pub fn label(&self, setting: usize) -> String {
-        let cell = |(lever, cell): (&Lever, &String)| value_label(&lever.name, cell);
+        if self.levers.len() > 1 && self.settings.iter().flatten().any(|cell| cell == AS_STATED) {
+            let mut changed: Vec<usize> = (0..self.levers.len()).collect();
+            changed.retain(|lever| self.settings[setting][*lever] != AS_STATED);
+            return self.name_values(setting, &changed).unwrap_or_else(|| AS_STATED.to_owned());
+        }
+
+        let is_honest = self.honest_settings.contains(&setting);
+        let cell = |(lever, cell): (&Lever, &String)| match lever.name.as_str() {
+            THIEVES if self.levers.len() > 1 => Some(format!("{cell} dishonest")),
+            SUM_OF_THEFT if self.levers.len() > 1 => {
+                (!is_honest).then(|| format!("requests: {cell}"))
+            }
+            name => Some(value_label(name, cell)),
+        };
         let mut parts: Vec<String> =
-            self.levers.iter().zip(&self.settings[setting]).map(cell).collect();
+            self.levers.iter().zip(&self.settings[setting]).filter_map(cell).collect();
         parts.dedup_by(|one, other| one == other && self.absences.contains(one));
         parts.join(", ")
+    }
+
+    /// Words the values of some levers at a setting, each after its name; `None` without levers.
+    fn name_values(&self, setting: usize, levers: &[usize]) -> Option<String> {
+        let mut parts = Vec::new();
+        for &lever in levers {
+            let name = &self.levers[lever].name;
+            let cell = &self.settings[setting][lever];
+            let value = value_label(name, cell);
+            let needs_name = value == *cell && !self.phrases.contains(cell) && name != "scenario";
+            parts.push(if needs_name { format!("{name}: {value}") } else { value });
+        }
+        (!parts.is_empty()).then(|| format::distinct(parts).join("; "))
     }
 
     /// Lists the names of the levers: `window and seats`.

@@ -1,14 +1,11 @@
 //! Chooses the measure of power that a sweep shows: what the side that moves most can stop, or else
 //! the fewest absentees who can stop a body.
 
-use super::{Response, SAMPLED, Survey, SweepContext};
+use super::{Response, SAMPLED, Survey};
 use folkmoot_analysis::power::absence::absentees_under_quorum;
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::stats::{Kind, Summary, rank_settings};
-use folkmoot_engine::metrics::{SideAction, Unit, is_dispute_metric};
-use folkmoot_runs::folder::LEVEL;
+use folkmoot_engine::metrics::{SideAction, is_dispute_metric};
 use folkmoot_runs::plan::{Plan, ends_in};
-use folkmoot_runs::tables::Measure;
 use std::collections::BTreeMap;
 
 /// The fewest absentees who can stop the body whose quorum a sweep varies.
@@ -45,17 +42,10 @@ impl Absentees {
 
     /// Returns the counts at some settings, in the form of a metric; `None` unless they differ.
     pub(super) fn response(&self, settings: &[Vec<String>]) -> Option<Response> {
-        let count = |cells| Summary::of(&[f64::from(*self.counts.get(cells)?)], Kind::Mean, LEVEL);
-        let summaries: Vec<Option<Summary>> = settings.iter().map(count).collect();
-        let sights = rank_settings(&summaries, None, LEVEL, |_, _| None);
-
-        let measure = Measure { unit: Some(Unit::Count), ..Measure::of("fewest_absentees") };
-        let response = Response {
-            label: format!("fewest absentees who can stop the {}", self.body),
-            threshold: 0.5,
-            is_exact: true,
-            ..Response::new(measure, sights, &SweepContext::default())
-        };
+        let count = |cells| self.counts.get(cells).copied().map(f64::from);
+        let label = format!("fewest absentees who can stop the {}", self.body);
+        let response =
+            Response::of_counts("fewest_absentees", label, settings.iter().map(count).collect());
         response.counts().then_some(response)
     }
 }

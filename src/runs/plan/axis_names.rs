@@ -2,6 +2,12 @@
 
 use std::collections::BTreeMap;
 
+/// The name of the axis on the number of insiders.
+pub const THIEVES: &str = "dishonest members";
+
+/// The name of the axis on the size of their requests.
+pub const SUM_OF_THEFT: &str = "most that a thief requests";
+
 /// The built-in display names of axes, by the end of their path. `*` matches any segment, and `{}`
 /// is replaced by the display name of the first such segment.
 #[rustfmt::skip]
@@ -45,14 +51,20 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("people.*.theta", "harm accepted by the {}"),
     ("cells.*.work.arrivals", "requests of the {}"),
     ("cells.*.members", "members of the {}"),
-    ("adversary.insiders.seats", "dishonest members"),
+    ("adversary.insiders.seats", THIEVES),
     ("self_deal.share_of_pool", "share taken at a time"),
-    ("self_deal.sum", "most that a thief requests"),
+    ("self_deal.sum", SUM_OF_THEFT),
     ("self_deal.every", "time between thefts"),
     ("buy_weight.tokens", "tokens bought"),
     ("flood.arrivals", "requests of a flood"),
     ("exit.takes", "refund"),
     ("exit.notice.length", "notice before leaving"),
+    ("exit.tranches_stay_due", "duty to pay during the notice"),
+    ("exit.fork.above", "share that starts a fork"),
+    ("exit.fork.window", "time to join a fork"),
+    ("bodies.*.elected.term", "term of the {}"),
+    ("bodies.*.elected.recall.every", "time between polls on recalling the {}"),
+    ("bodies.*.elected.recall.share", "share that recalls the {}"),
 ];
 
 /// Returns a distinct display name for each axis, in the order of `paths`. `names` holds the
@@ -130,8 +142,14 @@ fn built_in_name(
 }
 
 /// Returns the shortest end of `path` that no other path has, with spaces for dots and underscores.
+/// A preposition alone names nothing, and keeps the key before it.
 fn name_from_path(path: &str, paths: &[&str]) -> String {
-    short(path, paths).replace(['.', '_'], " ")
+    const PREPOSITIONS: [&str; 9] =
+        ["above", "after", "at", "by", "every", "for", "from", "per", "within"];
+
+    let end = short(path, paths);
+    let end = if PREPOSITIONS.contains(&end.as_str()) { two_words(path, end) } else { end };
+    end.replace(['.', '_'], " ")
 }
 
 /// Returns `short`, an end of `path`, with the preceding segment added if it has only one: `count`

@@ -62,6 +62,8 @@ pub struct Plan {
     pub linked_paths: BTreeMap<String, Vec<String>>,
     /// `base` without a step or an attack that `set` adds and a lever takes out, if there is one.
     pub without_added_parts: Option<Scenario>,
+    /// Whether `--vary` has drafted the experiment.
+    pub is_drafted: bool,
     /// Whether `--vary` has taken the scenario's attack out, unasked.
     pub omits_attack: bool,
 }
@@ -120,6 +122,7 @@ impl Plan {
             caveats: Vec::new(),
             linked_paths: BTreeMap::new(),
             without_added_parts: None,
+            is_drafted: false,
             omits_attack: false,
             asked: Analysis::default(),
             hash: String::new(),

@@ -98,6 +98,7 @@ impl Plan {
             copies,
             linked_paths: linked_paths(experiment),
             without_added_parts: without_added_parts(experiment),
+            is_drafted: false,
             omits_attack: false,
             has_short_summary: experiment.top.summary == super::file::SummaryRows::Reported,
             ..Plan::without_points(base, experiment.top.replicates.clone())

@@ -61,7 +61,7 @@ mod world_seeds;
 
 pub use added_parts::{group_path, path_of};
 pub use analysis::Analysis;
-pub use axis_names::{axis_names, called, ends_in, named, short, two_words};
+pub use axis_names::{SUM_OF_THEFT, THIEVES, axis_names, called, ends_in, named, short, two_words};
 pub use axis_pairs::AxisPairs;
 pub use caveats::Caveat;
 pub use design::Design;

@@ -5,7 +5,7 @@ use folkmoot_base::format::{self, distinct, verb_ending};
 use folkmoot_base::text::counted;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 use folkmoot_engine::scenario::Scenario;
-use folkmoot_explain::attack_plan::plan_in_words;
+use folkmoot_explain::attack_plan::{OF_THE_DAY, plan_in_words};
 use folkmoot_scenario_file::attack::Move;
 
 /// Puts the name of a rule set in quotation marks.
@@ -25,7 +25,12 @@ pub fn attack_clause(scenarios: &[&Scenario]) -> Option<String> {
         };
         Some(format!("{who} {verb}{}", verb_ending(adversary.insiders.1)))
     };
-    let clauses = distinct(scenarios.iter().filter_map(clause));
+    let mut clauses = distinct(scenarios.iter().filter_map(clause));
+
+    // Where a body is elected in one scenario only, one clause is enough for both.
+    let all = clauses.clone();
+    let is_repeated = |own: &String| all.contains(&own.replace(OF_THE_DAY, ""));
+    clauses.retain(|own| !(own.contains(OF_THE_DAY) && is_repeated(own)));
     (!clauses.is_empty()).then(|| format::joined(&clauses, "or"))
 }
 

@@ -184,7 +184,7 @@ impl Register {
         let value = match Figure::read(&cell) {
             _ if cell.is_empty() => {
                 let message = format!("expected a value of `{}`, found none", self.heading(column));
-                let hint = "fill in the cell, or remove the row";
+                let hint = "write `unchanged` to keep the scenario's value, or remove the row";
                 self.add_problem(
                     Some("empty"),
                     Severity::Error,

@@ -1,8 +1,8 @@
 //! An experiment while it is drafted. The scenario's own reader says which values are valid, and
 //! which mean the same, so `72 hours` and `3 days` make one point.
 
-use folkmoot_analysis::power::sweep_metrics;
-use folkmoot_base::format::joined;
+use folkmoot_analysis::power::{Backstop, sweep_metrics};
+use folkmoot_base::format::{distinct, joined};
 use folkmoot_engine::metrics::{REQUEST_WAIT, SideAction, id};
 use folkmoot_engine::scenario::{NONE, Problem, Problems, Scenario, UNCHANGED, number, split_path};
 use folkmoot_plots::survey::is_quorum;
@@ -203,6 +203,9 @@ impl Draft {
         let others = self.compared_rule_sets();
         let sets: Vec<&Scenario> = [&self.scenario].into_iter().chain(&others).collect();
         self.metrics = self.measures_of_power(&sets);
+        if does_backstop_move(&sets) {
+            self.metrics.push(id::UNPREVENTABLE_SPENDING.to_owned());
+        }
         if !self.varies_only_exit() {
             self.metrics.extend(throughput);
         }
@@ -326,6 +329,16 @@ impl Draft {
         }
         lines.join("\n") + "\n"
     }
+}
+
+/// Returns whether some rule sets differ in the spending that one side cannot prevent. The metric
+/// finds its side anew at each point, and serves only if that is always the same.
+fn does_backstop_move(sets: &[&Scenario]) -> bool {
+    let all: Option<Vec<Backstop>> = sets.iter().map(|set| Backstop::of(&[set])).collect();
+    let Some(all) = all else { return false };
+
+    let sums = distinct(all.iter().map(|it| it.by_rule_set[0].describe_spending()));
+    sums.len() > 1 && all.iter().all(|it| it.groups == all[0].groups)
 }
 
 fn load(file: &Path, edited: Option<&str>, edits: &[Edit]) -> Result<Scenario, Problems> {

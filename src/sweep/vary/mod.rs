@@ -69,7 +69,7 @@ pub fn vary(
     let draft = variations.draft(file, edited)?;
     let path = file.with_file_name(format!("{}.toml", variations.experiment_name(file)));
     let plan = Plan::load_draft(&path, DRAFT_NAME, &draft.text(), instead)?;
-    Ok(Plan { omits_attack: draft.omits_attack && !is_honest, ..plan })
+    Ok(Plan { is_drafted: true, omits_attack: draft.omits_attack && !is_honest, ..plan })
 }
 
 impl Variations {

@@ -1,6 +1,7 @@
 //! The crate `folkmoot-analysis`: power, comparisons, stress tests and their advice.
 
 pub mod advice;
+mod backstop;
 mod brief;
 mod compare;
 mod facts;

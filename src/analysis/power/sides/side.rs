@@ -72,8 +72,8 @@ pub struct Side {
     /// The side's part in telling those who approve from those who may only object.
     #[serde(skip)]
     pub(crate) part: StaffPart,
-    /// How many can block what the side can, to follow its label: ` (40 have this right)`. It is
-    /// empty unless the side stands for other groups too.
+    /// How many can block what the side can, to follow its label: ` (the same for each of 40)`.
+    /// It is empty unless the side stands for other groups too.
     #[serde(skip)]
     pub equal_blockers: String,
     /// How many pay as much as the side, in the same form: ` (twelve pay as much)`.

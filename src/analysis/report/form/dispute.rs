@@ -113,7 +113,7 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
             cell.note = habit.unwrap_or_default();
         }
     }
-    present.is_detail = usual.is_detail;
+    present.is_detail = true;
     [usual, present].into_iter().chain(if_split(power, results.sets)).collect()
 }
 

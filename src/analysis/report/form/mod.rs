@@ -22,12 +22,14 @@
 //! `results` turns findings into cells, each with its `verdict`. `pending` fills a form whose runs
 //! have not ended, `event` sets the figures under an event beside those without it. `grids` lays
 //! the form out, `html` renders the grids, and `rule_lines` fills the lines that only the JSON has.
+//! `differing` picks the lines from the rules that a sweep shows.
 //!
 //! Here a *row* is a row of the table of who decides what: one kind of decision in one band of
 //! costs. A *step* is a stage, and a row's *way* is the stages that its requests can enter.
 
 mod assumptions;
 mod changes;
+mod differing;
 mod dispute;
 mod event;
 mod grids;
@@ -44,6 +46,7 @@ mod workload;
 
 pub use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
 pub use crate::power::standing::Standing;
+pub use differing::differing_counts;
 pub use event::SimulatedForm;
 pub use html::STYLE;
 pub(crate) use html::grids_html;
@@ -55,6 +58,7 @@ use crate::compare::view::ComparedRuleSets;
 use crate::power::Rights;
 use crate::power::authority::side_name;
 use folkmoot_base::text::capital;
+use folkmoot_engine::metrics::id::UNPREVENTABLE_SPENDING;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::AuthorityTable;
 use grids::steps::RowResults;
@@ -68,7 +72,8 @@ pub const RECORDS: &str = "Check against your records:";
 const UNKNOWN: &str = "\u{2013}";
 
 /// The lines that "Overall" repeats.
-const OVERALL: [&str; 4] = ["stop_share", "mean_wait", USEFUL_WORK, "money_stolen"];
+const OVERALL: [&str; 5] =
+    ["stop_share", UNPREVENTABLE_SPENDING, "mean_wait", USEFUL_WORK, "money_stolen"];
 
 /// The heading of the lines that no minutes can confirm.
 const ASSUMED: &str = "On assumed behaviour only";
@@ -172,6 +177,7 @@ impl ComparisonForm {
             let sections = self.sections.iter();
             lines.extend(sections.flat_map(|it| &it.lines).filter(|line| line.id == id).cloned());
         }
+        lines.retain(|line| line.id != UNPREVENTABLE_SPENDING || line.differs);
         for line in &mut lines {
             line.heading.clear();
             line.cells.iter_mut().for_each(|cell| cell.note.clear());

@@ -9,11 +9,15 @@ use folkmoot_analysis::compare::finding::{Finding, Scale, attack_notice, quoted}
 use folkmoot_analysis::compare::robustness::{SampleSize, Verdict};
 use folkmoot_analysis::compare::view::View;
 use folkmoot_analysis::power::authority_text::side_name;
+use folkmoot_analysis::report::form::ComparisonForm;
+use folkmoot_base::format::count_of;
 use folkmoot_base::text::capital;
 use folkmoot_engine::metrics::report_scope::ScopeMetric;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::story::outcome_word;
-use folkmoot_plots::{Arrow, Chart, FindingSpread, Picture, RuleSetSummary};
+use folkmoot_plots::{
+    Arrow, BackstopChart, BackstopRow, Chart, FindingSpread, Picture, RuleSetSummary,
+};
 use folkmoot_runs::command_line::without_attack;
 use folkmoot_runs::folder::{csv_table, stems};
 use folkmoot_runs::requests::{Selection, Waits};
@@ -29,6 +33,7 @@ pub(crate) const TABLES: [&str; 2] = [CONTRASTS, CHANGES_FILE];
 pub(crate) fn attach_files<'r>(
     output: Output<'r>,
     report: &'r CompareReport,
+    form: &ComparisonForm,
     command: &'r str,
 ) -> Output<'r> {
     let names: Vec<&str> = report.variants.iter().map(|variant| variant.label.as_str()).collect();
@@ -39,6 +44,7 @@ pub(crate) fn attach_files<'r>(
     let output = tables.fold(output, |output, (name, content)| output.file(name, content));
 
     let output = output.superseding(&[
+        "plots/backstop.",
         "plots/contrasts",
         "plots/verdicts",
         "plots/power.",
@@ -60,6 +66,7 @@ pub(crate) fn attach_files<'r>(
     rule_set_plots(report, command)
         .into_iter()
         .chain(throughput_plot(report, command).map(|picture| ("throughput", picture)))
+        .chain(backstop_plot(report, form, command).map(|picture| ("backstop", picture)))
         .fold(output, |output, (stem, picture)| output.picture(stem, picture))
 }
 
@@ -104,6 +111,36 @@ fn rule_set_plots<'t>(
         comparison.summaries.iter().any(|it| it.contains_key(RuleSetSummary::THROUGHPUT));
     plots.retain(|(stem, _)| has_work && report.variants.len() > 2 || *stem != "front");
     plots
+}
+
+/// Returns the plot of the backstop beside the mean wait; `None` if the form lacks either.
+fn backstop_plot<'t>(
+    report: &CompareReport,
+    form: &ComparisonForm,
+    command: &'t str,
+) -> Option<Picture<'t>> {
+    let backstop = report.comparison.rights.backstop.clone()?;
+    let waits = form.section("throughput")?.lines.iter().find(|line| line.id == "mean_wait")?;
+    if report.variants.len() > RuleSetSummary::MAX_PER_PLOT {
+        return None;
+    }
+
+    let mut rows = Vec::new();
+    for (column, cell) in form.columns.iter().zip(&waits.cells) {
+        rows.push(BackstopRow {
+            name: column.name.clone(),
+            wait_days: cell.value,
+            wait: cell.text.clone(),
+        });
+    }
+    let note = format!(
+        "The sum is counted from the rules: {}. The wait is the mean of {} with everybody honest.",
+        backstop.describe_terms(),
+        count_of(report.replicates, "run")
+    );
+    let title = backstop.title();
+    let drawn = Chart::Backstop(BackstopChart { backstop, rows });
+    Some(Picture { title, question: String::new(), note, command, drawn })
 }
 
 /// The most rule sets in the plot of waits. More do not fit on a page with a row for each body.

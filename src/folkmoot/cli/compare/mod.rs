@@ -252,7 +252,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let output = Output::new(args.json, text, object);
     match &args.out {
-        Some(folder) => export::attach_files(output, &report, &command).deliver(folder, folder)?,
+        Some(folder) => {
+            export::attach_files(output, &report, &form, &command).deliver(folder, folder)?
+        }
         None => output.print()?,
     };
     kept.map_or(Ok(()), |kept| kept.remove())?;

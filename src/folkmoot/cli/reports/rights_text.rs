@@ -4,7 +4,7 @@ use super::lines::lines_of;
 use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::wrapped;
 use folkmoot_analysis::power::{
-    Holder, Rights, SidePower, SideRole, describe_blocked_budgets, leaving_verb,
+    Backstop, Holder, Rights, SidePower, SideRole, describe_blocked_budgets, leaving_verb,
 };
 use folkmoot_base::format::{count, distinct, whole_percent};
 use folkmoot_base::text::{capital, message_line, name, shortened, verb_ending_after, visible};
@@ -101,7 +101,7 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: D
 
     let mut notes = Vec::new();
     for power in rights.disputing() {
-        if let Some(more) = power.describe_other_cases(0) {
+        if let Some(more) = power.describe_splitting(0) {
             notes.push(message_line(&format!("{} can stop {more}.", capital(&power.side.who()))));
         }
         if power.by_rule_set[0].stop_share.is_some() {
@@ -129,7 +129,28 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: D
     if shows_voting_power && rights.voting_power.counts_right_to_ask {
         notes.push("The right to ask counts as voting power here.".to_owned());
     }
-    if notes.is_empty() { table } else { table + &wrapped(&distinct(notes).join(" "), "  ") }
+    let notes =
+        if notes.is_empty() { String::new() } else { wrapped(&distinct(notes).join(" "), "  ") };
+    table + &notes + &rights.backstop.as_ref().map(render_backstop).unwrap_or_default()
+}
+
+/// Renders the two lines of the backstop of a single rule set.
+fn render_backstop(backstop: &Backstop) -> String {
+    let line = |label: String, cell: String| wrapped(&visible(&format!("{label}: {cell}.")), "  ");
+    let sum =
+        format!("{} {}", backstop.by_rule_set[0].describe_spending(), backstop.describe_terms());
+    [
+        wrapped(&visible(&format!("{} (from the rules)", backstop.title())), ""),
+        line(backstop.replacement_label(), backstop.describe_replacement(0)),
+        line(backstop.spending_label(), sum),
+    ]
+    .concat()
+}
+
+/// Renders what each side can stop if its members always take part, where that adds much.
+pub(crate) fn render_full_turnout(rights: &Rights) -> String {
+    let sentences = rights.disputing().filter_map(SidePower::describe_full_turnout);
+    sentences.map(|sentence| wrapped(&message_line(&sentence), "  ")).collect()
 }
 
 /// Names the electors of the largest elected body. No figure of the block counts their votes.

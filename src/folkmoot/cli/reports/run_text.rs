@@ -2,7 +2,7 @@
 
 use super::run_summary::Levels;
 use super::timeline_text::{render_recovery, render_timeline};
-use super::{balance_text, rule_effect};
+use super::{balance_text, rights_text, rule_effect};
 use crate::cli::number_format::{
     aligned_table, in_currency, is_percent, unit_suffix, value, with_unit,
 };
@@ -63,7 +63,8 @@ pub(crate) fn render(report: &RunReport, scenario: &Scenario, again: &str) -> St
     let rows = plain.map(|finding| (finding.metric.topic, metric_row(finding, finished, scenario)));
     let balance = balance_text::render_table(&report.power_balance, true, balance_text::MAX_GROUPS)
         + &wrapped(&balance_text::legend(&report.power_balance, true), "  ")
-        + &balance_text::render_notes(&report.power_notes, "  ");
+        + &balance_text::render_notes(&report.power_notes, "  ")
+        + &rights_text::render_full_turnout(report.rights);
     text += &group_by_question(
         rows.collect(),
         &if has_power(finished) { balance + "\n" } else { String::new() },

@@ -126,8 +126,9 @@ fn analyse(
         (!plan.dated.is_empty() && summary.settings.len() <= MAX_PANELS).then_some(Kind::Time);
     let ids: Vec<&str> = survey.metrics.iter().map(|seen| seen.measure.id.as_str()).collect();
     let power = survey.metrics.iter().find(|seen| reported_power(&ids) == Some(&seen.measure.id));
-    let has_front =
-        power.is_some_and(|seen| seen.sights.iter().any(|sight| sight.summary.is_some()));
+    // In a drafted sweep, the plot of the levers shows the same.
+    let has_front = !plan.is_drafted
+        && power.is_some_and(|seen| seen.sights.iter().any(|sight| sight.summary.is_some()));
     let front =
         (has_front && (2..=SAMPLED).contains(&summary.settings.len())).then_some(Kind::Front);
     for kind in picture

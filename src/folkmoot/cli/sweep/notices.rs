@@ -4,7 +4,7 @@ use crate::cli::reports::sweep_findings::render_paragraph;
 use crate::cli::run_options::STOP;
 use crate::cli::{Failure, habits_text, messages};
 use folkmoot_analysis::fit::Habits;
-use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, describe_other_cases};
+use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, describe_splitting};
 use folkmoot_base::text::{capital, visible};
 use folkmoot_plots::survey::Survey;
 use folkmoot_runs::MODEL_VERSION;
@@ -89,7 +89,7 @@ pub(super) fn notes(request: &SweepRequest, survey: &Survey) -> Vec<String> {
 
         let ids: Vec<&str> =
             survey.tabled_metrics().iter().map(|it| it.measure.id.as_str()).collect();
-        notes.extend(describe_other_cases(plan.present_rules(), &ids, &dispute_runner(request)));
+        notes.extend(describe_splitting(plan.present_rules(), &ids, &dispute_runner(request)));
     }
     notes
 }

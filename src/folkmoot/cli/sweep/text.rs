@@ -61,6 +61,7 @@ impl SweepScreen<'_> {
             if answers.is_empty() || !plan.asked.depends {
                 text += &format!("\n{}", settings_table(survey));
                 text += &render_paragraph(&[survey.describe_still(&survey.still_metrics())]);
+                text += &render_counts(survey);
                 notes.extend(survey.describe_replaced());
             }
             notes.push(survey.context.attack.clone());
@@ -129,6 +130,14 @@ impl SweepScreen<'_> {
     }
 }
 
+/// Renders the lines from the rules that differ between the settings; nothing without any.
+fn render_counts(survey: &Survey) -> String {
+    let sentences = survey.describe_counts();
+    let lines: String =
+        sentences.iter().map(|it| wrapped_after("  ", &visible(it), "    ")).collect();
+    if lines.is_empty() { lines } else { format!("\nFrom the rules\n{lines}") }
+}
+
 /// Counts a setting's runs that have a value in `column`, and those that have a value in any
 /// column, which are all that did not fail.
 fn run_counts(swept: &SweepSummary, setting: usize, column: usize) -> [usize; 2] {
@@ -187,7 +196,7 @@ fn settings_table(survey: &Survey) -> String {
                 row[at].clear();
             }
         }
-        row.extend(metrics.iter().map(|seen| mean_cell(seen, setting)));
+        row.extend(metrics.iter().map(|seen| mean_cell(survey, seen, setting)));
     }
 
     let names = survey.levers.iter().map(|it| &it.name).chain(metrics.iter().map(|it| &it.label));
@@ -227,7 +236,7 @@ fn heading_lines(name: &str, widest: usize) -> Vec<String> {
     lines
 }
 
-fn mean_cell(seen: &Response, setting: usize) -> String {
+fn mean_cell(survey: &Survey, seen: &Response, setting: usize) -> String {
     if seen.omitted.contains(&setting) {
         return OMITTED.to_owned();
     }
@@ -239,7 +248,7 @@ fn mean_cell(seen: &Response, setting: usize) -> String {
         return format!("none in {}", count_of(summary.n, "run"));
     }
     if seen.is_exact {
-        return format::count(summary.mean);
+        return survey.level(seen, summary.mean);
     }
     if seen.measure.unit == Some(Unit::Share) && summary.mean == 0.0 && summary.interval.is_none() {
         return format::whole_percent(0.0);

@@ -230,7 +230,7 @@ fn draw_heading(canvas: &mut Canvas, mut room: Frame, heading: &str) -> Frame {
 fn heading(panel: &Panel, up: &Axis) -> String {
     let label = &panel.seen.label;
     let mut text = match panel.subject {
-        Subject::Stopping | Subject::Absentees | Subject::Withdrawing => {
+        Subject::Stopping | Subject::Absentees | Subject::Withdrawing | Subject::Counted => {
             format!("Power balance: {label}")
         }
         Subject::Theft => format!("Capture: {label}"),
@@ -262,7 +262,7 @@ fn vertical_axis(panel: &Panel) -> Axis {
         // A wide interval of a few runs must not flatten the means.
         let tops = seen.sights.iter().filter_map(|sight| Some(sight.summary?.interval?.high));
         let top = tops.fold(highest, f64::max).min(highest + 0.25 * highest.abs());
-        let least = if seen.is_exact { 4.0 } else { factor * 4.0 * seen.threshold };
+        let least = if seen.is_exact { 1.0 } else { factor * 4.0 * seen.threshold };
         let scale = Scale::between(factor * lowest, (factor * top).max(least), 5);
 
         // A count has no halves.

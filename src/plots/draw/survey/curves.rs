@@ -89,6 +89,7 @@ fn foot(survey: &Survey, curves: &Curves) -> String {
         }
         Subject::Withdrawing => Some(context.withdrawing.as_str()),
         Subject::Theft => Some("Stolen: a share of the money paid in."),
+        Subject::Counted => Some("The count is from the rules, and needs no runs."),
         Subject::Absentees | Subject::Wait | Subject::Work | Subject::Other => None,
     });
     let has_work = curves.panels.iter().any(|panel| panel.subject == Subject::Work);

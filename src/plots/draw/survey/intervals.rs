@@ -8,6 +8,7 @@ use crate::draw::interval_rows::{self, Span, ValueAxis};
 use crate::draw::legend::LegendSymbol;
 use crate::draw::panel;
 use crate::draw::style::{AMBER, GREY, NOTE, PALE, TEAL};
+use crate::survey::THEFTS;
 use crate::survey::{Response, SAMPLED, Survey};
 use folkmoot_base::sort::StableSort;
 
@@ -52,13 +53,15 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     }))
 }
 
-/// Returns as much of a definition as fits in a line, up to the end of a sentence if one does.
+/// Returns as much of a definition as fits in a line, up to the end of a sentence or a clause;
+/// empty if neither fits.
 fn one_line(definition: &str, width: f64) -> String {
     match &wrap_text(definition, width, NOTE)[..] {
-        [first, _, ..] => match first.rsplit_once(". ") {
-            Some((sentences, _)) => format!("{sentences}."),
-            None => format!("{first}\u{2026}"),
-        },
+        [first, _, ..] => {
+            let line = format!("{first} ");
+            let whole = line.rsplit_once(". ").or_else(|| line.rsplit_once("; "));
+            whole.map(|(start, _)| format!("{start}.")).unwrap_or_default()
+        }
         _ => definition.to_owned(),
     }
 }
@@ -68,9 +71,14 @@ fn one_line(definition: &str, width: f64) -> String {
 fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
     let n = survey.settings.len();
     let mut order: Vec<usize> = (0..n).collect();
-    if let (true, Some(more)) = (survey.levers.len() > 1, seen.measure.better.more()) {
+
+    // Among thefts, the loss ranks the rows of every panel: a short wait makes no theft the best.
+    let is_theft = |it: &&Response| THEFTS.contains(&it.measure.id.as_str());
+    let theft = survey.metrics.iter().find(is_theft).filter(|_| !survey.honest_settings.is_empty());
+    let ranking = theft.filter(|_| survey.honest_settings.len() < n).unwrap_or(seen);
+    if let (true, Some(more)) = (survey.levers.len() > 1, ranking.measure.better.more()) {
         let score = |setting: &usize| {
-            seen.sights[*setting].summary.map_or(f64::NEG_INFINITY, |summary| {
+            ranking.sights[*setting].summary.map_or(f64::NEG_INFINITY, |summary| {
                 if more { summary.mean } else { -summary.mean }
             })
         };

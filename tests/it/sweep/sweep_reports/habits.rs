@@ -62,7 +62,7 @@ fn a_veto_that_slow_readers_weaken_names_their_rate_of_reading() {
     let text = report(&place, "sweep e.toml");
     assert_has(
         &text,
-        "Assumed: each member reads a small request in 200 days, and a large one sooner.",
+        "Assumed: each member of the meeting reads a small request in 200 days, and a large one sooner.",
     );
-    assert_has(&text, "can stop 100 % if they always take part");
+    assert_has(&text, "Members, acting as one: no vote without ‘review’; can block with ‘review’");
 }

@@ -4,7 +4,7 @@
 //! 2. `clauses`: each changed sentence that those few words do not state.
 //! 3. `misuse`: the fewest who can pay themselves.
 //! 4. `votes`: the counts of each step.
-//! 5. `power`: the standing of each group.
+//! 5. `power`: the standing of each group. The grid of `rules::backstop` follows it.
 //! 6. and 7. `figures`: the simulated lines on a dispute, and on throughput.
 //!
 //! The first five are built with their sections, from the same facts. The others are read from the
@@ -30,7 +30,9 @@ impl ComparisonForm {
         let mut grids = Vec::new();
         for section in &self.sections {
             match section.id {
-                "rules" if self.columns.len() > 2 && !shows_all => {}
+                "rules" if self.columns.len() > 2 && !shows_all => {
+                    grids.extend(section.grids.iter().filter(|it| it.id == "backstop").cloned());
+                }
                 "changes" | "rules" => {
                     grids.extend(
                         section.grids.iter().filter(|it| shows_all || !it.is_detail).cloned(),

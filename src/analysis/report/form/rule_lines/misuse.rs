@@ -12,10 +12,18 @@ use folkmoot_explain::authority::Row;
 
 pub(in crate::report::form) fn lines(scenario: &Scenario, rows: &[PayingRow]) -> Vec<FormLine> {
     let mut people = Vec::new();
+    let mut unopposed = Vec::new();
     let mut limits = Vec::new();
     for PayingRow { row, by_set } in rows {
         let cells = by_set.iter().map(|rings| cells(row, rings.as_ref()));
         let (who, how_much): (Vec<FormCell>, Vec<FormCell>) = cells.unzip();
+        if by_set
+            .iter()
+            .flatten()
+            .any(|rings| rings.own.first().is_some_and(|it| it.needs_silence()))
+        {
+            unopposed.push((by_set.iter().map(|it| unopposed_cell(it.as_ref())).collect(), *row));
+        }
         people.push((who, *row));
         limits.push((how_much, *row));
     }
@@ -23,6 +31,11 @@ pub(in crate::report::form) fn lines(scenario: &Scenario, rows: &[PayingRow]) ->
     let mut lines = Vec::new();
     for (id, label, by_row) in [
         ("smallest_ring", "Fewest who could pay themselves, against all others", people),
+        (
+            "smallest_unopposed_ring",
+            "Fewest who could pay themselves, if others stay away",
+            unopposed,
+        ),
         ("limits_allow", "What the limits allow them in a year", limits),
     ] {
         for (cells, same) in gather(by_row) {
@@ -64,6 +77,17 @@ fn cells(row: &Row, rings: Option<&RowRings>) -> (FormCell, FormCell) {
     }
 
     (who, limits_cell(rings, row, rings.against_all().unwrap_or(smallest)))
+}
+
+/// Returns the cell on the smallest ring that can pay one whole request, with or without the
+/// silence of the others.
+fn unopposed_cell(rings: Option<&RowRings>) -> FormCell {
+    let Some(rings) = rings else { return FormCell::of_text(NO_SUCH_DECISION) };
+    match rings.own.first() {
+        Some(ring) => FormCell::of_value(ring.n_members().into(), count(ring.n_members())),
+        None if rings.is_barred => FormCell::of_text("nobody"),
+        None => FormCell::not_computed(),
+    }
 }
 
 /// Returns the cell on a ring that splits the requests of a row. Its note counts `own`, the rings

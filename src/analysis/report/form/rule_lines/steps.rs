@@ -2,6 +2,7 @@
 
 use super::step_cells::StepCells;
 use crate::power::step_pairs::{pair_steps, resemblance};
+use crate::report::form::differing::NO_SUCH_STEP;
 use crate::report::form::rules::steps::StepOnWay;
 use crate::report::form::rules::{RowWays, gather, name_rows};
 use crate::report::form::{FormCell, FormLine, Subject};
@@ -190,7 +191,7 @@ impl StepContent<'_> {
 
         let (Some(by_count), true) = (by_count, do_counts_differ) else {
             let summary = |step: &Option<&StepCells>| {
-                step.map_or(FormCell::of_text("no such step"), |it| it.summary.clone())
+                step.map_or(FormCell::of_text(NO_SUCH_STEP), |it| it.summary.clone())
             };
             let line = FormLine::new("step", title, self.by_set.iter().map(summary).collect());
             return vec![FormLine {

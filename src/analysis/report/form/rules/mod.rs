@@ -5,16 +5,19 @@
 //!                                         +--> seats --> four counts for each step
 //!                                         +--> delays --> whether a funder can leave in time
 //!   row --> the rings of `stress` --> who could pay themselves, and how much
+//!   all rows --> the backstop --> who can replace those who decide, and what is spent until then
 //! ```
 //!
 //! The modules here return facts. `grids` lays them out, and `rule_lines` fills the JSON.
 
+mod backstop;
 pub(super) mod groups;
 mod leaving;
 pub(super) mod rings;
 pub(super) mod steps;
 
 use super::{FROM_THE_RULES, FormSection, grids, rule_lines};
+use crate::power::Backstop;
 use crate::stress::Rings;
 use folkmoot_engine::control::CostBand;
 use folkmoot_engine::control::step_seats::seeded;
@@ -80,12 +83,18 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         notes.push("Proxies are allowed, but are left out of these counts.".to_owned());
     }
 
+    if let Some(last) = grids.last_mut() {
+        last.notes.extend(notes.clone());
+    }
+
+    if let Some(found) = Backstop::if_needed(&sets) {
+        lines.extend(backstop::lines(&found));
+        grids.push(backstop::grid(&found));
+    }
+
     let basis = if table.has_phases { "from the rules of the first day" } else { FROM_THE_RULES };
     for grid in &mut grids {
         basis.clone_into(&mut grid.basis);
-    }
-    if let Some(last) = grids.last_mut() {
-        last.notes.extend(notes.clone());
     }
 
     let title = "Power balance".to_owned();

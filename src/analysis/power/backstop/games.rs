@@ -1,0 +1,176 @@
+//! What the side can block or carry on a day, over a whole route.
+//!
+//! One person can hold a seat for the side and another against it. So each member is two players:
+//! its own id plays for the side, and an id beyond those of all members plays for the others.
+
+use super::seats::{Fate, Seats};
+use crate::power::route_game::{attended, boycotted_routes};
+use folkmoot_base::power::{Acts, Compound, Participants};
+use folkmoot_base::rules::majority::Majority;
+use folkmoot_base::rules::quorum::Quorum;
+use folkmoot_base::rules::{Asks, Mechanism, Route, Vote, route};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::{Money, PartyId, StageId, Ticks};
+use folkmoot_engine::control::step_seats::{StageSeats, members};
+
+/// The game of a route between the side and all others.
+pub(super) struct Contest<'a> {
+    route: &'a Route,
+    cost: Money,
+    stages: &'a [StageSeats<'a>],
+    /// By stage, the voters and the judges who are against the side, in the order of their ids.
+    voters_against: Vec<Vec<PartyId>>,
+    judges_against: Vec<Vec<PartyId>>,
+}
+
+impl<'a> Contest<'a> {
+    /// Sets up the game in which the side tries to stop or to carry a proposal on a day.
+    pub(super) fn new(
+        seats: &Seats,
+        route: &'a Route,
+        cost: Money,
+        stages: &'a [StageSeats<'a>],
+        day: Ticks,
+        aim: Acts,
+    ) -> Contest<'a> {
+        let mut voters_against = Vec::new();
+        let mut judges_against = Vec::new();
+        for stage in stages {
+            // An empty seat withholds its approval, but neither objects nor votes for a motion.
+            let is_veto = stage.stage.mechanism.asks() == Asks::Objection;
+            let least = if aim == Acts::Stop && !is_veto { Fate::Emptied } else { Fate::Filled };
+            let against = |body, holders| seats.against(body, holders, day, least);
+
+            let holders = stage.held.iter().map(|(party, _)| *party).collect();
+            let voters = stage.body.map(|body| against(body, holders)).unwrap_or_default();
+            judges_against.push(match stage.judges {
+                Some(body) if stage.judges != stage.body => {
+                    against(body, members(seats.world, body))
+                }
+                _ => voters.clone(),
+            });
+            voters_against.push(voters);
+        }
+        Contest { route, cost, stages, voters_against, judges_against }
+    }
+
+    /// Returns whether no proposal passes against the side, whether it votes or stays away.
+    pub(super) fn can_block(&self) -> bool {
+        let is_blocked = |route: &Route| match self.solve(route) {
+            Ok(game) => game.can(Acts::Stop, self.own_players(&game)),
+            Err(reason) => reason == Compound::NEVER,
+        };
+        let holds = |stage: &StageSeats, party| !self.is_against(stage.id, party);
+        is_blocked(&attended(&self.with_own_stages_as_votes()))
+            || boycotted_routes(self.route, self.cost, self.stages, &holds)
+                .any(|it| is_blocked(&it))
+    }
+
+    /// Returns the route with a plain vote in place of each rule that is no vote of seats, such as
+    /// a funding round, if nobody there is against the side. Without support, nothing passes it.
+    fn with_own_stages_as_votes(&self) -> Route {
+        let mut route = self.route.clone();
+        for stage in self.entered().filter(|it| !is_vote_of_seats(it) && !self.is_opposed(it.id)) {
+            let needs_support =
+                matches!(stage.stage.mechanism.asks(), Asks::Ballot | Asks::Choice(_));
+            if needs_support && !stage.held.is_empty() {
+                let vote = Vote::plain(Some(Ticks(1)), Quorum::None, Majority::Half);
+                route[stage.id.idx()].mechanism = Mechanism::Vote(vote);
+            }
+        }
+        route
+    }
+
+    /// Returns whether the side passes a proposal, whether the others vote or stay away.
+    pub(super) fn can_carry(&self) -> bool {
+        let is_carried = |route: &Route| match self.solve(route) {
+            Ok(game) => game.can(Acts::Carry, self.own_players(&game)),
+            Err(reason) => reason == Compound::ALWAYS,
+        };
+        let holds = |stage: &StageSeats, party| self.is_against(stage.id, party);
+        self.entered().all(|stage| is_vote_of_seats(stage) || !self.is_opposed(stage.id))
+            && is_carried(&attended(self.route))
+            && boycotted_routes(self.route, self.cost, self.stages, &holds)
+                .all(|it| is_carried(&it))
+    }
+
+    /// Returns whether the seats tell what becomes of a proposal. They do not if both sides take
+    /// part in a funding round, for example, or if a lot decides which side has the majority.
+    pub(super) fn is_countable(&self) -> bool {
+        let is_plain = |stage: &StageSeats| {
+            is_vote_of_seats(stage) && stage.panel.is_none() || !self.has_seat(stage)
+        };
+        let game = self.solve(&attended(self.route));
+        self.entered().all(is_plain)
+            && matches!(game, Ok(_) | Err(Compound::ALWAYS | Compound::NEVER))
+    }
+
+    /// Returns whether the side has a seat in any stage that decides.
+    pub(super) fn has_vote(&self) -> bool {
+        self.entered().any(|stage| self.has_seat(stage))
+    }
+
+    fn has_seat(&self, stage: &StageSeats) -> bool {
+        self.voters_against[stage.id.idx()].len() < stage.held.len()
+    }
+
+    /// Returns whether any seat of a stage is against the side.
+    pub(super) fn is_opposed(&self, stage: StageId) -> bool {
+        !self.voters_against[stage.idx()].is_empty()
+    }
+
+    /// Returns the stages that a proposal can enter, and in which somebody's answer matters.
+    pub(super) fn entered(&self) -> impl Iterator<Item = &'a StageSeats<'a>> + use<'a> {
+        let Contest { route, cost, stages, .. } = *self;
+        let ids = route::reachable(route, cost).into_iter();
+        ids.filter(move |id| route::decides(route, *id, cost)).map(move |id| &stages[id.idx()])
+    }
+
+    fn is_against(&self, stage: StageId, party: PartyId) -> bool {
+        self.voters_against[stage.idx()].binary_search(&party).is_ok()
+    }
+
+    fn n_members(&self) -> usize {
+        self.stages.first().map_or(0, |stage| stage.world.parties().active().len())
+    }
+
+    fn own_players<'g>(&self, game: &'g Compound) -> &'g [PartyId] {
+        let players = game.parties();
+        &players[..players.partition_point(|player| player.idx() < self.n_members())]
+    }
+
+    fn solve(&self, route: &Route) -> Result<Compound, &'static str> {
+        Compound::of_participants(route, self.cost, &mut |id| self.participants(id))
+    }
+
+    fn participants(&self, id: StageId) -> Participants {
+        let n_members = self.n_members();
+        let player = |against: &[PartyId], holder: PartyId| {
+            // The stand-in of an elected seat follows all members by the same distance.
+            let party = PartyId::at(holder.idx() % n_members);
+            if against.binary_search(&party).is_ok() {
+                PartyId::at(n_members + party.idx())
+            } else {
+                party
+            }
+        };
+
+        let mut participants = self.stages[id.idx()].participants();
+        for (holder, _) in &mut participants.assembly.seats {
+            *holder = player(&self.voters_against[id.idx()], *holder);
+        }
+        participants.assembly.seats.stable_sort_by_key(|(holder, _)| *holder);
+
+        if let Some(judges) = &mut participants.judges {
+            for judge in judges.iter_mut() {
+                *judge = player(&self.judges_against[id.idx()], *judge);
+            }
+            judges.sort_unstable();
+        }
+        participants
+    }
+}
+
+fn is_vote_of_seats(stage: &StageSeats) -> bool {
+    stage.stage.mechanism.play().is_ok()
+}
