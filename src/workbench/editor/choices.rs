@@ -11,7 +11,7 @@ use folkmoot_runs::command_line::Edit;
 use crate::session::levers::LeverRule;
 use crate::session::what_ifs::{
     ATTACK, EXIT_TERMS, FUNDERS_OBJECT, Field, LIMIT, NOTICE, Offer, ROW_LIMIT, UPPER_LIMIT,
-    WHAT_IFS, WhatIf, limit_option, moves_other_steps, own_limit,
+    WHAT_IFS, WhatIf, limit_option, moves_other_steps, own_limit, recalling_side,
 };
 use crate::session::{Pair, Session, Settings, Side};
 use folkmoot_base::sort::StableSort;
@@ -192,15 +192,18 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
         let is_many =
             scenario.groups.iter().any(|it| it.count > 1 && values.first() == Some(&it.name))
                 && !(what_if.id == NOTICE && leaves_alone(scenario, &values[0]));
-        let body = (what_if.body)(&pair.sides[0])
-            .map(|it| capital(&scenario.called(&it.name)))
-            .unwrap_or_default();
+        let body = (what_if.body)(&pair.sides[0]).map(|it| scenario.called(&it.name));
         let template = match what_if.plural_label {
             Some(plural) if is_many => plural,
             _ => what_if.label,
         };
 
-        let texts: Vec<_> = template.split("{}").map(|text| text.replace("BODY", &body)).collect();
+        let mut template = template.replace("BODY", &body.unwrap_or_default());
+        if template.contains("ELECTORS") {
+            let electors = recalling_side(&pair.sides[0]).map(|(name, _)| name);
+            template = template.replace("ELECTORS", &electors.unwrap_or_default());
+        }
+        let texts: Vec<_> = capital(&template).split("{}").map(str::to_owned).collect();
         let gap = if what_if.id == LIMIT { " " } else { "" };
         let label =
             texts.iter().flat_map(|text| [text.as_str(), gap, labels.next().unwrap_or_default()]);

@@ -14,6 +14,7 @@
 //! changes of the rules, and in `events` and `overcharging` for events. `levers` finds the rules
 //! with a single value that a meeting can negotiate.
 
+mod elections;
 pub(crate) mod events;
 mod history;
 pub(crate) mod levers;

@@ -24,11 +24,9 @@ fn multiples(side: &Side, label: &'static str, sum: f64) -> Vec<Field> {
     )
 }
 
-/// Returns a menu of lengths in days: the `swept` values and `longest`, without the present length
-/// `now`.
-fn other_lengths(label: &'static str, now: f64, swept: [u32; 4], longest: u32) -> Vec<Field> {
-    let others =
-        swept.into_iter().chain([longest]).filter(|days| (f64::from(*days) - now).abs() > 0.5);
+/// Returns a menu of lengths in days: the `usual` ones, without the present length `now`.
+pub(super) fn other_lengths(label: &'static str, now: f64, usual: &[u32]) -> Vec<Field> {
+    let others = usual.iter().filter(|days| (f64::from(**days) - now).abs() > 0.5);
     choice(label, others.map(|days| [(); 2].map(|()| with_noun(days, "day"))).collect())
 }
 
@@ -106,7 +104,11 @@ pub(super) fn window_field(side: &Side) -> Vec<Field> {
     let Some(now) = objecting_step(side).and_then(|(stage, _)| stage.mechanism.clock()) else {
         return Vec::new();
     };
-    other_lengths("Time to object", side.scenario.clock.days(now), WINDOW_DAYS, 30)
+    other_lengths(
+        "Time to object",
+        side.scenario.clock.days(now),
+        &[&WINDOW_DAYS[..], &[30]].concat(),
+    )
 }
 
 pub(super) fn window(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
@@ -128,7 +130,7 @@ const REFUND_PATH: &str = "exit.takes";
 
 pub(super) fn notice_field(side: &Side) -> Vec<Field> {
     let now = side.scenario.clock.days(side.scenario.organisation.exit.notice.length);
-    other_lengths("Length of the notice", now, NOTICE_DAYS, 730)
+    other_lengths("Length of the notice", now, &[&NOTICE_DAYS[..], &[730]].concat())
 }
 
 pub(super) fn notice(side: &Side, values: &[String]) -> Option<Vec<Edit>> {

@@ -4,9 +4,10 @@
 //! A proposal edits the draft. An event applies on top of both the baseline and the draft, and is
 //! never written into the scenario file.
 
+pub(crate) use super::elections::recalling_side;
 pub(crate) use super::proposals::{limit_option, moves_other_steps, own_limit, usual_objections};
 
-use super::{Side, events, overcharging, proposals, terms};
+use super::{Side, elections, events, overcharging, proposals, terms};
 use crate::edit::Tree;
 use crate::roles::{are_all_payers_members, committee, with_verb};
 use folkmoot_engine::scenario::Body;
@@ -18,7 +19,8 @@ use std::collections::BTreeMap;
 pub struct WhatIf {
     /// The name by which pages and saved meetings refer to the what-if.
     pub id: &'static str,
-    /// The template of the label. Each `{}` stands for a field, and `BODY` for the name of `body`.
+    /// The template of the label. Each `{}` stands for a field, `BODY` for the name of `body`, and
+    /// `ELECTORS` for those who would recall it.
     pub label: &'static str,
     /// The template that replaces `label` if the first field names several people.
     pub(crate) plural_label: Option<&'static str>,
@@ -71,6 +73,8 @@ pub(crate) const ROW_LIMIT: &str = "row_limit";
 /// The id of the what-if that moves the cost limit of the last step alone.
 pub(crate) const UPPER_LIMIT: &str = "upper_limit";
 pub(crate) const FUNDERS_OBJECT: &str = "funders_only_object";
+/// The id of the what-if on the term of office.
+pub(crate) const TERM: &str = "term_of_office";
 /// The id of the event in which a funder leaves.
 pub const NOTICE: &str = "funder_leaves";
 /// The ids of the what-ifs on the notice and the refund, in the order in which they edit `[exit]`.
@@ -100,7 +104,7 @@ const fn proposal(id: &'static str, label: &'static str, edits: Edits) -> WhatIf
 }
 
 /// All what-ifs.
-pub static WHAT_IFS: [WhatIf; 25] = [
+pub static WHAT_IFS: [WhatIf; 27] = [
     WhatIf {
         fields: proposals::limit_field,
         ..proposal(LIMIT, "A team may spend alone", proposals::team_limit)
@@ -152,6 +156,15 @@ pub static WHAT_IFS: [WhatIf; 25] = [
         fields: terms::window_field,
         body: |side| Some(terms::objecting_step(side)?.1),
         ..proposal("time_to_object", "BODY: {} to object", terms::window)
+    },
+    WhatIf {
+        body: |side| Some(elections::recalled_step(side)?.1),
+        ..proposal("recall", "ELECTORS can recall the BODY", elections::recall)
+    },
+    WhatIf {
+        fields: elections::term_field,
+        body: |side| Some(elections::elected_step(side)?.1),
+        ..proposal(TERM, "BODY: a term of {}", elections::term)
     },
     WhatIf {
         fields: terms::notice_field,

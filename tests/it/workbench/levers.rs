@@ -3,6 +3,7 @@
 use super::tables::{Page, WORKSHOP};
 use super::what_ifs::{edit, meeting, open, run_texts};
 use crate::support::Place;
+use folkmoot_analysis::power::Backstop;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::results::Runner;
 use folkmoot_workbench::session::Session;
@@ -317,4 +318,29 @@ fn the_lever_of_the_quorum_moves_the_one_that_binds_its_step() {
         choose(&mut session, "quorum", Some("50%"));
         assert_eq!(session.texts[0], session.texts[1]);
     }
+}
+
+#[test]
+fn the_term_of_office_is_a_lever_of_the_spending_that_cannot_be_prevented() {
+    let mut session = open("scenarios/partnership_recall.toml");
+    let recall = json!({ "op": "set", "path": "bodies.core.elected.recall", "value": "none" });
+    edit(&mut session, recall).expect("the key exists");
+    choose(&mut session, "term_of_office", None);
+
+    let table = table(&session, 2);
+    let is_sum = |column: &Value| column["label"].as_str().unwrap().ends_with("cannot prevent");
+    let sums = column(&table, list(&table["columns"]).iter().position(is_sum).unwrap());
+    assert!(sums.is_sorted() && sums[0] < sums[sums.len() - 1], "{sums:?}");
+}
+
+#[test]
+fn the_what_if_on_a_recall_shows_on_the_form() {
+    let mut session = open(PARTNERSHIP);
+    edit(&mut session, json!({ "op": "what_if", "id": "recall", "values": [] })).unwrap();
+
+    let chosen = meeting(&session).what_ifs.into_iter().find(|it| it.is_chosen).unwrap();
+    assert_eq!(chosen.label, "The funders can recall the core team");
+
+    let backstop = Backstop::of(&session.staged().unwrap().pair.scenarios()).unwrap();
+    assert_eq!(backstop.describe_replacement(1), "within 30 days, by recall");
 }

@@ -1,8 +1,8 @@
-//! The eight rules that can be a lever: where each is found, its values, and its question.
+//! The rules that can be a lever: where each is found, its values, and its question.
 
 use crate::roles::{Step, only_advises, usual_steps};
-use crate::session::what_ifs::{self, EXIT_TERMS, LIMIT, ROW_LIMIT, UPPER_LIMIT, WhatIf};
-use crate::session::{Side, proposals, terms};
+use crate::session::what_ifs::{self, EXIT_TERMS, LIMIT, ROW_LIMIT, TERM, UPPER_LIMIT, WhatIf};
+use crate::session::{Side, elections, proposals, terms};
 use folkmoot_base::format::plain;
 use folkmoot_engine::scenario::number;
 use folkmoot_runs::command_line::Edit;
@@ -18,6 +18,7 @@ pub(crate) enum LeverRule {
     Delegation,
     BodyLimit,
     Quorum,
+    Term,
     Notice,
     Refund,
 }
@@ -34,13 +35,14 @@ pub(crate) struct LeverValue {
 }
 
 impl LeverRule {
-    pub(super) const ALL: [LeverRule; 8] = [
+    pub(super) const ALL: [LeverRule; 9] = [
         LeverRule::Window,
         LeverRule::RowLimit,
         LeverRule::TeamLimit,
         LeverRule::Delegation,
         LeverRule::BodyLimit,
         LeverRule::Quorum,
+        LeverRule::Term,
         LeverRule::Notice,
         LeverRule::Refund,
     ];
@@ -54,6 +56,7 @@ impl LeverRule {
             LeverRule::Delegation => "delegation",
             LeverRule::BodyLimit => "body_limit",
             LeverRule::Quorum => "quorum",
+            LeverRule::Term => TERM,
             LeverRule::Notice => EXIT_TERMS[0],
             LeverRule::Refund => EXIT_TERMS[1],
         }
@@ -78,6 +81,7 @@ impl LeverRule {
             LeverRule::TeamLimit => "How much may a team spend alone?".to_owned(),
             LeverRule::BodyLimit => format!("How much may {body} approve?"),
             LeverRule::Quorum => format!("How many of {body} must take part?"),
+            LeverRule::Term => format!("For how long should {body} be elected?"),
             LeverRule::Notice => "How much notice must a funder give?".to_owned(),
             LeverRule::Refund => "What does a funder who leaves get back?".to_owned(),
         }
@@ -90,6 +94,7 @@ impl LeverRule {
             LeverRule::RowLimit | LeverRule::Delegation => "Requests above",
             LeverRule::TeamLimit | LeverRule::BodyLimit => "Up to",
             LeverRule::Quorum => "Quorum",
+            LeverRule::Term => "Term of office",
             LeverRule::Notice => "Notice",
             LeverRule::Refund => "Refund",
         }
@@ -129,6 +134,7 @@ impl LeverRule {
         match self {
             LeverRule::RowLimit => proposals::row_step(side),
             LeverRule::Delegation => terms::delegating_step(side),
+            LeverRule::Term => elections::elected_step(side),
             LeverRule::TeamLimit => {
                 let (_, limit) = proposals::own_limit(&side.scenario)?;
                 steps.find(|(stage, _)| {
@@ -151,6 +157,9 @@ impl LeverRule {
         let exit = &scenario.organisation.exit;
         Some(match self {
             LeverRule::Window | LeverRule::Quorum => return None,
+            LeverRule::Term => {
+                LeverValue::of_days(elections::term_days(scenario, self.step(side)?.1)?)
+            }
             LeverRule::Notice => LeverValue::of_days(scenario.clock.days(exit.notice.length)),
 
             LeverRule::Refund => LeverValue::of_refund(json!(exit.takes).as_str()?),
@@ -167,7 +176,9 @@ impl LeverRule {
     /// Returns the values to offer for this rule, taken from the menu of the what-if that sets it.
     pub(super) fn options(self, side: &Side) -> Vec<LeverValue> {
         let read = |text: &str| match self {
-            LeverRule::Notice => number(text.split(' ').next()?).map(LeverValue::of_days),
+            LeverRule::Notice | LeverRule::Term => {
+                number(text.split(' ').next()?).map(LeverValue::of_days)
+            }
 
             LeverRule::Refund => Some(LeverValue::of_refund(text)),
             _ => number(text).map(|sum| LeverValue::of_sum(side, sum)),

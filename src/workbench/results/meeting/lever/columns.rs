@@ -3,8 +3,8 @@
 use super::name_of_body;
 use crate::session::levers::{Lever, LeverRule};
 use folkmoot_analysis::compare::finding::Quantity;
-use folkmoot_analysis::power::Side;
-use folkmoot_base::format::{trimmed, whole_percent};
+use folkmoot_analysis::power::{Backstop, BackstopFigures, Side};
+use folkmoot_base::format::{distinct, trimmed, whole_percent};
 use folkmoot_engine::metrics::{SideAction, id};
 use folkmoot_engine::scenario::{Pays, Scenario};
 use serde::Serialize;
@@ -23,6 +23,8 @@ pub(super) enum Measure {
     Absentees { quorum_path: String, n_seats: u32 },
     /// The share that a side stops or withdraws in staged disputes.
     Dispute(Box<Side>, SideAction),
+    /// The usual spending that a side cannot prevent, with the figures of every row.
+    Backstop(Vec<BackstopFigures>),
     /// The mean wait of all requests.
     Wait,
 }
@@ -47,7 +49,7 @@ impl LeverColumn {
     }
 
     /// Chooses the columns of a lever's table, whose rows have the rule sets `sets`: one for each
-    /// side whose rights differ between them, and the wait.
+    /// side whose rights differ between them, the backstop if it differs, and the wait.
     pub(super) fn all_of(lever: &Lever, draft: &Scenario, sets: &[&Scenario]) -> Vec<LeverColumn> {
         let mut columns = Vec::from_iter(LeverColumn::of_body(lever, draft));
 
@@ -75,6 +77,8 @@ impl LeverColumn {
                 ));
             }
         }
+
+        columns.extend(LeverColumn::of_backstop(sets));
 
         // The terms of exit move no request.
         if !lever.rule.is_exit_term() {
@@ -105,28 +109,52 @@ impl LeverColumn {
         pays.then(|| LeverColumn::new(label, Measure::DecidedBy(body.name.clone())))
     }
 
+    /// Returns the column of the spending that a side cannot prevent; `None` if all rows agree.
+    fn of_backstop(sets: &[&Scenario]) -> Option<LeverColumn> {
+        let backstop = Backstop::if_needed(sets)?;
+        let sums = distinct(backstop.by_rule_set.iter().map(BackstopFigures::describe_spending));
+        let label = backstop.spending_label();
+        (sums.len() > 1).then(|| LeverColumn::new(label, Measure::Backstop(backstop.by_rule_set)))
+    }
+
     pub(super) fn is_wait(&self) -> bool {
         matches!(self.measure, Measure::Wait)
     }
 
     /// Returns the cells of the column, given its value in each row.
     pub(super) fn cells(&self, values: &[Option<f64>], scenario: &Scenario) -> Vec<LeverCell> {
-        let least_scale = match self.measure {
-            Measure::Absentees { n_seats, .. } => f64::from(n_seats),
-            Measure::DecidedBy(_) | Measure::Dispute(..) | Measure::Wait => 1.0,
-        };
-        let scale = values.iter().flatten().copied().fold(least_scale, f64::max);
-
-        let words = |value: f64| match self.measure {
-            Measure::DecidedBy(_) | Measure::Dispute(..) => whole_percent(value),
-            Measure::Absentees { .. } => trimmed(value, 0),
-            Measure::Wait => Quantity::of(id::REQUEST_WAIT_DAYS, scenario).level(value, None),
-        };
-        let cell = |value: &Option<f64>| LeverCell {
-            value: *value,
-            text: value.map_or_else(|| "\u{2013}".to_owned(), words),
-            bar: value.map(|it| it.max(0.0) / scale),
-        };
-        values.iter().map(cell).collect()
+        match &self.measure {
+            Measure::DecidedBy(_) | Measure::Dispute(..) => scaled(values, 1.0, whole_percent),
+            Measure::Absentees { n_seats, .. } => {
+                scaled(values, f64::from(*n_seats), |count| trimmed(count, 0))
+            }
+            Measure::Backstop(rows) => {
+                let cell = |row: &BackstopFigures| LeverCell {
+                    value: row.unpreventable_spending,
+                    text: row.describe_spending(),
+                    bar: row.share_of_funds(),
+                };
+                rows.iter().map(cell).collect()
+            }
+            Measure::Wait => {
+                let wait = Quantity::of(id::REQUEST_WAIT_DAYS, scenario);
+                scaled(values, 1.0, |days| wait.level(days, None))
+            }
+        }
     }
+}
+
+/// Returns a cell for each value. A bar is full at the largest value, or at `least_scale`.
+fn scaled(
+    values: &[Option<f64>],
+    least_scale: f64,
+    words: impl Fn(f64) -> String,
+) -> Vec<LeverCell> {
+    let scale = values.iter().flatten().copied().fold(least_scale, f64::max);
+    let cell = |value: &Option<f64>| LeverCell {
+        value: *value,
+        text: value.map_or_else(|| "\u{2013}".to_owned(), &words),
+        bar: value.map(|it| it.max(0.0) / scale),
+    };
+    values.iter().map(cell).collect()
 }

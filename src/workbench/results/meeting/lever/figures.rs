@@ -55,6 +55,8 @@ impl RowReader<'_> {
                 Measure::Absentees { quorum_path, .. } => {
                     absentees_who_stop(scenario, quorum_path).map(f64::from)
                 }
+                // The column has these figures, which need no run.
+                Measure::Backstop(_) => None,
                 Measure::Wait => wait,
             };
 

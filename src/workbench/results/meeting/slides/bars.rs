@@ -5,6 +5,7 @@ use folkmoot_analysis::power::{Rights, SideRole, leaving_verb};
 use folkmoot_analysis::report::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
 use folkmoot_base::format::{distinct, fixed, list, trimmed, whole_percent};
 use folkmoot_base::text::capital;
+use folkmoot_engine::metrics::id::UNPREVENTABLE_SPENDING;
 use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
 
@@ -226,6 +227,7 @@ fn cell_of(line: &FormLine, at: usize) -> BarCell {
             let base = line.cells[0].value.filter(|base| *base > 0.0);
             cell.value.zip(base).map(|(work, base)| 100.0 * work / base / FULL_WORK)
         }
+        UNPREVENTABLE_SPENDING => cell.bar,
         _ => cell.value,
     };
     BarCell {
