@@ -167,7 +167,7 @@ pub struct SideFigures {
 }
 
 impl Rights {
-    /// Computes the part of the power balance that needs no runs: the voting power and the backstop.
+    /// Computes the part of the power balance that needs no runs: voting power and the backstop.
     pub fn of_rules(scenarios: &[&Scenario]) -> Rights {
         Rights {
             voting_power: VotingPower::of(scenarios),

@@ -160,7 +160,11 @@ impl Survey {
         }
         let clause =
             |(answer, parts): &(&String, Vec<String>)| format!("{answer} {}", parts.join(", or "));
-        self.name_only_lever_once(clauses.iter().map(clause).collect::<Vec<_>>().join("; "))
+        let sentence = clauses.iter().map(clause).collect::<Vec<_>>().join("; ");
+
+        // After an answer of several clauses, a bare value would seem to belong to the last.
+        let is_plain = line.answers.iter().all(|answer| !answer.contains(';'));
+        if is_plain { self.name_only_lever_once(sentence) } else { sentence }
     }
 
     /// Drops the repetitions of a lever's name from a sentence that names no other lever.

@@ -260,9 +260,13 @@ impl Survey {
 
         let is_honest = self.honest_settings.contains(&setting);
         let cell = |(lever, cell): (&Lever, &String)| match lever.name.as_str() {
-            THIEVES if self.levers.len() > 1 => Some(format!("{cell} dishonest")),
+            THIEVES if self.levers.len() > 1 => Some(match cell.as_str() {
+                "0" => "no thief".to_owned(),
+                "1" => "1 thief".to_owned(),
+                count => format!("{count} thieves"),
+            }),
             SUM_OF_THEFT if self.levers.len() > 1 => {
-                (!is_honest).then(|| format!("requests: {cell}"))
+                (!is_honest && cell != NO_LIMIT).then(|| format!("asks {cell}"))
             }
             name => Some(value_label(name, cell)),
         };
@@ -308,6 +312,9 @@ impl Survey {
     }
 }
 
+/// The size of a thief's requests, if the plan does not limit it.
+const NO_LIMIT: &str = "no limit";
+
 /// Returns the label for a value of a lever: a part of the scenario goes by the lever's name.
 pub fn value_label(lever: &str, cell: &str) -> String {
     match cell {
@@ -328,7 +335,7 @@ pub fn value_words(path: &str, cell: &str) -> String {
     match (path, cell) {
         ("exit.takes", "own_uncommitted") => return "own unspent money".to_owned(),
         ("exit.takes", "pro_rata") => return "share of the pool".to_owned(),
-        (_, "none") if path.ends_with("self_deal.sum") => return "no limit".to_owned(),
+        (_, "none") if path.ends_with("self_deal.sum") => return NO_LIMIT.to_owned(),
         _ if !cell.starts_with('{') => return cell.to_owned(),
         _ => {}
     }
