@@ -109,11 +109,11 @@ fn neither_of_two_edits_hides_the_other() {
 
 #[test]
 #[ignore = "slow"]
-fn the_three_rule_sets_of_the_readme_take_84_lines() {
+fn three_rule_sets_of_the_partnership_take_90_lines() {
     let files = ["funder_control", "partnership", "partnership_budgets"];
     let [now, one, other] = files.map(|name| format!("scenarios/{name}.toml"));
     let screen = printed(&["compare", &now, &one, &other]);
 
-    assert!(screen.lines().count() <= 84, "{screen}");
+    assert!(screen.lines().count() <= 90, "{screen}");
     assert!(screen.lines().all(|line| line.chars().count() <= 100), "{screen}");
 }

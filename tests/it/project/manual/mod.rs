@@ -114,6 +114,20 @@ fn the_readme_shows_the_plot_of_its_sweep() {
         .assert_eq(&place.read("out/plots/levers.svg"));
 }
 
+#[cfg(feature = "plots")]
+#[test]
+#[ignore = "slow"]
+fn the_readme_shows_the_plot_of_its_comparison() {
+    let place = crate::support::Place::new();
+    crate::support::copy(Path::new("scenarios"), &place.path("scenarios"));
+    let readme = read("README.md");
+    let files = readme.lines().find_map(|line| line.strip_prefix("folkmoot compare ")).unwrap();
+
+    place.exits(&format!("compare {files} --out out"), 0);
+    expect_test::expect_file!["../../../../docs/images/backstop.svg"]
+        .assert_eq(&place.read("out/plots/backstop.svg"));
+}
+
 #[test]
 fn the_page_on_the_model_has_every_description_of_the_engine() {
     const MARK: &str = "<!-- The rest is generated from src/engine/description. -->\n";
