@@ -1,4 +1,5 @@
-//! Compares runs on a table of requests with runs on a rate of as many, and loads the largest table.
+//! Compares runs on a table of requests with runs on a rate of as many, and loads the largest
+//! table.
 
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;

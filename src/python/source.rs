@@ -59,7 +59,8 @@ impl Source {
     }
 
     /// Returns the source after `edits` with all its tables written into the text, if it has tables
-    /// and lists requests. A table of requests may have names, which must reach no file and no other process.
+    /// and lists requests. A table of requests may have names, which must reach no file and no
+    /// other process.
     pub(crate) fn without_request_tables(
         &self,
         edits: &[Edit],

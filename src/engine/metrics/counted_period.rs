@@ -57,7 +57,8 @@ impl CountedPeriod {
             }
         }
 
-        // A run that plays a table only once has no requests to spare, and counts all that had time.
+        // A run that plays a table only once has no requests to spare, and counts all that had
+        // time.
         if listed_cycle < f64::from(too_late.since(start).0) + 0.49 {
             cycle = cycle.max(listed_cycle);
         }

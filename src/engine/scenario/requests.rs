@@ -58,8 +58,9 @@ impl Source {
         }
     }
 
-    /// Returns the requests that the stream is expected to make: each row of a list, or else equally
-    /// likely quantiles of its costs. There is at least one, and their rates add up to `per_day`.
+    /// Returns the requests that the stream is expected to make: each row of a list, or else
+    /// equally likely quantiles of its costs. There is at least one, and their rates add up to
+    /// `per_day`.
     pub fn expected(&self) -> impl ExactSizeIterator<Item = ExpectedRequest> + Clone + '_ {
         let n_costs = self.list().map_or(N_COST_QUANTILES, |list| list.requests().len());
         (0..n_costs).map(move |at| {

@@ -101,8 +101,8 @@ impl Scenario {
         if money > 0.0 { money } else { self.requested_money() }
     }
 
-    /// Returns the cost of all honest requests of a run, each at its stream's median, in major units.
-    /// Prices are shares of this amount if the organisation has no money.
+    /// Returns the cost of all honest requests of a run, each at its stream's median, in major
+    /// units. Prices are shares of this amount if the organisation has no money.
     pub(crate) fn requested_money(&self) -> f64 {
         self.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>()
             * self.clock.days(self.horizon)

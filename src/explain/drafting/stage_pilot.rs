@@ -77,8 +77,8 @@ pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<
     Some(scenario)
 }
 
-/// Returns a horizon in which the requests of a rehearsal seldom have to wait for each other: at least
-/// `MIN_DAYS`, but never more than the scenario's own horizon.
+/// Returns a horizon in which the requests of a rehearsal seldom have to wait for each other: at
+/// least `MIN_DAYS`, but never more than the scenario's own horizon.
 ///
 /// * `cost`: the cost of each request, in major units.
 fn needed_horizon(context: &StageContext, cost: f64) -> Ticks {

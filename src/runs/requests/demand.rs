@@ -98,8 +98,8 @@ impl HonestDemand {
     /// Returns a total for some days that honest requests seldom exceed, in major units. It covers
     /// at least the largest usual request.
     ///
-    /// Drawn requests count with their mean plus `margin` standard deviations. Listed requests count
-    /// with `1 + margin / 4` times their busiest period of that length.
+    /// Drawn requests count with their mean plus `margin` standard deviations. Listed requests
+    /// count with `1 + margin / 4` times their busiest period of that length.
     pub fn within(&self, days: f64, margin: f64) -> f64 {
         let usual = self.drawn_money * days + self.one_of_each_date;
         let drawn = usual + margin * sqrt(self.variance * days);

@@ -225,8 +225,7 @@ pub struct WorkFile {
     #[serde(default = "default_decision_kind")]
     pub kind: String,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
-    /// 1, assumed: about a third of the ideas then do harm, and a fifth of what a selective
-    /// proposer submits. For listed requests without a refusal, mean 2 and deviation 0.5.
+    /// 1, or for listed requests without a refusal mean 2 and deviation 0.5; assumed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub merit: Option<DistributionSpec>,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.

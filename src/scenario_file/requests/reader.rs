@@ -145,7 +145,8 @@ impl Reader<'_> {
         Ok(rows)
     }
 
-    /// Returns whether a day lies in the chosen years. It does if none are chosen, or it is unknown.
+    /// Returns whether a day lies in the chosen years. It does if none are chosen, or it is
+    /// unknown.
     fn is_in_years(&self, day: Option<Day>) -> bool {
         let Selection { years, starts_on, .. } = self.selection;
         years.is_empty() || day.is_none_or(|day| years.contains(&day.year(starts_on)))

@@ -12,8 +12,8 @@ const FIRST_TO_COUNT_REQUESTS: [u32; 3] = [0, 15, 0];
 /// The share of a selective stream's rate that the tables showed as its requests.
 const SHOWN_SHARE: f64 = 0.7;
 
-/// Returns whether `arrivals` counted ideas in a model version. What was stored without one is older
-/// than all versions.
+/// Returns whether `arrivals` counted ideas in a model version. What was stored without one is
+/// older than all versions.
 pub(super) fn applied_in(model_version: Option<&str>) -> bool {
     let parts = model_version.unwrap_or_default().split('.');
     parts.map(|part| part.parse().unwrap_or(0)).lt(FIRST_TO_COUNT_REQUESTS)

@@ -110,6 +110,11 @@ fn all_text(folder: &Path) -> String {
 #[ignore = "gate"]
 fn no_command_shows_or_stores_the_name_of_an_asker() {
     let place = fund();
+    let veto =
+        "optimistic = { body = \"trustees\", window = \"7 days\", objections = { seats = 1 } }";
+    let vote = "vote = { body = \"trustees\", period = \"10 days\" }";
+    place.write("veto.toml", FUND.replace(vote, veto));
+
     let mut said = String::new();
     for command in [
         "check fund.toml --resolved",
@@ -119,7 +124,7 @@ fn no_command_shows_or_stores_the_name_of_an_asker() {
         "run fund.toml --replicates 2 --out out/run",
         "verify out/run",
         "brief fund.toml higher.toml --replicates 2 --quick --out out/brief",
-        "sweep fund.toml --vary veto --replicates 2 --out out/sweep",
+        "sweep veto.toml --vary veto --replicates 2 --out out/sweep",
         "verify out/sweep",
         "stress fund.toml --replicates 2 --no-mitigations --out out/stress",
         "fit fund.toml --out out/matched.toml",

@@ -78,9 +78,12 @@ fn a_scenario_file_beside_an_older_sweep_takes_the_new_defaults() {
 
 #[test]
 fn only_a_meeting_of_an_older_model_gets_the_former_defaults() {
+    // Its rate is rescaled too, to the number of requests that its tables showed.
+    let older = RULES.replace("2 per month", "1.4 per month");
+    let older = crate::support::edited(&older, &FORMER_DEFAULTS).resolved;
     for (model, expected) in [
-        (None, with_former_defaults()),
-        (Some("0.13.0"), with_former_defaults()),
+        (None, older.clone()),
+        (Some("0.13.0"), older),
         (Some(folkmoot_runs::MODEL_VERSION), resolved(RULES)),
     ] {
         let named = json!([{ "name": "Kept", "texts": [RULES, RULES] }]);

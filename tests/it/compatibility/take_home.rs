@@ -4,6 +4,7 @@ use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
+use folkmoot_base::written::Rate;
 use folkmoot_engine::scenario::former_defaults;
 use serde_json::{Value, json};
 
@@ -107,7 +108,41 @@ fn assert_opens_whole(commit: &str, request: &Value, stored: &Value) {
 
     let (_, saved) = server.post("setup", &json!({}));
     assert!(stored["named"][0].is_object(), "the sample has no amendment");
-    assert_eq!(content_of(&saved), content_of(&with_former_defaults(stored)));
+    let [mut saved, mut stored] = [&saved, &with_former_defaults(stored)].map(content_of);
+    assert_rates_were_rescaled(&mut saved, &mut stored);
+    assert_eq!(saved, stored);
+}
+
+/// Checks that each selective stream has 0.7 times its `stored` rate, as the tables of its release
+/// showed it. Takes these rates out of both values, so that the rest can be compared.
+#[track_caller]
+fn assert_rates_were_rescaled(now: &mut Value, stored: &mut Value) {
+    let per_day = |rate: Value| {
+        let per_day = rate.as_f64().or_else(|| Some(Rate::parse(rate.as_str()?)?.per_day()));
+        per_day.expect("it is a rate")
+    };
+
+    match (now, stored) {
+        (Value::Object(now), Value::Object(stored)) => {
+            let is_selective = stored.get("selective") != Some(&json!(false));
+            if is_selective && let Some(old) = stored.remove("arrivals") {
+                let new = per_day(now.remove("arrivals").expect("it keeps a rate"));
+                let shown = 0.7 * per_day(old);
+                assert!((new - shown).abs() <= 0.005 * shown, "{new} for {shown}");
+            }
+            for (key, old) in stored.iter_mut().filter(|(key, _)| *key != "adversary") {
+                if let Some(new) = now.get_mut(key) {
+                    assert_rates_were_rescaled(new, old);
+                }
+            }
+        }
+        (Value::Array(now), Value::Array(stored)) => {
+            for (new, old) in now.iter_mut().zip(stored) {
+                assert_rates_were_rescaled(new, old);
+            }
+        }
+        _ => {}
+    }
 }
 
 #[test]
@@ -171,7 +206,7 @@ fn assert_tables_are_read_as_they_were(commit: &str, sections: &[&str]) {
     let resolve = |text: &str| -> Value {
         toml::from_str(&crate::support::parse(text).resolved).expect("it is TOML")
     };
-    let pasted = resolve(setup["texts"][0].as_str().expect("rules are text"));
+    let mut pasted = resolve(setup["texts"][0].as_str().expect("rules are text"));
     // The tables used to write out what is now the default for signatures.
     let mut stored = resolve(&server.place.read("workbench/from_tables.toml"));
     for kind in stored["decisions"].as_object_mut().expect("kinds by name").values_mut() {
@@ -182,6 +217,7 @@ fn assert_tables_are_read_as_they_were(commit: &str, sections: &[&str]) {
         }
     }
     for &section in sections {
+        assert_rates_were_rescaled(&mut pasted[section], &mut stored[section]);
         assert_eq!(pasted[section], stored[section], "{section}");
     }
 }

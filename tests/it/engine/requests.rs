@@ -85,6 +85,34 @@ fn the_requests_made_equal_the_arrivals() {
 }
 
 #[test]
+#[ignore = "gate"]
+fn the_shipped_organisations_make_as_many_requests_as_their_arrivals() {
+    const N_RUNS: u64 = 10;
+
+    let mut n_checked = 0;
+    for entry in std::fs::read_dir("scenarios").unwrap() {
+        let Ok(scenario) = Scenario::load(entry.unwrap().path()) else { continue };
+        if !scenario.changes.is_empty() {
+            continue;
+        }
+
+        // Later, members may have left, and nobody asks in their place.
+        let edits = [("adversary", "none"), ("horizon", "180 days"), ("warm_up", "0 days")];
+        let scenario = edited(&scenario.resolved, &edits);
+        let made: usize = (0..N_RUNS).map(|replicate| run(&scenario, replicate).0.len()).sum();
+        let per_day: f64 = scenario.sources.iter().map(|source| source.per_day).sum();
+        let expected = per_day * 180.0 * N_RUNS as f64;
+        assert!(
+            (made as f64 - expected).abs() <= 3.0 * expected.sqrt(),
+            "{}: {made}",
+            scenario.question
+        );
+        n_checked += 1;
+    }
+    assert!(n_checked >= 6);
+}
+
+#[test]
 fn every_run_plays_the_listed_years_in_order_and_repeats_them() {
     let scenario = edited(FUND, &LIST);
     let expected = [(0, 50_000, 0), (396, 29, 1), (730, 50_000, 0)]
