@@ -253,10 +253,16 @@ fn a_comparison_reads_in_plain_words() {
          Core team: can block. All who pay, together: can block.
          An outvoted funder can leave with a refund before the request is paid: no (unchanged).
 
+        If the core team turns against the funders (rules)
+                                                         Now ──────────────  Proposed ─────────
+         The funders can replace it                      only after a theft  only after a theft
+         Usual spending that the funders cannot prevent  €430 000            €430 000
+         Of €1 000 000 over two years, if they stay and act as one. Split requests or a theft can take more.
+
         The chosen metrics (simulated)         Now ───  Proposed ───────────────────────
-         Harmful or dishonest requests passed  52 %     53 %     little or no change
-         Long wait                             12 days  11 days  little or no change
-         Captured                              70 %     100 %    ●○○ could go either way
+         Harmful or dishonest requests passed  49 %     52 %     little or no change
+         Long wait                             12 days  12 days  little or no change
+         Captured                              75 %     100 %    ●○○ could go either way
          Means of 20 simulations of two years, if three of the core team overcharge.
          ●●● holds under nearly all other assumptions tried; ●●○ holds less often; ●○○ may be chance, or
          turn the other way.
@@ -264,16 +270,16 @@ fn a_comparison_reads_in_plain_words() {
         Assumptions
          All groups have the same aims.
          Check against your records: The simulation decides about 52 operational requests a year, of which 1
-         in 27 fail. The funders object to 1 in 26 of those that reach them. If your minutes differ, give
+         in 23 fail. The funders object to 1 in 15 of those that reach them. If your minutes differ, give
          their figures under [facts.operational].
          Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms
          attract funders, or a refund tempts them to leave; whether a control deters a thief; the most that
          a thief would take.
         Other assumptions were not tried: that takes 100 replicates.
         From ‘Funders can object’ to ‘Day’
-          Under both rule sets the money runs out in month 21 to 22 of 24 (35 % to 60 % of runs).
+          Under ‘Day’ the money runs out in month 21 of 24 (50 % of runs).
           Under both rule sets vacancies lock a step, because too few members are left: it stays locked in
-          45 % to 55 % of runs.
+          35 % to 55 % of runs.
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
@@ -284,55 +290,55 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A               B              difference              runs  pairing  p      best
-        harm_passed_share  51.5 %          53.3 %         +1.76 (-4.39 to +7.90)  20    x3.81    0.641  A 68 %, B 33 %
-        delay_p90_days     11.9 days       11.2 days      -0.70 (-2.14 to +0.74)  20    x1.75    0.641  no verdict
-        captured           70.0 % of runs  100 % of runs  +30.0 (+7.7 to +51.9)   20    x1.00    0.094  A 65 %, B 35 %
+        harm_passed_share  48.7 %          51.8 %         +3.15 (-3.40 to +9.70)  20    x2.42    0.653  A 65 %, B 35 %
+        delay_p90_days     12.5 days       12.1 days      -0.36 (-1.80 to +1.07)  20    x2.49    0.653  no verdict
+        captured           75.0 % of runs  100 % of runs  +25.0 (+3.8 to +46.9)   20    x1.00    0.188  A 63 %, B 38 %
 
-        2724 requests were submitted in A, 2701 in B, 2660 of them in both.
-        The outcome changed for 89 of these requests, over all runs.
+        2793 requests were submitted in A, 2756 in B, 2730 of them in both.
+        The outcome changed for 151 of these requests, over all runs.
 
-          43 carried out in A, rejected in B (14 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
-          gardens-48 of replicate 1:
-            A: day 692: step core ends after 3 days: four of four took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal gardens-48
-            B: day 692: step core ends after 3 days: one of one took part, one objection upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal gardens-48
+          92 carried out in A, rejected in B (20 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
+          research-11 of replicate 1:
+            A: day 188: step core ends after 3 days: four of four took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal research-11
+            B: day 188: step core ends after 3 days: two of two took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal research-11
 
-          17 rejected in A, carried out in B (15 of them harmful). In A, step review: it is blocked; in B, step review: it passes.
-          adversary-3 of replicate 0:
-            A: day 67: step review ends after 4 days: six of six read it, two objections upheld, two not yet judged; it is blocked.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-3
-            B: day 64: step review ends after 1 day: one of six read it, nobody objected; it passes.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-3
+          19 rejected in A, carried out in B (18 of them harmful). In A, step review: it is blocked; in B, step review: it passes.
+          adversary-2 of replicate 1:
+            A: day 39: step review ends after 4 days: six of six read it, two objections upheld; it is blocked.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal adversary-2
+            B: day 36: step review ends after 1 day: one of six read it, one objection not yet judged; it passes.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal adversary-2
 
-          12 rejected in A, carried out in B (5 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
-          playbooks-39 of replicate 0:
-            A: day 664: step core ends after 6 days: four of four took part, two objections upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-39
-            B: day 664: step core ends after 6 days: one of one took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-39
+          12 rejected in A, carried out in B (10 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
+          gardens-38 of replicate 1:
+            A: day 622: step core ends after 4 days: three of four took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal gardens-38
+            B: day 629: step core ends after 11 days: two of two took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal gardens-38
 
-          4 carried out in A, rejected in B (2 of them harmful). In A, step stakeholders: it passes; in B, step stakeholders: it is voted down.
+          9 rejected in A, carried out in B (2 of them harmful). In A, step stakeholders: it is voted down; in B, step stakeholders: it passes.
+          budgets-10 of replicate 1:
+            A: day 719: step stakeholders ends after 9 days: one for, three against, out of six; it is voted down.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-10
+            B: day 719: step stakeholders ends after 9 days: four for, nobody against, out of six; it passes.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-10
+
+          7 carried out in A, rejected in B (2 of them harmful). In A, step stakeholders: it passes; in B, step stakeholders: it is voted down.
           budgets-5 of replicate 1:
             A: day 209: step stakeholders ends after 17 days: three for, nobody against, out of six; it passes.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-5
             B: day 209: step stakeholders ends after 17 days: one for, two against, out of six; it is voted down.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-5
 
-          4 rejected in A, carried out in B. In A, step stakeholders: it is voted down; in B, step stakeholders: it passes.
-          budgets-7 of replicate 4:
-            A: day 539: step stakeholders ends after 22 days: nobody for, three against, out of six; it is voted down.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal budgets-7
-            B: day 539: step stakeholders ends after 22 days: three for, nobody against, out of six; it passes.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal budgets-7
-
-          2 carried out in A, accepted without money for it in B.
-          gardens-50 of replicate 1:
-            A: carried out.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal gardens-50
-            B: accepted without money for it.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal gardens-50
-          7 more changed in 7 other ways.
+          2 carried out in A, rejected in B (1 of them harmful). In A, step cell: it has consent; in B, step cell: it has no consent.
+          research-26 of replicate 10:
+            A: day 647: step cell ends the same day: six of six took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 10 --proposal research-26
+            B: day 647: step cell ends the same day: six of six took part, five objections upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 10 --proposal research-26
+          10 more changed in 7 other ways.
     "#]].assert_eq(&told);
 }
 

@@ -19,7 +19,8 @@ pub fn lines(report: &Value) -> Vec<&Value> {
 fn shown_lines(report: &Value) -> Vec<&Value> {
     let sections = items(&report["form"]["sections"]).iter();
     let simulated = sections.filter(|it| ["dispute", "throughput"].contains(&text(&it["id"])));
-    let details = ["wait", "money_runs_out", "standstill", "harmful_approved"];
+    let details =
+        ["stop_share_if_present", "wait", "money_runs_out", "standstill", "harmful_approved"];
 
     // A side that holds every vote has no line.
     let may_be_idle = |line: &Value| {

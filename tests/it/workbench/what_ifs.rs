@@ -95,7 +95,7 @@ fn a_what_if_is_offered_only_where_it_applies() {
         (
             "partnership",
             format!(
-                "team_limit community_seat funders_approve meet_twice facilitator upper_limit quorum time_to_object notice_period refund {events} assumed_attack"
+                "team_limit community_seat funders_approve meet_twice facilitator upper_limit quorum time_to_object recall notice_period refund {events} assumed_attack"
             ),
         ),
         (
