@@ -126,7 +126,7 @@ fn no_command_shows_or_stores_the_name_of_an_asker() {
         "brief fund.toml higher.toml --replicates 2 --quick --out out/brief",
         "sweep veto.toml --vary veto --replicates 2 --out out/sweep",
         "verify out/sweep",
-        "stress fund.toml --replicates 2 --no-mitigations --out out/stress",
+        "stress fund.toml --replicates 10 --no-mitigations --out out/stress",
         "fit fund.toml --out out/matched.toml",
         "check out/matched.toml",
     ] {
