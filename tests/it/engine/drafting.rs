@@ -357,12 +357,12 @@ fn check_shows_the_place_and_names_the_kind() {
         file("vote = { body = 'assembly', period = '14 days', quorum.participation = '75%' }");
     place.write("club.toml", text);
     expect![[r#"
-        warning: enough members take part in 0 of 273 pilot votes in `vote`: a probability below 1.4 %
+        warning: enough members take part in 0 of 337 pilot votes in `vote`: a probability below 1.1 %
           --> club.toml:19:51
            |
         19 | { vote = { body = 'assembly', period = '14 days', quorum.participation = '75%' } },
            |                                                   ^^^^^^
-        hint: give the members a higher `attention`, `diligence` or `turnout` if more would take part, or write `quorum = { participation = "15%" }`: on average 25 % of the votes take part
+        hint: give the members a higher `attention`, `diligence` or `turnout` if more would take part, or write `quorum = { participation = "12%" }`: on average 23 % of the votes take part
     "#]]
     .assert_eq(&stderr(&place.folkmoot(&["check", "club.toml"])));
     assert!(
