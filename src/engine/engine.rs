@@ -176,6 +176,18 @@ impl<'s> Simulation<'s> {
         self.world.reweigh_open_proposals();
         self.run_if(self.world.has_rounds(), |sim| sim.collect_and_apply(agents::appraise));
         self.world.advance_stage_clocks();
+
+        // The next stage may last only this tick, so its members must hear of a theft now.
+        self.report_passed_thefts();
+    }
+
+    /// Lets members report a theft in the proposals that have just passed a stage.
+    #[inline]
+    fn report_passed_thefts(&mut self) {
+        self.run_if(self.world.has_passed_proposals(), |sim| {
+            sim.collect_and_apply(agents::speak_up);
+            sim.world.forget_passed_proposals();
+        });
     }
 
     /// Phase 2: lets members read and meet, and collects their intents. No intent takes effect
@@ -221,9 +233,7 @@ impl<'s> Simulation<'s> {
         }
 
         // Members may report a theft in a proposal that has passed today, before it is paid.
-        self.run_if(self.world.has_passed_proposals(), |sim| {
-            sim.collect_and_apply(agents::speak_up)
-        });
+        self.report_passed_thefts();
     }
 
     /// Phase 5: carries out today's decisions, and lets cells work and members leave.

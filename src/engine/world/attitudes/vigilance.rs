@@ -40,12 +40,12 @@ pub(in crate::world) struct Concerns {
 reusable!(Concerns: expected_losses, passed_today);
 
 impl Concerns {
-    /// Forgets what passed yesterday.
-    pub(crate) fn begin_tick(&mut self) {
+    /// Forgets the proposals that have passed.
+    pub(crate) fn forget_passed(&mut self) {
         self.passed_today.clear();
     }
 
-    /// Returns the proposals that passed a body today.
+    /// Returns the proposals that have just passed a body.
     pub(crate) fn passed(&self) -> &[Passed] {
         &self.passed_today
     }

@@ -86,6 +86,11 @@ impl World<'_> {
         }
     }
 
+    /// Forgets the passed proposals, once their readers have had the chance to warn.
+    pub(crate) fn forget_passed_proposals(&mut self) {
+        self.attitudes.concerns.forget_passed();
+    }
+
     /// Lets the members who missed a meeting read in its minutes that a proposal has passed its
     /// last stage there, so that they too can warn of a theft. What goes on to a further stage is
     /// read there, at each member's usual pace.

@@ -22,7 +22,7 @@ impl World<'_> {
         }
         self.attention.forget_finished_reads();
         self.decisions.participation.begin_tick();
-        self.attitudes.concerns.begin_tick();
+        self.forget_passed_proposals();
         self.work.begin_tick();
     }
 
