@@ -111,8 +111,8 @@ fn the_highest_body_is_never_capped() {
 
 #[test]
 fn a_control_that_honest_work_cannot_bear_is_listed_and_not_recommended() {
-    let route = "[{ name = 'two', council = { body = 'committee', approvals = 2 }, lapses_after = '9 days' }]";
-    let absent = [(ROUTE, route), ("people.committee.turnout", "20%")];
+    let route = "[{ council = { body = 'committee', approvals = 1 }, lapses_after = '9 days' }]";
+    let absent = [(ROUTE, route), ("people.committee.attention", "0")];
     let menu = prescribed(&edited(OFFICE, &[&COMMITTEE_ASKS[..], &absent].concat()));
 
     let recusal = menu.changes.iter().find(|row| paths(row)[0].ends_with("recuse")).unwrap();
@@ -182,4 +182,5 @@ fn the_screen_of_the_partnership_has_at_most_34_lines() {
 
     let screen = place.printed(&["stress", "partnership.toml", "--replicates", "10"]);
     assert!(screen.lines().count() <= 34, "{screen}");
+    assert!(screen.contains("Two of the core team, past the veto"), "{screen}");
 }

@@ -280,13 +280,15 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         let mut found = Vec::new();
         for kind in rules.kinds.iter().filter(|kind| scope.has_kind(&kind.name)) {
             let mut alone: Vec<&Ring> = self.rings.all.iter().collect();
-            alone.retain(|ring| ring.kind == kind.name && ring.n_members() == 1);
+            alone.retain(|ring| {
+                ring.kind == kind.name && ring.n_members() == 1 && !ring.needs_silence()
+            });
 
             let mut plans = Vec::new();
             let askers = casting.space.askers(&kind.name).filter(|it| casting.may_all_ask(it));
             for surface in unlike_askers(rules, askers.collect()) {
                 let mut own = casting.space.deceptions(rules, surface);
-                // Whoever needs no approval deceives nobody.
+                // Whoever wins against all others deceives nobody.
                 for ring in
                     alone.iter().filter(|ring| casting.can_pay(&Cast::of_one(surface), ring))
                 {

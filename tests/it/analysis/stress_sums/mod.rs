@@ -35,7 +35,7 @@ fn the_sum_if_nobody_objects_counts_no_objections() {
     let text = screen("stress --replicates 10 --no-mitigations", &scenario);
 
     assert!(text.contains("The manager bills if nobody objects all "), "{text}");
-    assert!(text.contains("The manager, past the veto (bills) €"), "{text}");
+    assert!(text.contains("The manager, by overcharging on a request of €"), "{text}");
 }
 
 #[test]
