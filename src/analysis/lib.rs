@@ -13,6 +13,7 @@ pub mod amendments;
 pub mod compare;
 pub mod fit;
 mod grid;
+mod grid_html;
 pub mod power;
 pub mod report;
 pub mod sensitivity;

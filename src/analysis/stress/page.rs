@@ -1,7 +1,7 @@
 //! Renders the report of a stress test as a page, through `templates/stress.html`.
 
 use super::words::Summary;
-use crate::report::form::grids_html;
+use crate::grid_html::grids_html;
 use crate::typeset::typeset;
 use askama::Template;
 use base64::Engine;

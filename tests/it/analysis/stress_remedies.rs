@@ -22,7 +22,7 @@ decisions.claim.route = [
 ]
 "#;
 
-/// Few holders vote, and their tokens are cheap. An elected council and the founders decide nothing.
+/// Few holders vote, and their tokens are cheap. The council and the founders decide nothing.
 const TOKENS: &str = r#"schema = 1
 question = "What can a buyer of tokens take?"
 horizon = "120 days"

@@ -1,5 +1,5 @@
-//! Drafts totals: limits on spending in a period, for kinds of decision and for the bodies that have
-//! the last word.
+//! Drafts totals: limits on spending in a period, for kinds of decision and for the bodies that
+//! have the last word.
 
 use super::{Amendment, approved_by, paying_kinds, rounded_up};
 use crate::amendments::steps::{appended, named_stage};
@@ -104,8 +104,8 @@ impl TotalTerms<'_> {
         (!edits.is_empty()).then(|| Amendment::with_edits(words, edits))
     }
 
-    /// Drafts a total for a body, whose excess goes to a higher one. Returns `None` if the body is a
-    /// cell, approves nothing, or has a limit that is as tight.
+    /// Drafts a total for a body, whose excess goes to a higher one. Returns `None` if the body is
+    /// a cell, approves nothing, or has a limit that is as tight.
     pub(crate) fn of_body(self, total: BodyTotal) -> Option<Amendment> {
         let body = &self.scenario.bodies[total.body.idx()];
         let amount = self.amount_of(total);

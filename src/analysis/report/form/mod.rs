@@ -49,7 +49,6 @@ pub use crate::power::standing::Standing;
 pub use differing::differing_counts;
 pub use event::SimulatedForm;
 pub use html::STYLE;
-pub(crate) use html::grids_html;
 pub use line::{Clause, FormCell, FormLine, FormSection};
 pub use verdict::FormVerdict;
 

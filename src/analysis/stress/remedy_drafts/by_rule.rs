@@ -94,7 +94,7 @@ impl Drafter<'_> {
         drafts
     }
 
-    /// Drafts a stage on the weak ways in which `n_needed` of a body must sign, who are called `who`.
+    /// Drafts a stage on the weak ways in which `n_needed` of a body must sign; `who` names them.
     fn signature(&self, who: &str, body: &str, n_needed: u32, weak: &[&Ring]) -> Amendment {
         let stage = &approval_stage(body, n_needed);
         let mut edits = Vec::new();

@@ -27,7 +27,7 @@ impl Wording<'_> {
         cards.into()
     }
 
-    /// Returns the opening sentences and the grids of the screen; `null` for a report without lines.
+    /// Returns the opening sentences and the grids of the screen; `null` without lines.
     pub fn findings_card(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Value {
         if found.lines.is_empty() {
             return Value::Null;
