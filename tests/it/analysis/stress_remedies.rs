@@ -104,6 +104,15 @@ fn a_vote_without_a_quorum_gets_one_and_a_low_quorum_stays() {
 }
 
 #[test]
+fn one_signature_covers_weak_ranges_of_cost_that_touch() {
+    let route = "[{ when.cost_at_most = 200, executive.body = 'clerk' }, \
+        { when = { cost_above = 200, cost_at_most = 500 }, council = { body = 'committee', approvals = 1 } }, \
+        { when.cost_above = 500, council = { body = 'committee', approvals = 4 } }]";
+    let words = recommended(&edited(OFFICE, &[(ROUTE, route)])).change.words;
+    assert!(words.starts_with("each claim request up to €500 also needs"), "{words}");
+}
+
+#[test]
 fn the_highest_body_is_never_capped() {
     let route = "[{ council = { body = 'committee', approvals = 4 }, recuse = 'proposer' }]";
     assert_eq!(counts(&menu_of_committee(route)), [(Some(5), 50_000)]);

@@ -99,7 +99,7 @@ impl Drafter<'_> {
         let stage = &approval_stage(body, n_needed);
         let mut edits = Vec::new();
         for kind in &self.scenario.kinds {
-            let open = distinct(weak.iter().filter(|it| it.kind == kind.name).map(|it| it.band));
+            let open = joined_bands(&kind.name, weak);
             let names = (1..)
                 .map(|n| if n == 1 { "signature".to_owned() } else { format!("signature_{n}") });
             let free_names = names.filter(|name| kind.route.iter().all(|it| it.name != *name));
@@ -127,24 +127,20 @@ impl Drafter<'_> {
     /// Names one request of some rows: `purchase request up to £50 or request for bills`.
     fn describe_rows(&self, rings: &[&Ring]) -> String {
         let mut rows = Vec::new();
-        for ring in rings {
-            let kind = self.scenario.called(&ring.kind);
+        for key in distinct(rings.iter().map(|ring| &ring.kind)) {
+            let kind = self.scenario.called(key);
             let request = if is_plural(&kind) {
                 format!("request for {kind}")
             } else {
                 format!("{kind} request")
             };
 
-            let route =
-                self.scenario.kinds.iter().find(|it| it.name == ring.kind).map(|it| &it.route);
-            let is_listed = |band| rings.iter().any(|it| it.kind == ring.kind && it.band == band);
-            if route.into_iter().flat_map(bands).all(is_listed) {
-                rows.push((true, request));
-            } else {
-                rows.push((
-                    false,
-                    format!("{request} {}", describe_band(self.scenario, ring.band)),
-                ));
+            for band in joined_bands(key, rings) {
+                if band.above.is_none() && band.at_most.is_none() {
+                    rows.push((true, request.clone()));
+                } else {
+                    rows.push((false, format!("{request} {}", describe_band(self.scenario, band))));
+                }
             }
         }
 
@@ -253,6 +249,22 @@ impl Drafter<'_> {
         };
         QUORUMS.map(draft).into()
     }
+}
+
+/// Returns the bands of cost that some rings have in a kind, the cheapest first. Bands that touch
+/// are joined into one.
+fn joined_bands(kind: &str, rings: &[&Ring]) -> Vec<CostBand> {
+    let mut own = distinct(rings.iter().filter(|ring| ring.kind == kind).map(|ring| ring.band));
+    own.stable_sort_by_key(|band| band.above);
+
+    let mut all: Vec<CostBand> = Vec::new();
+    for band in own {
+        match all.last_mut() {
+            Some(last) if last.at_most == band.above => last.at_most = band.at_most,
+            _ => all.push(band),
+        }
+    }
+    all
 }
 
 /// Returns the honest money a day on which a body decides.
