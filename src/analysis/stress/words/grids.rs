@@ -30,6 +30,9 @@ const NO_SUSPENSION: &str =
 /// The most lines of rings of three or more.
 const MAX_LARGER_RINGS: usize = 3;
 
+/// A grid with so many lines gets no further ring of three or more, so that it fits a screen.
+const FULL_GRID: usize = 4;
+
 impl Wording<'_> {
     /// Returns the grids of a report with lines; none for any other.
     pub(super) fn grids(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Vec<Grid> {
@@ -56,7 +59,7 @@ impl Wording<'_> {
         let mut n_larger = 0;
         for of_size in rings.chunk_by(|one, next| one.n_members == next.n_members) {
             n_larger += usize::from(of_size[0].n_members > 2);
-            if n_larger > MAX_LARGER_RINGS {
+            if n_larger > MAX_LARGER_RINGS || n_larger > 0 && grid.lines.len() >= FULL_GRID {
                 break;
             }
 
