@@ -89,7 +89,7 @@ impl Wording<'_> {
 
     fn line_of_control(&self, remedy: &Remedy, at_stake: f64) -> Option<GridLine> {
         let effect = remedy.effect.as_ref()?;
-        let mut label = capital(if effect.label.is_empty() { "now" } else { &effect.label });
+        let mut label = capital(if effect.label.is_empty() { "as written" } else { &effect.label });
         if effect.is_too_costly {
             label += " (too costly)";
         }

@@ -90,7 +90,7 @@ pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
     {
         let [old, new] = shares.map(whole_percent);
         drawbacks
-            .push(format!("{new} of the requests under {} {fate} (today {old})", quoted(&row)));
+            .push(format!("{new} of the requests under {} {fate} (before, {old})", quoted(&row)));
     }
     for finding in super::largest_drawbacks(&remedy.findings) {
         let mut finding = finding.clone();
@@ -151,12 +151,12 @@ pub(super) fn describe_halt(today: &Remedy, remedy: Option<&Remedy>) -> Option<S
     let n_members = |rules: &Remedy| rules.fewest_to_halt.as_ref().map(|it| it.n_members);
 
     Some(capital(&match remedy {
-        None => format!("today, {} could halt the work.", who(today)),
+        None => format!("as written, {} could halt the work.", who(today)),
         Some(then) if n_members(then) == n_members(today) => {
-            format!("as today, {} could halt the work.", who(then))
+            format!("as before, {} could halt the work.", who(then))
         }
         Some(then) => {
-            format!("{} could then halt the work; today, {} could.", who(then), who(today))
+            format!("{} could then halt the work; before, {} could.", who(then), who(today))
         }
     }))
 }

@@ -74,7 +74,7 @@ impl Section {
     /// Returns the headings of the losses: today, with the remedy, or both.
     pub fn headings(&self) -> Vec<&'static str> {
         let n_losses = self.rows.first().map_or(0, |row| row.losses.len());
-        let headings = ["simulated today", "with the remedy"].into_iter();
+        let headings = ["simulated as written", "with the remedy"].into_iter();
         headings.skip(self.is_under_remedy.into()).take(n_losses).collect()
     }
 }
