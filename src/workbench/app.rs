@@ -1,12 +1,12 @@
 //! Answers the page's requests that need no file system. The server and the browser share this
 //! code.
 
-use crate::edit::{Tree, transfer};
 use crate::editor::{self, Operation, Selection};
+use crate::keys::Keys;
 use crate::rejection::{Cause, Rejection};
 use crate::results;
-use crate::session::Session;
-use crate::start::{Answers, scenario_text};
+use crate::session::{FromForm, Session};
+use crate::start::{Answers, revise, scenario_text};
 use crate::take_home::{Presenter, Setup};
 use folkmoot_analysis::fit::Counter;
 use serde::Deserialize;
@@ -76,6 +76,8 @@ struct State {
     selection: Selection,
     /// The session's revision number when the host was last asked to simulate it.
     dispatched: u64,
+    /// The keys of that revision; `None` if its draft is invalid.
+    keys: Option<Keys>,
 }
 
 /// The workbench: the open session, and the requests that read or change it.
@@ -97,7 +99,7 @@ impl<H: Host> App<H> {
         match action {
             "open" => self.open(parse(body)?),
             "edit" => self.change(|session, selection| {
-                let notice = parse::<Operation>(body)?.apply_with_notice(session, selection)?;
+                let notice = parse::<Operation>(body)?.apply(session, selection)?;
                 Ok(if notice.is_empty() { json!({}) } else { json!({ "notice": notice }) })
             }),
             "fact" => self.change(|session, _| {
@@ -139,18 +141,15 @@ impl<H: Host> App<H> {
             Source::Answers(answers) => self.start("", |revision| {
                 let mut session =
                     self.host.create("our-rules", &scenario_text(&answers)?, revision)?;
-                session.answers = Some(answers);
+                session.answers = Some(FromForm {});
                 Ok(session)
             }),
             Source::Tables(tables) => {
                 let mut answer = self.start("", |revision| {
                     self.host.create("our-rules", &editor::text_of_tables(&tables)?, revision)
                 })?;
-                let mut sentences = Vec::from_iter(editor::describe_left_out(&tables));
-                sentences.extend(self.read(|session| {
-                    Ok(Selection::default().describe_other_readings(session, &tables, false))
-                })?);
-                answer["notice"] = sentences.join(" ").into();
+                let notice = self.read(|it| editor::describe_opened_tables(it, &tables))?;
+                answer["notice"] = notice.into();
                 Ok(answer)
             }
             Source::Meeting { stem, setup } => {
@@ -221,32 +220,21 @@ impl<H: Host> App<H> {
 
     /// Publishes the editor's view to the page, after restarting the simulations if the session's
     /// revision has changed.
-    fn publish(&self, State { session, selection, dispatched }: &mut State) {
+    fn publish(&self, State { session, selection, dispatched, keys }: &mut State) {
         let Some(session) = session else { return };
         if std::mem::replace(dispatched, session.revision) != session.revision {
             self.host.simulate(session);
+            *keys = Keys::of(session).ok();
         }
 
         let mut view = editor::view(session, selection);
-        view["answers"] = json!(session.answers);
+        let present = session.answers.and(session.pair.as_ref()).map(|pair| &pair.sides[0]);
+        view["answers"] = json!(present.map(|side| Answers::of_rules(side)));
+        view["keys"] = json!(keys);
         (view["site"], view["has_engine"]) = (json!(SITE), json!(self.host.has_engine()));
         self.host.publish("editor", &view);
         self.host.autosave(session, false);
     }
-}
-
-/// Stores revised answers from the start page. If the session has earlier answers, applies the
-/// difference to both the baseline and the draft.
-fn revise(session: &mut Session, answers: Answers) -> Result<(), Rejection> {
-    let content = |answers| Ok::<_, Rejection>(Tree::parse("", &scenario_text(answers)?)?);
-    if let Some(earlier) = &session.answers {
-        let old = content(earlier)?;
-        let new = content(&answers)?;
-        let refusal = "These answers do not fit the later edits. Start a new scenario with them.";
-        editor::correct(session, refusal, &|side| transfer(&side.text, &old, &new))?;
-    }
-    session.answers = Some(answers);
-    Ok(())
 }
 
 /// Parses the JSON body of a request.

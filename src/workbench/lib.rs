@@ -23,7 +23,8 @@
 //! - `take_home`: saves a meeting as one HTML file.
 //! - `page`: the scripts and styles, which only lay out what the other modules supply.
 //! - `browser`: the host for a page without a server.
-//! - `jobs` and `export`: the inputs of long searches, and the downloads.
+//! - `jobs`, `brief` and `export`: the long searches, the brief, and the downloads.
+//! - `keys`: tells whether a job, a stored figure or a download is still current.
 //!
 //! The scenario texts are the only state of the rules. Nothing here opens a socket or reads the
 //! clock, so the crate also runs in a browser. The caller decides when to stop.
@@ -32,11 +33,13 @@
 //! library's stable interface.
 
 pub mod app;
+pub mod brief;
 pub mod browser;
 pub mod edit;
 pub mod editor;
 pub mod export;
 pub mod jobs;
+pub mod keys;
 pub mod opened_folder;
 pub mod page_files;
 pub mod rejection;

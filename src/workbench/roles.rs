@@ -21,13 +21,10 @@ pub(crate) const MANY_MEMBERS: u32 = 20;
 /// The placeholder title of a scenario that the user has not named.
 pub(crate) const UNTITLED: &str = "Our rules";
 
-/// Returns the title of a scenario. The name of its organisation, if stated, replaces a title that
-/// is empty or `UNTITLED`. Returns `None` if the result is empty.
+/// Returns what heads the page: the name of the organisation, or else the scenario's title.
+/// Returns `None` if there is neither.
 pub(crate) fn title_of(scenario: &Scenario) -> Option<&str> {
-    let title = match scenario.names.get("organisation") {
-        Some(name) if scenario.title.is_empty() || scenario.title == UNTITLED => name,
-        _ => &scenario.title,
-    };
+    let title = scenario.names.get("organisation").unwrap_or(&scenario.title);
     (!title.is_empty()).then_some(title)
 }
 
@@ -85,9 +82,37 @@ pub fn main_kind(scenario: &Scenario) -> Option<&Kind> {
     Some(&scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()])
 }
 
+/// Returns the kind of decision that a first team would ask for, in a scenario without teams: one
+/// that has no requests, and has a step for the asking team unless nobody asks for anything.
+pub(crate) fn kind_without_teams(scenario: &Scenario) -> Option<&Kind> {
+    let sources = || scenario.sources.iter().filter(|source| !source.is_attack());
+    let nobody_asks = sources().all(|source| source.is_motion);
+    let awaits_a_team = |(at, kind): &(usize, &Kind)| {
+        sources().all(|source| source.kind.idx() != *at)
+            && (nobody_asks || kind.route.iter().any(|stage| stage.decider == Decider::OwnCell))
+    };
+
+    let (_, kind) = scenario.kinds.iter().enumerate().find(awaits_a_team)?;
+    scenario.cells.is_empty().then_some(kind)
+}
+
+/// Returns the kind of decision whose route the map draws.
+pub(crate) fn drawn_kind(scenario: &Scenario) -> Option<&Kind> {
+    kind_without_teams(scenario).or_else(|| main_kind(scenario))
+}
+
 /// Returns the body that decides in a stage; `None` if the stage names no body.
 pub fn body_of<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
     if let Decider::Body(id) = stage.decider { Some(&scenario.bodies[id.idx()]) } else { None }
+}
+
+/// Returns what a stage is called after those who decide in it.
+pub(crate) fn name_of_step(scenario: &Scenario, stage: &Stage) -> String {
+    match (body_of(scenario, stage), stage.decider) {
+        (Some(body), _) => scenario.called(&body.name),
+        (None, Decider::OwnCell) => "own team".to_owned(),
+        (None, _) => scenario.called(&stage.name),
+    }
 }
 
 /// Returns the stages on the route of `main_kind` that a named body decides without an escalation.

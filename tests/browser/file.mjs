@@ -91,7 +91,7 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   assert.deepEqual(await screen(page), expected)
   const saved = await saveAs(tools(page), 'saved.html')
   await tools(page).click('Folkmoot')
-  await page.getByText('Continue our-rules').waitFor()
+  await page.getByText('Describe your organisation').waitFor()
   await page.close()
 
   const linked = await open(link)
@@ -99,10 +99,10 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   await linked.close()
   const second = await open(saved)
 
-  // With its slides, a meeting opens on the amendments side by side, and no event is ticked.
+  // With its slides, a meeting opens on the amendments side by side, and its event is ticked.
   const opening = await screen(second)
-  assert.equal(opening[0], 'Often')
-  assert.equal(await second.getByLabel('Half stay away').isChecked(), false)
+  assert.equal(opening[0], expected[0])
+  assert.ok(await second.getByLabel('Half stay away').isChecked())
   assert.match(opening.at(-1), /^Side by side.*By money.*Often/)
   const twice = await saveAs(tools(second), 'twice.html', 'Download')
   await second.close()
@@ -128,6 +128,71 @@ test('Firefox shows the same for the link and the file, and after an edit and a 
   await page.reload()
   await page.waitForSelector('header ::-p-text(Stress test)')
   await page.waitForSelector('h1::-p-text(twice the requests)')
+})
+
+/** Returns the meeting in a saved page. */
+const setupIn = (html) => JSON.parse(html.match(/<script[^>]* id="data"[^>]*>([^]*?)<\/script>/)[1]).setup
+
+/**
+ * Edits a saved meeting, reloads it and saves it again, with the means that both drivers share.
+ * Nothing but the edit may have changed.
+ */
+async function assertOnlyTheEditChanges(page) {
+  const saved = join(bench.folder, 'saved.html')
+  const click = async (selector, label) => {
+    const find = ([selector, label]) => [...document.querySelectorAll(selector)].find((it) => it.textContent.trim() === label && !it.disabled)
+    await (await page.waitForFunction(find, [selector, label])).evaluate((element) => element.click())
+  }
+  const waitForTitle = (part) => page.waitForFunction((part) => document.querySelector('h1')?.textContent.includes(part), part)
+
+  await page.goto(pathToFileURL(saved).href)
+  await settled(page)
+  await click('label', 'Twice the requests')
+  await waitForTitle('twice the requests')
+  await page.reload()
+  await waitForTitle('twice the requests')
+  await waitForTitle('half stay away')
+
+  await page.evaluate(() => {
+    const create = URL.createObjectURL
+    URL.createObjectURL = (blob) => (blob.text().then((text) => text.includes('id="data"') && (window.downloaded = text)), create(blob))
+    HTMLAnchorElement.prototype.click = () => {}
+  })
+  await click('button', 'Save the meeting')
+  await click('dialog button', 'Download')
+  const again = await (await page.waitForFunction(() => window.downloaded)).jsonValue()
+
+  const before = setupIn(readFileSync(saved, 'utf8'))
+  assert.deepEqual(setupIn(again), { ...before, events: { ...before.events, twice_the_requests: [] } })
+}
+
+task('a saved meeting is edited, reloaded and saved again, and only the edit has changed', async (open) => {
+  const page = await open(file)
+  await assertOnlyTheEditChanges(page)
+
+  // Opened anew, the file offers the edit, and the start page asks before it forgets it.
+  await page.evaluate(() => sessionStorage.clear())
+  await page.reload()
+  await page.getByText('There is an earlier meeting on these rules').waitFor()
+  await tools(page).click('Folkmoot')
+  page.once('dialog', (question) => question.dismiss())
+  await page.getByText('Forget it').click()
+  await page.getByText(/^Continue (?!a meeting)/).click()
+
+  // The stored figures head only the meeting that they were made from.
+  await page.locator('.bars.first').waitFor()
+  await page.locator('.funders .part').first().click()
+  await page.getByLabel('Name', { exact: true }).fill('Another')
+  await page.keyboard.press('Enter')
+  await page.locator('.bars.first').waitFor({ state: 'detached' })
+})
+
+test('Firefox too edits, reloads and saves a meeting, and only the edit has changed', async (context) => {
+  const firefox = await launchFirefox()
+  context.after(() => firefox.close())
+  const page = await firefox.newPage()
+  page.setDefaultTimeout(WAIT_MS)
+  await assertOnlyTheEditChanges(page)
 })
 
 task('a link that is cut off, empty or too large gives a message', async (open) => {
@@ -222,7 +287,7 @@ task('a tab does not overwrite what another has made of the same meeting', async
 
   const second = await first.context().newPage()
   await second.goto(site)
-  await second.getByText('Continue our-rules').click()
+  await second.getByText(/^Continue (?!a meeting)/).click()
   await second.getByLabel('Half stay away').click()
   await second.locator('h1', { hasText: 'if half stay away' }).waitFor()
   await second.close()
@@ -278,7 +343,7 @@ task('a full storage is announced, and its older copy is not taken for the lates
 
   await page.getByText('storage is full').waitFor()
   await tools(page).click('Folkmoot')
-  await page.getByText('Continue our-rules, earlier').waitFor()
+  await page.getByText('our-rules, earlier').waitFor()
 })
 
 test('Firefox takes pasted bylaws, and presents their amendment', async (context) => {
@@ -320,7 +385,7 @@ task('the cards of a stress test and the brief are those of the server', async (
     await page.getByLabel('Funders must approve').click()
     await click('Make the brief')
     assert.equal(await (await page.waitForSelector('.job:not([data-state=running])', JOB_WAIT)).getAttribute('data-state'), 'done')
-    const finding = await page.locator('dialog .body p').nth(1).innerText()
+    const finding = await page.locator('dialog .brief').innerText()
     await click('Close')
     await click('Stress test')
     await page.locator('.finding, .job[data-state=failed]').first().waitFor(JOB_WAIT)

@@ -264,7 +264,7 @@ task('start: by keyboard alone, with markup for a name, and the answers can be r
   await page.locator('dialog .lane').first().waitFor()
   await page.keyboard.press('Escape')
   await press(button('Revise the answers'), 'Enter')
-  assert.equal(await page.getByLabel('Amount of funder 1').inputValue(), '1.2 million')
+  assert.equal(await page.getByLabel('Amount of funder 1').inputValue(), '1 200 000')
   await press(page.getByLabel('Amount of funder 2'), '300k', 'Enter')
   await page.locator('.map').getByText('€300 000').waitFor()
   assert.match(await text(page, '.map'), /^Our partnership .*<\/script><b> €1 200 000 .* above €4 000 .*Clean energy/)
@@ -310,7 +310,9 @@ task('amendments: three are kept beside the present rules, and settings travel a
   await bench.click('Details')
   await bench.click('Make the brief')
   await finishJob(page)
-  assert.match(bench.shell('cat output/workbench/our-rules/brief/brief.html'), /Present rules[^]*By money[^]*Object[^]*Led/)
+  const brief = bench.shell('cat output/workbench/our-rules/brief/brief.html')
+  assert.match(brief, /€3\s000/)
+  assert.doesNotMatch(brief, /By money/)
 })
 
 /** Fills in fields by their labels, and clicks choices. */

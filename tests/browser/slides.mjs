@@ -81,6 +81,16 @@ function deck(name, text, amendments, event) {
   })
 }
 
+test('bars of waits have a size although no other slide has any', async (context) => {
+  const bench = await openWorkbench(browser)
+  context.after(bench.close)
+  const size = await bench.page.evaluate(async () => {
+    const bars = { wait: { column: 0, days: 4 }, rows: [{ cells: [{ bar: 0.5 }] }] }
+    return (await import('/bars.js')).onCommonScale(bars, [null, undefined, {}]).rows[0].cells[0].bar
+  })
+  assert.equal(size, 0.5)
+})
+
 const whatIf = (id, ...values) => ({ op: 'what_if', id, values })
 const cell = (row, column, value) => ({ op: 'tables', is_proposed: true, edit: 'set_cell', row: `decisions.${row}`, column, value })
 const TWICE_THE_REQUESTS = { id: 'twice_the_requests', values: [] }

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { after } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { JOB_WAIT, PARTNERSHIP, WINDOW, assertShowsForm, launchBrowser, openWorkbench, test } from './harness.mjs'
@@ -261,7 +260,7 @@ task('story: one request is told on the days of `trace`', PARTNERSHIP, async (be
   assert.deepEqual((await page.locator('dialog pre').allTextContents()).map(days), [trace(''), trace(`--set '${WINDOW}="7 days"'`)].map(days))
 })
 
-task('jobs: a stress test survives a reload and is cancelled; the brief is that of the command', PARTNERSHIP, async (bench, page) => {
+task('jobs: a stress test survives a reload and is cancelled; the dialog shows the brief, until the rules change', PARTNERSHIP, async (bench, page) => {
   await bench.click('Stress test')
   await page.waitForFunction(() => document.querySelector('.job progress')?.value > 0)
   await bench.type(WINDOW, '7')
@@ -279,9 +278,14 @@ task('jobs: a stress test survives a reload and is cancelled; the brief is that 
   await page.waitForSelector('.job[data-state=done]', JOB_WAIT)
   await bench.click('Show')
   const html = await downloaded(bench, 'Download HTML')
-  bench.shell(`FOLKMOOT_BROWSER=none ${(await page.locator('dialog code').innerText()).replace(/--out .*/, '--out again')}`)
-  assert.ok(html.includes('Time to object: 7 days') && html === readFileSync(join(bench.folder, 'again/brief.html'), 'utf8'))
+  assert.ok(html.includes(await page.locator('dialog .brief h1').innerText()) && html.includes('7 days'))
+  await page.locator('dialog .brief table').first().waitFor()
   assert.match((await page.locator('dialog').innerText()), /Download PDF/)
+  assert.match(bench.shell('grep -a -m 1 /Count output/workbench/partnership/brief/brief.pdf'), /Count 1\b/)
+
+  await bench.click('Close')
+  await bench.type('horizon', '90')
+  await page.locator('.job', { hasText: 'outdated' }).waitFor()
 })
 
 task('jobs: a stress test shows its attacks first, and keeps them when cancelled', PARTNERSHIP.replace('"2 years"', '"9 years"'), async (bench, page) => {

@@ -355,18 +355,20 @@ fn describe(
             "Not matched here: {label}, because these rules send that body nothing. `compare` and `brief` match it \
              under an amendment that does."
         ),
-        Some(true) if has_moved => {
+        Some(true) if has_moved && !words::is_far_off(check) => {
             format!(
                 "Matched: {label}, {known}; now {simulated} ({}).",
                 describe_offset(parameter, offset)
             )
         }
-        Some(true) if words::is_far_off(check) => format!(
+        Some(true) if !has_moved && words::is_far_off(check) => format!(
             "Too few to tell: {label}, {known}; simulated {simulated}. Chance can explain that in {}: count more years.",
             count_of(check.of.n_cases as u64, "request")
         ),
-        Some(true) => format!("Agrees as it is: {label}, {known}; simulated {simulated}."),
-        Some(false) => {
+        Some(true) if !has_moved => {
+            format!("Agrees as it is: {label}, {known}; simulated {simulated}.")
+        }
+        Some(_) => {
             let limit = if has_moved {
                 format!(", even if {}", describe_offset(parameter, offset))
             } else {

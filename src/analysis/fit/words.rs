@@ -25,6 +25,9 @@ use std::sync::atomic::AtomicBool;
 /// The gap in a share above which an agreeing fact is reported as having too few cases to tell.
 const NOTABLE_GAP_OF_SHARE: f64 = 0.05;
 
+/// The relative gap in a number of requests above which the same holds, if it is a whole request.
+const NOTABLE_GAP_OF_COUNT: f64 = 0.1;
+
 /// The number of facts that a sentence names before it only counts the rest.
 const MAX_NAMED_FACTS: usize = 2;
 
@@ -40,9 +43,13 @@ pub struct Habits {
     /// By fact: its label, the known and the simulated value, and whether they agree.
     #[serde(skip)]
     pub rows: Vec<[String; 4]>,
-    /// The rates at issue, each as a figure that can be corrected.
+    /// The rates of each kind of decision that spends, in the order of the rules, as figures that
+    /// can be corrected.
     #[serde(skip)]
     pub rates: Vec<Rate>,
+    /// The key of the kind of decision that `assumed` is mainly about.
+    #[serde(skip)]
+    kind_at_issue: Option<String>,
     #[serde(skip)]
     workload: Option<Workload>,
     /// The sentences of `assumed` after that on the workload.
@@ -128,6 +135,7 @@ impl Habits {
         let mut habits = Habits {
             facts: checks,
             rates: assumed.rates(),
+            kind_at_issue: assumed.kinds.first().map(|kind| first.kinds[*kind].name.clone()),
             workload: assumed.workload(),
             objections: assumed.describe_objections(),
             special_meetings: special,
@@ -234,7 +242,7 @@ impl Habits {
         if self.assumed.is_empty() {
             return String::new();
         }
-        let kind = self.rates.first().map_or("KIND", |rate| &rate.kind);
+        let kind = self.kind_at_issue.as_deref().unwrap_or("KIND");
         format!("{} If your minutes differ, give their figures under [facts.{kind}].", self.assumed)
     }
 }
@@ -294,8 +302,26 @@ impl Assumed<'_> {
         self.facts.iter().any(|fact| fact.measure == Measure::SpecialMeetings(body))
     }
 
+    /// Returns the rates of the kinds with requests that spend or have facts, or of all kinds with
+    /// requests if none spends. Which kinds those are depends on no run, and on no amendment.
     fn rates(&self) -> Vec<Rate> {
-        let Some(kind) = self.kinds.first().copied() else { return Vec::new() };
+        let scenario = self.tally.scenario;
+        let requests = scenario.sources.iter().filter(|it| !it.is_attack() && !it.is_motion);
+        let mut kinds: Vec<usize> = (0..scenario.kinds.len()).collect();
+        kinds.retain(|kind| requests.clone().any(|source| source.kind.idx() == *kind));
+
+        let spends = |kind: &usize| scenario.kinds[*kind].pays_out;
+        if kinds.iter().any(spends) {
+            kinds.retain(|kind| spends(kind) || self.facts.iter().any(|fact| fact.kind == *kind));
+        }
+
+        // Meetings belong to no kind, so they stand with the one that states them, or the first.
+        let stated = self.facts.iter().find(|it| matches!(it.measure, Measure::SpecialMeetings(_)));
+        let with_meetings = stated.map(|fact| fact.kind).or(kinds.first().copied());
+        kinds.iter().flat_map(|kind| self.rates_of(*kind, with_meetings == Some(*kind))).collect()
+    }
+
+    fn rates_of(&self, kind: usize, has_meetings: bool) -> Vec<Rate> {
         let scenario = self.tally.scenario;
         let counts = &self.tally.counts.kinds[kind];
         let n_decided = self.tally.decided_per_year(kind);
@@ -307,7 +333,7 @@ impl Assumed<'_> {
         ];
         let bodies = self.tally.counts.bodies.iter().enumerate();
         let called = bodies.filter(|(_, it)| it.n_regular > 0 && it.n_special > 0);
-        if let Some((body, meetings)) = called.max_by_key(|(_, it)| it.n_special) {
+        if has_meetings && let Some((body, meetings)) = called.max_by_key(|(_, it)| it.n_special) {
             let yearly = self.tally.rate(f64::from(meetings.n_special), DAYS_PER_YEAR);
             measures.push((Measure::SpecialMeetings(BodyId::at(body)), yearly));
         }
@@ -498,13 +524,17 @@ pub(super) fn levels(check: &Check) -> [String; 2] {
     [level(check.known), check.simulated.map_or("no case".to_owned(), level)]
 }
 
-/// Returns whether a share is far from the stated one, whatever chance can explain.
+/// Returns whether a share or a number of requests is far from the stated one, whatever chance can
+/// explain.
 pub(super) fn is_far_off(check: &Check) -> bool {
-    let is_share = matches!(
-        check.of.measure,
-        Measure::Turnout | Measure::Lapsed | Measure::Passed | Measure::Objected
-    );
-    is_share && check.simulated.is_some_and(|it| (it - check.known).abs() > NOTABLE_GAP_OF_SHARE)
+    let notable_gap = match check.of.measure {
+        Measure::Turnout | Measure::Lapsed | Measure::Passed | Measure::Objected => {
+            NOTABLE_GAP_OF_SHARE
+        }
+        Measure::Decided => (NOTABLE_GAP_OF_COUNT * check.known).max(1.0),
+        Measure::SpecialMeetings(_) | Measure::Wait => return false,
+    };
+    check.simulated.is_some_and(|it| (it - check.known).abs() > notable_gap)
 }
 
 fn row(scenario: &Scenario, check: &Check) -> [String; 4] {
@@ -534,6 +564,15 @@ fn describe_agreement(scenario: &Scenario, checks: &[Check]) -> String {
         return format!(
             "Not yet: the simulation differs from your minutes in {}. \u{201c}folkmoot fit\u{201d} matches that, or says why it cannot.",
             list(&differing)
+        );
+    }
+
+    let far_off = checks.iter().filter(|it| it.agrees.is_some() && is_far_off(it));
+    let far_off: Vec<String> = far_off.map(describe).collect();
+    if !far_off.is_empty() {
+        return format!(
+            "Your minutes have too few cases to tell whether the simulation is right in {}.",
+            list(&far_off)
         );
     }
 

@@ -250,6 +250,13 @@ impl Side {
     /// Says what attendance, turnout or attention is assumed of the side's members in its steps;
     /// `None` if the steps use none of these.
     pub fn describe_taking_part(&self, scenario: &Scenario) -> Option<String> {
+        let who = if self.members > 1 { "each member" } else { "it" };
+        Some(format!("Assumed: {who} {}.", self.describe_habits(scenario)?))
+    }
+
+    /// Words how a member of this side takes part, to follow "each member"; `None` if the side has
+    /// no seat in any step that spends.
+    pub fn describe_habits(&self, scenario: &Scenario) -> Option<String> {
         let mut inputs = TakingPart::default();
         for source in scenario
             .sources
@@ -262,9 +269,7 @@ impl Side {
                 }
             }
         }
-
-        let who = if self.members > 1 { "each member" } else { "it" };
-        inputs.describe().map(|clauses| format!("Assumed: {who} {clauses}."))
+        inputs.describe()
     }
 }
 

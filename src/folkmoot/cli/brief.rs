@@ -259,9 +259,8 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     Ok(run_options::exit_code_after(summary.n_failed))
 }
 
-/// Returns the name of the organisation, if it is known, and today's date or that of
-/// `SOURCE_DATE_EPOCH`.
-fn heading(variants: &[Alternative]) -> Result<String, Error> {
+/// Returns today's date, or that of `SOURCE_DATE_EPOCH`, in words.
+pub(crate) fn today() -> Result<String, Error> {
     const VARIABLE: &str = "SOURCE_DATE_EPOCH";
     #[expect(clippy::disallowed_methods, reason = "the date is no result")]
     let fixed = std::env::var(VARIABLE).ok();
@@ -285,7 +284,11 @@ fn heading(variants: &[Alternative]) -> Result<String, Error> {
                 )
             })?,
     };
+    Ok(date.format("%-d %B %Y").to_string())
+}
 
+/// Returns the name of the organisation, if it is known, and the date.
+fn heading(variants: &[Alternative]) -> Result<String, Error> {
     let first = &variants[0].scenario;
     let is_one_file = variants.iter().all(|it| it.scenario.name == first.name);
     let name = first
@@ -294,11 +297,7 @@ fn heading(variants: &[Alternative]) -> Result<String, Error> {
         .cloned()
         .or_else(|| is_one_file.then(|| capital(&first.name.replace('_', " "))));
 
-    Ok(format!(
-        "{}Brief of {}",
-        name.map_or_else(String::new, |name| name + " \u{b7} "),
-        date.format("%-d %B %Y")
-    ))
+    Ok(format!("{}Brief of {}", name.map_or_else(String::new, |name| name + " \u{b7} "), today()?))
 }
 
 /// Calls `compute` with a request for the variants.

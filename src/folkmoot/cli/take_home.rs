@@ -122,12 +122,7 @@ pub(crate) fn of_variants(
 
     load_engine()?;
     let texts = variants.iter().map(own_text).collect::<Result<Vec<String>, _>>()?;
-    let others = variants
-        .iter()
-        .map(Alternative::title)
-        .zip(texts.clone())
-        .skip(1)
-        .filter(|_| variants.len() > 2);
+    let others = variants.iter().map(Alternative::title).zip(texts.clone()).skip(1);
     let setup = Setup::new([&texts[0], texts.get(1).unwrap_or(&texts[0])], others.collect());
     run_options::install_handlers();
     Page::new(setup, extent, &shell(), threads, &STOP)

@@ -62,6 +62,7 @@ enum Request {
     /// on.
     Prepare {
         id: u64,
+        kind: JobKind,
     },
     /// Loads a revision of the meeting and computes the first step of its results.
     Task {
@@ -77,7 +78,6 @@ enum Request {
     Job {
         kind: JobKind,
         setup: Setup,
-        shell: Shell,
         date: String,
     },
     Export {
@@ -169,8 +169,8 @@ impl Worker {
             Request::Post { action, body } => self.app.post(&action, body.to_string().as_bytes(), &NEVER),
             Request::Upload { name, content } => self.app.open(uploaded(&name, &content)?),
             Request::Question(setup) => question(&setup).map(Value::from),
-            Request::Prepare { id } => self.app.read(|session| {
-                Ok(json!({ "status": first_status(id, session.valid_pair()?, ""), "setup": Setup::of(session)? }))
+            Request::Prepare { id, kind } => self.app.read(|session| {
+                Ok(json!({ "status": first_status(id, kind, session)?, "setup": Setup::of(session)? }))
             }),
             Request::Task { setup, revision } => {
                 // An earlier session has read the baseline already.
@@ -186,7 +186,7 @@ impl Worker {
                 let (_, found, _) = drafting::review_text(Path::new("rules.toml"), &text, &[])?;
                 Ok(json!({ "revision": revision, "problems": problems(&found, &text) }))
             }
-            Request::Job { kind, setup, shell, date } => jobs::run(kind, &setup, &shell, &date, publish),
+            Request::Job { kind, setup, date } => jobs::run(kind, &setup, &runner, &date, publish),
             Request::Export { format, setup, shell } => {
                 let report = &|done: f64, part: &str| publish("saving", &json!({ "done": done, "part": part }));
                 let snapshot = Snapshot::of(&setup.session("rules.toml", 0)?)?;

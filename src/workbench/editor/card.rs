@@ -3,7 +3,7 @@
 use super::controls::{Control, Form, Scope};
 use super::parts::{table_and_key, without};
 use crate::edit::{adjoining_limit, join, stage_path};
-use crate::roles::{body_of, groups_of, main_kind, pledged};
+use crate::roles::{body_of, drawn_kind, groups_of, pledged};
 use crate::session::Pair;
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Judge;
@@ -94,7 +94,7 @@ fn body_controls(form: &Form, scenario: &Scenario, body: &Body, own: Vec<Control
         Some(control)
     });
 
-    let limits = main_kind(scenario).into_iter().flat_map(|kind| {
+    let limits = drawn_kind(scenario).into_iter().flat_map(|kind| {
         let stages = kind
             .route
             .iter()

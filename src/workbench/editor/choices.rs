@@ -11,7 +11,7 @@ use folkmoot_runs::command_line::Edit;
 use crate::session::levers::LeverRule;
 use crate::session::what_ifs::{
     ATTACK, EXIT_TERMS, FUNDERS_OBJECT, Field, LIMIT, NOTICE, Offer, ROW_LIMIT, UPPER_LIMIT,
-    WHAT_IFS, WhatIf, limit_option, moves_other_steps, own_limit, recalling_side,
+    WHAT_IFS, WhatIf, choose_event, limit_option, moves_other_steps, own_limit, recalling_side,
 };
 use crate::session::{Pair, Session, Settings, Side};
 use folkmoot_base::sort::StableSort;
@@ -269,8 +269,7 @@ pub(crate) fn choose(
         }
         None => {
             let mut events = session.events.clone();
-            events.remove(id);
-            events.extend(values.map(|values| (id.to_owned(), values)));
+            choose_event(&mut events, id, values);
             session.set_events(events)
         }
     }

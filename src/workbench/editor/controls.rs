@@ -26,9 +26,9 @@ pub(crate) const ASSUMED_TABLES: [(&str, &str); 10] = [
 
 /// Keys of groups, cells and streams that an organisation chooses. Their other keys count as
 /// circumstances, except the amount and interval of a group's dues.
-const CHOSEN_KEYS: [&str; 11] = [
+const CHOSEN_KEYS: [&str; 12] = [
     "count", "members", "seats", "budget", "limit", "wallet", "meets", "kind", "body", "pays",
-    "earmark",
+    "earmark", "tranches",
 ];
 
 const GENERAL_KEYS: [&str; 6] = ["title", "summary", "question", "currency", "horizon", "seed"];

@@ -1,13 +1,15 @@
 //! Corrects a rate under "Check against your records:". The rate is stated as a fact, and the
-//! assumptions are fitted to that fact.
+//! assumptions are fitted to the facts.
+//!
+//! Each fit starts from the unfitted rules, so its result does not depend on what was typed before.
+//! As `folkmoot fit` does, it records the values that it moves under `facts.KIND.fitted`.
 
-use crate::edit::{Tree, apply, join, quoted, read_amount, rewrite};
-use crate::editor::correct;
+use crate::edit::{Tree, apply, join, quoted, read_amount, rebase, rewrite};
 use crate::rejection::Rejection;
 use crate::session::TRIALS_BEFORE_CHECK;
 use crate::session::{Session, Side};
-use folkmoot_analysis::fit::{Counter, Habits, Rate, check_against_rules, fit_to_facts};
-use folkmoot_base::format::plain;
+use folkmoot_analysis::fit::{Counter, Fitted, Habits, Rate, check_against_rules, fit_to_facts};
+use folkmoot_base::format::{distinct, plain};
 use folkmoot_base::text::{capital, visible};
 use folkmoot_engine::scenario::{Problems, Scenario, number};
 
@@ -19,42 +21,85 @@ const YEARS_OF_RARE_EVENTS: f64 = 10.0;
 /// estimate, which the authority tables show, is used.
 const MAX_GAP_OF_ESTIMATE: f64 = 0.15;
 
-/// Writes a typed rate to `facts.KIND.PATH` in the baseline and the draft, and fits the baseline's
-/// assumptions to the facts. The draft takes each fitted value unless it differs from the baseline
-/// in that key. Returns sentences that describe the fit.
+/// The keys of a kind's facts that only say how many requests there are.
+const KEYS_OF_THE_COUNT: [&str; 3] = ["over", "decided", "decided_is_guess"];
+
+/// Writes a typed rate to `facts.KIND.PATH` in the baseline, or removes it if `typed` is blank, and
+/// fits the baseline's assumptions to the facts. The draft follows, except where it has a value of
+/// its own. Returns sentences that describe the fit.
 pub(crate) fn state_fact(
     session: &mut Session,
     [kind, path]: [&str; 2],
     typed: &str,
     counter: Counter,
 ) -> Result<String, Rejection> {
-    let pair = session.valid_pair()?.clone();
-    let habits = Habits::of(&pair.scenarios(), TRIALS_BEFORE_CHECK as u64, counter)?;
+    let [baseline, draft] = session.valid_pair()?.sides.clone();
+    let unfitted = session.load_side(&without_fit(&baseline)?, None)?;
+
+    let habits = Habits::of(&[&unfitted.scenario], TRIALS_BEFORE_CHECK as u64, counter)?;
     let rate = habits.rates.iter().find(|rate| rate.kind == kind && rate.path == path);
     let rate = rate.ok_or_else(|| Rejection::invalid("These rules have no such rate."))?;
-    let value = read_rate(rate, typed)?;
-
-    let baseline = &pair.sides[0];
-    let stated = with_fact(baseline, rate, value)?;
+    let stated = if typed.trim().is_empty() {
+        without_fact(&unfitted, rate)?
+    } else {
+        with_fact(&unfitted, rate, read_rate(rate, typed)?)?
+    };
     let stated = session.load_side(&stated, None)?;
     check_against_rules(&stated.scenario)?;
 
     let held = with_counts_held(&stated)?;
     let scenario = &session.load_side(&held, None)?.scenario;
-    let load = |edits: &[_]| Some(Scenario::load_text(&pair.path, &held, edits).ok()?.0);
+    let load = |edits: &[_]| Some(Scenario::load_text(&session.path, &held, edits).ok()?.0);
     let fitted = fit_to_facts(scenario, &load, counter)?;
 
-    correct(session, "This figure does not fit the rules.", &|side| {
-        // A value that differs from the baseline's is part of the amendment, and stays.
-        let mut edits = fitted.edits();
-        edits.retain(|(path, _)| side.resolved.at(path) == baseline.resolved.at(path));
-        apply("", &with_fact(side, rate, value)?, &edits)
+    let corrected = || {
+        let present = with_fit(&stated.text, &fitted)?;
+        let proposed = rebase(&baseline.text, &draft.text, &present)?;
+        session.load_side(&present, None)?;
+        session.load_side(&proposed, None)?;
+        Ok::<_, Problems>([present, proposed])
+    };
+    let texts = corrected().map_err(|problems| {
+        let why = Rejection::from(problems).1;
+        Rejection::invalid(format!("This figure does not fit the rules. {why}"))
     })?;
+    session.change(texts, Some(format!("rate {kind} {path}")));
     Ok(fitted.sentences.join(" "))
 }
 
+/// Returns a side's scenario text as it was before any fit. A value that the user has changed since
+/// stays.
+fn without_fit(side: &Side) -> Result<String, Problems> {
+    let mut tree = side.authored.clone();
+    for (kind, _) in &side.scenario.facts {
+        let record = format!("{}.fitted", join("facts", kind));
+        for (path, values) in side.authored.at(&record).map_or(&[][..], Tree::entries) {
+            if let Some([old, new]) = values.elements()
+                && tree.at(path) == Some(new)
+            {
+                tree.put(path, Some(old.clone()));
+            }
+        }
+        tree.put(&record, None);
+    }
+    rewrite("", &side.text, tree)
+}
+
+/// Returns a scenario text with the fitted values, and with their record.
+fn with_fit(text: &str, fitted: &Fitted) -> Result<String, Problems> {
+    let mut edits = fitted.edits();
+    for kind in distinct(fitted.moves.iter().map(|it| &it.kind)) {
+        let moves = fitted.moves.iter().filter(|it| it.kind == *kind);
+        let entries: Vec<String> =
+            moves.map(|it| format!("{} = [{}, {}]", quoted(&it.path), it.old, it.new)).collect();
+        let record = format!("{}.fitted", join("facts", kind));
+        edits.push((record, format!("{{ {} }}", entries.join(", "))));
+    }
+    apply("", text, &edits)
+}
+
 /// Returns a side's scenario text without its `decided_is_guess` flags, so that fitting holds
-/// guessed numbers of requests fixed. Fitting a rate changes how many ideas are submitted, and
+/// guessed numbers of requests fixed. Fitting a rate can change how many are decided, and
 /// would otherwise move the workload.
 fn with_counts_held(side: &Side) -> Result<String, Problems> {
     let mut tree = side.authored.clone();
@@ -109,11 +154,8 @@ fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
         tree.set(&format!("{facts}.over"), &quoted(&format!("{YEARS_OF_RARE_EVENTS} years")));
     }
 
-    let days = tree.at(&format!("{facts}.over")).map(Tree::plain).and_then(number);
-    let count = |yearly: f64| plain((yearly * days.map_or(1.0, |days| days / 365.0)).max(1.0), 0);
-
     if is_first {
-        tree.set(&format!("{facts}.decided"), &count(guess));
+        tree.set(&format!("{facts}.decided"), &count_in_period(&tree, &facts, guess));
         tree.set(&format!("{facts}.decided_is_guess"), "true");
     }
     if rate.path == "decided" {
@@ -121,7 +163,7 @@ fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
     }
 
     let value = match rate.path.as_str() {
-        "decided" => count(value),
+        "decided" => count_in_period(&tree, &facts, value),
         _ if rate.is_share => quoted(&format!("{}%", plain(100.0 * value, 1))),
         _ => quoted(&format!(
             "{} per {YEARS_OF_RARE_EVENTS} years",
@@ -130,4 +172,40 @@ fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
     };
     tree.set(&format!("{facts}.{}", rate.path), &value);
     rewrite("", &side.text, tree)
+}
+
+/// Returns a side's scenario text without the fact for `rate`. The number of requests stays as a
+/// guess while other facts need it.
+fn without_fact(side: &Side, rate: &Rate) -> Result<String, Problems> {
+    let mut tree = side.authored.clone();
+    let facts = join("facts", &rate.kind);
+    if tree.at(&facts).is_none() {
+        return Ok(side.text.clone());
+    }
+
+    if rate.path == "decided" {
+        let guess = guessed_count(&side.scenario, rate);
+        tree.set(&format!("{facts}.decided"), &count_in_period(&tree, &facts, guess));
+        tree.set(&format!("{facts}.decided_is_guess"), "true");
+    } else {
+        tree.put(&format!("{facts}.{}", rate.path), None);
+    }
+
+    let is_empty = |table: &Tree| *table == Tree::Table(Vec::new());
+    let stated = tree.at(&facts).map_or(&[][..], Tree::entries);
+    let says_nothing =
+        stated.iter().all(|(key, it)| KEYS_OF_THE_COUNT.contains(&key.as_str()) || is_empty(it));
+    if says_nothing && tree.at(&format!("{facts}.decided_is_guess")).is_some() {
+        tree.put(&facts, None);
+    }
+    if tree.child("facts").is_some_and(is_empty) {
+        tree.put("facts", None);
+    }
+    rewrite("", &side.text, tree)
+}
+
+/// Returns a yearly number of requests as the whole number in the period of the table `facts`.
+fn count_in_period(scenario: &Tree, facts: &str, yearly: f64) -> String {
+    let days = scenario.at(&format!("{facts}.over")).map(Tree::plain).and_then(number);
+    plain((yearly * days.map_or(1.0, |days| days / 365.0)).max(1.0), 0)
 }

@@ -3,12 +3,15 @@
 use super::condition;
 use super::guesses::{Guess, guesses};
 use crate::edit::join;
-use crate::roles::{body_of, funders, gives_money, is_own_limit, is_team, main_kind, pledged};
+use crate::roles::{
+    body_of, drawn_kind, funders, gives_money, is_own_limit, is_team, kind_without_teams,
+    name_of_step, pledged, with_article,
+};
 use crate::session::Pair;
 use folkmoot_base::format;
 use folkmoot_base::rules::Stage;
-use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::capital;
+use folkmoot_base::units::Money;
 use folkmoot_engine::scenario::{Body, Group, Scenario};
 use folkmoot_explain::authority::{AuthorityTable, describe_step};
 use serde::Serialize;
@@ -24,7 +27,7 @@ const MAX_OTHER_ROWS: usize = 4;
 pub struct Map {
     pub heading: &'static str,
     pub funders: Row,
-    /// The stages of the route for the kind of decision in `main_kind`, with the last stage first.
+    /// The stages of the route for the kind of decision in `drawn_kind`, with the last stage first.
     /// Leaves out the stages in which a team decides alone up to some cost.
     pub steps: Vec<Step>,
     pub teams: Row,
@@ -65,6 +68,8 @@ pub struct Step {
     /// The label of the arrow into this step, such as `every request` or `then, if escalated`. Of
     /// the stage's conditions, it gives only cost limits and escalation.
     pub condition: String,
+    /// Whether no request comes to this step from the one that is drawn below it.
+    pub is_alternative: bool,
     /// The step's conditions of cost and escalation in the baseline, in words; `None` if they are
     /// unchanged or the step is new.
     earlier_condition: Option<String>,
@@ -101,10 +106,10 @@ pub(crate) fn map(pair: &Pair, has_written: bool) -> Map {
         part("people", &group.name, describe_gift(scenario, group), bar)
     };
 
-    let route = main_kind(scenario).map_or(&[][..], |kind| &kind.route[..]);
-    let steps = route.iter().filter(|stage| !is_own_limit(stage)).enumerate();
-    let mut steps: Vec<_> = steps.map(|(at, stage)| step(pair, &table, stage, at)).collect();
-    steps.reverse();
+    let route = drawn_kind(scenario).map_or(&[][..], |kind| &kind.route[..]);
+    let stages: Vec<&Stage> = route.iter().filter(|stage| !is_own_limit(stage)).collect();
+    let steps = (0..stages.len()).rev().map(|at| step(pair, &table, stages[at], &stages[..at]));
+    let steps = steps.collect();
 
     let cells = scenario.cells.iter().map(|cell| part("cells", &cell.name, String::new(), None));
     let sources = scenario.sources.iter().filter(|it| !it.is_motion && scenario.cells.is_empty());
@@ -112,19 +117,20 @@ pub(crate) fn map(pair: &Pair, has_written: bool) -> Map {
     let askers =
         askers.into_iter().map(|key| part("bodies", key, "can submit requests".to_owned(), None));
 
+    let takes_teams = !scenario.cells.is_empty() || kind_without_teams(scenario).is_some();
     let is_partnership = funders(scenario).count() > 1 && !scenario.cells.is_empty();
     Map {
         heading: if is_partnership { "Our partnership" } else { "Our organisation" },
         funders: Row::new(givers.map(giver).collect(), largest > 0.0),
         steps,
-        teams: Row::new(cells.chain(askers).collect(), !scenario.cells.is_empty()),
+        teams: Row::new(cells.chain(askers).collect(), takes_teams),
         other_kinds: other_kinds(scenario, &table),
         guesses: guesses(&pair.sides[0], has_written),
     }
 }
 
 fn other_kinds(scenario: &Scenario, table: &AuthorityTable) -> Vec<String> {
-    let main = main_kind(scenario).map(|kind| &kind.name);
+    let main = drawn_kind(scenario).map(|kind| &kind.name);
     let rows = table.rows.iter().filter(|row| Some(&row.kind) != main);
     let mut lines: Vec<String> =
         rows.map(|row| format!("{}: {}.", row.label(), row.way_in_words(1))).collect();
@@ -149,7 +155,7 @@ fn describe_gift(scenario: &Scenario, group: &Group) -> String {
 /// Returns a label for all requests on the map's route: the name of the main kind of decision, or
 /// `every request` if there is only one kind.
 fn name_all_requests(scenario: &Scenario) -> String {
-    match main_kind(scenario) {
+    match drawn_kind(scenario) {
         Some(kind) if scenario.kinds.len() > 1 => {
             format!("\u{201c}{}\u{201d}", capital(&scenario.called(&kind.name)))
         }
@@ -157,26 +163,35 @@ fn name_all_requests(scenario: &Scenario) -> String {
     }
 }
 
-fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
+/// Returns whether some cost meets the conditions of both stages.
+fn share_a_cost(one: &Stage, other: &Stage) -> bool {
+    let begins_below =
+        |stage: &Stage, top: Option<Money>| top.is_none() || stage.guard.cost_above < top;
+    begins_below(one, other.guard.cost_at_most) && begins_below(other, one.guard.cost_at_most)
+}
+
+/// Labels the arrow into a stage. `below` has the stages that are drawn below it, in their order.
+fn describe_way_in(scenario: &Scenario, stage: &Stage, below: &[&Stage]) -> String {
+    let costs = condition(stage, &scenario.currency);
+    let start = match below.iter().rposition(|earlier| share_a_cost(earlier, stage)) {
+        Some(at) if at + 1 == below.len() => "then".to_owned(),
+        Some(at) => format!("after {}", with_article(&name_of_step(scenario, below[at]))),
+        None if costs.is_empty() => return name_all_requests(scenario),
+        None => return format!("requests {costs}"),
+    };
+    if costs.is_empty() { start } else { format!("{start}, {costs}") }
+}
+
+fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, below: &[&Stage]) -> Step {
     let [baseline, scenario] = pair.scenarios();
     let detail = describe_with_terms(scenario, stage, table, 1);
-    let route = main_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
+    let route = drawn_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
     let earlier = route.into_iter().find(|other| other.name == stage.name);
 
-    let arrow = |stage: &Stage| match (at, condition(stage, &scenario.currency)) {
-        (0, all) if all.is_empty() => name_all_requests(scenario),
-        (_, all) if all.is_empty() => "then".to_owned(),
-        (0, some) => format!("requests {some}"),
-        (_, some) => format!("then, {some}"),
-    };
+    let arrow = |stage: &Stage| describe_way_in(scenario, stage, below);
 
     let body = body_of(scenario, stage);
-    let name = match (body, stage.decider) {
-        (Some(body), _) => scenario.called(&body.name),
-        (None, Decider::OwnCell) => "those who ask".to_owned(),
-        (None, _) => scenario.called(&stage.name),
-    };
-
+    let name = name_of_step(scenario, stage);
     let n_seats = body.map_or(0, |body| body.seats(&scenario.groups));
     let before = earlier.and_then(|stage| body_of(baseline, stage));
     let n_new = n_seats.saturating_sub(before.map_or(0, |body| body.seats(&baseline.groups)));
@@ -195,6 +210,7 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
             n => format!("{} seats", format::count(n)),
         },
         condition: arrow(stage),
+        is_alternative: below.last().is_some_and(|last| !share_a_cost(last, stage)),
         earlier_condition: earlier.filter(|old| arrow(old) != arrow(stage)).map(|old| {
             let costs = condition(old, &scenario.currency);
             if costs.is_empty() { name_all_requests(baseline) } else { costs }
@@ -211,7 +227,7 @@ fn describe_with_terms(
     table: &AuthorityTable,
     set: usize,
 ) -> String {
-    let kind = main_kind(scenario).map_or("", |kind| &kind.name);
+    let kind = drawn_kind(scenario).map_or("", |kind| &kind.name);
     let mut parts = vec![describe_step(scenario, kind, stage)];
     let Some(body) = body_of(scenario, stage) else { return parts.concat() };
 

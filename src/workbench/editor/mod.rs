@@ -39,7 +39,7 @@ mod parts;
 mod problems;
 mod values;
 
-pub(crate) use authority::{describe_left_out, scenario_text as text_of_tables};
+pub(crate) use authority::{describe_opened_tables, scenario_text as text_of_tables};
 pub use changes::changes;
 pub use choices::{Choice, choose_all};
 pub(crate) use facts::state_fact;
@@ -47,7 +47,7 @@ pub(crate) use levers::{PRESENT_RULES, assume};
 pub use meeting::{MAX_NAMED_PROPOSALS, Meeting};
 pub use operations::Operation;
 pub(crate) use own_requests::OwnRequests;
-pub(crate) use parts::{checked_name, correct, free_key};
+pub(crate) use parts::{checked_name, free_key, name_is_taken, without};
 pub use problems::problems;
 
 use crate::edit::{Tree, join, kind_path, stage_path};
@@ -59,7 +59,6 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::text::capital;
 use folkmoot_engine::scenario::{MECHANISMS, Scenario};
 use folkmoot_explain::constitution::flowcharts;
-use folkmoot_runs::sha256;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -84,8 +83,6 @@ pub struct Selection {
     /// The path of the part of the map that is open; empty for none.
     part: Option<String>,
     tables: Option<TablesOf>,
-    #[serde(skip)]
-    unwritten: authority::Unwritten,
 }
 
 /// The rule set for which the tables "Who is there?" and "Who decides what?" are shown, if any.
@@ -106,16 +103,6 @@ struct Section {
 }
 
 impl Selection {
-    /// Names the cells that read other than in the tables that have just been pasted.
-    pub(crate) fn describe_other_readings(
-        &self,
-        session: &Session,
-        pasted: &str,
-        is_proposed: bool,
-    ) -> Vec<String> {
-        authority::describe_other_readings(session, &self.unwritten, pasted, is_proposed)
-    }
-
     /// Takes over each part of the selection that `new` sets.
     pub fn update(&mut self, new: Selection) {
         self.section = new.section.or(self.section.take());
@@ -142,6 +129,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         "is_unsaved": session.is_unsaved(),
         "has_conflict": session.conflict.is_some(),
         "can_undo": session.can_undo(),
+        "can_redo": session.can_redo(),
         "problems": problems(found, &session.texts[1]),
         "rules": null,
         "meeting": null,
@@ -174,11 +162,10 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
     view["card"] = json!(selection.part.as_ref().and_then(|path| card::card(pair, path)));
     if let Some(side) = selection.tables.filter(|side| *side != TablesOf::None) {
         let is_proposed = side == TablesOf::Proposed;
-        view["tables"] = json!(authority::view(session, pair, &selection.unwritten, is_proposed));
+        view["tables"] = json!(authority::view(session, pair, is_proposed));
     }
 
     view["rules"] = json!({
-        "fingerprint": fingerprint(pair),
         "changes": changes(pair),
         "command": changes::compare_command(session, staged.map_or(pair, |it| &it.pair)),
         "events": staged.map(|it| &it.events),
@@ -192,12 +179,6 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         "presented": limit,
     });
     view
-}
-
-/// Returns the SHA-256 hashes of the resolved baseline and draft, so that the page can tell whether
-/// a job is about the current rules.
-pub fn fingerprint(pair: &Pair) -> [String; 2] {
-    pair.scenarios().map(|scenario| sha256(scenario.resolved.as_bytes()))
 }
 
 /// Returns the section to show initially: the stage of `Scenario::last_word`, which decides last on

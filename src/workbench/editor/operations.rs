@@ -3,13 +3,13 @@
 use super::authority::{self, TableEdit};
 use super::controls::{Scope, is_circumstance};
 use super::parts::{self, PartKind};
-use super::values::{example, from_typed, mechanism, term_at};
+use super::values::{check_sum, example, from_typed, mechanism, term_at};
 use super::{Section, Selection, bodies, choices, levers, meeting};
 use crate::edit::{Tree, adjoining_limit, apply, join, rewrite, route_path, stage_path};
 use crate::rejection::Rejection;
 use crate::roles::funders_step;
-use crate::session::what_ifs::usual_objections;
-use crate::session::{Session, Settings};
+use crate::session::what_ifs::{self, usual_objections};
+use crate::session::{Session, Settings, Side};
 use folkmoot_engine::scenario::{MECHANISMS, Problems, quantity, split_path};
 use folkmoot_runs::command_line::Edit;
 
@@ -25,6 +25,8 @@ pub enum Operation {
         path: String,
         /// The value as the user has typed it.
         value: String,
+        /// The number of the drag of a slider that sends the value. One drag is one step of Undo.
+        drag: Option<u64>,
     },
     /// Sets a key in both the baseline and the draft, to correct a fact. If the baseline has a
     /// value and the draft proposes another, the draft keeps its own. The edit is refused if either
@@ -169,40 +171,48 @@ pub enum Operation {
     },
     /// Takes back the last edit.
     Undo,
+    /// Repeats the edit that was last taken back.
+    Redo,
     /// Replaces the draft with the file on disk, and the baseline too if that equals the file as
     /// last read or written. Does nothing if the file cannot be read.
     Reload,
 }
 
 impl Operation {
-    /// Applies the operation, and returns what the user should know of its effect; may be empty.
-    pub(crate) fn apply_with_notice(
+    /// Carries the edit out on a session, and updates what the page has selected. Returns what the
+    /// user should know of its effect; may be empty.
+    pub fn apply(
         self,
         session: &mut Session,
         selection: &mut Selection,
     ) -> Result<String, Rejection> {
-        let mut sentences = Vec::from_iter(self.notice(session));
-        let paste = match &self {
-            Operation::Tables { is_proposed, edit: authority::TableEdit::PasteTables { text } } => {
-                Some((text.clone(), *is_proposed))
-            }
-            _ => None,
-        };
+        let is_step_of_history = matches!(self, Operation::Undo | Operation::Redo);
+        let chooses_events = matches!(self, Operation::WhatIf { .. } | Operation::Settings { .. });
+        let earlier = session.pair.clone();
+        let events = session.events.clone();
 
-        self.apply(session, selection)?;
-        if let Some((text, is_proposed)) = paste {
-            sentences.extend(selection.describe_other_readings(session, &text, is_proposed));
+        let mut sentences = Vec::new();
+        sentences.extend(self.notice(session));
+        sentences.extend(self.carry_out(session, selection)?);
+        if is_step_of_history {
+            return Ok(String::new());
+        }
+
+        // Whoever edits the attack wants to see it.
+        let [before, after] =
+            [&earlier, &session.pair].map(|it| it.as_ref()?.sides[1].resolved.at("adversary"));
+        if after != before {
+            let has_attack = after.is_some();
+            session.show_assumed_attack(has_attack);
+        } else if let Some(earlier) = earlier.as_ref().filter(|_| !chooses_events) {
+            sentences.extend(describe_lost_events(&earlier.sides[0], &events, &session.events));
         }
         Ok(sentences.join(" "))
     }
 
-    /// Returns a notice that pasted remarks are ignored, that a kept amendment is replaced, or that
-    /// the what-if "Funders only object" needs more objections than it did in version 0.2.0.
+    /// Returns a notice that a kept amendment is replaced, or that the what-if "Funders only
+    /// object" needs more objections than it did in version 0.2.0.
     fn notice(&self, session: &Session) -> Option<String> {
-        if let Operation::Tables { edit: authority::TableEdit::PasteTables { text }, .. } = self {
-            return authority::describe_left_out(text);
-        }
-
         if let Operation::KeepProposal { name, .. } = self {
             let earlier = session.named.iter().find(|it| it.name == name.trim())?;
             return Some(format!(
@@ -220,27 +230,22 @@ impl Operation {
         )
     }
 
-    /// Carries the edit out on a session, and updates what the page has selected.
-    pub fn apply(self, session: &mut Session, selection: &mut Selection) -> Result<(), Rejection> {
-        let attack =
-            |session: &Session| session.pair.as_ref()?.sides[1].resolved.at("adversary").cloned();
-        let before = attack(session);
-        let restores_events = matches!(self, Operation::Undo);
-        self.carry_out(session, selection)?;
-        // Whoever edits the attack wants to see it.
-        let after = attack(session);
-        if after != before && !restores_events {
-            session.show_assumed_attack(after.is_some());
-        }
-        Ok(())
-    }
-
-    fn carry_out(self, session: &mut Session, selection: &mut Selection) -> Result<(), Rejection> {
+    /// Changes the session, and returns sentences on what has changed besides the edited value.
+    fn carry_out(
+        self,
+        session: &mut Session,
+        selection: &mut Selection,
+    ) -> Result<Vec<String>, Rejection> {
         match self {
             Operation::Undo => session.undo(),
+            Operation::Redo => session.redo(),
             Operation::Reload => session.reload(),
-            Operation::Set { path, value } => {
-                session.change(set(session, &path, &value)?, Some(path))
+            Operation::Set { path, value, drag } => {
+                let texts = set(session, &path, &value)?;
+                match drag {
+                    Some(drag) => session.change_in_gesture(texts, Some(path), drag.to_string()),
+                    None => session.change(texts, Some(path)),
+                }
             }
             Operation::SetFact { path, value } => set_fact(session, &path, &value)?,
             Operation::AddPart { kind, name, amount } => parts::add(session, kind, &name, &amount)?,
@@ -251,7 +256,7 @@ impl Operation {
             }
             Operation::Seat { path, group, sits } => bodies::seat(session, &path, &group, sits)?,
             Operation::Tables { is_proposed, edit } => {
-                authority::apply(session, &mut selection.unwritten, &edit, is_proposed)?;
+                return authority::apply(session, &edit, is_proposed);
             }
             Operation::WhatIf { id, values } => choices::choose(session, &id, values)?,
             Operation::Lever { id, value } => levers::choose(session, &id, value.as_deref())?,
@@ -271,7 +276,7 @@ impl Operation {
                 } else {
                     text
                 };
-                session.change([session.texts[0].clone(), text], Some(String::new()));
+                session.type_draft(text);
             }
             Operation::AddStep { kind, mechanism } => {
                 let name = add_stage(session, &kind, &mechanism)?;
@@ -285,8 +290,15 @@ impl Operation {
                 change_route(session, &kind, index, |route| remove_stage(route, index))?
             }
         }
-        Ok(())
+        Ok(Vec::new())
     }
+}
+
+/// Returns a sentence on each event that was chosen under the rules `side`, and no longer is.
+fn describe_lost_events(side: &Side, before: &Settings, after: &Settings) -> Vec<String> {
+    let lost = before.iter().filter(|(id, _)| !after.contains_key(*id));
+    let clauses = lost.filter_map(|(id, values)| Some(what_ifs::find(id)?.clause?(side, values)));
+    clauses.map(|clause| format!("The event that {clause} no longer fits the rules.")).collect()
 }
 
 /// Appends a stage with the mechanism `key` and example settings to the draft's route for `kind`,
@@ -336,7 +348,7 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
 
     let edit =
         |text: &str| write_value(&session.name(), text, path, value.as_deref(), &draft.resolved);
-    let [old_baseline, old_draft] = session.before_edits_of(Some(path));
+    let [old_baseline, old_draft] = &session.before_edits_of(Some(path)).texts;
     let baseline = is_circumstance(path).then(|| edit(old_baseline).ok()).flatten();
     let baseline = baseline
         .filter(|text| session.load_side(text, None).is_ok())
@@ -351,14 +363,16 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
 fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Rejection> {
     let term = term_at(path)
         .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
-    let value = from_typed(term, typed, &session.valid_pair()?.sides[1].scenario.currency);
+    let currency = &session.valid_pair()?.sides[1].scenario.currency;
+    check_sum(term, typed, currency)?;
+    let value = from_typed(term, typed, currency);
     let value = Some(value.as_str()).filter(|_| !typed.trim().is_empty());
 
     let part = split_path(path).take(2).fold(String::new(), |part, (_, word)| join(&part, word));
     let name = session.name();
     let key = Some(format!("fact {path}"));
     let fact = session
-        .load_side(&session.before_edits_of(key.as_deref())[0], None)?
+        .load_side(&session.before_edits_of(key.as_deref()).texts[0], None)?
         .resolved
         .at(path)
         .cloned();

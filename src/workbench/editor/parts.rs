@@ -3,7 +3,7 @@
 
 use crate::edit::{Tree, amount_as_toml, apply, join, kind_path, quoted, read_amount, rewrite};
 use crate::rejection::Rejection;
-use crate::roles::{funders, gives_money, main_kind, pledged, with_article};
+use crate::roles::{drawn_kind, funders, gives_money, kind_without_teams, pledged, with_article};
 use crate::session::{Session, Side};
 use folkmoot_analysis::amendments::steps::{NewStep, must_go_first};
 use folkmoot_base::rules::Flaw;
@@ -52,6 +52,29 @@ pub(crate) fn checked_name<'t>(typed: &'t str, label: &str) -> Result<&'t str, R
     })
 }
 
+/// Returns the refusal of a name that another part has.
+pub(crate) fn name_is_taken(label: &str, name: &str) -> Rejection {
+    Rejection::invalid(format!(
+        "{label}: expected a name that no other part has, found \u{2018}{}\u{2019}.",
+        visible(name)
+    ))
+}
+
+/// Checks a typed name as [`checked_name`] does, and that no group or body has it but the one with
+/// the key `own`.
+fn free_name<'t>(session: &Session, typed: &'t str, own: &str) -> Result<&'t str, Rejection> {
+    let name = checked_name(typed, "Name")?;
+    for scenario in session.valid_pair()?.scenarios() {
+        let groups = scenario.groups.iter().map(|group| &group.name);
+        let mut keys = groups.chain(scenario.bodies.iter().map(|body| &body.name));
+        if keys.any(|key| key != own && scenario.called(key).to_lowercase() == name.to_lowercase())
+        {
+            return Err(name_is_taken("Name", name));
+        }
+    }
+    Ok(name)
+}
+
 /// Returns an unused key for a new part: its name in snake case, or `noun` if that does not start
 /// with an ASCII letter. A number is added if the key is taken or reserved.
 pub(crate) fn free_key(name: &str, noun: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
@@ -88,7 +111,7 @@ pub(crate) fn correct_control(
     };
     let explained =
         |problems| Rejection::invalid(format!("{refusal} {}", Rejection::from(problems).1));
-    let [baseline, draft] = session.before_edits_of(key.as_deref());
+    let [baseline, draft] = &session.before_edits_of(key.as_deref()).texts;
     let texts = [checked(baseline).map_err(explained)?, checked(draft).map_err(explained)?];
     session.change(texts, key);
     Ok(())
@@ -100,7 +123,7 @@ pub(crate) fn add(
     name: &str,
     amount: &str,
 ) -> Result<(), Rejection> {
-    let name = checked_name(name, "Name")?;
+    let name = free_name(session, name, "")?;
 
     let [baseline, draft] = &session.valid_pair()?.sides;
     let taken = [baseline, draft].map(|side| crate::edit::part_names(&side.resolved)).concat();
@@ -163,8 +186,23 @@ fn new_funder(side: &Side, key: &str, pledge: f64) -> Option<Vec<Edit>> {
     Some(edits)
 }
 
+/// Returns the edits that add a team like the last one, or a first team to rules that await one.
 fn new_team(side: &Side, key: &str) -> Option<Vec<Edit>> {
-    copy(side, "cells", [&side.scenario.cells.last()?.name, key], &["later"])
+    if let Some(last) = side.scenario.cells.last() {
+        return copy(side, "cells", [&last.name, key], &["later"]);
+    }
+
+    let kind = &kind_without_teams(&side.scenario)?.name;
+    let size = "{ lognormal = { median = 6_000, sigma = 0.7 } }";
+    let work = format!("{{ kind = {}, arrivals = \"2 per month\", size = {size} }}", quoted(kind));
+    let mut edits =
+        vec![("cells".to_owned(), format!("{{ {key} = {{ members = 5, work = {work} }} }}"))];
+
+    let askers = kind_path(kind) + ".brought_by";
+    if side.authored.at(&askers).is_some() {
+        edits.push((askers + ".+", quoted(key)));
+    }
+    Some(edits)
 }
 
 /// Returns the edits that add a council of five members who meet every month, and add its vote to
@@ -172,7 +210,7 @@ fn new_team(side: &Side, key: &str) -> Option<Vec<Edit>> {
 /// route.
 fn new_body(side: &Side, key: &str) -> Option<Vec<Edit>> {
     let scenario = &side.scenario;
-    let kind = main_kind(scenario)?;
+    let kind = drawn_kind(scenario)?;
     let name = quoted(key);
     let above = kind.route.last().and_then(|stage| stage.guard.cost_above);
     let when =
@@ -210,7 +248,7 @@ pub(crate) fn existing<'p>(session: &Session, path: &'p str) -> Result<[&'p str;
 /// numbers and every result.
 pub(crate) fn rename(session: &mut Session, path: &str, name: &str) -> Result<(), Rejection> {
     let [_, key] = existing(session, path)?;
-    let edit = [(join("names", key), quoted(checked_name(name, "Name")?))];
+    let edit = [(join("names", key), quoted(free_name(session, name, key)?))];
     correct(session, "It cannot have this name.", &|side| {
         apply("", &side.text, if side.authored.at(path).is_some() { &edit } else { &[] })
     })

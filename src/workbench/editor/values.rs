@@ -2,7 +2,9 @@
 //! starts as.
 
 use crate::edit::{Tree, amount_as_toml, quoted, read_amount};
+use crate::rejection::Rejection;
 use folkmoot_base::format;
+use folkmoot_base::text::visible;
 use folkmoot_engine::scenario::{Scenario, Term, shown, split_path};
 
 /// Looks up a dotted path in the catalogue of scenario keys. Names in the path may be quoted.
@@ -124,6 +126,21 @@ pub(crate) fn display(term: &Term, value: &Tree, scenario: &Scenario) -> String 
         }
         _ => shown(plain),
     }
+}
+
+/// Refuses a text that is typed for an amount of money, and is neither a sum, a distribution nor
+/// blank.
+pub(crate) fn check_sum(term: &Term, typed: &str, currency: &str) -> Result<(), Rejection> {
+    let typed = typed.trim();
+    let may_be_valid = typed.is_empty() || typed.starts_with('{');
+    if !is_money(term) || may_be_valid || read_amount(typed, currency).is_some() {
+        return Ok(());
+    }
+    Err(Rejection::invalid(format!(
+        "{}: expected a sum, such as 100 000 or 100k, found \u{2018}{}\u{2019}.",
+        term.label,
+        visible(typed)
+    )))
 }
 
 /// Converts what a user has typed to a value for `--set`. Whatever is not understood is left for

@@ -11,8 +11,8 @@ export const isOffered = () => true
 /** Whether a row or an assumption of the lever table can be chosen. @type {(edit: import('./types').LeverEdit) => boolean} */
 export const isLeverOffered = () => true
 
-/** The slides of a saved meeting. @type {import('./types').Slide[]} */
-export const savedSlides = []
+/** The amendments side by side, as a saved meeting has stored them. @type {import('./types').StoredBars | null} */
+export const savedComparison = null
 
 /** Requests that may fit a record or run a simulation. */
 const SLOW = ['open', 'import', 'story', 'fact', 'slide']

@@ -1,4 +1,4 @@
-// The meetings that the server has written to disk after each edit, and the offer to continue them.
+// The meetings that were kept after each edit, on disk or in the browser, and the offer to continue them.
 
 /** @import { Autosaved } from './types' */
 import { h, link } from './dom.js'
@@ -14,7 +14,7 @@ export function mayLeaveMeeting() {
 async function resume({ name }) {
   const others = state.topics.autosave?.others.map((it) => it.name) ?? []
   const answer = mayLeaveMeeting() && await send('open', { autosave: name })
-  if (answer) change({ isAtStart: false, notice: answer.notice, answeredMeetings: others.filter((it) => it !== name) })
+  if (answer) change({ isAtStart: false, isLocked: false, answeredMeetings: others.filter((it) => it !== name) })
 }
 
 /** @param {Autosaved} meeting */
@@ -30,11 +30,11 @@ function describeDate({ modified }) {
 /** The list on the start page. */
 export function autosavesView() {
   const meetings = state.topics.autosave?.others ?? []
-  const forget = (/** @type {string} */ name) => confirm(`Delete ${name}?`) && send('autosave/forget', { name })
+  const forget = (/** @type {Autosaved} */ { name, scenario }) => confirm(`Delete ${name}, the meeting on ${scenario}?`) && send('autosave/forget', { name })
   const entry = (/** @type {Autosaved} */ meeting) => h('div.entry', { key: meeting.name },
     link(`Continue ${meeting.scenario}${describeAmendments(meeting)}`, () => resume(meeting)),
     h('small', {}, `${describeDate(meeting)} ${meeting.name}`),
-    link('Forget it', () => forget(meeting.name), { 'aria-label': `Forget it: ${meeting.name}` }))
+    link('Forget it', () => forget(meeting), { 'aria-label': `Forget it: ${meeting.name}` }))
   return meetings.length > 0 && h('div.autosaves', {}, h('h2', {}, 'Continue a meeting'), meetings.map(entry))
 }
 
@@ -44,7 +44,8 @@ const MAX_OFFERED = 3
 /** Offers the latest meetings on the open scenario, until the user continues one or declines. */
 export function offerView() {
   const { autosave, editor } = state.topics
-  const isOpen = (/** @type {Autosaved} */ { name, scenario }) => scenario === editor?.file && !state.answeredMeetings.includes(name)
+  const opened = autosave?.origin ?? editor?.file
+  const isOpen = (/** @type {Autosaved} */ { name, scenario, origin }) => (origin ?? scenario) === opened && !state.answeredMeetings.includes(name)
   const meetings = autosave?.others.filter(isOpen) ?? []
   if (meetings.length === 0 || state.isAtStart || state.isPresenting) return null
 

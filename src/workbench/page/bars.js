@@ -13,7 +13,7 @@ export function onCommonScale(bars, all) {
   const { wait } = bars
   if (!wait) return bars
 
-  const factor = wait.days / Math.max(wait.days, ...all.map((other) => other?.wait?.days ?? 0))
+  const factor = wait.days / Math.max(wait.days, ...all.flatMap((other) => other?.wait?.days ?? []))
   const scaled = (/** @type {Bars['rows'][0]['cells'][0]} */ cell, /** @type {number} */ at) =>
     (at === wait.column && cell.bar !== null ? { ...cell, bar: cell.bar * factor } : cell)
   return { ...bars, rows: bars.rows.map((row) => ({ ...row, cells: row.cells.map(scaled) })) }

@@ -131,6 +131,9 @@ function chosenStop({ path, choices }) {
   return Math.max(typed < 0 ? choices.findIndex((choice) => choice.is_chosen) : typed, 0)
 }
 
+/** Tells one drag of a slider from the next, also across tabs. */
+let drag = Date.now()
+
 /**
  * A range over the stops of a control, with the baseline's marked.
  * @param {Control} control
@@ -138,11 +141,12 @@ function chosenStop({ path, choices }) {
 function slider(control) {
   const { path, label, choices } = control
   const [at, from] = [chosenStop(control), choices.findIndex((choice) => choice.is_baseline)]
-  const oninput = withValue((index) => setValue(path, choices[Number(index)].value))
+  const oninput = withValue((index) => setValue(path, choices[Number(index)].value, drag))
+  const onchange = () => drag++
   const short = (/** @type {string} */ text) => text.replace(/ days?$/, '').replace(' per ', '/')
   const tick = (/** @type {string} */ text, /** @type {number} */ index) => h('span', { class: [at, from].includes(index) && 'held' }, short(text))
   return h('div.slider', { vars: { stops: choices.length, from } },
     from >= 0 && h('i.mark.s0'),
-    h('input', { type: 'range', min: 0, max: choices.length - 1, value: at, 'aria-label': label, 'aria-valuetext': choices[at].label, oninput }),
+    h('input', { type: 'range', min: 0, max: choices.length - 1, value: at, 'aria-label': label, 'aria-valuetext': choices[at].label, oninput, onchange }),
     h('div.ticks', { 'aria-hidden': true }, choices.map((choice, index) => tick(choice.label, index))))
 }

@@ -111,12 +111,12 @@ function exportContent(editor) {
   const get = (/** @type {string} */ format, /** @type {string} */ end) => () => attempt(download(format, stem + end))
   const job = state.topics.brief
   const makeBrief = () => send('jobs', { kind: 'brief' }).then((started) => started && close())
-  const brief = job?.state === 'done' && isCurrentJob('brief', job) ? get('brief_html', '-brief.html') : makeBrief
+  const brief = job?.state === 'done' && isCurrentJob(job) ? get('brief_html', '-brief.html') : makeBrief
   return ['Export', [
     option('Scenario', 'The draft as a TOML file.', get('scenario', '.toml')),
     option('Rules', 'The draft as numbered articles in Markdown.', get('rules', '-rules.md')),
     option('Trials', 'The criteria in each of 1 000 runs of both rule sets, as CSV.', get('trials', '-trials.csv')),
-    option('Brief', 'One page on the present rules and the amendments. It is made first if necessary.', brief),
+    option('Brief', 'One page on the present rules and the draft. It is made first if necessary.', brief),
   ]]
 }
 

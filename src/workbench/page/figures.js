@@ -1,23 +1,31 @@
 // The charts and the rates beside the form. `templates/meeting.html` of the crate `folkmoot-workbench` has the same markup for readers without scripts.
 
 /** @import { Chart, Label, Summary } from './types' */
-import { h, mark, withValue } from './dom.js'
-import { change, send, state } from './store.js'
+import { h, mark } from './dom.js'
+import { onEdit, send, state } from './store.js'
 
 /**
- * The assumed rates. Correcting one states a fact, and the workbench matches it.
+ * The assumed rates, a row for each kind of decision. Correcting one states a fact, and the workbench matches it.
  * @param {Summary} summary
  */
 export function habitsView({ habits, rates, agreement }) {
-  const correct = async (/** @type {object} */ fact) => {
-    const answer = await send('fact', fact)
-    if (answer) change({ notice: answer.notice })
+  const kinds = [...new Set(rates.map(({ kind }) => kind))]
+  return habits && h('div.small.habits', {},
+    h('p', {}, h('b', {}, 'Check against your records:'), h('span', {}, agreement)),
+    kinds.map((kind) => h('p', { key: kind }, rates.filter((rate) => rate.kind === kind).map(rateView))))
+}
+
+/** @param {Summary['rates'][0]} rate */
+function rateView({ kind, path, label, text, simulated, is_guess }) {
+  const correct = onEdit(text, (value) => send('fact', { kind, path, value }))
+  const onchange = (/** @type {Event} */ event) => {
+    correct(event)
+    // An emptied field goes back to the simulated rate, which may be the one that it had.
+    const input = /** @type {HTMLInputElement} */ (event.target)
+    if (!input.value.trim()) input.value = text
   }
-  const rate = (/** @type {Summary['rates'][0]} */ { kind, path, label, text, simulated, is_guess }) => {
-    const props = { class: is_guess && 'guess', disabled: state.isLocked, onchange: withValue((value) => correct({ kind, path, value })) }
-    return h('label', {}, label, h('input', { type: 'text', value: text, ...props }), simulated && ` (simulated: ${simulated})`)
-  }
-  return habits && h('p.small.habits', {}, h('b', {}, 'Check against your records:'), rates.map(rate), h('span', {}, agreement))
+  const input = h('input', { type: 'text', value: text, class: is_guess && 'guess', disabled: state.isLocked, onchange })
+  return h('label', { key: path }, label, input, simulated && ` (simulated: ${simulated})`)
 }
 
 /** @param {Chart} chart */

@@ -3,8 +3,8 @@
 /** @import { BodyCard, Editor, PartKind } from './types' */
 /** @import { Content } from './dialogs.js' */
 import { factView } from './controls.js'
-import { closeDialog, h, link, withValue } from './dom.js'
-import { change, send } from './store.js'
+import { closeDialog, h, link } from './dom.js'
+import { change, onEdit, send } from './store.js'
 import { showTables } from './tables.js'
 
 /**
@@ -40,7 +40,7 @@ export function field(label, props) {
  */
 export function partContent(path, { card }) {
   if (card?.path !== path) return ['Part', null]
-  const rename = withValue((name) => send('edit', { op: 'rename', path, name }))
+  const rename = onEdit(card.name, (name) => send('edit', { op: 'rename', path, name }))
   const remove = async () => (await send('edit', { op: 'remove_part', path })) && closeDialog()
   const body = [
     field('Name', { value: card.name, onchange: rename }),
@@ -82,10 +82,7 @@ export function form(title, edit, fields, action) {
   const onsubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault()
     const answer = await send('edit', { ...edit, ...Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target))) })
-    if (!answer) return
-
-    if (answer.notice) change({ notice: answer.notice })
-    closeDialog()
+    if (answer) closeDialog()
   }
   return [title, h('form', { id: 'form', onsubmit }, fields), h('button.primary', { type: 'submit', form: 'form' }, action)]
 }
@@ -93,7 +90,7 @@ export function form(title, edit, fields, action) {
 /** @type {Record<PartKind, string>} */
 const ASSUMED = {
   funder: 'It behaves like the smallest funder, and has the same seats.',
-  team: 'It is like the last team, and adds as many requests.',
+  team: 'It is like the last team, and adds as many requests. A first team makes two a month, of about 6 000 each.',
   body: 'Five members meet every month, and vote last on what the last step has passed.',
 }
 
@@ -108,7 +105,7 @@ export function addContent(kind) {
 
 /** @returns {Content} */
 export function keepContent() {
-  const about = 'Up to three amendments are shown beside the present rules, go into the brief, and are saved with the meeting.'
+  const about = 'Up to three amendments are shown beside the present rules, and are saved with the meeting.'
   const fields = [
     field('Name', { name: 'name', autofocus: true }),
     field('Summary', { name: 'summary', placeholder: 'What it is for, in one sentence (optional)' }),

@@ -1,29 +1,29 @@
 // The jobs in the background: their status in the header, and their results as cards.
 
-/** @import { Job, JobCard, JobKind } from './types' */
+/** @import { Brief, Job, JobCard, JobKind } from './types' */
 /** @import { Content } from './dialogs.js' */
 import { call, download } from './api.js'
 import { button, closeDialog, h, link } from './dom.js'
 import { formView } from './form.js'
+import { isUpToDate } from './keys.js'
 import { attempt, change, send, showDetails, state } from './store.js'
 
-/** The name of each job, and the sides that it is about. @type {Record<JobKind, [string, number[]]>} */
-const JOBS = { stress: ['Stress test', [1]], brief: ['Brief', [0, 1]], tactics: ['Tactics', [1]] }
+/** @type {Record<JobKind, string>} */
+const JOBS = { stress: 'Stress test', brief: 'Brief', tactics: 'Tactics' }
 
 /**
  * Returns whether a job is about the rules on screen.
- * @param {JobKind} kind
  * @param {Job} job
  */
-export function isCurrentJob(kind, job) {
+export function isCurrentJob(job) {
   const { editor } = state.topics
-  return job.file === editor?.file && JOBS[kind][1].every((side) => job.fingerprint[side] === editor.rules?.fingerprint[side])
+  return job.file === editor?.file && isUpToDate(job, editor)
 }
 
 /** @param {JobKind} kind */
 export async function startOrShow(kind) {
   const job = state.topics[kind]
-  const isThere = job?.state === 'running' || (job?.state === 'done' && isCurrentJob(kind, job))
+  const isThere = job?.state === 'running' || (job?.state === 'done' && isCurrentJob(job))
   if (isThere || ((await send('jobs', { kind })) && !state.showsDetails)) change({ dialog: { kind } })
 }
 
@@ -32,16 +32,22 @@ function cancel(job) {
   attempt(call(`jobs/${job.id}/cancel`, {}))
 }
 
+/** @param {Job} job */
+function describeState(job) {
+  if (job.state !== 'done') return job.state
+  return isCurrentJob(job) ? 'ready' : 'outdated'
+}
+
 /** Shows the latest job. */
 export function jobStatus() {
   const [kind] = /** @type {JobKind[]} */ (Object.keys(JOBS)).sort((one, other) => (state.topics[other]?.id ?? 0) - (state.topics[one]?.id ?? 0))
   const job = state.topics[kind]
   return job && (job.state === 'running' || job.file === state.topics.editor?.file) && h('div.job', { 'data-state': job.state },
     h('div.line', {},
-      h('span', { role: 'status' }, h('b', {}, JOBS[kind][0]), ' ', job.state === 'done' ? 'ready' : job.state),
+      h('span', { role: 'status' }, h('b', {}, JOBS[kind]), ' ', describeState(job)),
       link('Show', () => change({ dialog: { kind } })),
       job.state === 'running' && link('Cancel', () => cancel(job))),
-    job.state === 'running' && h('progress', { value: job.progress, 'aria-label': JOBS[kind][0] }))
+    job.state === 'running' && h('progress', { value: job.progress, 'aria-label': JOBS[kind] }))
 }
 
 /** @param {JobCard} card */
@@ -72,18 +78,24 @@ function cardsView({ cards: { findings, attacks, tactics, threats, changes }, st
 }
 
 /**
+ * The page of the brief. `templates/brief.html` of the crate `folkmoot-analysis` has the same parts.
+ * @param {Brief} page
+ */
+function briefView({ heading, title, summary, grids }) {
+  return h('article.brief', {}, h('p.small', {}, heading), h('h1', {}, title), summary && h('p', {}, summary), formView(grids))
+}
+
+/**
  * @param {JobKind} kind
  * @returns {Content}
  */
 export function jobContent(kind) {
-  const [job, [name]] = [state.topics[kind], JOBS[kind]]
+  const [job, name] = [state.topics[kind], JOBS[kind]]
   if (!job) return [name, null]
-  const [isRunning, isDone, isCurrent] = [job.state === 'running', job.state === 'done', isCurrentJob(kind, job)]
+  const [isRunning, isDone, isCurrent] = [job.state === 'running', job.state === 'done', isCurrentJob(job)]
   const get = (/** @type {string} */ type) =>
     button(`Download ${type.toUpperCase()}`, () => attempt(download(`brief_${type}`, `brief.${type}`)), { class: 'primary' })
-  // The output of a command has aligned columns.
-  const output = () => (job.command ? h('pre', {}, job.output) : job.output.split('\n').map((line) => h('p', {}, line)))
-  const brief = () => [output(), !(isDone && job.has_pdf) && h('pre.small', {}, job.messages)]
+  const brief = () => (job.page ? isCurrent && briefView(job.page) : h('p', {}, job.messages))
   const body = [
     h('p', {}, h('b', {}, job.file), ': ', job.subject, '.'),
     !isCurrent && h('p.problem.warning', {}, 'This is about other rules than those on screen.'),
@@ -92,6 +104,6 @@ export function jobContent(kind) {
     job.command && h('p.small', {}, h('code', {}, job.command)),
   ]
   const again = button(isCurrent ? 'Start again' : 'Start for the rules on screen', () => send('jobs', { kind }))
-  const downloads = kind === 'brief' && isDone && job.file === state.topics.editor?.file && [get('html'), job.has_pdf && get('pdf')]
-  return [`${name}: ${job.state}`, body, [isRunning ? button('Cancel the job', () => cancel(job)) : !(isDone && isCurrent) && again, downloads]]
+  const downloads = kind === 'brief' && isDone && isCurrent && [get('html'), job.has_pdf && get('pdf')]
+  return [`${name}: ${describeState(job)}`, body, [isRunning ? button('Cancel the job', () => cancel(job)) : !(isDone && isCurrent) && again, downloads]]
 }

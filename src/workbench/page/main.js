@@ -8,7 +8,7 @@ import { dialogView } from './dialogs.js'
 import { button, h, update } from './dom.js'
 import { editorView } from './editor.js'
 import { meetingView } from './meeting.js'
-import { noted } from './memory.js'
+import { note, noted } from './memory.js'
 import { Refusal } from './refusal.js'
 import { resultsView } from './results.js'
 import { KEYS, presentationView } from './slides.js'
@@ -42,6 +42,7 @@ document.body.replaceChildren()
 onChange(() => {
   const { dialog, topics: { editor } } = state
   document.title = editor && !state.isAtStart ? `${editor.title ?? editor.file} \u00b7 Folkmoot` : 'Folkmoot'
+  notePlace()
   const focused = document.activeElement
   const around = ['.control', '.tables', '.editor', '.results', '.side', '.lever', '.request-picture', 'header'].map((selector) => focused?.closest(selector))
   update(document.body, [
@@ -64,7 +65,8 @@ addEventListener('change', () => (unconfirmed = null))
 addEventListener('keydown', (event) => {
   const hasModifier = event.ctrlKey || event.metaKey
   const isTyping = event.target instanceof Element && (event.target === unconfirmed || event.target.matches('textarea'))
-  const undo = HOST !== 'stored' && hasModifier && event.key === 'z' && !isTyping && !state.isAtStart && !state.dialog && (() => send('edit', { op: 'undo' }))
+  const op = hasModifier && { z: event.shiftKey ? 'redo' : 'undo', y: 'redo' }[event.key.toLowerCase()]
+  const undo = op && HOST !== 'stored' && !isTyping && !state.isAtStart && !state.dialog && (() => send('edit', { op }))
   const hasOwnArrows = event.key.startsWith('Arrow') && event.target instanceof Element && event.target.matches('[type=range], select:not(.lever *), .request')
   const isForDeck = state.isPresenting && !state.dialog && !hasModifier && !event.altKey && !hasOwnArrows
   const action = undo || (isForDeck && KEYS[event.key.toLowerCase()])
@@ -79,6 +81,20 @@ addEventListener('beforeunload', (event) => state.topics.unkept && event.prevent
 addEventListener('beforeprint', () => change({ isPrinting: true }))
 addEventListener('afterprint', () => change({ isPrinting: false }))
 
+/**
+ * Returns where the user was before a reload. A saved meeting that is opened anew is for its readers first, so its map is locked.
+ * @param {Editor} editor
+ */
+function earlierPlace(editor) {
+  const { file, ...place } = JSON.parse(noted(`place ${location.href}`) || '{}')
+  return file === editor.file ? place : { isLocked: HOST !== 'server' }
+}
+
+function notePlace() {
+  const { topics: { editor }, slide, isPresenting, isLocked } = state
+  if (editor) note(`place ${location.href}`, JSON.stringify({ file: editor.file, slide, isPresenting, isLocked }))
+}
+
 // A new link pasted into this tab differs only in its fragment.
 addEventListener('hashchange', () => location.reload())
 
@@ -87,17 +103,17 @@ addEventListener('hashchange', () => location.reload())
  * @param {unknown} data
  */
 function receive(topic, data) {
-  // A saved meeting is for its readers first, and may come with a warning.
-  if (topic === 'opened') return change({ isLocked: Boolean(state.topics.editor), .../** @type {{ notice: string }} */ (data) })
+  // A saved meeting may come with a warning.
+  if (topic === 'opened') return change(/** @type {{ notice: string }} */ (data))
   if (topic === 'editor') {
     const editor = /** @type {Editor | null} */ (data)
     if (!editor) showStart()
     if (editor?.revision !== state.topics.editor?.revision) stopAt(null)
-    // The page was reloaded during a presentation.
-    if (!state.topics.editor && editor?.is_presenting) change({ isPresenting: true })
+    if (editor?.file !== state.topics.editor?.file) change({ ...fileState(), tab: tabOf(editor) })
+    // The first message has what the page opens on.
+    if (editor && state.topics.editor === undefined) change({ isPresenting: Boolean(editor.is_presenting), ...earlierPlace(editor) })
     // Only the details can show an error at its place.
     if (editor && !editor.is_valid) change({ showsDetails: true, isPresenting: false })
-    if (editor?.file !== state.topics.editor?.file) change({ ...fileState(), tab: tabOf(editor) })
   }
   change({ topics: { ...state.topics, [topic]: data } })
 }

@@ -66,12 +66,12 @@ function rowView({ parts, n_shown, more, can_add }, kind) {
  * @param {Step} step
  * @param {number} at
  */
-function stepView({ part, dots: [nDots, nNew], seats, condition, earlier_condition, earlier_rule }, at) {
+function stepView({ part, dots: [nDots, nNew], seats, condition, earlier_condition, earlier_rule, is_alternative }, at) {
   const dots = Array.from({ length: nDots }, (_, dot) => h('i', { class: dot >= nDots - nNew && 'new' }))
   const seatsView = nDots > 0 ? h('span.seats', { role: 'img', 'aria-label': seats }, dots) : h('small.seats', {}, seats)
   return [
     partView(part, 'body', [h('small', {}, earlier_rule ? [h('ins', {}, part.detail), ` now: ${earlier_rule}`] : part.detail), seatsView]),
-    h('p.passage', {},
+    h('p.passage', { class: is_alternative && 'alternative' },
       earlier_condition ? h('span', {}, h('ins', {}, condition), h('small', {}, ` now: ${earlier_condition}`)) : condition,
       at === 0 && !state.isLocked && link('Add a body', add('body'))),
   ]

@@ -2,11 +2,12 @@
 
 /** @import { Meeting, Sheet, Summary } from './types' */
 /** @import { Child } from './dom.js' */
-import { HOST, savedSlides } from './api.js'
+import { savedComparison } from './api.js'
 import { barsView } from './bars.js'
 import { h } from './dom.js'
 import { habitsView, moneyView } from './figures.js'
 import { formView } from './form.js'
+import { isUpToDate } from './keys.js'
 import { leverView } from './lever.js'
 import { guessesView, mapView } from './map.js'
 import { requestsView } from './requests.js'
@@ -50,11 +51,10 @@ function ledeView(title, summary) {
   return h('section.lede.outcome', { class: current(state.sheet) && 'fresh' }, h('h1', { 'aria-live': 'polite' }, title), h('p', {}, summary))
 }
 
-/** A saved meeting opens on its last slide: the amendments side by side, without events. An edit would outdate them. */
+/** A saved meeting opens on its last slide: the amendments side by side, without events. */
 function savedBarsView() {
-  const last = savedSlides.at(-1)
-  const isComparison = last?.outline.at(-1) === 'Side by side'
-  return (HOST === 'stored' || state.isLocked) && isComparison && last.bars && barsView(last.bars, 'Side by side')
+  const isShown = state.isLocked && isUpToDate(savedComparison, state.topics.editor)
+  return isShown && savedComparison && barsView(savedComparison.bars, 'Side by side')
 }
 
 /** The grids that stand below the pictures: the kept amendments, and the assumptions. */

@@ -1,6 +1,6 @@
 // The meetings that a page without a server keeps in the browser, if the browser allows that.
 
-/** @import { Saved } from './types' */
+/** @import { Autosaved, Kept } from './types' */
 
 const PREFIX = 'folkmoot meeting '
 
@@ -17,7 +17,7 @@ function ifAllowed(use) {
 }
 
 /** Returns the names of the kept meetings. */
-export function keptNames() {
+function keptNames() {
   const keys = ifAllowed(() => Object.keys(localStorage)) ?? []
   return keys.filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length)).sort()
 }
@@ -32,14 +32,38 @@ export function freeName(title) {
 }
 
 /**
- * Returns a short hash of a kept meeting; empty if there is none.
- * @param {string} name
+ * Returns a short hash of a text; empty for an empty one.
+ * @param {string} text
  */
-function fingerprint(name) {
-  const text = ifAllowed(() => localStorage.getItem(PREFIX + name)) ?? ''
+export function hashOf(text) {
   let hash = 0
   for (let at = 0; at < text.length; at++) hash = (Math.imul(hash, 16_777_619) ^ text.charCodeAt(at)) | 0
   return text && `${text.length} ${hash}`
+}
+
+/** @param {string} name */
+function textOf(name) {
+  return ifAllowed(() => localStorage.getItem(PREFIX + name)) ?? ''
+}
+
+/** @param {string} name */
+function fingerprint(name) {
+  return hashOf(textOf(name))
+}
+
+/**
+ * Describes the kept meetings but one, the newest first. An entry that cannot be read is listed too, so that it can be deleted.
+ * @param {string} own
+ * @returns {Autosaved[]}
+ */
+export function keptMeetings(own) {
+  const describe = (/** @type {string} */ name) => {
+    /** @type {Kept | undefined} */
+    const kept = ifAllowed(() => JSON.parse(textOf(name)))
+    const amendments = ifAllowed(() => kept?.setup.named.map((it) => it.name)) ?? []
+    return { name, scenario: kept?.title ?? name, origin: kept?.origin, amendments, modified: kept?.modified ?? null }
+  }
+  return keptNames().filter((name) => name !== own).map(describe).sort((one, other) => (other.modified ?? 0) - (one.modified ?? 0))
 }
 
 /**
@@ -53,7 +77,7 @@ export function isKeptByAnother(name) {
 /**
  * Returns false if the storage is full. An older copy is then renamed, so that nobody takes it for the latest.
  * @param {string} name
- * @param {Saved} saved
+ * @param {Kept} saved
  */
 export function keep(name, saved) {
   const store = (/** @type {string} */ key, /** @type {string} */ text) => ifAllowed(() => (localStorage.setItem(PREFIX + key, text), true))
@@ -72,11 +96,11 @@ export function keep(name, saved) {
 
 /**
  * @param {string} name
- * @returns {Saved | undefined}
+ * @returns {Kept | undefined}
  */
 export function recall(name) {
   note(PREFIX + name, fingerprint(name))
-  return ifAllowed(() => JSON.parse(localStorage.getItem(PREFIX + name) ?? ''))
+  return ifAllowed(() => JSON.parse(textOf(name)))
 }
 
 /** @param {string} name */

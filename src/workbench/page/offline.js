@@ -11,6 +11,6 @@ export const isOffered = hasEngine ? () => true : stored.isOffered
 export const isLeverOffered = hasEngine ? () => true : stored.isLeverOffered
 export const { call, download, listen } = hasEngine ? workers : stored
 
-export const savedSlides = data.slides ?? []
+export const savedComparison = data.comparison ?? null
 
 export async function logIn() {}

@@ -18,8 +18,8 @@ export function unpack(text) {
 
 export const title = textOf('header .title')
 
-/** Tells this page from another that takes its place at the same address. */
-export const identity = `${location.href} ${textOf('#data').slice(-24)}`
+/** Tells this page from another that takes its place at the same address: its data end in their checksum. */
+export const checksum = textOf('#data').slice(-24)
 
 /** Empty for the start page. @type {PageData} */
 export const data = await unpack(textOf('#data')).json()

@@ -4,7 +4,7 @@
 import { HOST, call } from './api.js'
 import { barsView, onCommonScale } from './bars.js'
 import { canPlay, clockView, describeDay, isPlaying, playOrPause, stopAt } from './clock.js'
-import { h, link } from './dom.js'
+import { h } from './dom.js'
 import { moneyView } from './figures.js'
 import { leverView } from './lever.js'
 import { showPage } from './paging.js'
@@ -47,7 +47,8 @@ async function load() {
   if (revision === deck.revision) {
     deck.hasFailed = !slide
     deck.outline = slide?.outline ?? deck.outline
-    deck.slides[at] = slide ?? deck.slides[at]
+    // The deck may have become shorter, and a place beyond its end gets the last slide.
+    if (slide) deck.slides[Math.min(at, deck.outline.length - 1)] = slide
   }
   change({ slide: Math.min(state.slide, deck.outline.length - 1) })
 }
@@ -203,11 +204,13 @@ function tableView([head, ...rows]) {
 }
 
 function keysView() {
-  const key = (/** @type {string} */ name, /** @type {string} */ label) => link(label, () => KEYS[name]?.())
+  const control = (/** @type {string} */ name, /** @type {import('./dom.js').Child} */ label) =>
+    h('button.link', { type: 'button', onclick: () => KEYS[name]?.() }, label)
+  const withKey = (/** @type {string} */ name, /** @type {string} */ key, /** @type {string} */ label) => control(name, [h('kbd', {}, `${key} `), label])
   const requests = shownRequests()
   const onward = state.pageOfSlide + 1 < nPages ? '\u2192 more' : '\u2192 next'
   return h('p.keys', {},
-    key('arrowleft', '\u2190 back'), key('arrowright', isHidden() ? '\u2192 reveal' : onward), h('span.spacer'),
-    requests ? clockView(requests) : deck.slides[state.slide]?.requests && key('y', 'Y where requests go'),
-    key('h', 'H hide'), key('t', 'T table'), HOST !== 'stored' && key('w', 'W what-ifs'), key('escape', 'Esc leave'))
+    control('arrowleft', '\u2190 back'), control('arrowright', isHidden() ? '\u2192 reveal' : onward), h('span.spacer'),
+    requests ? clockView(requests) : deck.slides[state.slide]?.requests && withKey('y', 'Y', 'where requests go'),
+    withKey('h', 'H', 'hide'), withKey('t', 'T', 'table'), HOST !== 'stored' && withKey('w', 'W', 'what-ifs'), withKey('escape', 'Esc', 'leave'))
 }

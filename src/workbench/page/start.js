@@ -5,7 +5,6 @@ import { HOST, call } from './api.js'
 import { autosavesView, mayLeaveMeeting } from './autosave.js'
 import { button, h, link, withValue } from './dom.js'
 import { fixedLeverView } from './lever.js'
-import { forget, keptNames } from './memory.js'
 import { attempt, change, send, showDetails, state } from './store.js'
 import { showTables } from './tables.js'
 
@@ -25,7 +24,7 @@ const MAX_UPLOAD_BYTES = 29_000_000
 async function open(source, action = 'open') {
   if (!('revised_answers' in source) && !mayLeaveMeeting()) return
   const answer = await send(action, source)
-  if (answer) change({ isAtStart: false, tab: 'Rules', notice: answer.notice })
+  if (answer) change({ isAtStart: false, tab: 'Rules' })
   if (answer && ('answers' in source || 'tables' in source)) showDetails(false)
   if (answer && 'tables' in source) await showTables('now')
 }
@@ -76,7 +75,7 @@ function upload(event) {
   }
 }
 
-/** The files and the kept meetings of a page that has no folder. */
+/** Opens a file in a page that has no folder. */
 function ownView() {
   const onchange = async (/** @type {Event} */ event) => {
     const input = /** @type {HTMLInputElement} */ (event.target)
@@ -84,12 +83,9 @@ function ownView() {
     if (file) await open({ upload: await encode(file) })
     input.value = ''
   }
-  const kept = (/** @type {string} */ name) => h('div.entry', { key: name },
-    link(`Continue ${name}`, () => open({ kept: name })), link('Forget it', () => (forget(name), change()), { 'aria-label': `Forget it: ${name}` }))
   return h('div.record', {},
-    h('h2', {}, 'Or continue'),
-    keptNames().map(kept),
-    h('p.small', {}, 'A browser may forget these after a week. Only a downloaded meeting lasts.'),
+    h('h2', {}, 'Or open a file'),
+    h('p.small', {}, 'A browser may forget a meeting after a week. Only a downloaded one lasts.'),
     h('label', {}, h('small', {}, 'Open a scenario or a saved meeting.'), h('input', { type: 'file', accept: '.toml,.html', onchange })),
     h('p.small', {}, 'Voting records and tables of members need the command \u2018folkmoot serve\u2019.'))
 }
@@ -152,11 +148,15 @@ function sentence(parts, row) {
 function rowsView({ noun, parts, most }) {
   const ids = parts.flatMap((part) => (typeof part === 'string' ? [] : [part.id]))
   const numbers = Array.from({ length: most }, (_, at) => at + 1).filter((row) => `${ids.at(-1)}_${row}` in state.answers)
-  /** Makes the list consist of these rows; one that does not exist yet is blank. */
+  const own = Object.entries(state.answers).filter(([key]) => key.startsWith(`${noun}_`))
+  const blank = ids.map((id) => [`${id}_0`, id.endsWith('count') ? '1' : ''])
+
+  /** Makes the list consist of these rows, each also with its answers that are not shown. Row 0 is a new one. */
   const keep = (/** @type {number[]} */ kept) => {
-    const others = Object.entries(state.answers).filter(([key]) => !ids.some((id) => key.startsWith(id)))
-    const own = kept.flatMap((row, at) => ids.map((id) => [`${id}_${at + 1}`, state.answers[`${id}_${row}`] ?? (id.endsWith('count') ? '1' : '')]))
-    change({ answers: Object.fromEntries([...others, ...own]) })
+    const others = Object.entries(state.answers).filter(([key]) => !key.startsWith(`${noun}_`))
+    const moved = (/** @type {number} */ row, /** @type {number} */ at) =>
+      [...own, ...blank].filter(([key]) => key.endsWith(`_${row}`)).map(([key, value]) => [key.replace(/\d+$/, String(at + 1)), value])
+    change({ answers: Object.fromEntries([...others, ...kept.flatMap(moved)]) })
   }
   const remove = (/** @type {number} */ row) => link('\u00d7', () => keep(numbers.filter((other) => other !== row)), { 'aria-label': `Remove ${noun} ${row}` })
   return h('div.rows', {},

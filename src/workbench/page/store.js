@@ -173,17 +173,30 @@ async function drain() {
     clearTimeout(timer)
     awaitedRevision = answer?.revision ?? awaitedRevision
     queue.shift()?.done(answer)
-    change({ isWaiting: false })
+    change({ isWaiting: false, notice: answer?.notice || state.notice })
   }
 }
 
 /**
  * @param {string} path
  * @param {string} value
+ * @param {number} [drag] The same for all values of one drag of a slider, which is one step of Undo.
  */
-export function setValue(path, value) {
+export function setValue(path, value, drag) {
   state.typed.set(path, value)
-  send('edit', { op: state.dialog?.kind === 'part' ? 'set_fact' : 'set', path, value }, path)
+  send('edit', { op: state.dialog?.kind === 'part' ? 'set_fact' : 'set', path, value, drag }, path)
+}
+
+/**
+ * Returns a handler that makes an edit with the value of its input. A refused value does not stay on screen.
+ * @param {string} shown
+ * @param {(value: string) => Promise<unknown>} edit
+ */
+export function onEdit(shown, edit) {
+  return async (/** @type {Event} */ event) => {
+    const input = /** @type {HTMLInputElement} */ (event.target)
+    if (!(await edit(input.value))) input.value = shown
+  }
 }
 
 /** @param {string} name */

@@ -16,7 +16,7 @@ let assumed
 function publish(state) {
   shown = state
   revision++
-  receive('editor', { revision, title, meeting: state.meeting, is_valid: true, problems: [] })
+  receive('editor', { revision, title, meeting: state.meeting, is_valid: true, problems: [], keys: { comparison: data.comparison?.key } })
   receive('meeting', { revision, ...state.summary })
   receive('requests', { revision, ...state.requests })
   receive('lever', { revision, table: leverUnder(assumed) ?? state.lever })
@@ -97,7 +97,12 @@ function stateOfProposal(name) {
  */
 export async function call(path, body) {
   if (path === 'slide') return slides[body.at] ?? slides.at(-1)
-  if (path === 'select') return { revision }
+  if (path === 'select') {
+    // The slide of the lever shows the table on screen, and the file holds every row only for the deck's own.
+    const hasAllRows = shown.lever?.rows.every(({ value }) => stateOfRow(value)) ?? true
+    if (body.is_presenting && !hasAllRows) publish(states[0])
+    return { revision }
+  }
 
   if (body.op === 'assume') assumed = body.value
   const state = stateOfEdit(body)

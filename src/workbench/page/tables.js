@@ -6,8 +6,8 @@ import { button, h, link, mark } from './dom.js'
 import { copyText, field, form } from './forms.js'
 import { ownRequestsLink } from './own_requests.js'
 import { showStart } from './start.js'
-import { change, current, send, showDetails, state } from './store.js'
-import { fileView, logo, saveRulesView, warningsView } from './toolbar.js'
+import { change, current, onEdit, send, showDetails, state } from './store.js'
+import { fileView, historyView, logo, saveRulesView, warningsView } from './toolbar.js'
 
 /** @param {'none' | 'now' | 'proposed'} tables */
 export function showTables(tables) {
@@ -20,15 +20,11 @@ function operation(edit) {
 }
 
 /**
- * Returns a handler that sends an edit with the value of its input. A refused value does not stay on screen.
  * @param {string} shown
  * @param {(value: string) => object} edit
  */
-function onEdit(shown, edit) {
-  return async (/** @type {Event} */ event) => {
-    const input = /** @type {HTMLInputElement} */ (event.target)
-    if (!(await send('edit', operation(edit(input.value))))) input.value = shown
-  }
+function onCellEdit(shown, edit) {
+  return onEdit(shown, (value) => send('edit', operation(edit(value))))
 }
 
 /** @param {string} path */
@@ -54,7 +50,7 @@ export function tablesView(editor, tables) {
       h('button.logo', { type: 'button', onclick: showStart, title: 'Start page' }, logo()),
       h('b.title', {}, editor.title),
       fileView(editor),
-      editor.can_undo && link('Undo', () => send('edit', { op: 'undo' })),
+      historyView(editor),
       h('span.spacer'),
       link('Paste from a spreadsheet', () => change({ dialog: { kind: 'paste' } })),
       link('Copy both tables', () => copyText(tables.text)),
@@ -84,7 +80,7 @@ export function tablesView(editor, tables) {
  * @param {string} label
  */
 function valueView(row, { field, text, is_guess, now, allowed, options, is_closed }, label) {
-  const onchange = onEdit(text, (value) => ({ edit: 'set_row', row, field, value }))
+  const onchange = onCellEdit(text, (value) => ({ edit: 'set_row', row, field, value }))
   const props = { value: text, onchange, 'aria-label': label, class: [is_guess && 'guess', now && 'proposed'].filter(Boolean).join(' ') }
   const list = options.length > 0 ? `${label} options`.replace(/\s/g, '-') : null
   const input = h('input', { ...props, type: 'text', title: allowed, autocomplete: 'off', list, vars: { letters: text.length } })
@@ -102,7 +98,7 @@ function valueView(row, { field, text, is_guess, now, allowed, options, is_close
  * @param {object} edit
  */
 function removeView(name, edit) {
-  return h('td.remove', {}, link('\u00d7', () => send('edit', operation({ edit: 'remove_row', ...edit })), { 'aria-label': `Remove ${name}` }))
+  return h('td.remove', {}, link('\u00d7', () => send('edit', operation(edit)), { 'aria-label': `Remove ${name}` }))
 }
 
 /** @param {Tables} tables */
@@ -110,7 +106,7 @@ function peopleView({ people }) {
   const headings = people[0].values.map(({ heading }) => h('th', { scope: 'col' }, heading))
   const row = (/** @type {Tables['people'][0]} */ { path, name, values }) => h('tr', {},
     values.map((value) => h('td', { 'data-label': value.heading, class: value.field }, valueView(path, value, `${name}: ${value.heading}`))),
-    removeView(name, { row: path }))
+    removeView(name, { edit: 'remove_row', row: path }))
   return h('div.scroll', {}, h('table.people', {}, h('thead', {}, h('tr', {}, headings, h('td'))), h('tbody', {}, people.map(row))))
 }
 
@@ -152,12 +148,12 @@ function decisionView(decision, at, isSelected, hasOthers) {
     rest,
     cells.map((cell) => h('td.body', { 'data-label': cell.column }, cellView(decision, cell))),
     hasOthers && h('td', { 'data-label': 'Also' }, warning && h('b.unchecked', {}, warning), others.map(fixedView)),
-    removeView(label, { row: path, above }))
+    removeView(label, { edit: decision.has_ranges ? 'remove_band' : 'remove_row', row: path, above }))
 }
 
 /** @param {TableDecision} decision */
 function amountView({ path, label, above, limit, costs, can_split }) {
-  const onchange = onEdit(limit, (value) => ({ edit: 'set_limit', row: path, above, value }))
+  const onchange = onCellEdit(limit, (value) => ({ edit: 'set_limit', row: path, above, value }))
   const split = () => change({ dialog: { kind: 'row', edit: 'split_band', label: `Split \u2018${label}\u2019`, row: path } })
   const input = h('input', { type: 'text', value: limit, onchange, 'aria-label': `${label}: above`, vars: { letters: limit.length } })
   return [
@@ -188,7 +184,7 @@ function cellEdit({ path, above }, { column }, word, recuses) {
  */
 function cellView(decision, cell) {
   const { column, text, recuses, now, options, fixed, place } = cell
-  const onchange = onEdit(text, (word) => cellEdit(decision, cell, word, recuses))
+  const onchange = onCellEdit(text, (word) => cellEdit(decision, cell, word, recuses))
   const classes = [!text && 'empty', now && 'proposed'].filter(Boolean).join(' ')
   return [
     place !== null && h('small', {}, `${place}. `),
@@ -209,10 +205,12 @@ function readingView({ recusal }, decision) {
     const onchange = () => send('edit', operation(cellEdit(decision, cell, cell.text, !cell.recuses)))
     return h('label', {}, h('input', { type: 'checkbox', checked: cell.recuses, onchange }), `${cell.column}: ${recusal}`)
   }
+  const remove = () => send('edit', operation({ edit: 'remove_row', row: decision.path }))
   return h('section.reading', { 'aria-label': 'The selected row' },
     h('p', {}, h('b', {}, `${decision.label}. `), `${decision.way}.`),
     decision.bodies.map((line) => h('p.small', {}, line)),
-    h('p.boxes', {}, decision.cells.filter(({ text, fixed, recuses }) => text && !fixed && (decision.can_recuse || recuses)).map(box)))
+    h('p.boxes', {}, decision.cells.filter(({ text, fixed, recuses }) => text && !fixed && (decision.can_recuse || recuses)).map(box)),
+    decision.has_ranges && link(`Remove the whole decision \u2018${decision.values[0].text}\u2019`, remove))
 }
 
 /** @type {Record<string, [label: string, key: string, about: string]>} */

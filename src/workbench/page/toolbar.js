@@ -52,6 +52,11 @@ export function saveRulesView({ file, is_valid }, isPrimary) {
   return button('Save the rules', saveRules, { class: isPrimary && 'primary', disabled: !is_valid })
 }
 
+/** @param {Editor} editor */
+export function historyView({ can_undo, can_redo }) {
+  return [can_undo && link('Undo', () => send('edit', { op: 'undo' })), can_redo && link('Redo', () => send('edit', { op: 'redo' }))]
+}
+
 /** @param {boolean} isPresenting */
 export async function setPresenting(isPresenting) {
   stopAt(null)
@@ -71,7 +76,7 @@ export function headerView(editor) {
     h('b.title', {}, editor.title),
     fileView(editor),
     editor.answers && !showsDetails && link('Revise the answers', showStart),
-    editor.can_undo && link('Undo', () => send('edit', { op: 'undo' })),
+    historyView(editor),
     h('span.spacer'),
     jobStatus(),
     button('Stress test', () => startOrShow('stress'), { disabled }),

@@ -16,16 +16,16 @@ export interface Kind { name: string, label: string, paths: string[], conditions
 export interface Section { path: string, scope: 'all' | 'assumptions' }
 export type Sections = [heading: string, links: { path: string, label: string, is_absent: boolean }[]][]
 export interface Rules {
-  fingerprint: string[], changes: { label: string, values: string[] | null, text: string }[], command: string | null,
+  changes: { label: string, values: string[] | null, text: string }[], command: string | null,
   kinds: Kind[], mechanisms: [key: string, label: string, meaning: string][], people: Sections, assumptions: Sections,
   section: Section, controls: Control[], events: string[] | null,
 }
 export interface Editor {
   revision: number, file: string, title: string | null, text: string, problems: Problem[], rules: Rules | null,
-  is_valid: boolean, is_unsaved: boolean, has_conflict: boolean, can_undo: boolean, is_presenting?: boolean,
+  is_valid: boolean, is_unsaved: boolean, has_conflict: boolean, can_undo: boolean, can_redo: boolean, is_presenting?: boolean,
   assumption_in_file?: [value: string, label: string] | null,
   meeting: Meeting | null, card?: Card | null, answers: Answers | null, site: string | null, has_engine: boolean,
-  tables?: Tables,
+  tables?: Tables, keys: Record<string, string | undefined> | null,
 }
 
 export interface TableValue {
@@ -37,7 +37,7 @@ export interface TableCell {
 }
 export interface TableDecision {
   path: string, label: string, above: number | null, limit: string, costs: string, can_split: boolean, values: TableValue[], cells: TableCell[],
-  can_recuse: boolean, has_requests: boolean, is_listed: boolean, others: FixedStage[], way: string, bodies: string[], warning: string | null,
+  has_ranges: boolean, can_recuse: boolean, has_requests: boolean, is_listed: boolean, others: FixedStage[], way: string, bodies: string[], warning: string | null,
 }
 export interface Tables {
   is_proposed: boolean, general: TableValue[], people: { path: string, name: string, values: TableValue[] }[], columns: string[],
@@ -49,6 +49,7 @@ export interface Part { path: string | null, name: string, detail: string, bar: 
 export interface PartRow { parts: Part[], n_shown: number, more: string | null, can_add: boolean }
 export interface Step {
   part: Part, dots: [all: number, added: number], seats: string, condition: string, earlier_condition: string | null, earlier_rule: string | null,
+  is_alternative: boolean,
 }
 export interface PartMap {
   heading: string, funders: PartRow, steps: Step[], teams: PartRow, other_kinds: string[], guesses: { text: string, path: string | null }[],
@@ -117,24 +118,32 @@ export interface RequestPicture {
   moments: { day: number, sentence: string }[],
 }
 
-export interface StoredState { meeting: Meeting, summary: Omit<Summary, 'revision'>, lever: LeverTable | null, requests: RequestPicture | null }
-export interface Saved { stem: string, setup: { texts: string[] } }
-export interface PageData { setup?: Saved['setup'], states?: StoredState[], slides?: Slide[], first_run?: Record<string, number | null> }
+export interface StoredState { key: string, meeting: Meeting, summary: Omit<Summary, 'revision'>, lever: LeverTable | null, requests: RequestPicture | null }
+export interface StoredBars { key: string, bars: Bars }
+export interface Saved { stem: string, setup: { texts: string[], named: { name: string }[] } }
+/** A meeting in the browser's storage. Earlier releases stored only what `Saved` has. */
+export interface Kept extends Saved { title?: string | null, origin?: string, modified?: number }
+export interface PageData {
+  setup?: Saved['setup'], states?: StoredState[], slides?: (Slide & { key: string })[], comparison?: StoredBars | null,
+  first_run?: Record<string, number | null>,
+}
 
 export interface Subject { replicate: number, proposal: string }
 export interface Lane { outcome: string, detail: string, steps: { label: string, from: number, to: number, sentence: string }[], objections: number[] }
 export interface Story { revision: number, subject: Subject, request: string, caveat: string, span: string, lanes: Lane[], traces?: string[] }
 export interface Job {
-  id: number, state: 'running' | 'done' | 'cancelled' | 'failed', progress?: number, file: string, fingerprint: string[],
-  subject: string, command: string, output: string, messages: string, has_pdf?: boolean,
+  id: number, state: 'running' | 'done' | 'cancelled' | 'failed', progress?: number, file: string, key: string,
+  subject: string, command: string, output: string, messages: string, has_pdf?: boolean, page?: Brief,
   cards: { findings?: { answer: string[], grids: Grid[] } | null, attacks?: JobCard[], tactics?: JobCard[], threats?: JobCard[], changes?: JobCard[] },
 }
+export interface Brief { heading: string, title: string, summary: string, grids: Grid[] }
 export interface JobCard { title: string, text: string, plan?: string, edits?: [path: string, value: string][] }
 export type JobKind = 'stress' | 'brief' | 'tactics'
 
-/** The latest message on each topic of the event stream. */
-export interface Autosaved { name: string, scenario: string, amendments: string[], modified: number | null }
+/** Without a server, `scenario` is the name of the organisation, and `origin` stands for the file or the link that was opened. */
+export interface Autosaved { name: string, scenario: string, origin?: string, amendments: string[], modified: number | null }
 
+/** The latest message on each topic of the event stream. */
 export interface Topics {
   editor?: Editor | null,
   warnings?: { revision: number, problems: Problem[] },
@@ -145,8 +154,8 @@ export interface Topics {
   meeting?: Summary,
   /** Whether the browser's storage has refused the meeting. */
   unkept?: boolean,
-  /** Under a server: the file of the open meeting, why its latest edits are not there, and the other meetings, the newest first. */
-  autosave?: { path: string | null, error: string | null, others: Autosaved[] },
+  /** The file of the open meeting, why its latest edits are not there, and the other meetings, the newest first. */
+  autosave?: { path: string | null, error: string | null, origin?: string, others: Autosaved[] },
   lever?: { revision: number, table: LeverTable | null },
   requests?: RequestPicture & { revision: number },
   /** How far the slides of a download are. */

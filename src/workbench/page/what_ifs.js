@@ -82,8 +82,7 @@ async function paste(line) {
     // Mail programs turn straight quotation marks into curly ones.
     const settings = JSON.parse(line.replace(/[\u201c\u201d\u201e]/g, '"'))
     if (!Object.values(settings).every(Array.isArray)) throw new TypeError()
-    const answer = await send('edit', { op: 'settings', settings })
-    if (answer?.notice) change({ notice: answer.notice })
+    await send('edit', { op: 'settings', settings })
   } catch {
     change({ notice: `Expected a line from \u2018Copy my settings\u2019, found \u2018${line}\u2019.` })
   }

@@ -1,9 +1,10 @@
 // Answers the page from the engine as WebAssembly: one worker edits, one computes results and slides, and each job gets its own.
 
-/** @import { Job, JobKind, Saved } from './types' */
+/** @import { Editor, Job, JobKind, Saved, StoredState } from './types' */
+import { isUpToDate } from './keys.js'
 import { linkedMeeting } from './link.js'
-import { freeName, isKeptByAnother, keep, note, noted, recall } from './memory.js'
-import { data, identity, library, shell, unpack } from './page.js'
+import { forget, freeName, hashOf, isKeptByAnother, keep, keptMeetings, note, noted, recall } from './memory.js'
+import { checksum, data, library, shell, unpack } from './page.js'
 import { Refusal, offerFile } from './refusal.js'
 
 /** The program of a worker. Its first message is the module, and each further one a request. */
@@ -78,25 +79,41 @@ class Helper {
   }
 }
 
-/** The meeting on screen as it was last valid, and the name under which it is kept once it has been edited. @type {Saved | undefined} */
+/** The meeting on screen as it was last valid. @type {Saved | undefined} */
 let saved
-let keptAs = ''
-/** The revision that a page opens on, for which its stored results hold. */
-let storedRevision = 0
+/** The editor's latest view of it. @type {Editor | undefined} */
+let view
+/** What stands for the file, the link or the example that it was opened from, and the name under which it is kept once it has been edited. */
+let source = /** @type {{ origin?: string, keptAs?: string }} */ ({})
 /** The latest revision of the editor, and how far those of a restarted one lag. */
 let [revision, lag] = [0, 0]
 
 const editor = new Helper((topic, message) => {
   revision = message.revision += lag
-  if (topic === 'task') simulate(message)
-  else receive(topic, message)
+  if (topic === 'task') return simulate(message)
+
+  const isNew = message.revision !== view?.revision
+  view = message
+  receive(topic, message)
+  if (isNew) showStoredResults()
 })
-/** Whether the results on screen are the stored ones, which earlier looks must not replace. */
-let areStoredAhead = false
+
+/** The stored results that are on screen, which earlier looks must not replace. @type {StoredState | undefined} */
+let stored
 const results = new Helper((topic, message) => {
-  if (topic === 'meeting') areStoredAhead = message.revision === storedRevision && !(message.is_checked && message.n >= (data.states?.[0].summary.n ?? 0))
-  if (!areStoredAhead || !['meeting', 'requests'].includes(topic)) receive(topic, message)
+  if (topic === 'meeting' && message.revision === revision && message.is_checked && message.n >= (stored?.summary.n ?? 0)) stored = undefined
+  if (!stored || !['meeting', 'requests'].includes(topic)) receive(topic, message)
 })
+
+/** Shows the results that the file has stored, if they are those of the meeting on screen. */
+function showStoredResults() {
+  stored = data.states?.find((state) => isUpToDate(state, view))
+  if (!stored) return
+  receive('meeting', { ...stored.summary, revision })
+  receive('requests', { ...stored.requests, revision })
+  receive('lever', { table: stored.lever, revision })
+}
+
 const checks = new Helper()
 /** Makes the first slides while the results worker is at a long step. */
 const presenter = new Helper()
@@ -156,29 +173,76 @@ async function askEditor(request) {
   return 'revision' in answer ? { ...answer, revision: answer.revision + lag } : answer
 }
 
+/** Returns the key of what this tab notes about its meeting. */
+const identity = () => `${location.href} ${checksum}`
+
+/**
+ * @param {object} body That of a request to open.
+ * @param {typeof source} from
+ */
+function open(body, from) {
+  return openWith({ post: { action: 'open', body } }, from)
+}
+
+/**
+ * @param {object} request
+ * @param {typeof source} from
+ */
+async function openWith(request, from) {
+  const answer = await askEditor(request)
+  source = from
+  receive('unkept', false)
+  noteMeeting()
+  return answer
+}
+
+/** Notes the meeting for a reload, and tells the page which others the browser keeps. */
+function noteMeeting() {
+  if (saved) note(identity(), JSON.stringify({ saved, source }))
+  receive('autosave', { path: null, error: null, origin: source.origin, others: keptMeetings(source.keptAs ?? '') })
+}
+
+/** Takes a link out of the address, once that no longer has the meeting on screen. */
+function leaveLink() {
+  if (location.hash) history.replaceState(null, '', location.href.split('#')[0])
+}
+
+/** Keeps a meeting that the user has made or changed. What was only opened can be opened again, and needs no place in the browser. */
+function keepOwnWork() {
+  if (!saved) return
+  if (!source.keptAs || isKeptByAnother(source.keptAs)) source.keptAs = freeName(saved.stem)
+  receive('unkept', !keep(source.keptAs, { ...saved, title: view?.title, origin: source.origin, modified: Math.floor(Date.now() / 1000) }))
+  leaveLink()
+}
+
 /** Opens what this tab showed before a reload, or else the meeting of the link or of the file. */
 async function openFirst() {
-  const earlier = noted(identity) && JSON.parse(noted(identity))
-  if (earlier) return call('open', { meeting: earlier.saved, kept_as: earlier.keptAs })
+  const earlier = noted(identity()) && JSON.parse(noted(identity()))
+  if (earlier) return open({ meeting: earlier.saved }, earlier.source ?? {})
   const linked = await linkedMeeting()
   const question = linked && (await editor.ask({ question: linked.setup }))
-  if (linked && (!question || confirm(question))) return call('open', { meeting: linked })
+  if (linked && (!question || confirm(question))) return open({ meeting: linked }, { origin: hashOf(location.hash) })
   return openOwn()
 }
 
-/** Shows the stored results of the file's own meeting at once. */
 async function openOwn() {
+  noteMeeting()
   if (!data.setup) return receive('editor', null)
   const stem = decodeURIComponent(location.pathname).replace(/^.*\/|\.html?$/gi, '') || 'meeting'
-  if (!data.states) return call('open', { meeting: { stem, setup: data.setup } })
+  return open({ meeting: { stem, setup: data.setup } }, { origin: checksum })
+}
 
-  // The stored results are without the events, which only the stored slides show.
-  const answer = await call('open', { meeting: { stem, setup: { ...data.setup, events: {} } } })
-  storedRevision = answer.revision
-  receive('meeting', { revision: storedRevision, ...data.states[0].summary })
-  receive('requests', { revision: storedRevision, ...data.states[0].requests })
-  receive('lever', { revision: storedRevision, table: data.states[0].lever })
-  return answer
+/**
+ * Opens what the user has chosen on the start page.
+ * @param {any} choice
+ */
+async function openChosen({ example, autosave, upload, ...others }) {
+  if (upload) return openWith({ upload }, { origin: hashOf(upload.content) })
+  if (example) return open({ text: { stem: example, text: (await library()).texts[example] } }, { origin: example })
+  if (!autosave) return open(others, {})
+
+  const kept = recall(autosave)
+  return open({ meeting: kept }, { origin: kept?.origin, keptAs: autosave })
 }
 
 /** @param {Receiver} listener */
@@ -186,6 +250,8 @@ export async function listen(listener) {
   receive = listener
   const answer = await openFirst().catch(async ({ message }) => (await openOwn(), { notice: message }))
   receive('opened', { notice: answer?.notice ?? '' })
+  // Another tab has kept or deleted a meeting.
+  addEventListener('storage', noteMeeting)
   return new Promise(() => {})
 }
 
@@ -203,39 +269,31 @@ export async function call(path, body) {
   if (path === 'export/cancel') return latestTask && simulate({ ...latestTask })
   if (path === 'jobs') return startJob(body.kind)
   if (path.startsWith('jobs/')) return job.end()
-  const answer = await askEditor(path === 'open' ? await opening(body) : { post: { action: path, body } })
-  if (path === 'open' && !body.revised_answers) keptAs = body.kept ?? body.kept_as ?? ''
-  // What was only opened can be opened again, and needs no place in the browser.
-  const isOwnWork = ['edit', 'pin', 'fact', 'requests'].includes(path) || body.answers || body.revised_answers
-  if (path === 'open') receive('unkept', false)
-  if (saved && isOwnWork) {
-    if (!keptAs || isKeptByAnother(keptAs)) keptAs = freeName(saved.stem)
-    receive('unkept', !keep(keptAs, saved))
+  if (path === 'autosave/forget') {
+    forget(body.name)
+    noteMeeting()
+    return {}
   }
-  note(identity, JSON.stringify({ saved, keptAs }))
+
+  const opens = path === 'open' && !body.revised_answers
+  const answer = await (opens ? openChosen(body) : askEditor({ post: { action: path, body } }))
+  const isOwnWork = ['edit', 'pin', 'fact', 'requests'].includes(path) || body.answers || body.revised_answers
+  if (opens) leaveLink()
+  if (isOwnWork) keepOwnWork()
+  if (opens || isOwnWork) noteMeeting()
   return answer
 }
 
 /**
- * A page shows its stored slides until its meeting is changed.
+ * A page shows a stored slide for as long as all that it was made from is unchanged.
  * @param {{ at: number, is_quick: boolean }} request
  */
 function slide(request) {
-  const stored = latestTask?.revision === storedRevision && data.slides
-  if (stored) return stored[request.at] ?? stored.at(-1)
+  const prepared = data.slides?.[request.at] ?? data.slides?.at(-1)
+  if (isUpToDate(prepared, view)) return prepared
 
   const message = { slide: { setup: saved?.setup, request } }
   return request.is_quick && nLongRequests > 0 ? presenter.ask(message) : askAtLength(message)
-}
-
-/**
- * Returns the request that opens a source.
- * @param {any} source
- */
-async function opening({ example, kept, upload, kept_as: _name, ...others }) {
-  if (upload) return { upload }
-  const text = example && { text: { stem: example, text: (await library()).texts[example] } }
-  return { post: { action: 'open', body: text || (kept ? { meeting: recall(kept) } : others) } }
 }
 
 let [job, nJobs, brief] = [new Helper(), 0, '']
@@ -244,16 +302,16 @@ let [job, nJobs, brief] = [new Helper(), 0, '']
 async function startJob(kind) {
   if (job.isRunning) throw new Refusal('Another job is running. Wait for it, or cancel it.')
   /** @type {{ status: Job, setup: Saved['setup'] }} */
-  const { status, setup } = await askEditor({ prepare: { id: ++nJobs } })
+  const { status, setup } = await askEditor({ prepare: { id: ++nJobs, kind } })
   const update = (/** @type {Partial<Job>} */ changes) => receive(kind, { ...Object.assign(status, changes) })
   const own = (job = new Helper((_topic, cards) => update({ cards: { ...status.cards, ...cards } })))
   const date = new Date().toLocaleDateString('en-GB', { dateStyle: 'long' })
-  update({ progress: undefined })
-  own.ask({ job: { kind, setup, shell, date } }).then(
+  update({})
+  own.ask({ job: { kind, setup, date } }).then(
     (answer) => {
       brief = answer?.html ?? brief
       own.end()
-      update({ state: answer ? 'done' : 'cancelled', output: answer?.output ?? '' })
+      update({ state: answer ? 'done' : 'cancelled', page: answer?.page })
     },
     ({ message }) => (own.end(), update({ state: 'failed', messages: message })),
   )

@@ -1,9 +1,9 @@
 //! Fills in the comparison form from the runs of the cache.
 
 use super::cache::Cache;
-use super::{Depth, Halt};
+use super::{Depth, Halt, side_by_side};
 use crate::session::Staged;
-use folkmoot_analysis::report::form::{ComparisonForm, SimulatedForm};
+use folkmoot_analysis::report::form::{ComparisonForm, FormSection, SimulatedForm};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::AuthorityTable;
 use std::sync::atomic::AtomicBool;
@@ -87,19 +87,37 @@ impl FormMaker<'_> {
     }
 
     /// Builds a comparison form with only the summary section "Overall", for the baseline and all
-    /// named amendments.
-    pub(crate) fn overall(self, task: &Staged) -> Result<ComparisonForm, Halt> {
-        let mut form = self.of_named(task)?.form;
-        let mut overall = form.overall();
+    /// named amendments. With `has_verdicts`, each amendment that has been checked has its own.
+    pub(crate) fn overall(self, task: &Staged, has_verdicts: bool) -> Result<ComparisonForm, Halt> {
+        let baseline = &task.pair.sides[0].scenario;
+        let amended = || task.named.iter().map(|it| &it.side.scenario);
 
         // Other terms of exit show in no other line.
-        let exit = &task.pair.sides[0].scenario.organisation.exit;
-        if task.named.iter().any(|it| it.side.scenario.organisation.exit != *exit) {
-            let lines = form.sections.iter().flat_map(|section| &section.lines);
-            overall.lines.extend(lines.filter(|line| line.id == "withdraw_share").cloned());
+        let shows_exit = amended().any(|it| it.organisation.exit != baseline.organisation.exit);
+        let mut by_amendment = Vec::new();
+        for amendment in amended() {
+            let mut pair = [baseline.clone(), amendment.clone()];
+            AuthorityTable::set_scope(pair.iter_mut().collect());
+            let own = self.fill_in(blank(&pair.each_ref()), &pair.each_ref())?.form;
+
+            let mut lines = own.overall().lines;
+            if shows_exit {
+                let all = own.sections.iter().flat_map(|section| &section.lines);
+                lines.extend(all.filter(|line| line.id == "withdraw_share").cloned());
+            }
+            by_amendment.push(lines);
         }
 
-        form.sections = vec![overall];
+        let mut form = blank(&[baseline].into_iter().chain(amended()).collect::<Vec<_>>());
+        for (column, proposal) in form.columns[1..].iter_mut().zip(&task.named) {
+            column.side.clone_from(&proposal.name);
+        }
+        form.sections =
+            vec![FormSection { lines: side_by_side::joined(&by_amendment), ..form.overall() }];
+
+        if !has_verdicts {
+            form.remove_verdicts();
+        }
         if self.depth == Depth::Trials {
             form.mark_as_interim();
         }

@@ -9,7 +9,8 @@
 //!
 //! - `cache` makes and keeps the runs, in the thread-safe stores of `memo`. `rule_set_runs` has
 //!   the ordinary runs of one rule set, and `course` records the money during each.
-//! - `forms` fills in the comparison form, and `meeting` builds the meeting view and the slides.
+//! - `forms` fills in the comparison form, and `side_by_side` that of the kept amendments.
+//! - `meeting` builds the meeting view and the slides.
 //! - `flow` (route diagram) and `story` (one request) fill the Details view. `table` exports the
 //!   trials as CSV.
 //!
@@ -23,6 +24,7 @@ mod forms;
 mod meeting;
 mod memo;
 mod rule_set_runs;
+mod side_by_side;
 mod story;
 mod table;
 
@@ -370,7 +372,7 @@ impl Runner {
         Ok(Look {
             task,
             form: forms.of_draft(task)?,
-            kept: if task.named.is_empty() { None } else { Some(forms.overall(task)?) },
+            kept: if task.named.is_empty() { None } else { Some(forms.overall(task, false)?) },
             rights: self.cache.rights(&task.rule_sets(), n, depth, stop)?,
             habits: Rates::default(),
             proposal: compare(task.pair.scenarios())?,

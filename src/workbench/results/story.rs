@@ -1,6 +1,7 @@
 //! Picks example requests, and describes what happens to one request under both rule sets.
 
 use crate::rejection::Rejection;
+use crate::roles::name_of_step;
 use crate::session::Pair;
 use folkmoot_analysis::report::brief::page::numbers::format_wait;
 use folkmoot_base::format;
@@ -240,7 +241,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
     });
 
     let steps = passages.iter().map(|passage| {
-        let label = capital(&scenario.called(&request.stage(scenario, passage).name));
+        let label = capital(&name_of_step(scenario, request.stage(scenario, passage)));
         let answer = match passage.ending {
             Ending::Pass => "lets it pass",
             Ending::Block => "says no",

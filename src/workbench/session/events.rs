@@ -98,11 +98,27 @@ pub(super) fn funder_leaves(side: &Side, values: &[String]) -> Option<Vec<Edit>>
 
 pub(super) fn funder_pays_half(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     let group = payers(&side.scenario).find(|group| Some(&group.name) == values.first())?;
-    let key = if pledged(group) > 0.0 { ".pledge" } else { ".dues.amount" };
-    let path = join("people", &group.name) + key;
-    let sum: f64 = side.resolved.at(&path)?.plain().parse().ok()?;
-    let is_uniform = group.members.iter().all(|member| member.pledge.is_none());
-    is_uniform.then(|| vec![(path, amount_as_toml(sum / 2.0))])
+    if group.members.iter().any(|member| member.pledge.is_some()) {
+        return None;
+    }
+
+    let mut edits = Vec::new();
+    for (key, is_paid) in [("pledge", pledged(group) > 0.0), ("dues.amount", group.dues.is_some())]
+    {
+        if is_paid {
+            let path = format!("{}.{key}", join("people", &group.name));
+            let sum: f64 = side.resolved.at(&path)?.plain().parse().ok()?;
+            edits.push((path, amount_as_toml(sum / 2.0)));
+        }
+    }
+    Some(edits)
+}
+
+/// Returns whether somebody who gives notice as early as the rules allow has left before the run
+/// ends.
+pub(super) fn may_leave(Side { scenario, .. }: &Side) -> bool {
+    let exit = &scenario.organisation.exit;
+    exit.lock_up.0.saturating_add(exit.notice.length.0) < scenario.horizon.0
 }
 
 /// Returns edits of one key in each entry of a table that has the key, for each table and key in

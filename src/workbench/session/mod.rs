@@ -7,8 +7,8 @@
 //! of value and prices, so that their runs are comparable.
 //!
 //! `staging` then applies the chosen events to both sides, giving the `Staged` rule sets that are
-//! run. Events are never written into the session's texts. `history` has Undo, which covers the
-//! events and the kept amendments too.
+//! run. Events are never written into the session's texts. `history` has Undo and Redo, which
+//! cover the events and the kept amendments too, and the `unwritten` entries of the tables.
 //!
 //! `what_ifs` is the table of ready-made changes. Their edits are in `proposals` and `terms` for
 //! changes of the rules, and in `events` and `overcharging` for events. `levers` finds the rules
@@ -22,10 +22,13 @@ pub(crate) mod overcharging;
 mod proposals;
 mod staging;
 mod terms;
+mod unwritten;
 pub mod what_ifs;
 
 pub use history::SessionContent;
 pub use staging::{NamedProposal, Staged};
+pub(crate) use unwritten::Terms;
+pub use unwritten::Unwritten;
 pub use what_ifs::Settings;
 
 use crate::edit::{Preview, TextFile, Tree};
@@ -35,8 +38,8 @@ use crate::rejection::Rejection;
 use folkmoot_engine::scenario::{Problem, Problems, Scenario};
 use folkmoot_runs::command_line::{Edit, with_seed};
 use folkmoot_runs::sha256;
+use history::History;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use what_ifs::Offer;
@@ -95,9 +98,10 @@ impl Pair {
     }
 }
 
-/// The answers to the questions of the start page, by the id of their field.
-#[derive(Clone, PartialEq, serde::Deserialize, serde::Serialize)]
-pub struct Answers(pub BTreeMap<String, String>);
+/// Marks a scenario that the questions of the start page wrote, so that they can be revised. The
+/// form reads its answers from the rules, and ignores those that a stored meeting has.
+#[derive(Clone, Copy, PartialEq, serde::Deserialize, serde::Serialize)]
+pub struct FromForm {}
 
 /// An open scenario: its baseline, its draft, and the history of the user's edits.
 pub struct Session {
@@ -124,14 +128,13 @@ pub struct Session {
     /// The id of the rule whose values the user has chosen to compare in the lever table; `None`
     /// for the default.
     pub lever: Option<String>,
-    /// The answers on the start page from which the scenario was written, if it was.
-    pub answers: Option<Answers>,
+    /// Set if the scenario was made from the answers on the start page.
+    pub answers: Option<FromForm>,
+    /// What the tables of the baseline and the draft show beyond their texts.
+    pub unwritten: [Unwritten; 2],
     /// The errors of the draft; empty if it is valid.
     pub errors: Vec<Problem>,
-    /// The key of the control that made the last edit; an empty string for the text editor. Further
-    /// edits with that key join the same undo step. With `None`, the next edit starts a new step.
-    pub last_key: Option<String>,
-    history: VecDeque<SessionContent>,
+    history: History,
     /// The stamps of the table files that `pair` uses, from when the texts were last loaded.
     stamps: Stamps,
 }
@@ -162,9 +165,9 @@ impl Session {
             named: Vec::new(),
             lever: None,
             answers: None,
+            unwritten: Default::default(),
             errors: Vec::new(),
-            last_key: None,
-            history: VecDeque::new(),
+            history: History::default(),
             stamps: Stamps::new(),
         };
         session.load();
@@ -187,78 +190,6 @@ impl Session {
     /// Returns whether the draft differs from the file.
     pub fn is_unsaved(&self) -> bool {
         self.texts[1] != self.file.text
-    }
-
-    /// Returns the texts from before the latest consecutive edits of the control `key`, or the
-    /// current texts if `key` is `None` or the last edit was of another control. An edit that
-    /// starts from them leaves no trace of the values in between, such as a limit that moved along.
-    pub(crate) fn before_edits_of(&self, key: Option<&str>) -> &[String; 2] {
-        let is_repeated = key.is_some() && key == self.last_key.as_deref();
-        match self.history.back() {
-            Some(earlier) if is_repeated => &earlier.texts,
-            _ => &self.texts,
-        }
-    }
-
-    /// Replaces the texts of the baseline and the draft, and parses them again. Does nothing if
-    /// they are unchanged. Consecutive changes with the same control `key` form one step of Undo;
-    /// with `None`, each change is its own step. Except in the text editor, an edit that reverses a
-    /// control's last step restores the earlier texts, with their comments.
-    pub fn change(&mut self, texts: [String; 2], key: Option<String>) {
-        self.change_with_amendments(texts, self.named.clone(), key);
-    }
-
-    /// Does as [`Session::change`], and replaces the kept amendments in the same step.
-    pub(crate) fn change_with_amendments(
-        &mut self,
-        texts: [String; 2],
-        named: Vec<NamedProposal>,
-        key: Option<String>,
-    ) {
-        if texts == self.texts {
-            return;
-        }
-
-        // An edit that reverses the last one of a control restores the text, with any comments that
-        // were removed, and without a default that was written out.
-        let are_controls =
-            self.last_key.is_some() && ![&self.last_key, &key].contains(&&Some(String::new()));
-        let is_same = |(old, new): (&String, &String)| {
-            let resolved = |text| Some(self.load_side(text, None).ok()?.scenario.resolved.clone());
-            Tree::parse("", old) == Tree::parse("", new)
-                || key == self.last_key
-                    && resolved(new).is_some_and(|new| resolved(old) == Some(new))
-        };
-        let is_reversed = |earlier: &&[String; 2]| earlier.iter().zip(&texts).all(is_same);
-        let texts = self
-            .history
-            .back()
-            .map(|earlier| &earlier.texts)
-            .filter(|_| are_controls)
-            .filter(is_reversed)
-            .cloned()
-            .unwrap_or(texts);
-
-        let before = self.content();
-        (self.texts, self.named) = (texts, named);
-        if key.is_none() || key != self.last_key {
-            self.history.push_back(before);
-        }
-        self.last_key = key;
-        if self.history.back() == Some(&self.content()) {
-            (_, self.last_key) = (self.history.pop_back(), None);
-        }
-
-        self.trim_history();
-        self.load();
-    }
-
-    /// Returns the value at `path` in the most recent draft of the undo history that has one.
-    pub fn earlier_value(&self, path: &str) -> Option<Tree> {
-        self.history
-            .iter()
-            .rev()
-            .find_map(|earlier| Tree::parse("", &earlier.texts[1]).ok()?.at(path).cloned())
     }
 
     /// Parses and validates a scenario text as if the session's file contained it, reusing a loaded
@@ -397,7 +328,8 @@ impl Session {
         if !self.file.write_if_unchanged(&self.texts[1], now.as_ref().map(TextFile::bytes))? {
             return self.save(None);
         }
-        (self.conflict, self.last_key) = (None, None);
+        self.conflict = None;
+        self.end_edit();
         Ok(json!({}))
     }
 }

@@ -77,12 +77,7 @@ pub(super) fn community_seat(
     let seats = quoted(&body.name);
     let group =
         format!("{{ archetype = \"community_representative\", count = 1, seats = [{seats}] }}");
-    is_fit.then(|| {
-        vec![
-            ("people.community_seat".to_owned(), group),
-            ("names.community_seat".to_owned(), quoted("community")),
-        ]
-    })
+    is_fit.then(|| vec![("people.community_seat".to_owned(), group)])
 }
 
 pub(super) fn votes_follow_money(

@@ -1,6 +1,6 @@
 //! Applies the chosen events to a session's rule sets, giving the scenarios that are simulated.
 
-use super::what_ifs::{ASSUMED_ATTACK, ATTACK, OVERCHARGING};
+use super::what_ifs::{ASSUMED_ATTACK, ATTACKS};
 use super::{Pair, Session, Settings, Side, what_ifs};
 use crate::edit::{apply, rebase};
 use crate::rejection::Rejection;
@@ -114,8 +114,7 @@ impl Session {
     /// Turns on or off the event that includes the scenario's own adversary in the runs.
     pub(crate) fn show_assumed_attack(&mut self, is_shown: bool) {
         if self.events.contains_key(ASSUMED_ATTACK) != is_shown {
-            self.events.remove(ASSUMED_ATTACK);
-            self.events.extend(is_shown.then(|| (ASSUMED_ATTACK.to_owned(), Vec::new())));
+            what_ifs::choose_event(&mut self.events, ASSUMED_ATTACK, is_shown.then(Vec::new));
             self.load();
         }
     }
@@ -160,7 +159,12 @@ impl Session {
             sides = self.with_events(&self.texts, &self.events);
         }
 
+        // A stored meeting may have several attacks, each for a slide of its own.
+        let attack = ATTACKS.into_iter().rfind(|id| self.events.contains_key(*id));
         let clause = |(id, values): (&String, &Vec<String>)| {
+            if ATTACKS.contains(&id.as_str()) && attack != Some(id) {
+                return None;
+            }
             Some(what_ifs::find(id)?.clause?(&pair.sides[0], values))
         };
         let named = |proposal: &NamedProposal| {
@@ -215,8 +219,7 @@ impl Session {
             None => self.load_sides(texts)?,
         };
 
-        let is_attacked =
-            [ASSUMED_ATTACK, ATTACK, OVERCHARGING].iter().any(|id| events.contains_key(*id));
+        let is_attacked = ATTACKS.iter().any(|id| events.contains_key(*id));
         let has_attack = plain.iter().any(|side| side.resolved.at("adversary").is_some());
         let honest = (has_attack && !is_attacked).then(|| self.without_attack(&plain)).flatten();
         let plain = honest.unwrap_or(plain);

@@ -88,6 +88,9 @@ pub const ATTACK: &str = "attack";
 /// runs if the rules are valid without one.
 pub const ASSUMED_ATTACK: &str = "assumed_attack";
 
+/// The events that each state the one attack of a run. Of several, the last takes effect.
+pub(crate) const ATTACKS: [&str; 3] = [ASSUMED_ATTACK, ATTACK, OVERCHARGING];
+
 type Edits = fn(&Side, &[String]) -> Option<Vec<Edit>>;
 
 const fn proposal(id: &'static str, label: &'static str, edits: Edits) -> WhatIf {
@@ -179,12 +182,17 @@ pub static WHAT_IFS: [WhatIf; 27] = [
     WhatIf {
         fields: events::notice_fields,
         clause: Some(events::describe_notice),
-        has_effect: |side| events::funders_matter(side) && !are_all_payers_members(&side.scenario),
+        has_effect: |side| {
+            events::funders_matter(side)
+                && events::may_leave(side)
+                && !are_all_payers_members(&side.scenario)
+        },
         plural_label: Some("{} give notice after {}"),
         ..proposal(NOTICE, "{} gives notice after {}", events::funder_leaves)
     },
     WhatIf {
         clause: Some(|_, _| "a tenth of the members leave".to_owned()),
+        has_effect: events::may_leave,
         ..proposal("members_leave", "A tenth of the members leave", events::members_leave)
     },
     WhatIf {
@@ -242,6 +250,16 @@ impl WhatIf {
             _ => (self.edits)(side, values),
         }
     }
+}
+
+/// Turns the event `id` on with `values`, or off if they are `None`. An attack replaces any other.
+pub(crate) fn choose_event(events: &mut Settings, id: &str, values: Option<Vec<String>>) {
+    events.remove(id);
+    let Some(values) = values else { return };
+    if ATTACKS.contains(&id) {
+        events.retain(|other, _| !ATTACKS.contains(&other.as_str()));
+    }
+    events.insert(id.to_owned(), values);
 }
 
 /// Returns the what-if with this id.

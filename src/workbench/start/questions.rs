@@ -1,13 +1,16 @@
 //! The six questions of the start page, and how their answers are read.
 
 use crate::edit::read_amount;
-use crate::editor::checked_name;
+use crate::editor::{checked_name, name_is_taken};
 use crate::rejection::Rejection;
-use crate::session::Answers;
 use folkmoot_base::format;
 use serde_json::{Value, json};
-
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+
+/// The answers to the questions of the start page, by the id of their field.
+#[derive(Clone, PartialEq, serde::Deserialize, serde::Serialize)]
+pub struct Answers(pub BTreeMap<String, String>);
 
 /// The most rows in the form's list of funders, or of teams.
 pub(crate) const MAX_ROWS: usize = 30;
@@ -80,6 +83,10 @@ impl Answers {
         Answers(entries.collect())
     }
 
+    pub(crate) fn set(&mut self, id: &str, value: impl ToString) {
+        self.0.insert(id.to_owned(), value.to_string());
+    }
+
     pub(crate) fn has(&self, id: &str) -> bool {
         self.0.contains_key(id)
     }
@@ -93,12 +100,21 @@ impl Answers {
     }
 
     /// Returns the numbers, from 1, of the form's rows in which any of the fields `ids` is filled.
-    /// Returns only row 1 if all are blank.
     pub(crate) fn rows(&self, ids: &[&str]) -> Vec<usize> {
         let is_filled =
             |n: &usize| ids.iter().any(|id| !self.text(&format!("{id}_{n}")).is_empty());
-        let rows: Vec<_> = (1..=MAX_ROWS).filter(is_filled).collect();
-        if rows.is_empty() { vec![1] } else { rows }
+        (1..=MAX_ROWS).filter(is_filled).collect()
+    }
+
+    /// Returns the name in the field `id` of row `n`. Fails if an earlier row has the same.
+    pub(crate) fn name_in_row(&self, id: &str, n: usize) -> Result<String, Rejection> {
+        let own = format!("{id}_{n}");
+        let name = self.name(&own)?;
+        if (1..n).any(|row| self.text(&format!("{id}_{row}")).to_lowercase() == name.to_lowercase())
+        {
+            return Err(name_is_taken(&label(&own), &name));
+        }
+        Ok(name)
     }
 
     pub(crate) fn number(&self, id: &str, range: RangeInclusive<f64>) -> Result<f64, Rejection> {

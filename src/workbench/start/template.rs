@@ -1,26 +1,61 @@
 //! Writes the scenario that the answers describe, as edits of a template.
 
 use super::Answers;
-use crate::edit::{amount_as_toml, apply, quoted};
+use crate::edit::{amount_as_toml, apply, join, quoted};
 use crate::editor::free_key;
 use crate::rejection::Rejection;
 use crate::session::overcharging;
 use crate::session::what_ifs::usual_objections;
 use folkmoot_base::format;
 use folkmoot_engine::scenario::Scenario;
+use toml_edit::Key;
 
 const TEMPLATE: &str = include_str!("template.toml");
 const TEMPLATE_KEYS: [&str; 6] =
     ["organisation", "core", "funders", "small", "large", "operational"];
-const ROUTE: &str = "decisions.operational.route";
+pub(super) const ROUTE: &str = "decisions.operational.route";
 const MAX_AMOUNT: f64 = 1e11;
 const YEARS: std::ops::RangeInclusive<f64> = 0.25..=30.0;
 
 /// One row of the form's list of funders: a single funder, or `count` equal funders.
 struct Funder {
-    name: String,
+    part: Part,
     count: u32,
     pledge: f64,
+}
+
+/// One row of the form's list of teams.
+struct Team {
+    part: Part,
+    /// The requests that the team makes at present, in any unit; `None` for a new team.
+    requests: Option<f64>,
+}
+
+struct Part {
+    name: String,
+    /// The part's key in the rules that are revised; empty for a new part.
+    key: String,
+}
+
+/// What revised answers leave as it is in the rules.
+#[derive(Default)]
+pub(super) struct Existing {
+    /// The keys of all parts.
+    pub keys: Vec<String>,
+    /// The number of funders, which sets the objections that stop a request.
+    pub n_funders: Option<u32>,
+}
+
+impl Part {
+    fn new(name: &str) -> Part {
+        Part { name: name.to_owned(), key: String::new() }
+    }
+
+    /// Reads row `n` of the list of funders or teams.
+    fn of_row(answers: &Answers, noun: &str, n: usize) -> Result<Part, Rejection> {
+        let name = answers.name_in_row(&format!("{noun}_name"), n)?;
+        Ok(Part { name, key: answers.text(&format!("{noun}_key_{n}")).to_owned() })
+    }
 }
 
 fn funders(answers: &Answers) -> Result<Vec<Funder>, Rejection> {
@@ -32,83 +67,107 @@ fn funders(answers: &Answers) -> Result<Vec<Funder>, Rejection> {
         let largest = money * percent / 100.0;
         let count = n - 1;
         let others = Funder {
-            name: "other funders".to_owned(),
+            part: Part::new("other funders"),
             count,
             pledge: (money - largest) / f64::from(count),
         };
-        let first = Funder { name: "largest funder".to_owned(), count: 1, pledge: largest };
+        let first = Funder { part: Part::new("largest funder"), count: 1, pledge: largest };
         return Ok([first].into_iter().chain((n > 1).then_some(others)).collect());
     }
     let funder = |n: usize| {
         let pledge = answers.number(&format!("funder_amount_{n}"), 1.0..=MAX_AMOUNT);
         let count = answers.optional_count(&format!("funder_count_{n}"), 1..=10_000)?;
-        Ok(Funder { name: answers.name(&format!("funder_name_{n}"))?, count, pledge: pledge? })
+        Ok(Funder { part: Part::of_row(answers, "funder", n)?, count, pledge: pledge? })
     };
     answers.rows(&["funder_name", "funder_amount"]).into_iter().map(funder).collect()
 }
 
-fn team_names(answers: &Answers) -> Result<Vec<String>, Rejection> {
+fn teams(answers: &Answers) -> Result<Vec<Team>, Rejection> {
     if answers.has("teams") {
-        return Ok((1..=answers.count("teams", 1..=30)?).map(|n| format!("team {n}")).collect());
+        let team = |n| Team { part: Part::new(&format!("team {n}")), requests: None };
+        return Ok((1..=answers.count("teams", 1..=30)?).map(team).collect());
     }
-    answers
-        .rows(&["team_name"])
-        .into_iter()
-        .map(|n| answers.name(&format!("team_name_{n}")))
-        .collect()
+    let team = |n: usize| {
+        let requests = answers.text(&format!("team_requests_{n}")).parse().ok();
+        let requests = requests.filter(|it: &f64| it.is_normal() && *it > 0.0);
+        Ok(Team { part: Part::of_row(answers, "team", n)?, requests })
+    };
+    answers.rows(&["team_name"]).into_iter().map(team).collect()
 }
 
 /// Returns the TOML scenario that the start page's answers describe. Fails if an answer or the
 /// resulting scenario is invalid.
 pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
+    // A list without a row is refused for its first name.
+    if funders(answers)?.is_empty() {
+        answers.name("funder_name_1")?;
+    }
+    if teams(answers)?.is_empty() {
+        answers.name("team_name_1")?;
+    }
+
+    let text = described(answers, &Existing::default())?;
+    Scenario::parse("our-rules", &text)?;
+    Ok(text)
+}
+
+/// Fills in the template. The result may not be a valid scenario.
+pub(super) fn described(answers: &Answers, existing: &Existing) -> Result<String, Rejection> {
     let funders = funders(answers)?;
-    let teams = team_names(answers)?;
+    let teams = teams(answers)?;
 
     let mut names: Vec<(String, &str)> = Vec::new();
-    let rows =
-        funders.iter().map(|it| (&it.name, "funder")).chain(teams.iter().map(|it| (it, "team")));
-    for (name, noun) in rows {
-        let is_taken =
-            |key: &str| TEMPLATE_KEYS.contains(&key) || names.iter().any(|(own, _)| own == key);
-        names.push((free_key(name, noun, &is_taken), name));
+    let rows = funders
+        .iter()
+        .map(|it| (&it.part, "funder"))
+        .chain(teams.iter().map(|it| (&it.part, "team")));
+    for (Part { name, key }, noun) in rows {
+        let is_taken = |key: &str| {
+            TEMPLATE_KEYS.contains(&key)
+                || existing.keys.iter().chain(names.iter().map(|(own, _)| own)).any(|it| it == key)
+        };
+        let is_known = existing.keys.contains(key);
+        names.push((if is_known { key.clone() } else { free_key(name, noun, &is_taken) }, name));
     }
     let (funder_keys, team_keys) = names.split_at(funders.len());
 
     let tranches = tranches(answers)?;
-    let funder_table = |(at, Funder { count, pledge, .. }): (usize, &Funder)| {
-        let key = &funder_keys[at].0;
+    let mut funder_tables = Vec::new();
+    for (Funder { count, pledge, .. }, (key, _)) in funders.iter().zip(funder_keys) {
+        let key = Key::new(key);
         let pledge = amount_as_toml(*pledge);
-        format!(
+        funder_tables.push(format!(
             "[people.{key}]\narchetype = \"institutional_funder\"      # assumed\ncount     = {count}\nseats     = [\"funders\"]\npledge    = {pledge}{tranches}"
-        )
-    };
+        ));
+    }
 
     let money = funders.iter().map(|it| f64::from(it.count) * it.pledge).sum();
-    let team = team_settings(answers, teams.len(), money)?;
+    let mut team_tables = Vec::new();
+    for (share, (key, _)) in shares_of_requests(&teams).into_iter().zip(team_keys) {
+        let settings = team_settings(answers, share, money)?;
+        team_tables.push(format!("[cells.{}]\n{settings}", Key::new(key)));
+    }
     let text = TEMPLATE
-        .replace(
-            "# FUNDERS",
-            &funders.iter().enumerate().map(funder_table).collect::<Vec<_>>().join("\n\n"),
-        )
-        .replace(
-            "# TEAMS",
-            &team_keys
-                .iter()
-                .map(|(key, _)| format!("[cells.{key}]\n{team}"))
-                .collect::<Vec<_>>()
-                .join("\n\n"),
-        );
+        .replace("# FUNDERS", &funder_tables.join("\n\n"))
+        .replace("# TEAMS", &team_tables.join("\n\n"));
 
-    let mut edits = rule_edits(answers, funders.iter().map(|it| it.count).sum())?;
+    let n_funders = existing.n_funders.unwrap_or(funders.iter().map(|it| it.count).sum());
+    let mut edits = rule_edits(answers, n_funders)?;
     if !tranches.is_empty() && answers.count("exit", 0..=2)? == 0 {
         // No question asks about this clause, so the file shows what is assumed.
         edits.push(("exit.tranches_stay_due".to_owned(), "false".to_owned()));
     }
-    edits.extend(names.iter().map(|(key, name)| (format!("names.{key}"), quoted(name))));
+    edits.extend(names.iter().map(|(key, name)| (join("names", key), quoted(name))));
+    Ok(apply("our-rules.toml", &text, &edits)?)
+}
 
-    let text = apply("our-rules.toml", &text, &edits)?;
-    Scenario::parse("our-rules", &text)?;
-    Ok(text)
+/// Returns each team's share of the requests. Teams keep their proportions, and a new one makes as
+/// many as the mean of the others.
+fn shares_of_requests(teams: &[Team]) -> Vec<f64> {
+    let known: Vec<f64> = teams.iter().filter_map(|team| team.requests).collect();
+    let usual = if known.is_empty() { 1.0 } else { known.iter().sum::<f64>() / known.len() as f64 };
+    let all = usual * teams.len() as f64;
+    teams.iter().map(|team| team.requests.unwrap_or(usual) / all).collect()
 }
 
 /// Returns the `tranches` line of a funder's TOML table, for yearly or monthly payments; empty if
@@ -124,15 +183,15 @@ fn tranches(answers: &Answers) -> Result<String, Rejection> {
     })
 }
 
-/// Returns the TOML lines of a team's table, with an equal share of the requests. The day rate is
+/// Returns the TOML lines of a team's table, with its `share` of the requests. The day rate is
 /// raised if a month of requests at the median cost exceeds `USUAL_CAPACITY`. Fails if an answer is
 /// out of range, such as a cost above `money`, the sum of all pledges.
-fn team_settings(answers: &Answers, n_teams: usize, money: f64) -> Result<String, Rejection> {
+fn team_settings(answers: &Answers, share: f64, money: f64) -> Result<String, Rejection> {
     /// The cost of the work that five members do in a month at the default day rate, with time to
     /// spare.
     const USUAL_CAPACITY: f64 = 12_500.0;
     const USUAL_DAY_RATE: f64 = 150.0;
-    let n_requests = answers.number("requests", 0.1..=300.0)? / n_teams as f64;
+    let n_requests = share * answers.number("requests", 0.1..=300.0)?;
     let cost = answers.number("cost", 1.0..=money)?;
     let day_rate = match n_requests * cost / USUAL_CAPACITY {
         ..=1.0 => String::new(),
@@ -202,7 +261,7 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
     match answers.count("exit", 0..=2)? {
         0 => {}
         1 => set("exit.notice.length", "0 days"),
-        _ => set("exit", "none"),
+        _ => set("exit", "{ takes = \"nothing\" }"),
     }
 
     // The form no longer asks about dishonesty, but programs may still send that answer.

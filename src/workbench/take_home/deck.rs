@@ -209,8 +209,8 @@ impl Presenter {
         })
     }
 
-    /// Returns the slide with all amendments side by side. Their verdicts are those of their own
-    /// slides.
+    /// Returns the slide with all amendments side by side. Their figures and verdicts are those of
+    /// their own slides.
     fn slide_of_all(
         &mut self,
         task: &Staged,
@@ -218,13 +218,16 @@ impl Presenter {
         has_verdicts: bool,
         stop: &AtomicBool,
     ) -> Result<Slide, Rejection> {
-        let form = self.runner.forms(n, Depth::Disputes, stop).overall(task)?;
-        let mut bars = Bars::side_by_side(&form);
-        for (proposal, number) in self.proposals().into_iter().zip(1..).filter(|_| has_verdicts) {
-            let own = self.slide_on(&Topic::Proposal(proposal, number), n, true, stop)?;
-            own.bars.iter().for_each(|own| bars.take_verdicts(own));
+        if has_verdicts {
+            for proposal in self.proposals() {
+                let draft = proposal.applied_to(&self.setup.texts[0])?;
+                let own = self.stage(&draft, Vec::new(), Settings::new())?;
+                self.runner.check(&own, stop)?;
+            }
         }
 
+        let form = self.runner.forms(n, Depth::Disputes, stop).overall(task, has_verdicts)?;
+        let bars = Bars::side_by_side(&form);
         let slide = Slide::of_form("Which do we try, and when do we look again?", form);
         Ok(Slide { bars: Some(bars), ..slide })
     }

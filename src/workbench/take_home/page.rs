@@ -3,8 +3,9 @@
 use super::deck::Topic;
 use super::{Presenter, Setup, State, metrics};
 use crate::editor::Meeting;
+use crate::keys::Keys;
 use crate::rejection::Rejection;
-use crate::results::slides::Bars;
+use crate::results::slides::{Bars, Slide};
 use crate::results::{RequestPicture, Runner, Summary};
 use crate::roles::{UNTITLED, title_of};
 use crate::session::Settings;
@@ -137,6 +138,14 @@ pub struct Preparation<'p> {
     pub report: &'p dyn Fn(f64, &str),
 }
 
+/// A slide of a saved meeting, with the key of its inputs.
+#[derive(serde::Serialize)]
+struct StoredSlide<'k> {
+    key: &'k str,
+    #[serde(flatten)]
+    slide: Slide,
+}
+
 impl Page {
     /// Runs a meeting's simulations and renders its page. An interactive page without the engine
     /// also stores the results of other what-ifs.
@@ -160,6 +169,7 @@ impl Page {
         // Only an interactive page embeds its meeting.
         let setup = if is_interactive { &setup.for_others()? } else { setup };
         let mut presenter = Presenter::with_runner(setup, runner)?;
+        let keys = Keys::of(&presenter.session)?;
         let topics = if is_interactive { presenter.outline()? } else { Vec::new() };
         let stores_more = is_interactive && shell.engine.is_empty();
         let n_parts = (1 + topics.len() + usize::from(stores_more)) as f64;
@@ -168,16 +178,23 @@ impl Page {
         for (at, topic) in topics.iter().enumerate() {
             let part = format!("Slide {} of {}: {}", at + 1, topics.len(), topic.title());
             report(at as f64 / n_parts, &part);
-            slides.push(presenter.slide(at, n, has_verdicts, stop)?);
-        }
-
-        // The deck shows each event by itself. All at once, they would be a disaster that nobody
-        // has discussed.
-        if is_interactive {
-            presenter.setup.events.clear();
+            // Only the slide of the lever depends on the amendment that is shown.
+            let key = if matches!(topic, Topic::Lever) { &keys.view } else { &keys.deck };
+            slides.push(StoredSlide { key, slide: presenter.slide(at, n, has_verdicts, stop)? });
         }
 
         report(topics.len() as f64 / n_parts, "The meeting view");
+        let mut as_saved = None;
+        if !shell.engine.is_empty() && !setup.events.is_empty() {
+            let state = presenter.state(None, n, has_verdicts, stop)?;
+            as_saved = Some(presenter.with_lever(state, n, stop)?);
+        }
+
+        // A reader without the engine cannot untick the events. All at once, they would be a
+        // disaster that nobody has discussed, so only the deck shows them, each by itself.
+        if is_interactive {
+            presenter.setup.events.clear();
+        }
         let first = presenter.state(None, n, has_verdicts, stop)?;
         let mut first = presenter.with_lever(first, n, stop)?;
         if stores_more && let Some(table) = &mut first.lever {
@@ -213,14 +230,19 @@ impl Page {
             state.requests = state.requests.take().map(RequestPicture::without_marks);
         }
 
+        states.extend(as_saved);
+
+        let has_comparison = matches!(topics.last(), Some(Topic::Comparison));
+        let bars = slides.last().filter(|_| has_comparison).and_then(|it| it.slide.bars.as_ref());
+
         let (title, mut data) = title_and_data(setup)?;
+        data["comparison"] =
+            json!(bars.map(|bars| json!({ "key": keys.comparison, "bars": bars })));
         data["states"] = json!(states);
         data["slides"] = json!(slides);
         let data = Shell::packed(data.to_string().as_bytes());
 
         let first = states.swap_remove(0);
-        let has_comparison = matches!(topics.last(), Some(Topic::Comparison));
-        let bars = slides.last().filter(|_| has_comparison).and_then(|slide| slide.bars.as_ref());
         let state = Some(&first);
         let html =
             PageTemplate { title: &title, state, bars, shell, is_interactive, data }.to_string();

@@ -2,16 +2,14 @@
 //! message to a worker.
 //!
 //! # Why
-//! A setup may be sent to others. So one that is made from a session holds no comment, and no undo
-//! history. A page and a link hold the copy that `for_others` makes.
+//! A setup needs no other file, and has no undo history. It keeps the user's comments and names, so
+//! a page and a link hold the copy that `for_others` makes.
 
 use super::former_rates;
 use super::members::{with_lists, without_lists};
-use crate::edit::{Difference, Tree, differences, without_comments};
 use crate::editor::MAX_NAMED_PROPOSALS;
 use crate::rejection::Rejection;
-use crate::session::{NamedProposal, Session, SessionContent, Settings, Side};
-use crate::start::{Answers, scenario_text};
+use crate::session::{FromForm, NamedProposal, Session, SessionContent, Settings, Side, Unwritten};
 use folkmoot_base::format::list;
 use folkmoot_base::text::visible;
 use folkmoot_engine::scenario::{Problems, former_defaults, portable};
@@ -40,7 +38,9 @@ pub struct Setup {
     /// The id of the rule whose values the lever table compares; `None` for the default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) lever: Option<String>,
-    answers: Option<Answers>,
+    answers: Option<FromForm>,
+    #[serde(skip_serializing_if = "Unwritten::are_empty")]
+    pub(super) unwritten: [Unwritten; 2],
     /// The version of the storage format. Pages of 0.2.0 lack both this and `model_version`.
     format: Option<u32>,
     model_version: Option<String>,
@@ -60,7 +60,9 @@ struct Stored {
     named: Vec<StoredProposal>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     lever: Option<String>,
-    answers: Option<Answers>,
+    answers: Option<FromForm>,
+    #[serde(default, skip_serializing_if = "Unwritten::are_empty")]
+    unwritten: [Unwritten; 2],
     format: Option<u32>,
     model_version: Option<String>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -80,29 +82,20 @@ enum StoredProposal {
     },
 }
 
-/// Returns whether a difference from the scenario that the answers describe contradicts those
-/// answers. Added keys do not, nor do keys that earlier versions of the form wrote differently.
-fn contradicts_an_answer(difference: &Difference) -> bool {
-    let path = difference.path();
-    let is_of_the_form = path.ends_with(".archetype")
-        || ["names.organisation", "names.large", "names.operational"].contains(&path.as_str());
-    difference.old.is_some() && !is_of_the_form
-}
-
 impl From<Stored> for Setup {
-    fn from(
-        Stored {
+    fn from(stored: Stored) -> Setup {
+        let Stored {
             texts,
             tables,
             events,
             named,
             lever,
             answers,
+            unwritten,
             format,
             model_version,
             has_rescaled_rates,
-        }: Stored,
-    ) -> Setup {
+        } = stored;
         let is_packed = format == Some(PACKED_FORMAT);
         let has_former_defaults = former_defaults::applied_in(model_version.as_deref());
         let counted_ideas = former_rates::applied_in(model_version.as_deref());
@@ -135,6 +128,7 @@ impl From<Stored> for Setup {
             named,
             lever,
             answers,
+            unwritten,
             format,
             model_version,
             has_rescaled_rates: counted_ideas,
@@ -144,13 +138,13 @@ impl From<Stored> for Setup {
 
 impl Setup {
     /// Creates a meeting from the present rules, the draft, and the name and scenario text of each
-    /// kept proposal. Comments are removed.
+    /// kept proposal.
     pub fn new(texts: [&str; 2], named: Vec<(String, String)>) -> Setup {
-        let texts = texts.map(without_comments);
+        let texts = texts.map(str::to_owned);
         let kept = |(name, text): (String, String)| NamedProposal {
             name,
             summary: String::new(),
-            texts: [texts[0].clone(), without_comments(&text)],
+            texts: [texts[0].clone(), text],
         };
         Setup {
             named: named.into_iter().map(kept).collect(),
@@ -158,14 +152,14 @@ impl Setup {
             events: Settings::new(),
             lever: None,
             answers: None,
+            unwritten: Default::default(),
             format: Some(PLAIN_FORMAT),
             model_version: Some(MODEL_VERSION.to_owned()),
             has_rescaled_rates: false,
         }
     }
 
-    /// Captures a session as a meeting. Leaves out the kept proposals that no longer apply, and the
-    /// form's answers if later corrections contradict them.
+    /// Captures a session as a meeting. Leaves out the kept proposals that no longer apply.
     pub fn of(session: &Session) -> Result<Setup, Rejection> {
         let text = |side: &Side| portable(&side.text, &side.scenario.resolved);
         let [baseline, draft] = &session.valid_pair()?.sides;
@@ -173,18 +167,12 @@ impl Setup {
             .named
             .iter()
             .filter_map(|it| Some((it.name.clone(), text(&session.named_sides(it).ok()?[1]))));
-        let still_hold = |answers: &Answers| {
-            let described =
-                scenario_text(answers).ok().and_then(|text| Tree::parse("", &text).ok());
-            described.is_some_and(|it| {
-                differences(&it, &baseline.authored).iter().all(|it| !contradicts_an_answer(it))
-            })
-        };
 
         let mut setup = Setup::new([&text(baseline), &text(draft)], named.collect());
         setup.events.clone_from(&session.events);
         setup.lever.clone_from(&session.lever);
-        setup.answers = session.answers.clone().filter(still_hold);
+        setup.answers = session.answers;
+        setup.unwritten.clone_from(&session.unwritten);
         for proposal in &mut setup.named {
             if let Some(kept) = session.named.iter().find(|it| it.name == proposal.name) {
                 proposal.summary.clone_from(&kept.summary);
@@ -202,6 +190,7 @@ impl Setup {
             named,
             lever,
             answers,
+            unwritten,
             format: _,
             model_version,
             has_rescaled_rates,
@@ -221,6 +210,7 @@ impl Setup {
             named,
             lever,
             answers,
+            unwritten,
             format: Some(PACKED_FORMAT),
             model_version,
             has_rescaled_rates
@@ -250,7 +240,7 @@ impl Setup {
     }
 
     /// Opens this meeting as a session that has no file on disk.
-    pub(crate) fn session(&self, name: &str, revision: u64) -> Result<Session, Rejection> {
+    pub fn session(&self, name: &str, revision: u64) -> Result<Session, Rejection> {
         let mut session = Session::of_texts(name, self.texts.clone(), revision);
         self.put_into(&mut session)?;
         Ok(session)
@@ -274,8 +264,8 @@ impl Setup {
         self.notice()?;
         // A session would put the draft in the place of an invalid baseline.
         session.load_side(&self.texts[0], None)?;
-        let Setup { texts, events, named, lever, answers, .. } = self.clone();
-        session.continue_with(SessionContent { texts, events, named, answers }, lever);
+        let Setup { texts, events, named, lever, answers, unwritten, .. } = self.clone();
+        session.continue_with(SessionContent { texts, events, named, answers, unwritten }, lever);
         if !session.errors.is_empty() {
             return Err(Problems(session.errors.clone()).into());
         }

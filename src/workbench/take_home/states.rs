@@ -2,6 +2,7 @@
 
 use super::Setup;
 use crate::editor::{Meeting, assume, choose_all};
+use crate::keys::Keys;
 use crate::rejection::Rejection;
 use crate::results::{LeverTable, RequestPicture, Runner, Summary};
 use crate::session::{NamedProposal, Session, Settings};
@@ -14,6 +15,8 @@ use std::sync::atomic::AtomicBool;
 /// Everything that the meeting view shows for one choice of what-ifs.
 #[derive(Serialize)]
 pub struct State {
+    /// The key of the meeting view that this is.
+    pub key: String,
     /// The rules and the what-ifs.
     pub meeting: Meeting,
     /// The results of the runs.
@@ -137,6 +140,7 @@ impl Presenter {
         }
         let (summary, requests) = runner.meeting(session.staged()?, n, stop)?;
         Ok(State {
+            key: Keys::of(session)?.view,
             meeting: Meeting::of(session, session.valid_pair()?),
             summary,
             lever: None,

@@ -80,7 +80,7 @@ pub(super) fn content_of(setup: &Value) -> Value {
         "proposals": proposals,
         "events": setup["events"],
         "lever": setup["lever"],
-        "answers": setup["answers"],
+        "has_answers": setup["answers"].is_object(),
     })
 }
 

@@ -29,7 +29,7 @@ pub(super) fn post(worker: &mut Worker, action: &str, body: Value) -> Result<Val
     answer["error"].as_str().map(str::to_owned).map_or_else(|| Ok(answer["answer"].take()), Err)
 }
 
-fn session_of(changed: &str) -> Session {
+pub(super) fn session_of(changed: &str) -> Session {
     let setup: Setup = serde_json::from_value(
         post(&mut described(changed), "meeting", json!({})).expect("it is a meeting"),
     )

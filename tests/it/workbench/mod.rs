@@ -4,11 +4,14 @@
 mod autosave;
 mod charters;
 mod for_others;
+mod law_of_edits;
 mod levers;
 mod map;
 mod nothing_lost;
 #[cfg(all(unix, feature = "serve"))]
 mod one_figure;
+mod only_the_edit;
+mod only_what_is;
 mod operations;
 #[cfg(feature = "serve")]
 mod own_requests;

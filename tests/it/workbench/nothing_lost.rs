@@ -25,7 +25,7 @@ fn pasted_once(above: &str) -> (Value, String) {
         ""
     );
 
-    let text = tables.replace("€30 000 a year for 3 years", "€60 000 once");
+    let text = tables.replace("€30 000 a year for 3 years", "€90 000 once");
     let paste =
         json!({ "op": "tables", "edit": "paste_tables", "is_proposed": true, "text": text });
     let notice = post(&mut worker, "edit", paste).expect("it is valid")["notice"].take();

@@ -3,7 +3,6 @@
 use super::tables::Page;
 use super::what_ifs::{edit, open};
 use crate::support::{Place, form};
-use folkmoot_workbench::jobs::brief_files;
 use folkmoot_workbench::results::Runner;
 use folkmoot_workbench::session::Session;
 use folkmoot_workbench::take_home::{Presenter, Setup};
@@ -83,9 +82,8 @@ fn amend(session: &mut Session, nth: usize) {
 /// Returns what a command prints for the present rules and the amendment of a session.
 fn report(session: &Session, command: &str, options: &[&str]) -> Value {
     let place = Place::new().with_plots("none");
-    let files = brief_files(session).expect("both are valid");
     let mut args = vec![command];
-    for (name, text) in &files {
+    for (name, text) in ["baseline.toml", "draft.toml"].into_iter().zip(&session.texts) {
         place.write(name, text);
         args.push(name);
     }

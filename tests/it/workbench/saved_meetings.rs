@@ -49,7 +49,7 @@ fn a_meeting_opens_as_it_was_saved() {
 fn it_holds_no_comment_and_nothing_that_was_removed_or_corrected() {
     let mut worker =
         described("funder_name_2=Harbour Trust; funder_amount_2=123456; funder_amount_3=98765");
-    let setup = edited(
+    edited(
         &mut worker,
         json!([
             { "op": "set", "path": "people.harbour_trust.count", "value": "2" },
@@ -60,6 +60,7 @@ fn it_holds_no_comment_and_nothing_that_was_removed_or_corrected() {
             { "op": "set_fact", "path": "people.company.pledge", "value": "50000" },
         ]),
     );
+    let setup = post(&mut worker, "meeting", json!({})).unwrap();
     let text = setup.to_string().replace('_', "");
     assert!(["arbour", "123456", "98765", "#"].iter().all(|trace| !text.contains(trace)), "{text}");
     assert!(setup["named"].as_array().unwrap().len() == 1 && setup["named"][0]["name"] == "Five");

@@ -29,12 +29,14 @@ pub(super) fn text_of(tables: &str) -> Result<String, String> {
 pub(super) struct Page {
     pub session: Session,
     selection: Selection,
-    is_proposed: bool,
+    pub is_proposed: bool,
+    /// What the page says after the last edit.
+    pub notice: String,
 }
 
 impl Page {
     pub(super) fn of(session: Session) -> Page {
-        Page { session, selection: Selection::default(), is_proposed: false }
+        Page { session, selection: Selection::default(), is_proposed: false, notice: String::new() }
     }
 
     pub(super) fn pasted(tables: &str) -> Page {
@@ -47,7 +49,11 @@ impl Page {
     }
 
     pub(super) fn tables(&mut self) -> Value {
-        let side = if self.is_proposed { "proposed" } else { "now" };
+        self.tables_of(self.is_proposed)
+    }
+
+    pub(super) fn tables_of(&mut self, is_proposed: bool) -> Value {
+        let side = if is_proposed { "proposed" } else { "now" };
         let selection = serde_json::from_value(json!({ "tables": side }));
         self.selection.update(selection.expect("it is a selection"));
         view(&self.session, &mut self.selection)["tables"].take()
@@ -56,8 +62,14 @@ impl Page {
     pub(super) fn edit(&mut self, mut edit: Value) -> Result<(), String> {
         edit["op"] = "tables".into();
         edit["is_proposed"] = self.is_proposed.into();
-        let operation: Operation = serde_json::from_value(edit).expect("it is an edit");
-        operation.apply(&mut self.session, &mut self.selection).map_err(|rejection| rejection.1)
+        self.operate(edit)
+    }
+
+    pub(super) fn operate(&mut self, operation: Value) -> Result<(), String> {
+        let operation: Operation = serde_json::from_value(operation).expect("it is an edit");
+        let outcome = operation.apply(&mut self.session, &mut self.selection);
+        self.notice = outcome.map_err(|rejection| rejection.1)?;
+        Ok(())
     }
 
     pub(super) fn set(&mut self, row: &str, field: &str, value: &str) -> Result<(), String> {
@@ -526,5 +538,6 @@ fn a_second_paste_may_rename_a_group_that_others_are_chosen_from() {
 
     let renamed = tables.replace("Patrons", "Sponsors");
     page.edit(json!({ "edit": "paste_tables", "text": renamed })).unwrap();
-    assert!(page.at(0, "bodies.committee.among").unwrap().contains("sponsors"));
+    assert!(page.at(0, "bodies.committee.among").unwrap().contains("patrons"));
+    assert!(page.tables()["text"].to_string().contains("Sponsors and Delegates"));
 }

@@ -18,7 +18,7 @@ pub(super) fn open(path: &str) -> Session {
 
 pub(super) fn edit(session: &mut Session, operation: Value) -> Result<(), String> {
     let operation: Operation = serde_json::from_value(operation).expect("a known operation");
-    operation.apply(session, &mut Selection::default()).map_err(|rejection| rejection.1)
+    operation.apply(session, &mut Selection::default()).map(drop).map_err(|rejection| rejection.1)
 }
 
 pub(super) fn meeting(session: &Session) -> Meeting {

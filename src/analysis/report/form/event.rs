@@ -102,7 +102,7 @@ impl SimulatedForm {
         FormLine {
             note: "now, without the event = 100".to_owned(),
             grid_label: "Useful work (now, without the event = 100)".to_owned(),
-            is_beside_calm: true,
+            has_figures_in_notes: true,
             differs: true,
             ..FormLine::new(USEFUL_WORK, "Useful work", cells)
         }
@@ -128,7 +128,7 @@ fn add_calm_figures(line: &mut FormLine, calm: &ComparisonForm) {
     let mut lines = calm.section("throughput").into_iter().flat_map(|section| &section.lines);
     let Some(twin) = lines.find(|it| it.id == line.id && it.about == line.about) else { return };
 
-    line.is_beside_calm = true;
+    line.has_figures_in_notes = true;
     for (cell, without) in line.cells.iter_mut().zip(&twin.cells) {
         if without.value.is_some() {
             line.differs |= cell.text != without.text;

@@ -55,9 +55,10 @@ pub struct FormLine {
     /// Whether only `--all` shows the line.
     #[serde(skip)]
     pub is_detail: bool,
-    /// Whether the note of each cell is its figure without an event.
+    /// Whether the notes of the cells are figures to show beside them, such as those without an
+    /// event.
     #[serde(skip)]
-    pub is_beside_calm: bool,
+    pub has_figures_in_notes: bool,
 }
 
 /// The content of one line of the form under one rule set.

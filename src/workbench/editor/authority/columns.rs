@@ -38,9 +38,13 @@ pub(super) fn listed(tables: &Tables, preferred: &[String]) -> Vec<String> {
     distinct(preferred.iter().filter(|name| names.contains(name)).chain(&names).cloned())
 }
 
-/// Returns the column names, each after the columns that a request visits before it on some route.
+/// Returns the `columns`, each after the columns that a request visits before it on some route.
 /// The present order breaks ties, and decides where routes contradict each other.
-pub(super) fn in_order_of_routes(tables: &Tables, scenario: &Tree) -> Vec<String> {
+pub(super) fn in_order_of_routes(
+    tables: &Tables,
+    columns: Vec<String>,
+    scenario: &Tree,
+) -> Vec<String> {
     let mut successions = Vec::new();
     for kind in &tables.kinds {
         let route = route_of(scenario, &kind.row.path);
@@ -55,7 +59,7 @@ pub(super) fn in_order_of_routes(tables: &Tables, scenario: &Tree) -> Vec<String
         }
     }
 
-    let mut rest = tables.columns.clone();
+    let mut rest = columns;
     let mut ordered = Vec::new();
     while !rest.is_empty() {
         let has_to_wait = |name: &String| {

@@ -1,7 +1,8 @@
-//! The edits that the page can make in the tables, before any of them is written into a scenario.
+//! What each edit does to the tables, before any of it is written into a scenario.
 
 use super::aims::SAME_AIMS;
 use super::columns::SITS_AS;
+use super::payments::Payments;
 use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Tables, is_same_name, refusal};
 use super::values::{Manner, allowed, read_money, spelled, tidy, without_guess};
 use super::word::{ALLOWED_WORDS, Word};
@@ -9,108 +10,21 @@ use crate::editor::parts::checked_name;
 use crate::rejection::Rejection;
 use folkmoot_base::format::{joined, list};
 use folkmoot_base::units::Money;
-use serde::Deserialize;
 
 /// The prefix of the name of a decision that removes a member from a body.
 pub(super) const REMOVE_FROM: &str = "Remove from ";
 
+/// The name of the decision that dismisses a member.
+pub(super) const EXPEL: &str = "Expel a member";
+
 const MAX_CURRENCY_LENGTH: usize = 8;
 
-/// An edit of the two tables. `row` is the row's path in the scenario, and `above` identifies a
-/// cost band by its lower limit, in hundredths of the currency.
-#[derive(Deserialize)]
-#[serde(rename_all = "snake_case", tag = "edit")]
-pub enum TableEdit {
-    SetRow {
-        row: String,
-        field: Field,
-        value: String,
-    },
-    SetCell {
-        row: String,
-        above: Option<u64>,
-        column: String,
-        value: String,
-    },
-    SetLimit {
-        row: String,
-        above: u64,
-        value: String,
-    },
-    SplitBand {
-        row: String,
-        value: String,
-    },
-    AddPeople {
-        name: String,
-    },
-    AddDecision {
-        name: String,
-    },
-    /// Removes a row. With `above`, merges only that cost band into the band before it.
-    RemoveRow {
-        row: String,
-        above: Option<u64>,
-    },
-    MoveColumn {
-        column: String,
-        is_earlier: bool,
-    },
-    PasteTables {
-        text: String,
-    },
-}
+const AS_AT_PRESENT: &str =
+    "the present value, which can only be corrected under \u{2018}Now\u{2019}";
 
-impl TableEdit {
-    /// Returns a key for the input field that made this edit, so that consecutive edits of the
-    /// field replace each other; `None` for edits that never do.
-    pub(super) fn control(&self) -> Option<String> {
-        match self {
-            TableEdit::SetRow { row, field, .. } => Some(format!("{row} {field:?}")),
-            TableEdit::SetCell { row, above, column, .. } => {
-                Some(format!("{row} {above:?} {column}"))
-            }
-            _ => None,
-        }
-    }
-
-    /// Returns a text that stands for what this edit would replace in `tables`, to compare two rule
-    /// sets. For a limit, the text says only whether the cells on its two sides differ. Returns
-    /// `None` if the edit replaces no single value, or its row or band is missing.
-    pub(super) fn target(&self, tables: &Tables) -> Option<String> {
-        let band = |path: &str, above: Option<u64>| {
-            let kind = tables.kinds.iter().find(|kind| kind.row.path == path)?;
-            let at = kind.bands.iter().position(|band| band.above == above.map(Money))?;
-            Some((&kind.bands[at.saturating_sub(1)].cells, &kind.bands[at].cells))
-        };
-
-        match self {
-            TableEdit::SetRow { row, field, .. } => Some(tables.row(row)?.get(*field).to_owned()),
-            TableEdit::SetCell { row, above, column, .. } => {
-                band(row, *above).map(|(_, cells)| format!("{:?}", cells.get(column)))
-            }
-            // A limit is there only where the cells on its two sides differ.
-            TableEdit::SetLimit { row, above, .. } => {
-                band(row, Some(*above)).map(|(below, cells)| (below != cells).to_string())
-            }
-            TableEdit::RemoveRow { row, above: Some(above) } => {
-                band(row, Some(*above)).map(|(_, cells)| format!("{cells:?}"))
-            }
-            _ => None,
-        }
-    }
-
-    /// Returns whether the tables have the row that this edit names. True if it names no row.
-    pub(super) fn fits(&self, tables: &Tables) -> bool {
-        match self {
-            TableEdit::SetRow { row, .. }
-            | TableEdit::SetCell { row, .. }
-            | TableEdit::SetLimit { row, .. }
-            | TableEdit::SplitBand { row, .. }
-            | TableEdit::RemoveRow { row, .. } => tables.row(row).is_some(),
-            _ => true,
-        }
-    }
+/// Returns whether a new decision of this name would be a motion against a thief.
+pub(super) fn is_name_of_motion(name: &str) -> bool {
+    is_same_name(name, EXPEL) || name.to_lowercase().starts_with(&REMOVE_FROM.to_lowercase())
 }
 
 fn no_such_row() -> Rejection {
@@ -118,17 +32,6 @@ fn no_such_row() -> Rejection {
 }
 
 impl Tables {
-    /// Finds a row by its path. The empty path names the general values above the tables.
-    fn row(&self, path: &str) -> Option<&Row> {
-        let kinds = self.kinds.iter().map(|kind| &kind.row);
-        [&self.general].into_iter().chain(&self.people).chain(kinds).find(|row| row.path == path)
-    }
-
-    fn rows_mut(&mut self) -> impl Iterator<Item = &mut Row> {
-        let kinds = self.kinds.iter_mut().map(|kind| &mut kind.row);
-        [&mut self.general].into_iter().chain(&mut self.people).chain(kinds)
-    }
-
     fn kind_mut(&mut self, path: &str) -> Result<&mut Kind, Rejection> {
         self.kinds.iter_mut().find(|kind| kind.row.path == path).ok_or_else(no_such_row)
     }
@@ -172,6 +75,7 @@ impl Tables {
 
         if field == Field::Name {
             self.rename(old.name(), new.name());
+            return Ok(());
         }
         let currencies = [old.get(Field::Currency), new.get(Field::Currency)].map(str::to_owned);
         *self.rows_mut().find(|row| row.path == path).ok_or_else(no_such_row)? = new;
@@ -198,61 +102,29 @@ impl Tables {
             let mut checked = fields.iter().chain(&attendance[..usize::from(is_same_way)]);
 
             if let Some(field) = checked.find(differs) {
-                return Err(row.refusal(
-                    *field,
-                    "the present value, which can only be corrected under \u{2018}Now\u{2019}",
-                ));
+                return Err(row.refusal(*field, AS_AT_PRESENT));
+            }
+            if self.is_other_pledge([earlier.get(Field::Pays), row.get(Field::Pays)]) {
+                return Err(row.refusal(Field::Pays, AS_AT_PRESENT));
             }
         }
         Ok(())
     }
 
+    /// Returns whether two cells "each pays" pledge different sums. The sum is a circumstance,
+    /// whereas dues and the parts in which it is paid are rules.
+    pub(super) fn is_other_pledge(&self, cells: [&str; 2]) -> bool {
+        let [old, new] = cells.map(|cell| Payments::read(cell, self.currency()));
+        old.zip(new).is_some_and(|(old, new)| !old.pledges_as_much_as(&new))
+    }
+
     fn respell_sums(&mut self, [old, new]: &[String; 2]) {
-        let sums = [Field::Balance, Field::Costs, Field::Pays, Field::MayApprove, Field::Typically];
         for row in self.rows_mut() {
-            for field in sums {
+            for field in Field::SUMS {
                 let bare = row.get(field).replace(old, "");
                 if let Some(value) = spelled(field, &bare, new) {
                     row.set(field, value);
                 }
-            }
-        }
-    }
-
-    /// Replaces the name `old` of a group or body with `new` in the column headings, in the fields
-    /// `From`, `By` and `AskedBy`, and in the name of its removal decision. The caller renames the
-    /// row itself.
-    pub(super) fn rename(&mut self, old: &str, new: &str) {
-        for at in 0..self.people.len() {
-            let sources = self.people_in(self.people[at].get(Field::From)).unwrap_or_default();
-            if sources.is_empty() {
-                continue;
-            }
-
-            let names: Vec<String> = sources
-                .iter()
-                .map(|it| if it.name() == old { new } else { it.name() }.to_owned())
-                .collect();
-            self.people[at].set(Field::From, list(&names));
-        }
-
-        for row in self.rows_mut() {
-            for field in [Field::By, Field::AskedBy] {
-                if row.get(field) == old {
-                    row.set(field, new);
-                }
-            }
-            if row.get(Field::Decision) == format!("{REMOVE_FROM}{old}") {
-                row.set(Field::Decision, format!("{REMOVE_FROM}{new}"));
-            }
-        }
-
-        for column in self.columns.iter_mut().filter(|column| *column == old) {
-            new.clone_into(column);
-        }
-        for band in self.kinds.iter_mut().flat_map(|kind| &mut kind.bands) {
-            if let Some(word) = band.cells.remove(old) {
-                band.cells.insert(new.to_owned(), word);
             }
         }
     }
@@ -336,12 +208,21 @@ impl Tables {
         Ok(())
     }
 
-    pub(super) fn remove_row(&mut self, path: &str, above: Option<Money>) -> Result<(), Rejection> {
-        if above.is_some() {
-            self.kind_mut(path)?.bands.retain(|band| band.above != above);
-            return Ok(());
+    pub(super) fn remove_band(
+        &mut self,
+        path: &str,
+        above: Option<Money>,
+    ) -> Result<(), Rejection> {
+        let bands = &mut self.kind_mut(path)?.bands;
+        if bands.len() == 1 {
+            return Err(Rejection::invalid("This decision has no other range of costs."));
         }
+        bands.retain(|band| band.above != above);
+        bands[0].above = None;
+        Ok(())
+    }
 
+    pub(super) fn remove_row(&mut self, path: &str) -> Result<(), Rejection> {
         let name = self.row(path).ok_or_else(no_such_row)?.name().to_owned();
         if self.people.iter().any(|row| row.path == path) {
             let bands = self.kinds.iter_mut().flat_map(|kind| &mut kind.bands);
@@ -427,7 +308,7 @@ pub(super) fn read_value(
         _ if field.is_reference() && !typed.is_empty() => {
             let names: Vec<String> = tables.people.iter().map(|it| it.name().to_owned()).collect();
             let found =
-                tables.people_in(&typed).filter(|rows| rows.len() == 1 || field == Field::From);
+                tables.people_in(&typed).filter(|rows| rows.len() == 1 || field != Field::By);
             let found = found.ok_or_else(|| refused(&joined(&names, "or")))?;
             Ok(list(&found.iter().map(|row| row.name().to_owned()).collect::<Vec<_>>()))
         }

@@ -1,6 +1,6 @@
 //! The terms of exit in words: the notice that a member gives, and the refund that the member gets.
 
-use super::values::{read_time, without_guess};
+use super::values::{GUESS, read_time, without_guess};
 use std::fmt;
 
 /// The text shown for the notice period to leave if the scenario states none.
@@ -12,6 +12,8 @@ const STAY_DUE: &str = "payments stay due";
 pub(super) struct Notice {
     /// The notice period as a scenario writes it, such as `6 months`; `None` for the default.
     pub length: Option<String>,
+    /// Whether the stated period is only a guess.
+    pub is_guess: bool,
     /// Whether a funder owes the parts of its pledge until it has left.
     pub payments_stay_due: bool,
 }
@@ -21,22 +23,25 @@ impl Notice {
     /// empty text means the default period.
     pub(super) fn read(text: &str) -> Option<Notice> {
         let before_clause = text.strip_suffix(STAY_DUE);
-        let length = match before_clause.unwrap_or(text).trim_end_matches([',', ';', ' ']) {
+        let period = before_clause.unwrap_or(text).trim_end_matches([',', ';', ' ']);
+        let length = match period {
             "" | ASSUMED_NOTICE => None,
             "none" | "at once" | "0" | "0 days" => Some("0 days".to_owned()),
             time => Some(read_time(without_guess(time).1)?),
         };
-        Some(Notice { length, payments_stay_due: before_clause.is_some() })
+        let is_guess = length.is_some() && without_guess(period).0;
+        Some(Notice { length, is_guess, payments_stay_due: before_clause.is_some() })
     }
 }
 
 impl fmt::Display for Notice {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let length = self.length.as_deref().unwrap_or(ASSUMED_NOTICE);
+        let guess = if self.is_guess { GUESS } else { "" };
         if self.payments_stay_due {
-            write!(out, "{length}, {STAY_DUE}")
+            write!(out, "{guess}{length}, {STAY_DUE}")
         } else {
-            write!(out, "{length}")
+            write!(out, "{guess}{length}")
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Strips the columns of remarks and the rows of totals that people add to the tables in a
 //! spreadsheet.
 
+use super::sheet::{Grid, find_field};
 use super::tables::{Field, is_same_name};
-use super::text::{Grid, find_field};
 use super::values::in_lower_case;
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::visible;

@@ -41,6 +41,16 @@ impl Payments {
         Some(payments)
     }
 
+    /// Returns whether both pledge the same sum, but for the rounding of their parts.
+    pub(super) fn pledges_as_much_as(&self, other: &Payments) -> bool {
+        match (&self.pledge, &other.pledge) {
+            (Some(own), Some(other)) => {
+                own.total().0.abs_diff(other.total().0) < own.n_parts.max(other.n_parts)
+            }
+            (own, other) => own.is_none() && other.is_none(),
+        }
+    }
+
     /// Returns whether a cell "each pays" has the words of a pledge in parts.
     pub(super) fn states_parts(typed: &str) -> bool {
         in_lower_case(typed).contains(BEFORE_DURATION)

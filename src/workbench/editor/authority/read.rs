@@ -3,6 +3,7 @@
 use super::aims::Aims;
 use super::columns::SITS_AS;
 use super::exit::{Notice, Refund};
+use super::names::ALSO;
 use super::payments::{Payments, Pledge};
 use super::shares::share_in_words;
 use super::stages::{Costs, OWN_CELL, columns_of, mentions, route_of, votes_of};
@@ -91,6 +92,7 @@ impl Reader<'_> {
         let exit = &self.side.scenario.organisation.exit;
         let notice = Notice {
             length: self.side.authored.at("exit.notice.length").map(|it| it.plain().to_owned()),
+            is_guess: false,
             payments_stay_due: exit.tranches_stay_due,
         };
         let notice = if exit.fork.is_some() { SEE_DETAILS.to_owned() } else { notice.to_string() };
@@ -293,7 +295,7 @@ impl Reader<'_> {
             row.set(Field::People, format::count(body.seats(&scenario.groups)));
             row.set(Field::From, list(&sources));
         } else if !sources.is_empty() {
-            row.set(Field::From, format!("also {}", list(&sources)));
+            row.set(Field::From, format!("{ALSO}{}", list(&sources)));
         }
 
         if let Some(election) = &body.elected {

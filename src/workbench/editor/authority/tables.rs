@@ -77,6 +77,16 @@ impl Field {
     pub(super) const OF_DECISIONS: [Field; 5] =
         [Field::Decision, Field::Above, Field::AskedBy, Field::AYear, Field::Typically];
 
+    /// The fields that hold sums of money.
+    pub(super) const SUMS: [Field; 6] = [
+        Field::Balance,
+        Field::Costs,
+        Field::Pays,
+        Field::MayApprove,
+        Field::Above,
+        Field::Typically,
+    ];
+
     pub(super) fn heading(self) -> &'static str {
         match self {
             Field::Organisation => "organisation",
@@ -155,6 +165,13 @@ impl Row {
         }
     }
 
+    /// Returns a copy of this row with another value in one field.
+    pub(super) fn with(&self, field: Field, value: &str) -> Row {
+        let mut row = self.clone();
+        row.set(field, value);
+        row
+    }
+
     pub(super) fn name(&self) -> &str {
         let name = self.values.get(&Field::Name).or(self.values.get(&Field::Decision));
         name.map_or("", String::as_str)
@@ -202,6 +219,11 @@ pub(super) struct Stream {
 }
 
 impl Kind {
+    /// Returns the costs at which one band ends and the next begins.
+    pub(super) fn limits(&self) -> impl Iterator<Item = Money> {
+        self.bands.iter().filter_map(|band| band.above)
+    }
+
     /// Returns the highest cost of a band; `None` for the last.
     pub(super) fn top_of(&self, band: usize) -> Option<Money> {
         self.bands.get(band + 1)?.above
@@ -244,6 +266,23 @@ pub(super) struct Tables {
 impl Tables {
     pub(super) fn currency(&self) -> &str {
         self.general.get(Field::Currency)
+    }
+
+    /// Finds a row by its path. The empty path names the general values above the tables.
+    pub(super) fn row(&self, path: &str) -> Option<&Row> {
+        let kinds = self.kinds.iter().map(|kind| &kind.row);
+        [&self.general].into_iter().chain(&self.people).chain(kinds).find(|row| row.path == path)
+    }
+
+    pub(super) fn rows_mut(&mut self) -> impl Iterator<Item = &mut Row> {
+        let kinds = self.kinds.iter_mut().map(|kind| &mut kind.row);
+        [&mut self.general].into_iter().chain(&mut self.people).chain(kinds)
+    }
+
+    /// Finds a filled cell of "Who decides what?" by the path of its kind, its band and its column.
+    pub(super) fn word(&self, path: &str, above: Option<Money>, column: &str) -> Option<&Word> {
+        let kind = self.kinds.iter().find(|kind| kind.row.path == path)?;
+        kind.bands.iter().find(|band| band.above == above)?.cells.get(column)
     }
 
     /// Finds the row of a group or body in "Who is there?" by name, ignoring case.

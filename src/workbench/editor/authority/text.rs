@@ -1,22 +1,16 @@
 //! The tables as the tab-separated text that spreadsheets copy and paste.
 
 use super::edits::{read_cell, read_value};
-use super::faults::Faults;
-use super::margins;
 use super::payments::Payments;
+use super::sheet::{Grid, Sheet, find_field};
 use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Tables, is_same_name, refusal};
-use super::values::{allowed, in_lower_case, read_money, spelled, tidy};
+use super::values::{allowed, read_money};
 use crate::rejection::Rejection;
 use folkmoot_base::format::{distinct, exact_money, joined};
-use folkmoot_base::text::{guarded, unguarded};
+use folkmoot_base::text::guarded;
 use folkmoot_base::units::Money;
 
-const MAX_ROWS: usize = 500;
 const MAX_DECISIONS: usize = 100;
-const MAX_CELL_LETTERS: usize = 1_000;
-
-const TITLES: [&str; 2] = ["who is there?", "who decides what?"];
-const CURRENCY_SIGNS: &str = "$€£¥₹₽₩₪₺₦₱฿₫₴";
 
 pub(super) fn copy(tables: &Tables) -> String {
     let values = |row: &Row, fields: &[Field]| -> Vec<String> {
@@ -67,8 +61,14 @@ fn as_cell(text: &str) -> String {
 /// Parses pasted tables. A row keeps the scenario path of the row with its name in `old`. An absent
 /// column counts as empty, except that aims and yearly counts are kept. A wrong layout, column
 /// heading or row name fails at once; errors in other cells are collected in the result's `faults`.
-pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
-    let sheet = Sheet::read(text)?;
+pub(super) fn paste(sheet: &Sheet, old: &Tables) -> Result<Tables, Rejection> {
+    let mut tables = paste_people(sheet, old)?;
+    let read = read_decisions(&mut tables, &sheet.decisions, old);
+    end_at_error(tables, read)
+}
+
+/// Parses pasted tables as [`paste`] does, but leaves out "Who decides what?".
+pub(super) fn paste_people(sheet: &Sheet, old: &Tables) -> Result<Tables, Rejection> {
     let mut tables =
         Tables { general: old.general.clone(), faults: sheet.faults.clone(), ..Tables::default() };
     if let Some(sign) = sheet.currency_sign() {
@@ -84,9 +84,13 @@ pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
         }
     }
 
-    // Nothing more can be read below a wrong heading or name.
-    let read = read_people(&mut tables, &sheet.people, old)
-        .and_then(|()| read_decisions(&mut tables, &sheet.decisions, old));
+    let read = read_people(&mut tables, &sheet.people, old);
+    end_at_error(tables, read)
+}
+
+/// Fails with all faults so far if `read` is an error: nothing more can be read below a wrong
+/// heading or name.
+fn end_at_error(mut tables: Tables, read: Result<(), Rejection>) -> Result<Tables, Rejection> {
     if tables.faults.note("", read).is_none() {
         tables.faults.check()?;
     }
@@ -104,8 +108,7 @@ pub(super) struct EarlierForm {
 
 impl EarlierForm {
     /// Recognises the form, which has no terms of exit, no column "aims" and no pledge in parts.
-    pub(super) fn of(text: &str) -> Option<EarlierForm> {
-        let Sheet { general, people, .. } = Sheet::read(text).ok()?;
+    pub(super) fn of(Sheet { general, people, .. }: &Sheet) -> Option<EarlierForm> {
         if general.iter().any(|(field, _)| Field::OF_EXIT.contains(field)) {
             return None;
         }
@@ -126,162 +129,6 @@ impl EarlierForm {
     pub(super) fn has_row(&self, name: &str) -> bool {
         self.names.iter().any(|own| is_same_name(own, name))
     }
-}
-
-/// Returns a sentence that names the remarks and totals that are skipped in pasted tables; `None`
-/// if there are none, or the text cannot be read.
-pub(crate) fn describe_left_out(text: &str) -> Option<String> {
-    let left_out = Sheet::read(text).ok()?.left_out;
-    (!left_out.is_empty()).then(|| format!("Left out: {}.", joined(&left_out, "and")))
-}
-
-/// The cells of a pasted text, by table.
-#[derive(Default)]
-struct Sheet {
-    general: Vec<(Field, String)>,
-    people: Grid,
-    decisions: Grid,
-    faults: Faults,
-    /// A phrase that names each column of remarks and each row of totals that the paste ignores.
-    left_out: Vec<String>,
-}
-
-#[derive(Default)]
-pub(super) struct Grid {
-    pub headings: Vec<String>,
-    pub rows: Vec<Vec<String>>,
-}
-
-impl Sheet {
-    fn read(text: &str) -> Result<Sheet, Rejection> {
-        let mut sheet = Sheet::default();
-        let mut is_in_decisions = None;
-
-        for (at, cells) in lines_of(text)?.into_iter().enumerate() {
-            let filled: Vec<&String> = cells.iter().filter(|cell| !cell.is_empty()).collect();
-            let Some(first) = filled.first().map(|cell| in_lower_case(cell)) else { continue };
-            let has = |field| cells.iter().any(|cell| find_field(cell, &[field]).is_some());
-
-            if has(Field::Name) && has(Field::People) && sheet.people.headings.is_empty() {
-                sheet.people.headings = cells;
-                is_in_decisions = Some(false);
-            } else if has(Field::Decision) && has(Field::AskedBy) {
-                sheet.decisions.headings = cells;
-                is_in_decisions = Some(true);
-            } else if let Some(field) = find_field(&first, &Field::ABOVE_TABLES)
-                && (is_in_decisions.is_none() || is_line_of(field, &filled))
-            {
-                if sheet.general.iter().any(|(earlier, _)| *earlier == field) {
-                    let expected = "another name, since this one begins a line above the tables";
-                    return Err(refusal(filled[0], "name", expected, filled[0]));
-                }
-                if let Some(third) = filled.get(2) {
-                    let stray = refusal("", field.heading(), "nothing after its value", third);
-                    sheet.faults.note::<()>("", Err(stray));
-                }
-                let value = filled.get(1).map(|cell| (*cell).clone());
-                sheet.general.push((field, value.unwrap_or_default()));
-            } else if !TITLES.contains(&first.as_str()) {
-                match is_in_decisions {
-                    Some(true) => sheet.decisions.rows.push(cells),
-                    Some(false) => sheet.people.rows.push(cells),
-                    None if at == 0 && filled.len() == 1 && is_title(&first) => {}
-                    None if filled.len() == 2 => {
-                        let headings = Field::ABOVE_TABLES
-                            .map(|field| format!("\u{2018}{}\u{2019}", field.heading()));
-                        let unknown =
-                            refusal("", "above the tables", &joined(&headings, "or"), filled[0]);
-                        sheet.faults.note::<()>("", Err(unknown));
-                    }
-                    None => {
-                        return Err(missing_headings(&format!("\u{2018}{}\u{2019}", filled[0])));
-                    }
-                }
-            }
-        }
-
-        sheet.left_out = margins::strip(&mut sheet.people, &mut sheet.decisions);
-        if sheet.people.rows.is_empty() || sheet.decisions.rows.is_empty() {
-            return Err(missing_headings("no more than one table"));
-        }
-        Ok(sheet)
-    }
-
-    /// Infers the currency from the first of the `CURRENCY_SIGNS` found in a cell with a digit,
-    /// outside the first column. Returns `None` if there is no such sign, or the sheet has a line
-    /// for the currency.
-    fn currency_sign(&self) -> Option<char> {
-        let rows = self.people.rows.iter().chain(&self.decisions.rows);
-        let cells = rows.flat_map(|row| &row[1..]).chain(self.general.iter().map(|(_, it)| it));
-        let is_stated = self.general.iter().any(|(field, _)| *field == Field::Currency);
-        if is_stated {
-            return None;
-        }
-        let sums = cells.filter(|cell| cell.contains(|letter: char| letter.is_ascii_digit()));
-        sums.flat_map(|cell| cell.chars()).find(|letter| CURRENCY_SIGNS.contains(*letter))
-    }
-}
-
-/// Guesses whether a line inside a table, which starts with the heading of the general `field`,
-/// states that field and is not a row of the table. `filled` holds the line's non-empty cells.
-fn is_line_of(field: Field, filled: &[&String]) -> bool {
-    if Field::OF_EXIT.contains(&field) {
-        // A decision may be called `Refund`.
-        return matches!(filled, [_, value] if spelled(field, value, "").is_some());
-    }
-    filled.len() <= 2
-}
-
-/// Guesses whether the only cell of the first line is a title. A cell that starts with `name` or a
-/// heading of `Field::GENERAL` is taken for a row that has lost its tabs.
-fn is_title(cell: &str) -> bool {
-    !Field::GENERAL.iter().chain(&[Field::Name]).any(|field| cell.starts_with(field.heading()))
-}
-
-fn missing_headings(found: &str) -> Rejection {
-    Rejection::invalid(format!(
-        "Expected two tables, one with the columns \u{2018}name\u{2019} and \u{2018}people\u{2019} and one with \
-         \u{2018}decision\u{2019} and \u{2018}asked by\u{2019}, found {found}. Copy them from a spreadsheet, so that \
-         tabs separate the cells; \u{2018}Copy both tables\u{2019} gives the form."
-    ))
-}
-
-fn lines_of(text: &str) -> Result<Vec<Vec<String>>, Rejection> {
-    let mut builder = csv::ReaderBuilder::new();
-    let text = text.trim_start_matches('\u{feff}');
-    let reader =
-        builder.delimiter(b'\t').has_headers(false).flexible(true).from_reader(text.as_bytes());
-
-    let mut lines = Vec::new();
-    for record in reader.into_records() {
-        let record = record.map_err(|error| missing_headings(&error.to_string()))?;
-        let cells: Vec<String> = record.iter().map(|cell| tidy(unguarded(cell))).collect();
-        if let Some(at) = cells.iter().position(|cell| cell.chars().count() > MAX_CELL_LETTERS) {
-            let start: String = cells[at].chars().take(20).chain(['\u{2026}']).collect();
-            let expected = format!("at most {MAX_CELL_LETTERS} characters");
-            return Err(refusal(
-                &(lines.len() + 1).to_string(),
-                &(at + 1).to_string(),
-                &expected,
-                &start,
-            ));
-        }
-        if cells.iter().any(|cell| !cell.is_empty()) {
-            lines.push(cells);
-        }
-        if lines.len() > MAX_ROWS {
-            let message = format!(
-                "Expected at most {MAX_ROWS} rows, found more. Give a row to each group, not to each member."
-            );
-            return Err(Rejection::invalid(message));
-        }
-    }
-    Ok(lines)
-}
-
-pub(super) fn find_field(heading: &str, fields: &[Field]) -> Option<Field> {
-    let heading = in_lower_case(heading).replace("organization", "organisation");
-    fields.iter().copied().find(|field| field.heading() == heading.trim_end_matches(':'))
 }
 
 /// The meaning of a pasted column: a fixed field, a body's decision rules, or nothing if it has no

@@ -115,7 +115,7 @@ pub(super) fn read_money(text: &str, currency: &str) -> Option<Money> {
 }
 
 /// An amount of money, which recurs at the interval `every` if that is set.
-#[derive(PartialEq)]
+#[derive(Clone, PartialEq)]
 pub(super) struct Sum {
     pub amount: Money,
     pub every: Option<String>,
@@ -418,10 +418,10 @@ pub(super) fn allowed(field: Field, currency: &str) -> String {
         Field::Proxies => quoted(&[PROXIES, "no"]),
         Field::TakePart => format!("a share, such as {}", quoted(&["30 %"])),
         Field::AYear => "a number from 0.1 to 20 000".to_owned(),
-        Field::From => {
+        Field::From | Field::AskedBy => {
             "one or more names from the first table, with commas between them".to_owned()
         }
-        Field::By | Field::AskedBy => "a name from the first table".to_owned(),
+        Field::By => "a name from the first table".to_owned(),
         Field::Currency => format!("a sign or a code, such as {}", quoted(&["$", "CHF"])),
         Field::Organisation | Field::Name | Field::Decision => {
             "a name of 1 to 60 visible characters".to_owned()

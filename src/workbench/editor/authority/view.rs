@@ -5,9 +5,10 @@ use super::exit::Refund;
 use super::read::column_name;
 use super::stages::{Costs, columns_of, route_of};
 use super::tables::{Field, Kind, Row, Tables};
+use super::unwritten::shown;
 use super::values::{MANNERS, PROXIES, allowed, read_count, without_guess};
 use super::word::{RECUSAL, Rule};
-use super::{Unwritten, common_table, shown, text};
+use super::{read, text};
 use crate::edit::{key_of, stage_path};
 use crate::editor::own_requests::FROM_TABLE;
 use crate::session::{Pair, Session, Side};
@@ -17,6 +18,7 @@ use folkmoot_base::text::capital;
 use folkmoot_engine::control::CostBand;
 use folkmoot_explain::authority::{AuthorityTable, describe_band, describe_step};
 use serde::Serialize;
+use std::sync::Arc;
 
 /// The number of seats assumed for a team when choosing the rules that its column offers.
 const SEATS_OF_A_TEAM: u32 = 3;
@@ -68,6 +70,8 @@ struct Decision {
     limit: String,
     costs: String,
     can_split: bool,
+    /// Whether the kind of decision has further bands.
+    has_ranges: bool,
     /// Whether a cell can exclude the proposer. False for a kind with no stream of requests, such
     /// as a motion, in which the accused never votes anyway.
     can_recuse: bool,
@@ -107,17 +111,20 @@ struct FixedStage {
     path: String,
 }
 
-pub(crate) fn view(
-    session: &Session,
-    pair: &Pair,
-    unwritten: &Unwritten,
-    is_proposed: bool,
-) -> View {
+/// Builds one table of who decides what for the baseline, the draft and the kept proposals that
+/// still load, so that all of them share the same cost bands.
+fn common_table(session: &Session, sides: &[Arc<Side>; 2]) -> AuthorityTable {
+    let kept = session.named.iter().filter_map(|proposal| session.named_sides(proposal).ok());
+    let all: Vec<Arc<Side>> = sides.iter().cloned().chain(kept.map(|[_, side]| side)).collect();
+    AuthorityTable::of(&all.iter().map(|side| &side.scenario).collect::<Vec<_>>())
+}
+
+pub(crate) fn view(session: &Session, pair: &Pair, is_proposed: bool) -> View {
     let table = common_table(session, &pair.sides);
-    let [now, proposed] = pair
-        .sides
-        .each_ref()
-        .map(|it| shown(it, super::read::tables(it, &table.rows, None), unwritten, pair.revision));
+    let [now, proposed] = [0, 1].map(|at| {
+        let side = &pair.sides[at];
+        shown(side, read::tables(side, &table.rows, None), &session.unwritten[at])
+    });
     let set = usize::from(is_proposed);
     let tables = if is_proposed { &proposed } else { &now };
     let viewer = Viewer { side: &pair.sides[set], set, table: &table, tables, now: &now };
@@ -247,6 +254,7 @@ impl Viewer<'_> {
                 _ => costs,
             },
             can_split: pays,
+            has_ranges: kind.bands.len() > 1,
             can_recuse: !kind.streams.is_empty(),
             has_requests: !kind.streams.is_empty(),
             is_listed: kind.row.get(Field::AYear).ends_with(FROM_TABLE),

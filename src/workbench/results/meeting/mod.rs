@@ -73,6 +73,9 @@ pub struct Summary {
     /// Sentences on the assumed rates, and on whether the present rules agree with their facts; may
     /// be empty.
     pub habits: String,
+    /// The same rates for the readers of a brief, who cannot correct them.
+    #[serde(skip)]
+    pub(crate) records: String,
     /// The assumed rates, as fields that the user can correct.
     rates: Vec<rates::Rate>,
     agreement: String,
@@ -100,6 +103,7 @@ impl Look<'_> {
             kept: self.kept.clone(),
             money: money::chart(self).filter(|_| proposal.is_about_spending()),
             habits: self.habits.words.clone(),
+            records: self.habits.records.clone(),
             rates: self.habits.rates.clone(),
             agreement: self.habits.agreement.clone(),
             grids: [&self.form]

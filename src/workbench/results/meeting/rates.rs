@@ -11,6 +11,8 @@ use serde::Serialize;
 #[derive(Clone, Default)]
 pub(crate) struct Rates {
     pub words: String,
+    /// The words for the readers of a brief.
+    pub records: String,
     pub(super) rates: Vec<Rate>,
     pub(super) agreement: String,
 }
@@ -42,6 +44,7 @@ impl Rates {
         };
         Rates {
             words: habits.describe(),
+            records: habits.describe_for_board(),
             rates: habits.rates.iter().map(|rate| Rate::of(rate, scenario)).collect(),
             agreement,
         }
@@ -49,7 +52,7 @@ impl Rates {
 
     /// Returns an empty list of rates, with a message to show in their place.
     pub(crate) fn none(message: String) -> Rates {
-        Rates { words: message.clone(), rates: Vec::new(), agreement: message }
+        Rates { words: message.clone(), agreement: message, ..Rates::default() }
     }
 }
 

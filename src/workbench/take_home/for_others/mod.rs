@@ -29,8 +29,8 @@ struct RuleSet<'s> {
 }
 
 impl Setup {
-    /// Returns the meeting without any name that its pages do not show. Fails if the meeting cannot
-    /// be opened.
+    /// Returns the meeting without comments, and without any name that its pages do not show. Fails
+    /// if the meeting cannot be opened.
     pub(crate) fn for_others(&self) -> Result<Setup, Rejection> {
         let session = self.session("rules.toml", 0)?;
         let mut setup = Setup::of(&session)?;
@@ -65,6 +65,12 @@ impl Setup {
         }
         setup.texts.clone_from_slice(&texts);
         rename_in_events(&mut setup.events, &new_ids);
+
+        let new_key = |key: &str| {
+            let is_known = parts.contains(key) || key == "own_cell";
+            is_known.then(|| new_ids.get(key).unwrap_or_else(|| key.to_owned()))
+        };
+        setup.unwritten = setup.unwritten.map(|side| side.with_keys(&new_key));
         Ok(setup)
     }
 }

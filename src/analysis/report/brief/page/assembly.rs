@@ -1,6 +1,7 @@
 //! Generates the brief's sentences from the results, qualified by their uncertainty.
 
 use super::context::Context;
+use super::handout::NO_FORECAST;
 use super::researchers::thefts::Thefts;
 use super::researchers::{sensitivity, tables};
 use super::{Handout, finding, robustness, timeline};
@@ -76,7 +77,7 @@ pub(crate) fn build_page(
             .join(" "),
         timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { tables::tables(context) } else { Vec::new() },
-        note: format!("A simulation, not a forecast. {unit}").trim_end().to_owned(),
+        note: format!("{NO_FORECAST} {unit}").trim_end().to_owned(),
         again: format!("Folkmoot {}: {}", env!("CARGO_PKG_VERSION"), options.command),
         find_out_first: robustness::first_question(context)
             .and_then(|it| it.describe())

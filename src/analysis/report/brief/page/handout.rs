@@ -1,6 +1,10 @@
 //! The content of the page, as finished numbers and sentences.
 
 use super::researchers::thefts::TheftTable;
+use crate::report::form::ComparisonForm;
+
+/// The small print of every brief.
+pub(super) const NO_FORECAST: &str = "A simulation, not a forecast.";
 
 /// The most rule sets that a page has room for.
 pub const MOST_SETS: usize = 5;
@@ -16,6 +20,7 @@ pub struct PlainTable {
 }
 
 /// The content of a brief's page, as finished sentences and numbers.
+#[derive(Default)]
 pub struct Handout {
     /// The title: the question, or the names of the rule sets.
     pub finding: String,
@@ -49,9 +54,25 @@ pub struct Handout {
     /// empty.
     pub habits: String,
     /// What the page shows: one form, or for several amendments an overview and a form for each.
-    pub sheets: Vec<crate::report::form::ComparisonForm>,
+    pub sheets: Vec<ComparisonForm>,
     /// Whether the reader has named priorities, so that the page prints its choice.
     pub shows_choice: bool,
+}
+
+impl Handout {
+    /// Returns the page that has nothing but a finished form under a title.
+    pub fn of_form(heading: &str, title: &str, form: ComparisonForm, habits: &str) -> Handout {
+        Handout {
+            heading: heading.to_owned(),
+            finding: title.to_owned(),
+            names: form.columns.iter().map(|column| column.side.clone()).collect(),
+            sheets: vec![form],
+            habits: habits.to_owned(),
+            note: NO_FORECAST.to_owned(),
+            again: format!("Folkmoot {}", env!("CARGO_PKG_VERSION")),
+            ..Handout::default()
+        }
+    }
 }
 
 /// A change in the timeline.

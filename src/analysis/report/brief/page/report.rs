@@ -24,9 +24,6 @@ use folkmoot_runs::variants::Halt;
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
 
-/// The longest name of a rule set that fits on the page, in characters.
-pub const MAX_NAME_LENGTH: usize = 36;
-
 /// A one-page comparison of rule sets, and the results behind it.
 #[derive(Serialize)]
 pub struct BriefReport {
@@ -69,7 +66,7 @@ impl BriefReport {
     /// `progress` is called after each assumption that is halved and doubled, with their number.
     ///
     /// # Errors
-    /// If there are too few or too many rule sets, a name is too long or repeated, or the runs do
+    /// If there are too few or too many rule sets, a name is repeated, or the runs do
     /// not fit in memory.
     ///
     /// # Panics
@@ -174,11 +171,6 @@ fn check_names(names: &[String]) -> Result<(), Error> {
     }
 
     for (at, name) in names.iter().enumerate() {
-        if name.chars().count() > MAX_NAME_LENGTH {
-            let expected = format!("a name of at most {MAX_NAME_LENGTH} characters");
-            let hint = "set a shorter name with `title = \"...\"` in the scenario";
-            return Err(refusal("the page".as_ref(), format!("`{name}`"), expected, hint));
-        }
         if names[..at].contains(name) {
             let hint = "rename one rule set with `title = \"...\"` in its scenario";
             return Err(refusal(

@@ -15,7 +15,7 @@ pub(super) fn grid(form: &ComparisonForm, section: &FormSection, shows_all: bool
     let has_row_waits = form.section("changes").is_some();
     let mut lines: Vec<&FormLine> = section.lines.iter().collect();
     lines.retain(|line| shows_all || !line.is_detail);
-    lines.retain(|line| line.id != "wait" || !has_row_waits || line.is_beside_calm);
+    lines.retain(|line| line.id != "wait" || !has_row_waits || line.has_figures_in_notes);
 
     let mut grid = Grid::new(section.id, &section.title, "");
     if !lines.is_empty() {
@@ -46,7 +46,7 @@ pub(super) fn grid(form: &ComparisonForm, section: &FormSection, shows_all: bool
 fn grid_line(line: &FormLine) -> GridLine {
     let mut cells = Vec::new();
     for (set, cell) in line.cells.iter().enumerate() {
-        let text = if line.is_beside_calm {
+        let text = if line.has_figures_in_notes {
             format!("{} {}", cell.text, cell.note)
         } else {
             cell.text.clone()

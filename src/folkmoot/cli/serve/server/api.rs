@@ -3,13 +3,12 @@
 
 use super::autosave::{self, Autosave, Continued, OwnFile};
 use super::board::Board;
-use super::jobs::{Jobs, job_folder};
+use super::jobs::Jobs;
 use super::worker::{Worker, lock};
-use super::{folder, start};
+use super::{brief, folder, start};
 use crate::cli::run_options::STOP;
 use crate::cli::{Failure, take_home};
 use folkmoot_explain::drafting;
-use folkmoot_runs::error::Error;
 use folkmoot_workbench::app::{App, Host, Source, parse};
 use folkmoot_workbench::export::{Format, Snapshot};
 use folkmoot_workbench::jobs::JobKind;
@@ -160,7 +159,7 @@ impl Workbench {
             shared.run(&task, stop, &|topic, data| results.publish(topic, &data));
         });
 
-        let jobs = Jobs::new(board.clone(), program, threads);
+        let jobs = Jobs::new(board.clone(), program, runner.clone(), threads);
         Workbench {
             app: App::new(Server {
                 board,
@@ -257,19 +256,14 @@ impl Workbench {
     }
 
     fn download(&self, format: Format) -> Result<Vec<u8>, Rejection> {
-        let stop = lock(&self.preparations).clone();
-        let snapshot = self.app.read(Snapshot::of)?;
-
-        let brief = match format {
-            Format::BriefHtml => {
-                Some(job_folder(JobKind::Brief, &snapshot.pair)?.join("brief.html"))
+        let of_brief = |name| self.app.read(|session| self.jobs.file_of_brief(session, name));
+        match format {
+            Format::BriefHtml => of_brief(brief::PAGE),
+            Format::BriefPdf => of_brief(brief::PDF),
+            _ => {
+                let stop = lock(&self.preparations).clone();
+                self.prepare(self.app.read(Snapshot::of)?, format, &stop)
             }
-            Format::BriefPdf => Some(job_folder(JobKind::Brief, &snapshot.pair)?.join("brief.pdf")),
-            _ => None,
-        };
-        match brief.filter(|path| folder::contains(path) && path.is_file()) {
-            Some(path) => Ok(std::fs::read(&path).map_err(Error::io("read", &path))?),
-            None => self.prepare(snapshot, format, &stop),
         }
     }
 

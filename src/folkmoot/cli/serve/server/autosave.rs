@@ -12,7 +12,7 @@ use folkmoot_runs::sha256;
 use folkmoot_scenario_file::input::Limit;
 use folkmoot_workbench::editor::MAX_NAMED_PROPOSALS;
 use folkmoot_workbench::rejection::Rejection;
-use folkmoot_workbench::session::{Session, SessionContent};
+use folkmoot_workbench::session::{Session, SessionContent, Unwritten};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::cmp::Reverse;
@@ -78,6 +78,7 @@ impl StoredMeeting {
             || self.content.texts[0] != self.content.texts[1]
             || !self.content.named.is_empty()
             || !self.content.events.is_empty()
+            || !Unwritten::are_empty(&self.content.unwritten)
     }
 }
 

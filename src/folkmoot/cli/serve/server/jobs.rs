@@ -1,20 +1,22 @@
 //! Runs the workbench's long jobs: the stress test, the brief and the search for tactics. Jobs run
-//! one at a time, each as a child process that works on a snapshot of the rules.
+//! one at a time, on a snapshot of the rules. A search is a child process.
 //!
 //! A child stops when its standard input closes (`--supervised`). That cancels it, and also ends it
 //! if the server is killed.
 
 use super::board::Board;
-use super::folder;
 use super::worker::lock;
+use super::{brief, folder};
 use crate::report::command_line::Line;
 use folkmoot_analysis::stress::Goal;
 use folkmoot_runs::error::Error;
 use folkmoot_runs::folder::{Existing, WRITTEN, Writer, written_list};
 use folkmoot_scenario_file::input::Limit;
-use folkmoot_workbench::jobs::{JobKind, brief_files, first_status, goal, snapshot};
+use folkmoot_workbench::jobs::{JobKind, first_status, goal, snapshot};
 use folkmoot_workbench::rejection::Rejection;
+use folkmoot_workbench::results::Runner;
 use folkmoot_workbench::session::{Pair, Session};
+use folkmoot_workbench::take_home::Setup;
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -27,90 +29,166 @@ use std::thread::JoinHandle;
 #[derive(Default)]
 struct Job {
     id: u64,
+    /// The input of a search, which ends when that closes.
     stdin: Option<ChildStdin>,
+    /// The stop flag of a brief.
+    stop: Arc<AtomicBool>,
     follower: Option<JoinHandle<()>>,
     /// Cleared before the job's end is published, so that whoever sees the end can start another.
     is_running: Arc<AtomicBool>,
 }
 
+impl Job {
+    fn cancel(&mut self) {
+        self.stdin = None;
+        self.stop.store(true, Ordering::Relaxed);
+    }
+}
+
+/// Waits for the end of a job, and returns its last status.
+type Work = Box<dyn FnOnce() -> Value + Send>;
+
 pub(crate) struct Jobs {
     board: Board,
     program: PathBuf,
+    runner: Runner,
     threads: usize,
     latest: Mutex<Job>,
+    /// The last status of the brief whose files are on disk; null while there is none.
+    last_brief: Arc<Mutex<Value>>,
 }
 
 impl Jobs {
-    pub(crate) fn new(board: Board, program: PathBuf, threads: usize) -> Jobs {
-        Jobs { board, program, threads, latest: Mutex::default() }
+    pub(crate) fn new(board: Board, program: PathBuf, runner: Runner, threads: usize) -> Jobs {
+        Jobs {
+            board,
+            program,
+            runner,
+            threads,
+            latest: Mutex::default(),
+            last_brief: Arc::default(),
+        }
     }
 
     /// Starts a job and returns its id.
     pub(crate) fn start(&self, kind: JobKind, session: &Session) -> Result<u64, Rejection> {
-        let pair = session.valid_pair()?;
-        let mut job = lock(&self.latest);
-        if job.is_running.load(Ordering::SeqCst) {
+        let mut latest = lock(&self.latest);
+        if latest.is_running.load(Ordering::SeqCst) {
             return Err(Rejection::invalid("Another job is running. Wait for it, or cancel it."));
         }
 
         // The end of the last job is published before the start of this one.
-        drop(job.follower.take().map(JoinHandle::join));
+        drop(latest.follower.take().map(JoinHandle::join));
 
-        let out = job_folder(kind, pair)?;
-        let (verb, mut words) = match kind {
-            JobKind::Stress | JobKind::Tactics => ("stress", stress_arguments(kind, pair, &out)?),
-            JobKind::Brief => ("brief", write_snapshots(&out, brief_files(session)?)?),
+        let mut job = Job { id: latest.id + 1, ..Job::default() };
+        let mut status = first_status(job.id, kind, session)?;
+        let work = match kind {
+            JobKind::Brief => self.prepare_brief(session, &job, status.clone())?,
+            JobKind::Stress | JobKind::Tactics => {
+                self.start_search(kind, session.valid_pair()?, &mut job, &mut status)?
+            }
         };
+        self.board.publish(kind.name(), &status);
+
+        let board = self.board.clone();
+        job.is_running.store(true, Ordering::SeqCst);
+        let is_running = Arc::clone(&job.is_running);
+        job.follower = Some(std::thread::spawn(move || {
+            let last_status = work();
+            is_running.store(false, Ordering::SeqCst);
+            board.publish(kind.name(), &last_status);
+        }));
+
+        *latest = job;
+        Ok(latest.id)
+    }
+
+    fn prepare_brief(
+        &self,
+        session: &Session,
+        job: &Job,
+        status: Value,
+    ) -> Result<Work, Rejection> {
+        let out = job_folder(JobKind::Brief, session.valid_pair()?)?;
+        let setup = Setup::of(session)?;
+        let runner = self.runner.clone();
+        let stop = Arc::clone(&job.stop);
+
+        let last_brief = Arc::clone(&self.last_brief);
+        *lock(&last_brief) = Value::Null;
+        Ok(Box::new(move || {
+            let last_status = brief::run(status, &setup, &runner, &out, &stop);
+            lock(&last_brief).clone_from(&last_status);
+            last_status
+        }))
+    }
+
+    /// Starts the child process of a search, and adds its command to the first `status`.
+    fn start_search(
+        &self,
+        kind: JobKind,
+        pair: &Pair,
+        job: &mut Job,
+        status: &mut Value,
+    ) -> Result<Work, Rejection> {
+        let out = job_folder(kind, pair)?;
+        let mut words = stress_arguments(kind, pair, &out)?;
         words.extend(["--out".to_owned(), out.display().to_string()]);
 
         let mut command = Command::new(&self.program);
-        command.arg(verb).args(&words).args([
+        command.arg("stress").args(&words).args([
             "--supervised",
             "--threads",
             &self.threads.to_string(),
         ]);
-
         let started =
             command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
         let mut child = started.map_err(Error::io("start", &self.program))?;
+        job.stdin = child.stdin.take();
 
-        let status = first_status(job.id + 1, pair, &Line::new(verb).words(&words).0);
-        self.board.publish(kind.name(), &status);
-
-        let stdin = child.stdin.take();
+        status["command"] = Line::new("stress").words(&words).0.into();
+        status["progress"] = 0.into();
+        let status = status.clone();
         let board = self.board.clone();
-        job.is_running.store(true, Ordering::SeqCst);
-        let is_running = Arc::clone(&job.is_running);
-        let follower = std::thread::spawn(move || {
-            let last_status = follow(child, kind, status, &board, &out);
-            is_running.store(false, Ordering::SeqCst);
-            board.publish(kind.name(), &last_status);
-        });
+        Ok(Box::new(move || follow(child, kind, status, &board)))
+    }
 
-        job.id += 1;
-        job.stdin = stdin;
-        job.follower = Some(follower);
-        Ok(job.id)
+    /// Returns the content of a file of the brief, if that is on the rules of the session.
+    pub(crate) fn file_of_brief(
+        &self,
+        session: &Session,
+        name: &str,
+    ) -> Result<Vec<u8>, Rejection> {
+        let path = job_folder(JobKind::Brief, session.valid_pair()?)?.join(name);
+        let status = lock(&self.last_brief);
+        let is_current = status["state"] == "done"
+            && status["file"] == session.name()
+            && status["key"] == JobKind::Brief.key(session)?;
+
+        if !is_current || !folder::contains(&path) || !path.is_file() {
+            return Err(Rejection::invalid("Make the brief first."));
+        }
+        Ok(std::fs::read(&path).map_err(Error::io("read", &path))?)
     }
 
     pub(crate) fn cancel(&self, id: &str) -> Result<(), Rejection> {
         let mut job = lock(&self.latest);
-        let is_latest = id == job.id.to_string();
-        job.stdin
-            .take_if(|_| is_latest)
-            .map(drop)
-            .ok_or_else(|| Rejection::invalid("That job is not running."))
+        if id != job.id.to_string() || !job.is_running.load(Ordering::SeqCst) {
+            return Err(Rejection::invalid("That job is not running."));
+        }
+        job.cancel();
+        Ok(())
     }
 
     pub(crate) fn stop_and_wait(&self) {
-        let Job { stdin, follower, .. } = std::mem::take(&mut *lock(&self.latest));
-        drop(stdin);
-        follower.into_iter().for_each(|follower| drop(follower.join()));
+        let mut job = std::mem::take(&mut *lock(&self.latest));
+        job.cancel();
+        drop(job.follower.map(JoinHandle::join));
     }
 }
 
 /// Returns the result folder of a job. Its snapshots lie beside it.
-pub(crate) fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejection> {
+fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejection> {
     let path =
         Path::new(folder::OUTPUT).join(pair.path.file_stem().unwrap_or_default()).join(kind.name());
     folder::checked_output(&path.join("plots"))?;
@@ -121,7 +199,7 @@ fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String
     let name = if kind == JobKind::Tactics { "tactics.toml" } else { "stressed.toml" };
     let draft = &pair.sides[1];
     let file = out.with_file_name(name);
-    write_snapshots(out, vec![(name.to_owned(), snapshot(draft))])?;
+    write_snapshot(out, name, &snapshot(draft))?;
 
     let goal = match goal(&draft.scenario) {
         _ if kind == JobKind::Tactics => "tactics",
@@ -134,35 +212,26 @@ fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String
     Ok(words)
 }
 
-/// Writes scenario snapshots beside the result folder `out`, and returns their paths. They are
-/// listed as written by Folkmoot, since a snapshot with its tables inlined can exceed the size
-/// limit for hand-written files.
-fn write_snapshots(out: &Path, texts: Vec<(String, String)>) -> Result<Vec<String>, Rejection> {
+/// Writes a scenario's snapshot beside the result folder `out`. It is listed as written by
+/// Folkmoot, since a snapshot with its tables inlined can exceed the size limit for hand-written
+/// files.
+fn write_snapshot(out: &Path, name: &str, text: &str) -> Result<(), Rejection> {
     let folder = out.parent().unwrap_or(out);
-    let files: Vec<_> =
-        texts.iter().map(|(name, text)| (name.as_str(), text.clone().into_bytes())).collect();
     let mut writer = Writer::create(folder)?;
 
     // The snapshots of the other jobs stay listed.
     let earlier = Limit::SMALL.read_text(&folder.join(WRITTEN)).unwrap_or_default();
-    let others = earlier
-        .split_inclusive('\n')
-        .filter(|line| files.iter().all(|(name, _)| !line.trim_end().ends_with(name)));
-    writer.put(
-        WRITTEN,
-        (others.collect::<String>() + &written_list(&files)).as_bytes(),
-        Existing::Remove,
-    )?;
+    let others = earlier.split_inclusive('\n').filter(|line| !line.trim_end().ends_with(name));
+    let list = others.collect::<String>() + &written_list(&[(name, text.as_bytes().to_vec())]);
+    writer.put(WRITTEN, list.as_bytes(), Existing::Remove)?;
 
-    for (name, bytes) in &files {
-        writer.put(name, bytes, Existing::Remove)?;
-    }
+    writer.put(name, text.as_bytes(), Existing::Remove)?;
     writer.commit()?;
-    Ok(files.iter().map(|(name, _)| folder.join(name).display().to_string()).collect())
+    Ok(())
 }
 
 /// Publishes the progress and output of a child until it ends, and returns its last status.
-fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &Path) -> Value {
+fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board) -> Value {
     let status = Mutex::new(status);
 
     let update = |change: &dyn Fn(&mut Value)| {
@@ -203,7 +272,6 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
     };
     let mut last_status = lock(&status).take();
     last_status["state"] = state.into();
-    last_status["has_pdf"] = out.join("brief.pdf").is_file().into();
     last_status
 }
 

@@ -14,6 +14,7 @@
 mod api;
 mod autosave;
 mod board;
+mod brief;
 mod folder;
 mod http;
 mod jobs;

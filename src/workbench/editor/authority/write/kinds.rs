@@ -2,7 +2,7 @@
 
 use super::{Change, Writer, as_toml};
 use crate::edit::{Tree, join, key_of, quoted};
-use crate::editor::authority::edits::REMOVE_FROM;
+use crate::editor::authority::edits::{EXPEL, REMOVE_FROM};
 use crate::editor::authority::tables::{Field, Kind, Row, Stream, is_same_name};
 use crate::editor::authority::values::{GUESS, read_money, read_yearly, without_guess};
 use crate::editor::own_requests::FROM_TABLE;
@@ -11,7 +11,6 @@ use crate::rejection::Rejection;
 use folkmoot_base::format;
 use folkmoot_base::units::Money;
 
-const EXPEL: &str = "Expel a member";
 const DISMISSAL: &str = "sanctions.dismiss.proposed";
 
 /// The requests a year that are assumed for a new kind of decision if the user gives no number.
@@ -42,12 +41,10 @@ impl Writer<'_> {
         let old_row = earlier.map(|kind| kind.row.clone()).unwrap_or_default();
         let mut change = Change { old: old_row, new: kind.row.clone() };
 
-        if change.has(Field::Decision) {
-            self.set_text(&join("names", key_of(&kind.row.path)), kind.row.name());
-        }
         if change.is_new() {
+            self.set_text(&join("names", key_of(&kind.row.path)), kind.row.name());
             self.add_source(&mut kind, &mut change)?;
-        } else if change.has(Field::AskedBy) {
+        } else if self.has_other_askers(&change) {
             self.write_asker(&kind)?;
         }
         if change.old.get(Field::AYear).ends_with(FROM_TABLE) {
@@ -102,21 +99,24 @@ impl Writer<'_> {
     /// "Remove from" a body becomes a motion that follows a theft.
     fn add_source(&mut self, kind: &mut Kind, change: &mut Change) -> Result<(), Rejection> {
         let key = key_of(&kind.row.path).to_owned();
-        let asker = self.body_named_by(&kind.row, Field::AskedBy)?;
-        let source =
-            format!("{{ body = {}, kind = {} }}", quoted(key_of(&asker.path)), quoted(&key));
+        let askers = self.askers_of(&kind.row)?;
+        let source = |body: &str| format!("{{ body = {}, kind = {} }}", quoted(body), quoted(&key));
 
         let name = kind.row.name();
         let is_removal = |row: &&Row| is_same_name(name, &format!("{REMOVE_FROM}{}", row.name()));
         if is_same_name(name, EXPEL) {
+            let source = source(only_asker(&kind.row, &askers)?);
             self.set("sanctions.dismiss", &format!("{{ proposed = {source} }}"));
         } else if let Some(body) = self.new.people.iter().find(is_removal) {
-            self.set(&format!("{}.removal", body.path), &source);
+            self.set(&format!("{}.removal", body.path), &source(only_asker(&kind.row, &askers)?));
         } else {
-            let path = join("proposals", &key);
-            self.set(&path, &source);
-            self.set(&format!("{path}.size"), "0");
-            kind.streams = vec![Stream { path, has_rate: true, requests_a_year: 1.0 }];
+            for asker in &askers {
+                let own = if askers.len() == 1 { key.clone() } else { format!("{key}_{asker}") };
+                let path = join("proposals", &own);
+                self.set(&path, &source(asker));
+                self.set(&format!("{path}.size"), "0");
+                kind.streams.push(Stream { path, has_rate: true, requests_a_year: 1.0 });
+            }
             if change.new.get(Field::AYear).is_empty() {
                 change.new.set(Field::AYear, format!("{GUESS}{USUAL_REQUESTS}"));
             }
@@ -124,8 +124,25 @@ impl Writer<'_> {
         Ok(())
     }
 
+    /// Returns the keys of the bodies that the cell "asked by" names. Fails if it names none.
+    fn askers_of(&self, kind: &Row) -> Result<Vec<String>, Rejection> {
+        let rows = self.new.people_in(kind.get(Field::AskedBy)).unwrap_or_default();
+        if rows.is_empty() || rows.iter().any(|row| row.path.starts_with("people.")) {
+            return Err(kind.refusal(Field::AskedBy, "a name from the first table"));
+        }
+        Ok(rows.iter().map(|row| key_of(&row.path).to_owned()).collect())
+    }
+
+    /// Returns whether the cell "asked by" has changed by more than the rows that are removed.
+    fn has_other_askers(&self, change: &Change) -> bool {
+        let earlier = self.old.people_in(change.old.get(Field::AskedBy)).unwrap_or_default();
+        let remaining = earlier.iter().filter_map(|row| self.new.person(row.name()));
+        let named = self.new.people_in(change.new.get(Field::AskedBy)).unwrap_or_default();
+        change.has(Field::AskedBy) && (named.is_empty() || !remaining.eq(named))
+    }
+
     fn write_asker(&mut self, kind: &Kind) -> Result<(), Rejection> {
-        let asker = self.body_named_by(&kind.row, Field::AskedBy)?;
+        let askers = self.askers_of(&kind.row)?;
         let sources = self.sources_of(&kind.row);
         if sources.is_empty() || sources.len() < kind.streams.len() {
             return Err(kind
@@ -133,8 +150,9 @@ impl Writer<'_> {
                 .needs_details(Field::AskedBy, "teams or amendments bring these requests"));
         }
 
+        let asker = only_asker(&kind.row, &askers)?;
         for source in sources {
-            self.set_text(&format!("{source}.body"), key_of(&asker.path));
+            self.set_text(&format!("{source}.body"), asker);
         }
         Ok(())
     }
@@ -228,5 +246,12 @@ impl Writer<'_> {
             }
         }
         Ok(())
+    }
+}
+
+fn only_asker<'a>(kind: &Row, askers: &'a [String]) -> Result<&'a str, Rejection> {
+    match askers {
+        [only] => Ok(only),
+        _ => Err(kind.refusal(Field::AskedBy, "one name from the first table")),
     }
 }

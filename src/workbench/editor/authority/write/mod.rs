@@ -27,7 +27,7 @@ use super::columns::{self, is_body};
 use super::tables::{Field, Row, Tables, refusal};
 use super::values::{Manner, ONCE, Quorum, Sum, USUAL_PERIOD, read_count, read_money};
 use super::word::Rule;
-use crate::edit::{Tree, amount_as_toml, join, move_above, part_names, quoted, rewrite};
+use crate::edit::{Tree, amount_as_toml, join, key_of, move_above, part_names, quoted, rewrite};
 use crate::editor::parts::free_key;
 use crate::rejection::Rejection;
 use folkmoot_base::text::{count, snake_case};
@@ -49,7 +49,9 @@ seed     = 7
 pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Rejection> {
     let before = Tree::parse("", text)?;
     let seat_fillers = new.rows_that_fill_seats();
-    let mut writer = Writer { tree: before.clone(), old, new: new.clone(), seat_fillers };
+    let mut tree = before.clone();
+    let old = &write_new_names(&mut tree, old, new);
+    let mut writer = Writer { tree, old, new: new.clone(), seat_fillers };
     writer.assign_keys();
     writer.write_general();
     let written = writer.write_people();
@@ -63,6 +65,24 @@ pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Re
     writer.link_limits();
     writer.link_stages(&before);
     order_bodies(rewrite("", text, writer.tree)?)
+}
+
+/// Writes the new name of each renamed row, and returns the `old` tables with those names. A cell
+/// that only repeats a new name then counts as unchanged.
+fn write_new_names(tree: &mut Tree, old: &Tables, new: &Tables) -> Tables {
+    let mut renamed = old.clone();
+    for row in new.people.iter().chain(new.kinds.iter().map(|kind| &kind.row)) {
+        let Some(earlier) = old.row(&row.path).filter(|_| !row.path.is_empty()) else { continue };
+        if earlier.name() == row.name() {
+            continue;
+        }
+
+        tree.set(&join("names", key_of(&row.path)), &quoted(row.name()));
+        if !row.get(Field::Name).is_empty() {
+            renamed.rename(earlier.name(), row.name());
+        }
+    }
+    renamed
 }
 
 /// Moves each body above those that are chosen `among` it, as a scenario requires. Bodies that are
@@ -232,6 +252,12 @@ impl Writer<'_> {
                 "" => self.remove(path),
                 text => self.set_text(path, text),
             }
+        }
+
+        // A title that only repeats the organisation's name follows it.
+        let [old_name, name] = [&change.old, &change.new].map(|row| row.get(Field::Organisation));
+        if !name.is_empty() && self.tree.at("title").is_some_and(|it| it.plain() == old_name) {
+            self.set_text("title", name);
         }
 
         if change.has(Field::Balance) {

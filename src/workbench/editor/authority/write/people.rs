@@ -30,7 +30,7 @@ impl Writer<'_> {
             self.new.sources_of(row).iter().any(|it| !source_of(it).is_empty())
         })? {
             let change = &mut changes[at];
-            if change.has(Field::Name) {
+            if change.is_new() {
                 self.set_text(&join("names", key_of(&change.new.path)), change.new.name());
             }
             let written = self.write_body(change);

@@ -1,7 +1,7 @@
 //! The bars of a slide: a row for each rule set or side, and a column for each measure. Every
 //! figure is a cell of the comparison form, or of the power balance.
 
-use folkmoot_analysis::power::{Rights, SideRole, leaving_verb};
+use folkmoot_analysis::power::{Rights, Side, SideRole, leaving_verb};
 use folkmoot_analysis::report::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
 use folkmoot_base::format::{distinct, fixed, list, trimmed, whole_percent};
 use folkmoot_base::text::capital;
@@ -113,7 +113,18 @@ impl Bars {
     /// Returns the bars of all rule sets in a form that has only its section "Overall".
     pub(crate) fn side_by_side(form: &ComparisonForm) -> Bars {
         let lines: Vec<FormLine> = form.sections.iter().flat_map(|it| it.lines.clone()).collect();
-        Bars::of_rule_sets(form, &lines)
+        let mut bars = Bars::of_rule_sets(form, &lines);
+
+        // Where the present figure depends on the amendment, it stands before the verdict.
+        for (column, line) in lines.iter().filter(|line| !is_idle(line)).enumerate() {
+            for (row, cell) in bars.rows.iter_mut().zip(&line.cells) {
+                if line.has_figures_in_notes {
+                    let verdict = &mut row.cells[column].verdict;
+                    *verdict = format!("{} {verdict}", cell.note).trim().to_owned();
+                }
+            }
+        }
+        bars
     }
 
     /// Returns the bars of all rule sets under an event, below the present rules without it.
@@ -136,22 +147,6 @@ impl Bars {
         Bars::of_lines(&lines, rows)
     }
 
-    /// Copies the verdicts of an amendment's own bars to its row, wherever both have the same
-    /// figures. A wait can cover other rows beside other amendments.
-    pub(crate) fn take_verdicts(&mut self, own: &Bars) {
-        let [now, amended] = &own.rows[..] else { return };
-        let Some(at) = self.rows.iter().rposition(|row| row.label == amended.label) else { return };
-
-        for (column, heading) in self.columns.iter().enumerate() {
-            if let Some(twin) = own.columns.iter().position(|it| it == heading)
-                && self.rows[0].cells[column].text == now.cells[twin].text
-                && self.rows[at].cells[column].text == amended.cells[twin].text
-            {
-                self.rows[at].cells[column].verdict.clone_from(&amended.cells[twin].verdict);
-            }
-        }
-    }
-
     /// Adds the assumption behind what the sides can stop.
     #[must_use]
     pub(crate) fn assuming(mut self, rights: &Rights, scenario: &Scenario) -> Bars {
@@ -161,14 +156,13 @@ impl Bars {
     }
 
     fn of_rule_sets(form: &ComparisonForm, lines: &[FormLine]) -> Bars {
-        let is_idle = |line: &FormLine| line.id == "stop_share" && !line.differs;
         let (idle, shown): (Vec<FormLine>, Vec<FormLine>) =
             lines.iter().cloned().partition(is_idle);
 
         let mut bars = Bars::of_lines(&shown, labels(form));
         let same: Vec<String> = idle.into_iter().map(|it| it.side_name).collect();
         if !same.is_empty() && form.columns.len() > 1 {
-            bars.note = format!("Little change in what {} can stop.", list(&same));
+            bars.note = format!("Little change in what {} can stop.", list_of_sides(&same));
         }
         bars
     }
@@ -190,6 +184,21 @@ impl Bars {
             wait: column.map(|column| WaitScale { column, days: longest_wait(&lines[column]) }),
             ..Bars::default()
         }
+    }
+}
+
+/// Returns whether a line has the share that a side can stop, and that hardly changes.
+fn is_idle(line: &FormLine) -> bool {
+    line.id == "stop_share" && !line.differs
+}
+
+/// Lists the names of sides. Semicolons keep them apart if one is itself a list.
+fn list_of_sides(names: &[String]) -> String {
+    match names {
+        [first @ .., last] if !first.is_empty() && names.iter().any(|it| it.contains(" and ")) => {
+            format!("{}; and {last}", first.join("; "))
+        }
+        _ => list(names),
     }
 }
 
@@ -273,15 +282,44 @@ fn line_without_money(with: &SimulatedForm, without: &SimulatedForm) -> Option<F
     })
 }
 
+/// States how the sides whose rights change, or else those who pay, are assumed to take part.
 fn describe_taking_part(rights: &Rights, scenario: &Scenario) -> String {
-    let sides = rights.disputing().map(|power| &power.side);
-    let changed = sides.clone().filter(|side| side.has_changed_right);
-    let mut sentences = distinct(changed.filter_map(|side| side.describe_taking_part(scenario)));
-    if sentences.is_empty() {
+    let sides = || rights.disputing().map(|power| &power.side);
+    let with_habit = |side| Some((side, Side::describe_habits(side, scenario)?));
+
+    let mut habits: Vec<_> =
+        sides().filter(|it| it.has_changed_right).filter_map(with_habit).collect();
+    if habits.is_empty() {
         // The lead funder is one of the funders, whose sentence covers it.
         let paying =
-            sides.filter(|side| side.money_share(scenario) > 0.0 && side.role != SideRole::Lead);
-        sentences = distinct(paying.filter_map(|side| side.describe_taking_part(scenario)));
+            sides().filter(|side| side.money_share(scenario) > 0.0 && side.role != SideRole::Lead);
+        habits = paying.filter_map(with_habit).collect();
+    }
+
+    let mut sentences = Vec::new();
+    for habit in distinct(habits.iter().map(|(_, habit)| habit)) {
+        let alike = habits.iter().filter(|(_, own)| own == habit).map(|(side, _)| *side);
+        let each =
+            if alike.clone().map(|side| side.members).sum::<u32>() > 1 { "each of " } else { "" };
+        let who = list_of_sides(&distinct(alike.map(Side::who)));
+        sentences.push(format!("Assumed: {each}{who} {habit}."));
     }
     sentences.join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sides_that_are_lists_themselves_stay_apart() {
+        let listed = |names: &[&str]| {
+            list_of_sides(&names.iter().map(|it| (*it).to_owned()).collect::<Vec<_>>())
+        };
+        assert_eq!(listed(&["the staff", "the board"]), "the staff and the board");
+        assert_eq!(
+            listed(&["the staff", "the city and donors"]),
+            "the staff; and the city and donors"
+        );
+    }
 }
