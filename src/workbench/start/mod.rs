@@ -3,7 +3,7 @@
 //! ```text
 //!   questions --> Answers --template--> scenario text
 //!                    ^                       |
-//!                    +------- present -------+     revision writes what differs between two answers
+//!                    +------- present -------+     revision writes what differs between answers
 //! ```
 
 mod present;
