@@ -69,6 +69,12 @@ fn the_start_page_lists_and_opens_scenarios() {
     let answers = get(&server, "/api/library")["answers"].take();
     let mut revised = answers.clone();
     revised["core"] = "6".into();
+    // The form of an open scenario also has the key of each row.
+    for (noun, n) in ["funder", "team"].into_iter().flat_map(|noun| [1, 2, 3].map(|n| (noun, n))) {
+        let name = answers[format!("{noun}_name_{n}")].as_str().unwrap();
+        revised[format!("{noun}_key_{n}")] = name.to_lowercase().into();
+    }
+
     let cases = [
         (json!({ "file": "our-rules.toml" }), json!({ "/file": "our-rules.toml" })),
         (json!({ "example": "partnership" }), json!({ "/file": "partnership.toml" })),
