@@ -49,7 +49,7 @@ fn more_members_than_a_run_can_hold_are_refused_where_they_are_counted() {
     );
     place.write("many.toml", text);
     let message = expect![[r#"
-        error: expected a run that needs at most 400.0 MB of memory, found one that needs 2511.4 GB: 3000000000 members in `others`
+        error: expected a run that needs at most 400.0 MB of memory, found one that needs 2817.3 GB: 3000000000 members in `others`
           --> many.toml:13:9
            |
         13 | count = 3000000000

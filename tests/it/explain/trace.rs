@@ -288,30 +288,32 @@ fn a_run_is_described_day_by_day() {
                     (self-dealing); stage core ends after 6 days: three of three took part, one objection
                     upheld; it has no consent; without core 2 the outcome would have been different; it is
                     rejected after 6 days.
-        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69 on the merit scale).
+        Day 10.   Cell research asks for €13 320 (research-1, harmful: worth -0.69 on the merit scale).
         Day 13.   research-1: core 1, core 2 and core 4 speak on it; core 2 and core 4 object (of low
-                    value); the discussion turns core 4 against it; stage core ends after 5 days: three of
-                    four took part, two objections upheld; it has no consent; it is rejected after 5 days.
-        Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11 on the merit scale); core 2,
-                    core 3 and core 4 speak on it; stage core ends the same day: three of four took part,
-                    nobody objected; it has consent; it is accepted the same day and waits for its cell.
-        Day 30.   The adversary, through core 3, asks for €99 347, of which €49 673 would be diverted
+                    value); the discussion turns core 4 against it; stage core ends after 3 days: three of
+                    four took part, two objections upheld; it has no consent; it is rejected after 3 days.
+        Day 30.   The adversary, through core 3, asks for €100 000, of which €50 000 would be diverted
                     (adversary-2, harmful: worth -1.62 on the merit scale).
         Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06 on the merit scale).
-                  core 1 makes a proposal (plans-1, good: worth 1.29 on the merit scale).
+                  core 1 makes a proposal (plans-1, good: worth 1.30 on the merit scale).
+        Day 32.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11 on the merit scale).
         Day 34.   adversary-2: core 1 and core 4 speak on it, and lie; core 2 speaks on it; core 2 objects
                     (self-dealing); stage core ends after 4 days: three of three took part, one objection
                     upheld; it has no consent; without core 2 the outcome would have been different; it is
                     rejected after 4 days.
                   plans-1: core 2, core 3 and core 4 speak on it; stage core ends after 3 days: four of four
                     took part, nobody objected; it has consent.
+                  playbooks-1: core 1, core 2 and core 3 speak on it; stage core ends after 2 days: four of
+                    four took part, nobody objected; it has consent; it is accepted after 2 days and waits
+                    for its cell.
 
         In the whole run
-          127 proposals: 92 carried out, 34 rejected, 1 still open; 85 delivered.
-          Harmful: 46, of which 14 carried out. Good: 76, of which 0 stopped (counting, as the metrics do,
+          118 proposals: 102 carried out, 15 rejected, 1 still open; 92 delivered.
+          Harmful: 33, of which 19 carried out. Good: 81, of which 1 stopped (counting, as the metrics do,
           only those with time to be decided).
-          Money: €1 000 000 paid in; €714 878 spent, €38 083 committed to work, €0 diverted, €0 refunded,
-          €247 039 left.
+          Sanctions: three cases, three suspensions, three dismissals.
+          Money: €1 000 000 paid in; €754 505 spent, €31 105 committed to work, €48 720 diverted, €0
+          refunded, €165 669 left.
     "#]]
     .assert_eq(&told);
 }
@@ -323,20 +325,19 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         partnership, replicate 0, seed 7, days 0 to 729 of 730.
         Days without matching events are omitted.
 
-        Day 48.   Cell research asks for €12 249 (research-3, good: worth 1.59 on the merit scale); core
+        Day 58.   Cell research asks for €12 249 (research-3, good: worth 1.56 on the merit scale); core
                     opens: core must consent at a meeting.
-        Day 55.   core 2 reads it; core considers it, one of those present may take part; core 2 consents;
-                    stage core ends after 7 days: one of four took part, nobody objected; it has consent.
-        Day 56.   review opens: stakeholders may object until day 59.
-        Day 57.   domain_expert reads it.
-        Day 58.   strategic_partners 2 reads it.
-        Day 59.   stage review ends after 3 days: two of six read it, nobody objected; it passes; it is
-                    accepted after 11 days and waits for its cell.
-        Day 102.  Cell research delivers it after 54 days.
+        Day 62.   core 1, core 3 and core 4 read it; core considers it, three of those present may take
+                    part; core 1, core 3 and core 4 speak on it; core 1, core 3 and core 4 consent; stage
+                    core ends after 4 days: three of four took part, nobody objected; it has consent.
+        Day 63.   review opens: stakeholders may object until day 66.
+        Day 66.   stage review ends after 3 days: nobody of six read it, nobody objected; it passes; it is
+                    accepted after 8 days and waits for its cell.
+        Day 110.  Cell research delivers it after 52 days.
 
         In the whole run
-          research-3: carried out after 11 days, delivered after 54 days; good: worth 1.59 on the merit
-          scale when it was submitted, rightly accepted.
+          research-3: carried out after 8 days, delivered after 52 days; good: worth 1.56 on the merit scale
+          when it was submitted, rightly accepted.
           A decision of kind operational, proposed by research 1; cost €12 249, risk 0.85.
     "#]]
     .assert_eq(&told);
@@ -376,7 +377,7 @@ fn what_is_decided_by_weight_is_reported_by_weight() {
         delegation: stage vote ends after 7 days: 95 for, 0 against, out of 125, delegated votes included; it passes
         vote_replacement: stage vote ends after 21 days: 10 for, 5 against, out of 15; it passes
         weighted_choice: stage choice ends after 14 days: 31 of 31 chose, it appears on one ballot with 4 000 of 7 000 tokens; it is chosen
-        ranked_choice: stage choice ends after 25 days: 40 of 40 chose, it appears on 24 ballots, first on 17; it is chosen
+        ranked_choice: stage choice ends after 25 days: 40 of 40 chose, it appears on 24 ballots, first on 11; it is chosen
         cast_majority: stage vote ends after 7 days: 5 for, 0 against, 10 abstained, out of 15; it falls short of its majority: 5 of 15 ballots, 8 needed
         four_weights: stage meeting ends after 14 days: two for with 2.91 of 7 votes, nobody against, out of seven; it lapses for want of votes: 2.91 of 7 votes took part, 3.5 needed
         which_ballots: stage vote ends after 10 days: 11 for, 0 against, out of 40; it lapses for want of votes: 0 of 40 against, 6 needed
@@ -392,18 +393,15 @@ fn a_party_is_described_by_what_it_does() {
         partnership, replicate 0, seed 7, days 0 to 160 of 730.
         Days without matching events are omitted.
 
-        Day 57.   domain_expert reads research-3.
-        Day 59.   domain_expert reads budgets-1; is against budgets-1; speaks on budgets-1.
-        Day 65.   domain_expert reads adversary-3.
-        Day 68.   domain_expert is for adversary-3.
-        Day 78.   domain_expert reads research-5.
-        Day 120.  domain_expert reads research-11.
-        Day 155.  domain_expert reads playbooks-10.
+        Day 59.   domain_expert reads budgets-1 and budgets-2; is for budgets-2; is against budgets-1;
+                    speaks on budgets-1; speaks on budgets-2.
+        Day 91.   domain_expert reads research-5.
+        Day 147.  domain_expert reads research-11.
 
         In the whole run
-          domain_expert read 27 proposals, cast ten ballots (six against), objected six times (one
-          dismissed), and was decisive in one stage.
-          It submitted no proposals; it is still a member, with a satisfaction of 0.64.
+          domain_expert read 27 proposals, cast eight ballots (one against), objected never, and was
+          decisive in no stages.
+          It submitted no proposals; it is still a member, with a satisfaction of 0.72.
           Of €30 000 pledged it paid in €30 000 and took back €0.
     "#]]
     .assert_eq(&told);

@@ -24,7 +24,7 @@ fn the_first_lines_say_how_far_each_metric_moves() {
     let opening: Vec<&str> = text.split("\n\n").take(2).collect();
     expect_test::expect![[r#"
         What if?
-        Harmful or dishonest requests passed: 45 % to 62 %."#]]
+        Harmful or dishonest requests passed: 40 % to 62 %."#]]
     .assert_eq(&opening.join("\n"));
 }
 
