@@ -1,5 +1,6 @@
-//! Fills a result folder: with the runs of one scenario (`execution`), or with those of a sweep over
-//! many lever settings and worlds. `final_tables` turns the finished rows into tables and plots.
+//! Fills a result folder: with the runs of one scenario (`execution`), or with those of a sweep
+//! over many lever settings and worlds. `final_tables` turns the finished rows into tables and
+//! plots.
 //!
 //! ```text
 //!   plan -> jobs (replicate by replicate, each at every point) -> pool -> rows -> tables and plots

@@ -82,6 +82,7 @@ pub use folkmoot_scenario_file::diagnostics::error_messages::{did_you_mean, near
 pub use folkmoot_scenario_file::edits::{ChangeSet, Edits, NONE, split_path};
 pub use folkmoot_scenario_file::file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_scenario_file::file::people::{BenefitsFrom, Repeats, Trust};
+pub use folkmoot_scenario_file::file::request_costs::RequestCosts;
 pub use folkmoot_scenario_file::file::token_amount::TokenAmount;
 pub use folkmoot_scenario_file::file::work::Motivation;
 pub use folkmoot_scenario_file::file::{
@@ -98,7 +99,7 @@ pub use folkmoot_scenario_file::quantity::{Scale, all_shown, number, quantity, s
 pub use folkmoot_scenario_file::register::{
     ColumnChoice, NAMED_TWICE, Register, and_alike, repeated,
 };
-pub use folkmoot_scenario_file::requests::{ListedRequest, RequestCosts, RequestList};
+pub use folkmoot_scenario_file::requests::{ListedRequest, RequestList};
 pub use folkmoot_scenario_file::schema::json_schema;
 pub use folkmoot_scenario_file::settings::{
     Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening,

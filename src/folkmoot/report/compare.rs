@@ -21,8 +21,8 @@ pub struct CompareReport<'a> {
     pub replicates: u64,
     /// Whether the user gave that number, which then holds for the staged disputes too.
     pub has_given_replicates: bool,
-    /// What [`compare`](folkmoot_analysis::compare::comparison::compare) returned for their scenarios,
-    /// in the same order.
+    /// What [`compare`](folkmoot_analysis::compare::comparison::compare) returned for their
+    /// scenarios, in the same order.
     pub comparison: Comparison,
     /// Whether the user chose the metrics; they then take the place of the headline metrics in the
     /// verdict.

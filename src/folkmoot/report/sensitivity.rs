@@ -11,8 +11,8 @@ use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 /// The inputs that each metric of a sweep depends on, as
-/// [`sensitivity`](folkmoot_analysis::sensitivity::indices::sensitivity) estimates them from a result
-/// folder.
+/// [`sensitivity`](folkmoot_analysis::sensitivity::indices::sensitivity) estimates them from a
+/// result folder.
 pub struct SensitivityReport<'a>(pub &'a Sensitivity);
 
 impl Serialize for SensitivityReport<'_> {

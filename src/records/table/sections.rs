@@ -1,5 +1,5 @@
-//! The tables in delimited text, read by [`folkmoot_scenario_file::table`], and what only exports have:
-//! Loomio's sections and Snapshot's unescaped reasons.
+//! The tables in delimited text, read by [`folkmoot_scenario_file::table`], and what only exports
+//! have: Loomio's sections and Snapshot's unescaped reasons.
 
 use super::{Score, plain_name};
 use crate::invalid;

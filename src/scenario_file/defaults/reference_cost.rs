@@ -1,6 +1,6 @@
 //! Computes the default reference cost, which is the median cost over all streams of proposals.
 
-use crate::requests::RequestCosts;
+use crate::file::request_costs::RequestCosts;
 
 /// Returns the median of a weighted mixture of cost distributions, found by bisection and rounded
 /// to hundredths; at least 0.01. Returns `None` if the total weight is zero.

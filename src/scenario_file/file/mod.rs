@@ -29,6 +29,7 @@ pub mod paths;
 pub mod people;
 pub mod protest;
 mod removal;
+pub mod request_costs;
 pub mod requests;
 pub mod route;
 pub mod token_amount;

@@ -116,3 +116,8 @@ fn plain_text(value: toml::Value) -> String {
         other => other.to_string(),
     }
 }
+
+/// Returns whether any of some requests is known to have been refused.
+pub(crate) fn lists_refusal(rows: &[RequestFile]) -> bool {
+    rows.iter().any(|row| row.outcome == Some(Outcome::Failed))
+}

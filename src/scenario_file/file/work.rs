@@ -3,10 +3,11 @@
 use super::distribution::DistributionSpec;
 use super::meetings::MeetsFile;
 use super::people::Traits;
+use super::request_costs::RequestCosts;
+use super::requests::lists_refusal;
 use super::requests::{RequestColumns, RequestFile, RowFilter};
 use super::{ByName, default_percent};
 use crate::file::archetype::Archetype;
-use crate::requests::{RequestCosts, lists_refusal};
 use crate::settings::{BodyKind, Budget, Limit, Pays, ProposedFile, Wallet, with_defaults};
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Federation;

@@ -1,9 +1,8 @@
 //! The requests of a table on the days of a run, which plays their years in order and repeats them.
 
 use super::years::YEAR_DAYS;
-use crate::file::requests::RequestFile;
+use crate::file::requests::{RequestFile, lists_refusal};
 use crate::settings::DayOfYear;
-use crate::table::outcomes::Outcome;
 use folkmoot_base::format;
 use folkmoot_base::units::{DAY_MS, Money};
 
@@ -114,11 +113,6 @@ impl RequestList {
         let n_in_last = self.requests.partition_point(|it| u64::from(it.day) < days % cycle);
         days / cycle * self.requests.len() as u64 + n_in_last as u64
     }
-}
-
-/// Returns whether any of some requests is known to have been refused.
-pub(crate) fn lists_refusal(rows: &[RequestFile]) -> bool {
-    rows.iter().any(|row| row.outcome == Some(Outcome::Failed))
 }
 
 /// Spreads the requests of each day of decisions evenly over the days since the one before, or

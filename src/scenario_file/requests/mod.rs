@@ -12,11 +12,9 @@
 //! Names and other columns end in the reader. Its notes and warnings cite a line by its number and
 //! never quote it, because they reach reports. Only an error shows its row.
 //!
-//! `list` gives each request its day in a run, `costs` describes the sums of a stream whether they
-//! are listed or drawn, and `facts` counts the outcomes.
+//! `list` gives each request its day in a run, and `facts` counts the outcomes.
 
 mod columns;
-mod costs;
 mod dates;
 pub(crate) mod facts;
 mod list;
@@ -26,8 +24,6 @@ mod sums;
 mod totals;
 pub(crate) mod years;
 
-pub use costs::{ListedCosts, RequestCosts};
-pub(crate) use list::lists_refusal;
 pub use list::{ListedRequest, RequestList};
 pub use reader::read_table;
 pub use years::YearSummary;

@@ -265,7 +265,7 @@ fn what_this_machine_cannot_hold_is_refused_before_anything_is_replaced() {
     let place = place();
     place.printed(&["run", "council.toml", "--out", "out"]);
     let before = place.results("out");
-    let large = "run council.toml --set people.members.count=900000 --out out --force";
+    let large = "run council.toml --set people.members.count=800000 --out out --force";
     let done = within(&place, 300_000, large);
     let said = stderr(&done);
     assert!(

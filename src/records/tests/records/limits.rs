@@ -1,5 +1,5 @@
-//! Tests the limits of `import` that span more than one table. `tests/it/scenario_file/size_limits.rs`
-//! tests the limits of a single table, for every command.
+//! Tests the limits of `import` that span more than one table.
+//! `tests/it/scenario_file/size_limits.rs` tests the limits of a single table, for every command.
 
 use crate::workbook_files::{ods_cell, ods_of_rows, ods_row};
 use crate::{import, try_import};

@@ -1,14 +1,15 @@
 //! The form has the same lines whatever the results, and the same text wherever it is laid out.
 
 use crate::compatibility::json_keys::words;
-use crate::support::{Place, WINDOW, edited, form};
+use crate::support::{Place, WINDOW, edited, form, load};
 use serde_json::Value;
 
 /// Returns a place with the garden of the tutorial in `now.toml`, and its amendment in `new.toml`.
 fn garden() -> Place {
     let tutorial = include_str!("../../../../docs/tutorial.md");
-    let block = tutorial.split("```").find_map(|it| it.strip_prefix("toml file=garden.toml"));
-    let garden = block.expect("the tutorial has it");
+    let block = |head: &str| {
+        tutorial.split("```").find_map(|it| it.strip_prefix(head)).expect("the tutorial has it")
+    };
     let amendment = [
         ("title", "'Two signatures'"),
         ("decisions.operational.route.treasurer.executive", "none"),
@@ -17,8 +18,9 @@ fn garden() -> Place {
     ];
 
     let place = Place::new();
-    place.write("now.toml", edited(garden, &[]).resolved);
-    place.write("new.toml", edited(garden, &amendment).resolved);
+    place.write("requests.csv", block("csv file=requests.csv\n"));
+    place.write("now.toml", block("toml file=garden.toml\n"));
+    place.write("new.toml", load(place.path("now.toml"), &amendment).resolved);
     place
 }
 
