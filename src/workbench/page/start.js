@@ -9,10 +9,12 @@ import { attempt, change, send, showDetails, state } from './store.js'
 import { showTables } from './tables.js'
 
 export async function showStart() {
-  change({ isAtStart: true, isLocked: false, notice: '' })
+  // The form is on screen before the lists arrive, so it gets the present rules at once.
+  const present = state.topics.editor?.answers
+  change({ isAtStart: true, isLocked: false, notice: '', answers: present ?? state.answers })
   const loaded = await attempt(Promise.all([state.library ?? call('library'), call('files'), call('records')]))
   if (!loaded) return
-  const answers = state.topics.editor?.answers ?? (state.library ? state.answers : loaded[0].answers)
+  const answers = present || state.library ? state.answers : loaded[0].answers
   change({ library: loaded[0], files: loaded[1], records: loaded[2], answers })
   if (!state.sample) change({ sample: await call('sample', {}).catch(() => null) })
 }
