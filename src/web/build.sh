@@ -12,7 +12,8 @@ if [ ! -d "$(rustc --print target-libdir --target $target)" ]; then
   echo "error: this Rust toolchain has no target $target; run \`rustup target add $target\`" >&2
   exit 2
 fi
-cargo build --locked --package folkmoot-web --profile web --target $target --target-dir target/web >&2
+# Otherwise the linker leaves five bytes for every index and address in the code.
+cargo rustc --locked --package folkmoot-web --profile web --target $target --target-dir target/web -- -C link-arg=--compress-relocations >&2
 gzip -9 -n <target/web/$target/web/folkmoot_web.wasm >target/web/engine.new
 # An unchanged module keeps its time, so that the program is not built again.
 cmp -s target/web/engine.new target/web/engine.wasm.gz || cp target/web/engine.new target/web/engine.wasm.gz
