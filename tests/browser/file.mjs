@@ -6,8 +6,9 @@ import { readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { after } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
-import { deflateSync } from 'node:zlib'
+import { deflateSync, gunzipSync } from 'node:zlib'
 import {
   JOB_WAIT, PARTNERSHIP, WAIT_MS, assertFitsTheScreen, describeValley, goToSlide, inspect, launchBrowser, launchFirefox, openFile, openWorkbench, test,
 } from './harness.mjs'
@@ -21,7 +22,8 @@ await once(host, 'listening')
 const site = `http://127.0.0.1:${host.address().port}/tools/folkmoot/`
 after(() => Promise.all([bench.close().then(() => browser.close()), host.close()]))
 
-const MARKUP = '</script><b>'
+/** The new name shows the old one. A link or a file that had to hide that would have other runs. */
+const MARKUP = 'Foundation </script><b>'
 const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
 const settled = (page) => page.waitForSelector('.findings:not(.stale)[data-runs="200"][data-checked=true]')
 const tools = (page) => ({ page, click: (name) => page.getByRole('button', { name, exact: true }).click() })
@@ -91,7 +93,7 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   assert.deepEqual(await screen(page), expected)
   const saved = await saveAs(tools(page), 'saved.html')
   await tools(page).click('Folkmoot')
-  await page.getByText('Describe your organisation').waitFor()
+  await page.getByText('Back to our-rules.toml').waitFor()
   await page.close()
 
   const linked = await open(link)
@@ -131,7 +133,19 @@ test('Firefox shows the same for the link and the file, and after an edit and a 
 })
 
 /** Returns the meeting in a saved page. */
-const setupIn = (html) => JSON.parse(html.match(/<script[^>]* id="data"[^>]*>([^]*?)<\/script>/)[1]).setup
+function setupIn(html) {
+  const [, packed] = html.match(/id="data">([^<]*)/)
+  return JSON.parse(gunzipSync(Buffer.from(packed, 'base64'))).setup
+}
+
+/** Evaluates a function in the page until it returns something. The two drivers disagree on the arguments of `waitForFunction`. */
+async function waitFor(page, find, argument) {
+  for (const end = Date.now() + WAIT_MS; Date.now() < end; await sleep(200)) {
+    const found = await page.evaluate(find, argument)
+    if (found) return found
+  }
+  assert.fail(`The page has no ${argument ?? 'download'}.`)
+}
 
 /**
  * Edits a saved meeting, reloads it and saves it again, with the means that both drivers share.
@@ -139,11 +153,13 @@ const setupIn = (html) => JSON.parse(html.match(/<script[^>]* id="data"[^>]*>([^
  */
 async function assertOnlyTheEditChanges(page) {
   const saved = join(bench.folder, 'saved.html')
-  const click = async (selector, label) => {
-    const find = ([selector, label]) => [...document.querySelectorAll(selector)].find((it) => it.textContent.trim() === label && !it.disabled)
-    await (await page.waitForFunction(find, [selector, label])).evaluate((element) => element.click())
+  const clickIfThere = ([selector, label]) => {
+    const element = [...document.querySelectorAll(selector)].find((it) => it.textContent.trim() === label && !it.disabled)
+    element?.click()
+    return Boolean(element)
   }
-  const waitForTitle = (part) => page.waitForFunction((part) => document.querySelector('h1')?.textContent.includes(part), part)
+  const click = (selector, label) => waitFor(page, clickIfThere, [selector, label])
+  const waitForTitle = (part) => waitFor(page, (part) => document.querySelector('h1')?.textContent.includes(part), part)
 
   await page.goto(pathToFileURL(saved).href)
   await settled(page)
@@ -160,7 +176,7 @@ async function assertOnlyTheEditChanges(page) {
   })
   await click('button', 'Save the meeting')
   await click('dialog button', 'Download')
-  const again = await (await page.waitForFunction(() => window.downloaded)).jsonValue()
+  const again = await waitFor(page, () => window.downloaded)
 
   const before = setupIn(readFileSync(saved, 'utf8'))
   assert.deepEqual(setupIn(again), { ...before, events: { ...before.events, twice_the_requests: [] } })
@@ -175,16 +191,28 @@ task('a saved meeting is edited, reloaded and saved again, and only the edit has
   await page.reload()
   await page.getByText('There is an earlier meeting on these rules').waitFor()
   await tools(page).click('Folkmoot')
-  page.once('dialog', (question) => question.dismiss())
-  await page.getByText('Forget it').click()
-  await page.getByText(/^Continue (?!a meeting)/).click()
+  const asked = page.waitForEvent('dialog').then((question) => question.dismiss())
+  await Promise.all([asked, page.getByText('Forget it').click()])
+  await page.getByText(/^Continue River Valley Partnership/).click()
+  await page.locator('h1', { hasText: 'twice the requests' }).waitFor()
+})
 
-  // The stored figures head only the meeting that they were made from.
-  await page.locator('.bars.first').waitFor()
-  await page.locator('.funders .part').first().click()
-  await page.getByLabel('Name', { exact: true }).fill('Another')
-  await page.keyboard.press('Enter')
-  await page.locator('.bars.first').waitFor({ state: 'detached' })
+task('stored figures head only the meeting that they were made from', async (open) => {
+  const page = await open(join(bench.folder, 'saved.html'))
+  const bars = page.locator('.bars.first')
+  await settled(page)
+  await bars.waitFor()
+
+  await tools(page).click('Remove the amendment By money')
+  await bars.waitFor({ state: 'detached' })
+  await tools(page).click('Undo')
+  await bars.waitFor()
+
+  await tools(page).click('Remove the amendment By money')
+  await bars.waitFor({ state: 'detached' })
+  await page.reload()
+  await settled(page)
+  assert.equal(await bars.count(), 0)
 })
 
 test('Firefox too edits, reloads and saves a meeting, and only the edit has changed', async (context) => {
