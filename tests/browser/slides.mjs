@@ -51,7 +51,8 @@ async function awaitVerdicts(page) {
   await page.waitForFunction(() => document.querySelector('.slide .bars td > small:not(:empty)'), null, JOB_WAIT)
 }
 
-function deck(name, text, amendments, event) {
+/** Tests a deck. On its last slide, each amendment's row must show its entry of `verdicts`. */
+function deck(name, text, amendments, event, verdicts = []) {
   test(`${name}: no word is split, and no text leaves the screen`, async (context) => {
     const bench = await openWorkbench(browser, text.includes('\t') ? null : text, { showsDetails: false })
     context.after(bench.close)
@@ -73,6 +74,7 @@ function deck(name, text, amendments, event) {
     const nSlides = await present(page, name, PROJECTORS[0])
     await awaitVerdicts(page)
     for (const size of PROJECTORS) await present(page, name, size)
+    for (const [at, verdict] of verdicts.entries()) await page.locator('.bars tbody tr').nth(at + 1).getByText(verdict).waitFor()
 
     const pdf = (await page.pdf({ preferCSSPageSize: true, path: PICTURES && `${PICTURES}/${name}.pdf` })).toString('latin1')
     const sheets = [...pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g)]
@@ -98,7 +100,7 @@ const TWICE_THE_REQUESTS = { id: 'twice_the_requests', values: [] }
 deck('partnership', PARTNERSHIP, {
   'A week to object': [whatIf('time_to_object', '7 days')],
   'Funders must approve': [whatIf('funders_approve')],
-}, TWICE_THE_REQUESTS)
+}, TWICE_THE_REQUESTS, ['●●● longer', '●●● longer'])
 
 deck('consortium', readFileSync('scenarios/library/settings/hospital_consortium.toml', 'utf8'), {
   'A higher quorum': [{ op: 'lever', id: 'quorum', value: '75%' }],
