@@ -77,10 +77,12 @@ async function addAndRemove({ page, click }, noun, name, check) {
 
 task('walk-through: from names and amounts to a page on a phone, by mouse', null, async (bench, page, context) => {
   await page.evaluate(() => addEventListener('click', () => (globalThis.clicks = (globalThis.clicks ?? 0) + 1), true))
+  await page.getByLabel('Requests a month', { exact: true }).fill('5')
   await describeValley(bench)
   await settled(page)
   assert.match(await text(page, '.map'), /Foundation €600 000 City €250 000 Trust €50 000 .*Steering committee .*Water Food Housing Youth Research/)
-  assert.doesNotMatch(await text(page, 'body'), /warning|theft|stole|dishonest/i)
+  // Only the note on the backstop mentions a theft, to say that it counts none.
+  assert.deepEqual((await text(page, 'body')).match(/warning|(or a )?theft|stole|dishonest/gi), ['or a theft'])
   assert.match(await text(page, '.grid-dispute'), /Spending the Steering committee can stop \d+ %/)
   await inspect(bench, page, 'meeting')
   const first = await figures(page)
@@ -168,13 +170,19 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   const phone = await openFile(browser, home, bench.faults, PHONE)
   context.after(() => phone.context().close())
   await settled(phone)
-  assert.equal((await text(phone, 'h1')).replace(/\d+ of/, ''), title.replace(/\d+ of/, ''))
+  assert.equal(await phone.getByLabel(NOTICE).isChecked(), HAS_ENGINE)
   assert.match(await text(phone, '.findings > :first-child'), /^Side by side .* Now .* The amendment /)
   assert.match(await text(phone, '.source:not(:empty)'), HAS_ENGINE ? /runs in this browser/ : /holds prepared settings/)
-  await assertAsCompare(bench, phone, command, 200)
   await inspect(bench, phone, 'home')
   const slides = await walkThroughDeck(bench, phone, 'slide')
   assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', 'One rule', 'The amendment', NOTICE, 'Side by side'])
+  if (HAS_ENGINE) {
+    await phone.getByLabel(NOTICE).click()
+    await phone.locator('.under-event').waitFor({ state: 'detached' })
+    await settled(phone, 200, '')
+  }
+  assert.equal((await text(phone, 'h1')).replace(/\d+ of/, ''), title.replace(/\d+ of/, ''))
+  await assertAsCompare(bench, phone, command, 200)
   await moveLimit(phone, 6)
   await phone.locator('.passage ins').getByText('6 000').waitFor()
   await settled(phone, 200, '')
@@ -393,6 +401,29 @@ task('jobs: a stress test runs to its end, with an attack to watch and a change 
   await page.locator('.comparison th.set1').first().waitFor()
   await settled(page, 200, '')
   assert.match(await text(page, '.what-ifs'), /The amendment: /)
+})
+
+task('jobs: the stress test of an amendment does not call it the present rules', PARTNERSHIP.replace('"2 years"', '"60 days"'), async (bench, page) => {
+  await page.getByLabel('Meet twice as often').click()
+  await bench.click('Stress test')
+  await finishJob(page)
+
+  const findings = await text(page, 'dialog .body')
+  assert.match(findings, /as written/i)
+  assert.doesNotMatch(findings, /\b[Tt]oday\b|\bNow\b/)
+})
+
+task('records: a figure is matched whatever was typed before', readFileSync('scenarios/parts/housing_cooperative.toml', 'utf8'), async (bench, page) => {
+  const field = page.locator('.habits label', { hasText: 'decided a year' }).first().locator('input')
+  for (const typed of ['6', '72']) {
+    await field.fill(typed)
+    await field.press('Enter')
+    await page.locator('.notice', { hasText: new RegExp(`^Matched.* ${typed}\\b`) }).waitFor()
+    await settled(page, 200, '')
+  }
+
+  assertNear(number(await text(page, '.notice'), /now (\d+)/), 72, 7)
+  assert.match(await text(page, '.habits'), /The simulation agrees/)
 })
 
 task('a window that is too short is explained, and a button lengthens it', PARTNERSHIP.replace('"72 hours"', '"1 day"'), async (bench, page) => {
