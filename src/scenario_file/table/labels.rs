@@ -95,6 +95,15 @@ pub fn is_total_label(text: &str) -> bool {
         || first.len() > 2 && may_be() && RowLabel::classify(text) == RowLabel::Sum
 }
 
+/// Returns whether a text begins or ends with a word for a sum, as `February subtotal` does, and
+/// also `Total Energies`.
+pub(crate) fn has_total_word(text: &str) -> bool {
+    static WORDS: LazyLock<Vec<&str>> = LazyLock::new(|| TOTAL_WORDS.split(' ').collect());
+    let mut words = text.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty());
+    let mut ends = [words.next(), words.next_back()].into_iter().flatten();
+    ends.any(|word| word.len() > 4 && WORDS.iter().any(|it| it.eq_ignore_ascii_case(word)))
+}
+
 /// Returns whether the cells of a row begin like a footnote.
 pub fn is_footnote<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     let mut cells = cells.filter(|cell| !cell.is_empty());

@@ -40,7 +40,7 @@ pub use column_numbers::{
 pub use currency::{CURRENCY_HINT, OneCurrency, currency_column};
 pub(crate) use headings::heading_words;
 pub use headings::{NAME_HEADINGS, TOKEN_HEADINGS, WEIGHT_HEADINGS};
-pub(crate) use labels::RowLabel;
+pub(crate) use labels::{RowLabel, has_total_word};
 pub use labels::{is_footnote, is_total_label};
 pub use number_formats::Figure;
 pub use place::Place;

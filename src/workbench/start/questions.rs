@@ -44,7 +44,7 @@ pub(crate) const FIELDS: [(&str, &str, &[&str], &[&str]); 18] = [
     ("meets", "Days between meetings", &["7"], &[]),
     ("rule", "How the committee decides", &["0"], &["All must agree", "A majority decides"]),
     ("team_name", "Name of team", &["Projects", "Research", "Outreach"], &[]),
-    ("requests", "Requests a month", &["6"], &[]),
+    ("requests", "Requests a month", &["5"], &[]),
     ("cost", "Typical cost of a request", &["6 000"], &[]),
     ("small", "Most that a team spends alone", &["2 000"], &[]),
     ("large", "Cost above which a request is large", &["10 000"], &[]),

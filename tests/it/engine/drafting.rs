@@ -166,7 +166,7 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
             "during the run by 260 000, & people.founder.pledge=365000"),
         ("CHAIR & people.founder.pledge=800000 & people.founder.tranches={ count = 8, every = '1 year' }",
             "money paid in during the run & people.founder.tranches.every=30 days"),
-        ("CHAIR & proposals.grants.size=10000 & people.founder.pledge=350000 & people.founder.tranches={ count = 2, every = '355 days' }",
+        ("CHAIR & proposals.grants.size=10000 & people.founder.pledge=400000 & people.founder.tranches={ count = 2, every = '355 days' }",
             "people.founder.tranches"),
         ("CHAIR & cells.team={ members = 3, budget = { amount = 90000000, every = '1 year' } }",
             "budgets reserve 90 000 000, & cells.team.budget.amount=1000"),

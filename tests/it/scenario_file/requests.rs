@@ -58,6 +58,8 @@ fn a_table_as_people_save_it_is_read_like_a_clean_one() {
         "Date,Amount\n2026-01-05,1500\n2026-03-14,250.50\nQ1,1750.50\n2026-11-30,12000\n,13750.50\n",
         "Date,Amount\nTotal,13750.5\n2026-01-05,1500\n2026-03-14,250.50\n2026-11-30,12000\n* net\n",
         "Date,Amount,Payee\n2026-01-05,1500\n2026-03-14,250.5\n2026-11-30,12000\n2026-12-31,13750.5,Total\n",
+        "Date,Amount,Memo\n2026-01-05,1500\n2026-01-31,1500,January total\n2026-03-14,250.5\n2026-11-30,12000\n",
+        "Date,Amount,Memo\n2026-01-05,1500\n2026-03-14,250.5\n2026-03-31,1750.5,Travel subtotal\n2026-11-30,12000\n",
         "Date,Amount\n2026-01-05,1500\n2026-02-01,0\n2026-02-02,N/A\n2026-03-14,250.5\n2026-11-30,12000\n",
         "Date,Amount requested,Amount awarded\n2026-01-05,9000,1500\n2026-03-14,250.50,0\n2026-11-30,12000,\n",
     ] {
@@ -69,6 +71,12 @@ fn a_table_as_people_save_it_is_read_like_a_clean_one() {
 fn equal_rows_are_requests_of_their_own() {
     let table = "Date,Amount\n2026-01-01,50\n2026-01-01,50\n2026-01-01,100\n";
     assert_eq!(requests(&fund(table, &[])), [(0, 5_000), (0, 5_000), (0, 10_000)]);
+}
+
+#[test]
+fn a_payee_with_a_word_for_a_sum_in_its_name_may_repeat_a_bill() {
+    let table = "Date,Amount,Payee\n2026-01-01,50,Total Energies\n2026-01-02,50,Total Energies\n";
+    assert_eq!(requests(&fund(table, &[])), [(0, 5_000), (1, 5_000)]);
 }
 
 #[test]

@@ -84,7 +84,9 @@ fn report(session: &Session, command: &str, options: &[&str]) -> Value {
     let place = Place::new().with_plots("none");
     let mut args = vec![command];
     for (name, text) in ["baseline.toml", "draft.toml"].into_iter().zip(&session.texts) {
-        place.write(name, text);
+        // A brief needs two names. Without titles, it takes those of the files.
+        let lines: Vec<&str> = text.lines().filter(|line| !line.starts_with("title")).collect();
+        place.write(name, lines.join("\n"));
         args.push(name);
     }
     place.json(&[&args, options].concat())

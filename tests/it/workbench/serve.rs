@@ -202,12 +202,13 @@ fn a_table_that_changes_on_disk_changes_on_both_sides() {
     };
     write_table("700000");
     server.set("people.lead_funder.table", "members.csv");
-    let before = server.editor()["rules"]["fingerprint"].clone();
+    let before = server.editor();
     write_table("7000000");
     server.set("decisions.operational.open_at_most", "5");
     server.set("decisions.operational.open_at_most", "4");
-    let after = server.editor()["rules"]["fingerprint"].clone();
-    assert!(after[0] == after[1] && after != before);
+    let after = server.editor();
+    assert_ne!(after["keys"]["search"], before["keys"]["search"]);
+    assert_eq!(after["rules"]["changes"], json!([]));
 }
 
 #[test]

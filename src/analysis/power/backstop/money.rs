@@ -33,6 +33,15 @@ impl<'r> Funds<'r> {
         Funds { rules, payers }
     }
 
+    /// Returns the funds without the pledges that go straight into a wallet.
+    pub(super) fn of_pool(rules: &'r Scenario, side: &Principals) -> Funds<'r> {
+        let mut funds = Funds::of(rules, side);
+        for payer in funds.payers.iter_mut().filter(|payer| payer.group.pays_into.is_some()) {
+            payer.pledges = 0.0;
+        }
+        funds
+    }
+
     /// Returns what the funders of a body's wallet have paid into it within some time.
     pub(super) fn pledged_to(&self, body: BodyId, time: Ticks) -> f64 {
         let own = self.payers.iter().filter(|payer| payer.group.pays_into == Some(body));

@@ -70,6 +70,13 @@ pub(super) fn unpreventable<'w>(
         claims.cut_to_wallet(body, flows, &funds);
     }
     if calendar.seats.world.treasury().is_limited() {
+        // What is pledged to a wallet pays for no request to the common pool.
+        let is_from_pool =
+            |flow: &Flow| flow.is_spending() && rules.wallet_of(flow.source).is_none();
+        let pool = Funds::of_pool(rules, side);
+        let per_day = flows.iter().filter(|it| is_from_pool(it)).map(Flow::money_per_day).sum();
+        claims.cut(&|claim| is_from_pool(&claim.flow), &|time| pool.spendable(time, per_day));
+
         let per_day = flows.iter().filter(|it| it.is_spending()).map(Flow::money_per_day).sum();
         claims.cut(&|claim| claim.flow.is_spending(), &|time| funds.spendable(time, per_day));
     }

@@ -18,8 +18,8 @@ use folkmoot_runs::folder::README;
 use std::path::Path;
 
 /// The lines that the summary may fill with optional parts. With the three lines of `render_ending`
-/// and the message that names the result folder, they fill a screen of 45.
-const MAX_LINES: usize = 41;
+/// and the message that names the result folder, they fill a screen of 40.
+const MAX_LINES: usize = 36;
 /// The rows that pay are always shown if there are at most this many.
 const MAX_PAYING_ROWS: usize = 4;
 /// The table of voting power may always have this many rows, however long the rest is.

@@ -118,3 +118,14 @@ fn a_funding_round_counts_if_one_side_has_all_its_seats() {
     assert_eq!(lines(FUND, &[(route, &round("board"))])[0], "no such right in these rules");
     assert_eq!(lines(FUND, &[(route, &round("board")), mixed]), ["not computed"; 2]);
 }
+
+#[test]
+fn money_that_is_pledged_to_a_wallet_pays_for_no_request_to_the_pool() {
+    let city = "{ archetype = 'institutional_funder', count = 1, pledge = 500_000, seats = ['funders'], pays_into = 'funders' }";
+    let edits = [
+        ("people.funders.pledge", "10_000"),
+        ("bodies.funders.wallet", "{ amount = 0 }"),
+        ("people.city", city),
+    ];
+    assert_eq!(lines(FUND, &edits)[1], "€50 000");
+}
