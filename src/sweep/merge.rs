@@ -58,7 +58,7 @@ pub(crate) fn merge(
         // A batch is a block of rows, if one begins with the round.
         let size = layout.rows_of_block() as u64;
         let aligned = rows.at_block();
-        let n_batches = round.len().div_ceil(size);
+        let n_batches = round.n_runs().div_ceil(size);
 
         for first in (0..n_batches).step_by(BATCHES_AT_ONCE as usize) {
             if watch.stop.load(Ordering::Relaxed) {
@@ -67,7 +67,7 @@ pub(crate) fn merge(
 
             let mut batches = Vec::new();
             for at in first..n_batches.min(first + BATCHES_AT_ONCE) {
-                let jobs = at * size..round.len().min((at + 1) * size);
+                let jobs = at * size..round.n_runs().min((at + 1) * size);
                 batches.push(readers.read_batch(&layout, parts, &round, jobs));
             }
             let parse = |batch: Result<RawRowBatch, Error>| {

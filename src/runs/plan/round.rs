@@ -48,7 +48,7 @@ impl Round {
     }
 
     /// Returns the number of runs in the round.
-    pub fn len(&self) -> u64 {
+    pub fn n_runs(&self) -> u64 {
         let turns = (self.end_replicate - self.first_replicate) / self.replicates_per_cycle;
         let rest = (self.end_replicate - self.first_replicate) % self.replicates_per_cycle;
         turns * self.cycle_jobs.len() as u64
@@ -83,7 +83,10 @@ mod tests {
     use super::*;
 
     fn all(round: &Round) -> Vec<(u32, u32)> {
-        (0..round.len()).map(|idx| round.job(idx)).map(|job| (job.replicate, job.point)).collect()
+        (0..round.n_runs())
+            .map(|idx| round.job(idx))
+            .map(|job| (job.replicate, job.point))
+            .collect()
     }
 
     #[test]

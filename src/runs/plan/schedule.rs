@@ -20,7 +20,7 @@ impl Plan {
             Some(shard) if self.is_adaptive() => {
                 n.saturating_sub(shard.number).div_ceil(shard.of) * replicates
             }
-            Some(shard) => Round::for_shard(n, shard, replicates).len(),
+            Some(shard) => Round::for_shard(n, shard, replicates).n_runs(),
         }
     }
 }
@@ -98,7 +98,7 @@ impl<'p> Schedule<'p> {
 
     /// Returns whether all runs of the current round are finished.
     fn is_round_done(&self) -> bool {
-        self.n_done_in_round == self.current_round.len()
+        self.n_done_in_round == self.current_round.n_runs()
     }
 
     /// Returns the design point of each row so far.

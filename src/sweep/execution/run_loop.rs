@@ -149,7 +149,7 @@ pub(crate) fn run_all(
         };
 
         let report = &mut *watch.report;
-        let taken = in_order(done..round.len(), watch.pool, bench, |(entry, counts)| {
+        let taken = in_order(done..round.n_runs(), watch.pool, bench, |(entry, counts)| {
             rows.append(&entry)?;
             schedule.see_run(&entry.run);
             if let Some(counts) = counts {
@@ -159,7 +159,7 @@ pub(crate) fn run_all(
             Ok::<(), Error>(())
         })?;
 
-        if done + taken < round.len() {
+        if done + taken < round.n_runs() {
             return Err(Halt::Interruption);
         }
         if !schedule.next_round() {

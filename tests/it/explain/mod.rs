@@ -2,7 +2,7 @@
 
 mod accountability_reports;
 mod change_reports;
-mod explain;
+mod constitution;
 mod markup;
 mod reference;
 mod trace;

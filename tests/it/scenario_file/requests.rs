@@ -179,7 +179,8 @@ fn a_kind_with_a_drawn_stream_gets_no_facts_from_a_table() {
 #[test]
 fn a_table_without_a_refusal_has_the_merit_of_prepared_business() {
     let merit = |table: &str| fund(table, &[]).sources[0].merit.median();
-    assert_eq!([merit(CLEAN), merit(&table_of(&WITH_ASKERS))], [2.0, 0.5]);
+    assert!((merit(CLEAN) - 2.0).abs() < 1e-12);
+    assert!((merit(&table_of(&WITH_ASKERS)) - 0.5).abs() < 1e-12);
 }
 
 #[test]

@@ -241,7 +241,7 @@ impl Resolver<'_, '_> {
                 format::count(n_listed)
             );
             let years = format::count_of(list.years().len(), "year");
-            self.warn("horizon", message, &format!("write `horizon = \"{years}\"`, or more"));
+            self.warn("horizon", message, format!("write `horizon = \"{years}\"`, or more"));
         }
         RequestDates::Listed(Arc::new(list))
     }
