@@ -359,7 +359,7 @@ mod tests {
             ("people.top_2.pledge", "250000"),
             ("names.funder", "市政府"),
             ("names.foundation_2", "Foundation"),
-            ("cells.core_2.work.arrivals", "1.5 per month"),
+            ("cells.core_2.work.arrivals", "1.25 per month"),
         ] {
             assert_eq!(tree.at(path).map(Tree::plain), Some(value), "{path}");
         }

@@ -4,8 +4,9 @@ import pickle
 from pathlib import Path
 from typing import Any
 
-import folkmoot as fm
 import pandas as pd
+
+import folkmoot as fm
 
 GRANTS = pd.DataFrame({
     "Date": pd.to_datetime(["2026-03-04", "2026-01-05"]),
