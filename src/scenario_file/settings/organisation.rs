@@ -88,7 +88,7 @@ with_defaults! {
         pub materiality: Ratio = Ratio::percent(1),
         /// How much do members mind a proposal that leaves little money for everything else, or is
         /// far larger than usual? Loss of merit for each factor of 2.7 by which the remaining money
-        /// shrinks, above `materiality`, and by which the cost exceeds twice that of the dearest
+        /// shrinks, above `materiality`, and by which the cost exceeds twice that of the largest
         /// ordinary request; 0 for not at all. Default: 0.75, assumed.
         pub prudence: NonNegative = NonNegative(0.75),
         /// What share of proposals do members expect to be dishonest? 0 to 1. Default: 2%, assumed;
