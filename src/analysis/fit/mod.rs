@@ -30,6 +30,7 @@ mod fact;
 mod fitting;
 mod other_rule_sets;
 mod parameters;
+mod rate_words;
 mod search;
 mod tally;
 mod values;

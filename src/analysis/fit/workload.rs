@@ -1,8 +1,9 @@
 //! The sentence of "Check against your records:" on how many requests are decided, and how many
 //! fail.
 
+use super::rate_words::{odds, yearly};
 use super::tally::Tally;
-use super::words::{odds, requests, yearly};
+use super::words::requests;
 use crate::power::authority::{Authority, MIN_NOTABLE_FAILURES};
 use folkmoot_base::units::share_of;
 use folkmoot_engine::scenario::Scenario;
