@@ -71,7 +71,7 @@ impl World<'_> {
 
     /// Ends a tick: charges the hours that members spent on its events, and advances the clock.
     pub(crate) fn end_tick(&mut self) {
-        self.work.charge_for_events(&self.run, &self.members, &self.events);
+        self.work.charge_for_events(&self.run, &self.members, &self.decisions, &self.events);
         let n_active = self.members.table.active().len()
             - self.members.exits.n_gone()
             - self.members.roster.n_rows_unused();

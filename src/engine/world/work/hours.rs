@@ -1,7 +1,7 @@
 //! The hours that governance takes, which a cell's members then lack for their work.
 
 use crate::event::Event;
-use crate::world::{Members, Run, Slot, Work};
+use crate::world::{Decisions, Members, Run, Slot, Work};
 use folkmoot_base::units::PartyId;
 
 impl Work {
@@ -53,10 +53,20 @@ impl Work {
 
     /// Charges the hours of governance for the reading, ballots, objections, guests at meetings and
     /// checks of instalments in a tick's events. Meetings and hearings charge their own hours.
-    pub(crate) fn charge_for_events(&mut self, run: &Run, members: &Members, events: &[Event]) {
+    ///
+    /// A timelock asks nothing of anybody, so reading during it is no work of governance.
+    pub(crate) fn charge_for_events(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        decisions: &Decisions,
+        events: &[Event],
+    ) {
+        let may_wait = run.features.waiting_stages;
         let hours = &run.in_force.hours;
         for event in events {
             match *event {
+                Event::Read(_, proposal) if may_wait && decisions.is_only_waiting(proposal) => {}
                 Event::Read(party, _) => self.charge_hours(run, members, party, hours.reading.0),
                 Event::SatIn(party, _) => self.charge_hours(run, members, party, hours.item.0),
                 Event::Voted(party, ..) | Event::Chose(party) | Event::Objected(party, ..) => {
