@@ -19,7 +19,7 @@ pub enum Early {
     /// execution).
     Carried,
     /// The vote ends once the remaining voters cannot change the result, whether it passes or
-    /// fails.
+    /// fails. A lost vote waits for its quorum only if `on_block` and `on_lapse` differ.
     Decided,
     /// The vote ends once it is passing and ballots in favour reach this share of the electorate's
     /// weight, regardless of the quorum (OpenZeppelin's super quorum). With a share above one half
@@ -32,6 +32,17 @@ pub enum Early {
     ),
 }
 
+/// Returns the ballots and the vetoes that members have cast themselves, and all other members.
+fn own_ballots_and_rest(facts: &Facts) -> (Count, Side, Side) {
+    let (count, vetoes) = facts.own_ballots.unwrap_or((facts.count, facts.objections));
+    let cast = count.cast();
+    let rest = Side {
+        seats: facts.electorate.seats.saturating_sub(cast.seats),
+        weight: Weight(facts.electorate.weight.0.saturating_sub(cast.weight.0)),
+    };
+    (count, vetoes, rest)
+}
+
 impl Early {
     /// Returns the verdict on a vote whose period is still running.
     ///
@@ -39,13 +50,7 @@ impl Early {
     /// majority are monotone in each side, so a result is certain if it holds when the remaining
     /// members all stay silent, or all cast the same kind of ballot.
     pub(super) fn verdict(self, vote: &Vote, facts: &Facts) -> Verdict {
-        let (count, vetoes) = facts.own_ballots.unwrap_or((facts.count, facts.objections));
-        let cast = count.cast();
-        let all = facts.electorate;
-        let rest = Side {
-            seats: all.seats.saturating_sub(cast.seats),
-            weight: Weight(all.weight.0.saturating_sub(cast.weight.0)),
-        };
+        let (count, vetoes, rest) = own_ballots_and_rest(facts);
 
         match self {
             Early::Never => Verdict::Open,
@@ -77,11 +82,26 @@ impl Early {
                     (Count { no: count.no + rest, ..count }, vetoes + rest),
                     (Count { abstain: count.abstain + rest, ..count }, vetoes),
                 ];
-                let is_certain =
-                    || all.seats > 0 && extremes.into_iter().all(|tally| result(tally) == now);
+                let is_certain = || {
+                    facts.electorate.seats > 0
+                        && extremes.into_iter().all(|tally| result(tally) == now)
+                };
                 if may_end && is_certain() { now } else { Verdict::Open }
             }
         }
+    }
+
+    /// Returns whether a vote may end because it would miss its majority even if all remaining
+    /// members voted for it. Only the quorum is then still open: it is blocked, or it lapses.
+    pub(super) fn is_lost(self, vote: &Vote, facts: &Facts) -> bool {
+        if self != Early::Decided || facts.electorate.seats == 0 {
+            return false;
+        }
+
+        let (count, objections, rest) = own_ballots_and_rest(facts);
+        let at_best =
+            Facts { count: Count { yes: count.yes + rest, ..count }, objections, ..*facts };
+        vote.passes_on_tally(&at_best) == Some(false)
     }
 
     /// Returns a clause on when the vote ends early, to append to a sentence about the vote; empty

@@ -317,11 +317,19 @@ impl Stage {
             Verdict::Pass => Some(Ending::Pass),
             Verdict::Block => Some(Ending::Block),
             Verdict::Lapse => Some(Ending::Lapse),
+            Verdict::Open if self.is_lost_either_way(facts) => Some(Ending::Block),
             Verdict::Open => self
                 .lapses_after
                 .filter(|patience| facts.elapsed >= *patience)
                 .map(|_| Ending::Lapse),
         }
+    }
+
+    /// Returns whether a vote that may end early can only be blocked or lapse, and both lead to the
+    /// same place.
+    fn is_lost_either_way(&self, facts: &Facts) -> bool {
+        let Mechanism::Vote(vote) = &self.mechanism else { return false };
+        self.on_block == self.on_lapse && vote.effective_early().is_lost(vote, facts)
     }
 }
 
