@@ -2,13 +2,13 @@
 //!
 //! Whoever takes part is against. Three turnouts then give every ending: nobody, just enough for
 //! the quorum, and everybody. A tally does not tell who its members are, so the opponents who
-//! complete a quorum are taken to weigh as little as any so many seats do. That can only favour the
-//! coalition.
+//! complete a quorum are taken to weigh as little as any so many seats do, in multiples of the
+//! weights' greatest common divisor. That can only favour the coalition.
 
 use crate::power::VotingBody;
 use crate::rules::quorum::least;
 use crate::rules::{Ending, Side};
-use crate::units::Weight;
+use crate::units::{Weight, gcd};
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -16,6 +16,8 @@ pub(super) struct LowTurnout {
     body: VotingBody,
     /// Entry `n` is the weight of the `n` lightest seats.
     lightest: Arc<[u64]>,
+    /// The greatest common divisor of the weights, at least 1. Any seats weigh a multiple of it.
+    unit: u64,
     /// The endings other than a pass that need no support at all.
     pub unsupported: Vec<Ending>,
 }
@@ -23,6 +25,7 @@ pub(super) struct LowTurnout {
 impl LowTurnout {
     pub(super) fn new(body: VotingBody, mut weights: Vec<Weight>) -> LowTurnout {
         weights.sort_unstable();
+        let unit = weights.iter().fold(0, |unit, weight| gcd(unit, weight.0)).max(1);
         let mut lightest = vec![0_u64];
         for weight in weights {
             lightest.push(lightest[lightest.len() - 1].saturating_add(weight.0));
@@ -35,7 +38,7 @@ impl LowTurnout {
         if body.meeting.is_some() && body.stage.lapses_after.is_some() {
             unsupported.push(Ending::Lapse);
         }
-        LowTurnout { body, lightest: lightest.into(), unsupported }
+        LowTurnout { body, lightest: lightest.into(), unit, unsupported }
     }
 
     /// Returns whether some supporters pass the stage at some turnout of the others. Opponents
@@ -64,6 +67,7 @@ impl LowTurnout {
         };
         let n_others = u64::from(rest.seats);
         let weight = least(rest.weight.0, |weight| decides(n_others, weight));
+        let weight = weight.div_ceil(self.unit).saturating_mul(self.unit).min(rest.weight.0);
 
         let n_seats = self.lightest.len() - 1;
         let heaviest = |n: u64| self.lightest[n_seats] - self.lightest[n_seats - n as usize];
