@@ -35,12 +35,13 @@ pub(crate) fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture
 
 /// Compares the share of cases in the first box with that of all runs.
 fn plot_title(report: &DiscoveryReport) -> String {
-    let id = &report.tables.metrics[report.condition.metric].id;
-    let condition = capital(&report.condition.shown.replacen(
-        id.as_str(),
-        &folkmoot_engine::metrics::name(id),
-        1,
-    ));
+    let mut in_words = Vec::new();
+    for comparison in &report.condition.comparisons {
+        let id = report.tables.metrics[comparison.metric].id.as_str();
+        in_words.push(comparison.shown.replacen(id, &folkmoot_engine::metrics::name(id), 1));
+    }
+    let condition = capital(&in_words.join(" and "));
+
     let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), percent);
     let everywhere = percent(report.all.density());
     let first = &report.found.boxes[0];

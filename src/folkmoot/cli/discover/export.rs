@@ -51,7 +51,7 @@ fn limit_rows(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<
 
         let mut row = vec![
             (at + 1).to_string(),
-            report.condition.shown.clone(),
+            report.condition.shown(),
             axis.path.clone(),
             unit.word().to_owned(),
         ];

@@ -9,6 +9,7 @@ use super::result_folders::{self, default_folder};
 use super::{Failure, Output, default_args, messages};
 use crate::cli::run_options::on_own_threads;
 use crate::report::DiscoveryReport;
+use crate::report::discovery::condition::AND;
 use folkmoot_base::discovery::{Criterion, PeelOptions, Search};
 use folkmoot_base::format;
 use std::path::PathBuf;
@@ -19,6 +20,7 @@ Examples:
   folkmoot new where_it_fails
   folkmoot sweep where_it_fails.toml --out sample
   folkmoot discover sample --where 'drained_share > 20%'
+  folkmoot discover sample --where 'drained_share < 20%' --where 'request_wait_days < 8 days'
   folkmoot discover sample --where 'captured = yes' --inputs insiders.seats,window
   folkmoot discover sample --where 'delay_p90_days > 2 weeks' --density 80%
   folkmoot discover sample --where 'harm_passed_share >= 60%' --alpha 2% --hold-out 0
@@ -56,9 +58,9 @@ pub(crate) struct Args {
     /// The result folder of a sweep
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// The condition that defines a case
-    #[arg(long = "where", value_name = "METRIC > VALUE")]
-    condition: String,
+    /// The condition that defines a case; if repeated, a case meets all
+    #[arg(long = "where", value_name = "METRIC > VALUE", required = true)]
+    conditions: Vec<String>,
     /// Axes to search [default: all that vary]
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     inputs: Vec<String>,
@@ -82,6 +84,8 @@ pub(crate) struct Args {
     seed: u64,
     #[command(flatten)]
     plots: super::plot_option::PlotsArgs,
+    #[command(flatten)]
+    _force: crate::cli::result_folders::AlwaysForced,
     /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
@@ -115,7 +119,13 @@ pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
         seed: args.seed,
     };
     let report = on_own_threads(|| {
-        DiscoveryReport::new(&tables, &args.folder, &args.condition, &args.inputs, search)
+        DiscoveryReport::new(
+            &tables,
+            &args.folder,
+            &args.conditions.join(AND),
+            &args.inputs,
+            search,
+        )
     })??;
     let output = Output::new(
         args.json,
@@ -132,13 +142,13 @@ pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
 /// Returns the command that repeats this search on `folder`, without the options that have their
 /// defaults.
 fn reproducing_command(args: &Args, folder: &str) -> String {
-    let usual: Args = default_args([format!("--where={}", args.condition)], &args.folder);
+    let usual: Args = default_args([format!("--where={}", args.conditions[0])], &args.folder);
     let percent = |share: f64| format!("{}%", format::plain(100.0 * share, 6));
     let unless =
         |usual: f64, share: f64| Some(percent(share)).filter(|_| (share - usual).abs() > 1e-12);
     Line::new("discover")
         .words([folder])
-        .option("--where", [&args.condition])
+        .option("--where", &args.conditions)
         .list("--inputs", &args.inputs)
         .option("--alpha", unless(usual.alpha, args.alpha))
         .option("--min-mass", unless(usual.min_mass, args.min_mass))

@@ -12,7 +12,7 @@ pub(crate) fn render(report: &DiscoveryReport, command: &str) -> String {
         text += &box_section(report, at, found);
     }
     text += &stop_reason(report);
-    text += &format!("\nTree, share of runs with {}\n", report.condition.shown);
+    text += &format!("\nTree, share of runs with {}\n", report.condition.shown());
     if report.tree.parting.is_none() {
         text += "  no split of the points is significant\n";
     } else {
@@ -23,7 +23,7 @@ pub(crate) fn render(report: &DiscoveryReport, command: &str) -> String {
 
 /// States the main finding: how often the condition holds in the first box and in all runs.
 fn describe_finding(report: &DiscoveryReport) -> String {
-    let condition = &report.condition.shown;
+    let condition = report.condition.shown();
     let everywhere = percent(report.all.density());
     let runs = format::count(report.all.runs);
     let Some(found) = report.found.boxes.first() else {

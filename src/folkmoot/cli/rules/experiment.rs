@@ -30,7 +30,7 @@ const KEYS: &[(&str, &str, &str)] = &[
          sweep with many axes small; `runs.csv` still holds all metrics. Default: `all`."),
     ("baseline", r#"baseline = { window = "72 hours" }"#, "Reports each setting as a difference from this one."),
     ("cases", r#"cases = "drained_share > 15%""#,
-        "A condition on a run. The report gives the ranges of inputs in which it holds, as `folkmoot discover` does."),
+        "A condition on a run, or several with `and` between them. The report gives the ranges of inputs in which it holds, as `folkmoot discover` does."),
     ("constraints", r#"constraints = ["window <= 14 days"]"#,
         "Keeps only the design points that meet every comparison of an axis with a value or another axis, by `<`, `<=`, `>` or \
          `>=`."),

@@ -25,25 +25,24 @@ fn is_close(value: f64, number: f64) -> bool {
     (value - number).abs() <= 1e-9 * number.abs().max(1.0)
 }
 
-/// The longest text that can be a comparison.
+/// The longest text that can be a condition.
 const MAX_BYTES: usize = 500;
 
-/// A comparison of a metric with a number.
+/// The word between two comparisons.
+pub(crate) const AND: &str = " and ";
+
+/// Some comparisons, all of which a case meets.
 pub(crate) struct Condition {
-    /// The index of the metric.
-    pub metric: usize,
-    relation: Relation,
-    threshold: f64,
-    /// The condition as it was typed, with single spaces.
-    pub shown: String,
+    /// There is at least one.
+    pub comparisons: Vec<Comparison>,
 }
 
 impl Condition {
-    /// Parses a condition; `place` is where it was written, and `metrics` are the known ids, each
-    /// with its unit if that is known.
+    /// Parses comparisons with [`AND`] between them; `place` is where they were written, and
+    /// `metrics` are the known ids, each with its unit if that is known.
     ///
     /// # Errors
-    /// When the text is not a valid comparison. The error points to the faulty part.
+    /// When the text is too long, or a part of it is no valid comparison.
     pub(crate) fn parse(
         text: &str,
         place: &str,
@@ -56,6 +55,47 @@ impl Condition {
             return Err(invalid(place, &found, &expected, hint).into());
         }
 
+        let comparisons = text.split(AND).map(|part| Comparison::parse(part, place, metrics));
+        Ok(Condition { comparisons: comparisons.collect::<Result<_, _>>()? })
+    }
+
+    /// Returns the condition as it was typed, with single spaces.
+    pub(crate) fn shown(&self) -> String {
+        self.comparisons.iter().map(|it| it.shown.as_str()).collect::<Vec<_>>().join(AND)
+    }
+
+    /// Returns for each run whether it meets every comparison; `None` if it lacks a value.
+    ///
+    /// * `values`: for each comparison, its metric in every run.
+    pub(crate) fn cases(&self, values: &[Vec<Option<f64>>]) -> Vec<Option<bool>> {
+        let is_case = |run: usize| {
+            let mut meets_all = true;
+            for (comparison, own) in self.comparisons.iter().zip(values) {
+                meets_all &= comparison.holds(own[run]?);
+            }
+            Some(meets_all)
+        };
+        (0..values[0].len()).map(is_case).collect()
+    }
+}
+
+/// A comparison of a metric with a number.
+pub(crate) struct Comparison {
+    /// The index of the metric.
+    pub metric: usize,
+    relation: Relation,
+    threshold: f64,
+    /// The comparison as it was typed, with single spaces.
+    pub shown: String,
+}
+
+impl Comparison {
+    /// Parses one comparison. An error points to the faulty part.
+    fn parse(
+        text: &str,
+        place: &str,
+        metrics: &[(&str, Option<Unit>)],
+    ) -> Result<Comparison, OriginError> {
         let wrong = |span: Range<usize>, message: &str, hint: &str| {
             let problem = Problem {
                 text: text.to_owned(),
@@ -107,11 +147,11 @@ impl Condition {
         };
 
         let shown = text.split_whitespace().collect::<Vec<&str>>().join(" ");
-        Ok(Condition { metric, relation, threshold, shown })
+        Ok(Comparison { metric, relation, threshold, shown })
     }
 
-    /// Returns whether a run with this value of the metric meets the condition.
-    pub(crate) fn holds(&self, value: f64) -> bool {
+    /// Returns whether a run with this value of the metric meets the comparison.
+    fn holds(&self, value: f64) -> bool {
         (self.relation)(value, self.threshold)
     }
 }

@@ -1,6 +1,5 @@
 //! Converts tables to the inputs of `discover`, and box limits to text.
 
-use super::condition::Condition;
 use folkmoot_base::discovery::{Cases, Input, InputValues, Limit};
 use folkmoot_base::format;
 use folkmoot_runs::tables::{Axis, Levels, Tables, scale};
@@ -16,24 +15,24 @@ pub(crate) struct SearchSpace {
     pub cases: Cases,
     /// The index of the axis of each input.
     pub axes: Vec<usize>,
-    /// The number of runs without a value of the metric.
+    /// The number of runs without a value of a metric.
     pub absent: usize,
 }
 
-/// Counts the cases of each point; points without a value are left out. `values` has one per row.
+/// Counts the cases of each point; points without a value are left out. `is_case` has one per
+/// row.
 pub(crate) fn search_space(
     tables: &Tables,
     axes: &[usize],
-    condition: &Condition,
-    values: &[Option<f64>],
+    is_case: &[Option<bool>],
 ) -> SearchSpace {
     let n = tables.points.len();
     let mut runs = vec![0; n];
     let mut hits = vec![0; n];
-    for (point, value) in tables.points_of_rows().zip(values) {
-        if let Some(value) = value {
+    for (point, is_case) in tables.points_of_rows().zip(is_case) {
+        if let Some(is_case) = is_case {
             runs[point] += 1;
-            hits[point] += u64::from(condition.holds(*value));
+            hits[point] += u64::from(*is_case);
         }
     }
 
@@ -66,7 +65,7 @@ pub(crate) fn search_space(
     SearchSpace {
         cases,
         axes: axes.to_vec(),
-        absent: values.iter().filter(|value| value.is_none()).count(),
+        absent: is_case.iter().filter(|it| it.is_none()).count(),
     }
 }
 

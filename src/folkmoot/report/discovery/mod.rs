@@ -35,7 +35,8 @@ pub struct DiscoveryReport<'a> {
 
 impl<'a> DiscoveryReport<'a> {
     /// Searches the `axes` (paths; all that vary if empty) for runs that meet a condition such as
-    /// `drained_share > 20%`. `folder` names the results in errors.
+    /// `drained_share > 20%`, or several with `and` between them. `folder` names the results in
+    /// errors.
     ///
     /// # Errors
     /// When the condition, an axis or the peeling share is invalid, nothing varies, or all runs or
@@ -52,11 +53,13 @@ impl<'a> DiscoveryReport<'a> {
         let condition = Condition::parse(condition, "--where", &metrics)?;
         let axes = varying_axes(tables, folder, axes)?;
 
-        let values = tables.values(&[condition.metric])?.remove(0);
-        ensure_some_cases(tables, &condition, &values)?;
+        let compared: Vec<usize> = condition.comparisons.iter().map(|it| it.metric).collect();
+        let values = tables.values(&compared)?;
+        let is_case = condition.cases(&values);
+        ensure_some_cases(tables, &compared, &values, &is_case)?;
         check_peeling_share(search.patience.alpha)?;
 
-        let search_space = inputs::search_space(tables, &axes, &condition, &values);
+        let search_space = inputs::search_space(tables, &axes, &is_case);
         let found = discover(&search_space.cases, search);
         let tree = tree(
             &search_space.cases,
@@ -151,7 +154,7 @@ impl Serialize for DiscoveryReport<'_> {
         let Discovery { boxes, last, .. } = &self.found;
         let object = json!({
             "name": self.tables.about.name,
-            "where": self.condition.shown,
+            "where": self.condition.shown(),
             "runs": self.all.runs,
             "cases": self.all.hits,
             "points": self.all.points,
@@ -189,38 +192,36 @@ fn varying_axes(tables: &Tables, folder: &Path, named: &[String]) -> Result<Vec<
 
 /// Checks that some runs meet the condition and others do not. Otherwise there is nothing to search
 /// for.
+///
+/// * `compared`: the metrics of the condition, of which `values` has every run.
 fn ensure_some_cases(
     tables: &Tables,
-    condition: &Condition,
-    values: &[Option<f64>],
+    compared: &[usize],
+    values: &[Vec<Option<f64>>],
+    is_case: &[Option<bool>],
 ) -> Result<(), Error> {
-    let mut known: Vec<f64> = values.iter().flatten().copied().collect();
-    let id = &tables.metrics[condition.metric].id;
-    let cases = known.iter().filter(|value| condition.holds(**value)).count();
-    if cases > 0 && cases < known.len() {
+    let n_known = is_case.iter().flatten().count();
+    let n_cases = is_case.iter().filter(|it| **it == Some(true)).count();
+    if 0 < n_cases && n_cases < n_known {
         return Ok(());
     }
 
     let expected = "a condition that some runs meet and others do not";
-    if known.is_empty() {
-        return Err(invalid(
-            "--where",
-            &format!("no run with a value of `{id}`"),
-            expected,
-            "choose another metric",
-        ));
+    let mut ranges = Vec::new();
+    for (metric, own) in compared.iter().map(|at| &tables.metrics[*at]).zip(values) {
+        let id = &metric.id;
+        let mut known: Vec<f64> = own.iter().flatten().copied().collect();
+        if known.is_empty() {
+            let found = format!("no run with a value of `{id}`");
+            return Err(invalid("--where", &found, expected, "choose another metric"));
+        }
+
+        known.sort_by(f64::total_cmp);
+        let [low, middle, high] =
+            [0, known.len() / 2, known.len() - 1].map(|at| with_unit(metric.unit, known[at]));
+        ranges.push(format!("`{id}` ranges from {low} to {high}, with a median of {middle}"));
     }
 
-    let found = if cases == 0 {
-        format!("none of {} runs", known.len())
-    } else {
-        format!("all {} runs", known.len())
-    };
-    known.sort_by(f64::total_cmp);
-    let unit = tables.metrics[condition.metric].unit;
-    let [low, middle, high] =
-        [0, known.len() / 2, known.len() - 1].map(|at| with_unit(unit, known[at]));
-    let hint =
-        format!("in these results `{id}` ranges from {low} to {high}, with a median of {middle}");
-    Err(invalid("--where", &found, expected, &hint))
+    let found = format!("{} {n_known} runs", if n_cases == 0 { "none of" } else { "all" });
+    Err(invalid("--where", &found, expected, &format!("in these results {}", ranges.join("; "))))
 }
