@@ -114,6 +114,9 @@ pub(crate) struct Args {
     /// other rule sets]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
+    /// Replace a brief on other rule sets in the default folder too
+    #[arg(long)]
+    force: bool,
     #[command(flatten)]
     supervisor: super::supervisor::SupervisorArgs,
     /// Print one JSON object instead of text
@@ -147,7 +150,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     variant::check_ranges(&variants)?;
     let browsers = Browsers::from_environment()?;
-    let folder = BriefFolder::choose(args.out.as_deref(), &variants)?;
+    let folder = BriefFolder::choose(args.out.as_deref(), args.force, &variants)?;
     let count = ReplicateCount::new(args.replicates, if args.quick { 200 } else { 1000 });
     let trials = count.n;
     let mut habits = SharedHabits::apply(&mut variants, trials, args.threads)?;
@@ -202,7 +205,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     if report.form.columns[1..].iter().any(|column| column.summary.is_empty()) {
         messages::say(
-            "hint: give the amendment a `summary = \"...\"` that says why it is proposed; it follows the title",
+            "hint: the page does not answer its title yet: read it, then write the main gain and the main drawback in the amendment's `summary`",
         );
     }
     messages::warn_of_gaps(&report.gaps());
@@ -230,7 +233,7 @@ fn render_summary(report: &BriefReport, options: &PageOptions, habits: &str) -> 
 /// Writes the workbench's meeting view as a page, and also as PDF and PNG unless it is interactive.
 fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     let mut variants = variant::load_any(&args.files, &args.sets, args.seed)?;
-    let folder = BriefFolder::choose(args.out.as_deref(), &variants)?;
+    let folder = BriefFolder::choose(args.out.as_deref(), args.force, &variants)?;
     SharedHabits::apply(&mut variants, 0, args.threads)?;
     variant::check_ranges(&variants)?;
     let browsers = Browsers::from_environment()?;

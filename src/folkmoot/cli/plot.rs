@@ -8,6 +8,7 @@ use crate::report::stored_sweep::{stored_context, sweep_origin};
 use crate::report::{PlotReport, SkippedPlot, plot_data, rule_set_plots};
 use folkmoot_plots::survey::SweepContext;
 use folkmoot_runs::folder::{Kind, refuse_results, write_outputs};
+use folkmoot_runs::plan::{EXPERIMENT, SCENARIO};
 use folkmoot_runs::tables::Tables;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -18,6 +19,7 @@ Examples:
   folkmoot sweep window_and_threshold.toml --replicates 20 --out grid
   folkmoot plot grid   every plot that fits the design
   folkmoot plot grid --kind map,front --metrics harm_passed_share,delay_p90_days
+  folkmoot plot grid --metrics delay_p90_days --out figure-2   keeps the plots in grid
   folkmoot plot grid --by window --kind ribbon,ecdf
   folkmoot plot grid --front delay_p90_days:down,harm_passed_share:down
   folkmoot run partnership.toml --replicates 20 --out four
@@ -34,14 +36,14 @@ Kinds:
   ecdf       for up to 8 settings: the share of runs at or below each value
   time       a time series for each setting; needs `report_every` in the experiment
 
-Plots are drawn from the result tables and written to DIR/plots as SVG and PNG, replacing
-existing files. The title is the sweep's question, and the finding is below it. Curves, map,
+Plots are drawn from the result tables and written to plots/ in DIR or in --out, as SVG and PNG,
+replacing existing files. The title is the sweep's question, and the finding is below it. Curves, map,
 ribbon, multiples and intervals show the same means, so without --kind at most one is drawn. Metrics
 that do not fit on a page are left out. --front names two metrics, each with :up or :down if columns.csv gives no direction; clearly dominated settings are then grey.
 
-Given up to 16 folders written by `run`, or --out, it compares their rule sets: plots/power shows
-money given and the measures of power on one scale, and plots/front power balance against useful
-work, both with everybody honest.
+Given up to 16 folders written by `run`, or one with only --out, it compares their rule sets:
+plots/power shows money given and the measures of power on one scale, and plots/front power balance
+against useful work, both with everybody honest.
 
 With --json one object: {written: [path], titles: [text], skipped: [{kind, needs, found}]};
 or {error: {place, found, expected, hint}}.";
@@ -59,8 +61,8 @@ pub(crate) struct Args {
     /// Further folders written by `run`, to compare their rule sets
     #[arg(value_name = "DIR", conflicts_with_all = SWEEP_OPTIONS)]
     others: Vec<PathBuf>,
-    /// Folder for the plots that compare rule sets [default: output/rule_sets]
-    #[arg(long, value_name = "DIR", conflicts_with_all = SWEEP_OPTIONS)]
+    /// Folder whose plots/ gets the plots [default: DIR; for several, output/rule_sets]
+    #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
     /// Kinds of plot [default: all that fit the design]
     #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = parse_plot_kind)]
@@ -77,9 +79,23 @@ pub(crate) struct Args {
     /// Axes to treat as uncertain inputs, if columns.csv does not mark them as worlds
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     worlds: Vec<String>,
+    #[command(flatten)]
+    _force: crate::cli::result_folders::AlwaysForced,
     /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
+}
+
+impl Args {
+    /// Returns whether there are several folders, or one of `run` with `--out` alone.
+    fn compares_rule_sets(&self) -> bool {
+        let has_options = !self.kinds.is_empty()
+            || self.front.is_some()
+            || [&self.metrics, &self.by, &self.worlds].iter().any(|list| !list.is_empty());
+        let is_of_run =
+            self.folder.join(SCENARIO).exists() && !self.folder.join(EXPERIMENT).exists();
+        !self.others.is_empty() || self.out.is_some() && is_of_run && !has_options
+    }
 }
 
 fn parse_plot_kind(text: &str) -> Result<Kind, String> {
@@ -94,7 +110,7 @@ fn parse_plot_kind(text: &str) -> Result<Kind, String> {
 /// When it is no finished result folder, an axis or a metric is not there, a kind that was asked
 /// for does not fit, or the disk refuses.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
-    if !args.others.is_empty() || args.out.is_some() {
+    if args.compares_rule_sets() {
         return compare_folders(args, args.out.as_deref().unwrap_or(Path::new("output/rule_sets")));
     }
     draw_folder(args, None)
@@ -103,6 +119,11 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// Draws the plots of one folder. A sweep passes its context, which is otherwise read from the
 /// folder.
 pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<ExitCode, Failure> {
+    let out = args.out.as_deref().unwrap_or(&args.folder);
+    if out != args.folder {
+        refuse_results(out)?;
+    }
+
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
     let context = match context {
         Some(context) => context,
@@ -117,18 +138,17 @@ pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<
             .for_readers();
 
     let is_default = args.metrics.is_empty() && args.by.is_empty() && args.worlds.is_empty();
-    let levers =
-        Some("levers").filter(|_| is_default && args.folder.join("plots/levers.svg").exists());
+    let levers = Some("levers").filter(|_| is_default && out.join("plots/levers.svg").exists());
     let mut report = PlotReport::without_duplicates(&data, &args.kinds, &args.folder, levers)?;
     let to_files = |(kind, drawn): (Kind, _)| {
         result_folders::plot_files(&format!("plots/{}", kind.word()), drawn)
     };
     let files: Vec<_> = report.drawings.drain(..).flat_map(to_files).collect();
-    let is_written = result_folders::write_derived(&args.folder, &files, true);
+    let is_written = result_folders::write_derived(out, &files, true);
     report.written = files
         .iter()
         .filter(|_| is_written)
-        .map(|(name, _)| args.folder.join(name).display().to_string())
+        .map(|(name, _)| out.join(name).display().to_string())
         .collect();
     // The titles are printed if the plots could not be written.
     Output::new(

@@ -72,7 +72,8 @@ pub struct ScenarioFile {
     /// Display name of this rule set, such as `Funders can object`. Absent: the name of the file.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub title: String,
-    /// Your own description of this rule set, which a brief prints below its title. Absent: none.
+    /// Your answer to the title of a brief, which prints it first: the main gain and the main
+    /// drawback of this rule set. Absent: none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
     /// Currency symbol, such as `€`. Absent: none.

@@ -24,8 +24,13 @@ impl BriefFolder {
     /// Returns the folder `out`, or else the default one.
     ///
     /// # Errors
-    /// When the folder holds results, or the default one holds a brief on other rule sets.
-    pub(crate) fn choose(out: Option<&Path>, sets: &[Alternative]) -> Result<BriefFolder, Failure> {
+    /// When the folder holds results, or the default one holds a brief on other rule sets and
+    /// `force` is not set.
+    pub(crate) fn choose(
+        out: Option<&Path>,
+        force: bool,
+        sets: &[Alternative],
+    ) -> Result<BriefFolder, Failure> {
         let path = out.unwrap_or(Path::new(DEFAULT_FOLDER)).to_owned();
         refuse_results(&path)?;
 
@@ -34,12 +39,12 @@ impl BriefFolder {
         let subject = format!("{}\n", sha256(names.join("\n").as_bytes())).into_bytes();
 
         let is_same = Limit::SMALL.read(&path.join(SUBJECT_FILE)).is_ok_and(|old| old == subject);
-        if out.is_none() && path.join("brief.html").exists() && !is_same {
+        if out.is_none() && !force && path.join("brief.html").exists() && !is_same {
             return Err(Failure::wrong(
                 DEFAULT_FOLDER,
                 "another brief",
                 "no brief, or one on the same rule sets",
-                "`--out DIR` writes elsewhere, and `--out output/brief` replaces it",
+                "`--force` replaces it, `--out DIR` writes elsewhere",
             ));
         }
         Ok(BriefFolder { path, subject })

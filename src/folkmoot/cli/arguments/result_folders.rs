@@ -187,3 +187,12 @@ pub(crate) fn warn_of_lacking_letters(svg: &[u8]) {
         WARNING.call_once(|| messages::say("warning: the PNG plots have question marks for letters that their font lacks; use the SVG plots"));
     }
 }
+
+/// The option `--force` of a command that replaces its own files anyway. It is accepted so that one
+/// habit serves every command that writes results.
+#[derive(clap::Args)]
+pub(crate) struct AlwaysForced {
+    /// Replace existing results, as this command does anyway
+    #[arg(long = "force")]
+    _force: bool,
+}

@@ -139,7 +139,7 @@ pub(crate) struct Args {
     tactics: bool,
     /// Report which assumptions would change the recommendation if halved or doubled for all rule
     /// sets
-    #[arg(long, conflicts_with_all = ["metrics", "all", "no_verdicts", "json", "resume", "force"])]
+    #[arg(long, conflicts_with_all = ["metrics", "all", "no_verdicts", "json", "resume"])]
     assumptions: bool,
     /// Number of threads; results do not depend on it [default: one per core]
     #[arg(long, value_name = "T")]
@@ -151,7 +151,7 @@ pub(crate) struct Args {
     #[arg(long, requires = "out", conflicts_with = "force")]
     resume: bool,
     /// Replace the results in the folder
-    #[arg(long, requires = "out")]
+    #[arg(long)]
     force: bool,
     #[command(flatten)]
     plots: super::plot_option::PlotsArgs,

@@ -122,7 +122,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "PATH")]
     out: Option<PathBuf>,
     /// Overwrite existing results
-    #[arg(long, requires = "out")]
+    #[arg(long)]
     force: bool,
     /// Random seed for sampled indices [default: 1, or the scenario's seed]
     #[arg(long, value_name = "S")]

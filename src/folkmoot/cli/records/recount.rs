@@ -59,6 +59,8 @@ pub(crate) struct Args {
     out: Option<PathBuf>,
     #[command(flatten)]
     plots: PlotsArgs,
+    #[command(flatten)]
+    _force: crate::cli::result_folders::AlwaysForced,
     /// Print one JSON object instead of text
     #[arg(long)]
     json: bool,

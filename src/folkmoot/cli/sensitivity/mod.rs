@@ -63,7 +63,7 @@ For a sweep, the method depends on the design.
   { morris = { walks = 20 } }   elementary effects: mu* is the mean absolute change in the metric
       over the input's whole range; mu is the mean signed change; sigma is the standard deviation of
       the effects, which indicates non-linearity or interaction with other inputs. An input is
-      significant if mu* exceeds `noise`, or if the interval of mu excludes 0
+      significant if mu* exceeds `threshold`, or if the interval of mu excludes 0
   { saltelli = { samples = 256 } }   Sobol' indices: the share of the metric's variance due to the
       input, with its interactions (total order) and alone (first order). Estimates are not clipped:
       a value below 0 means that there are too few samples
@@ -72,7 +72,8 @@ For a sweep, the method depends on the design.
       controlling for the other inputs. Inputs that are at least 90 % explained by others vary
       together: their effects cannot be separated, and each one's rank correlation is that of the
       whole group
-`noise` is the level that no input without an effect exceeds in 95 % of studies. It is estimated
+`threshold` is the threshold of significance, which no input without an effect exceeds in 95 % of
+studies. It grows with an input's own effect, so it does not measure the noise. It is estimated
 from differences between replicates with common random numbers, or by permuting outcomes among
 points. If one table has a Morris or Saltelli design and the other has several settings, each
 setting is analysed separately. In these designs, an axis bounded by another axis is measured by its
@@ -82,7 +83,7 @@ The result folder gets plots/sensitivity.svg and .png, and sensitivity.csv with 
   metric, input (path; empty for simulation noise), measure, estimate, low, high (95 %), method,
       n, at
   measure: mu_star, mu, sigma | total_order, first_order | pawn, prcc (prcc_together for inputs
-      that vary together), prcc_floor | floor (`noise`),
+      that vary together), prcc_floor | floor (`threshold`),
       dice_share (share of the variance of single runs due to simulation noise), noise_share (share
       of the variance between points due to simulation noise, which more replicates would reduce)
   method: bootstrap (quantiles of 1000 resamples of walks, samples or points, widened if there are
@@ -91,7 +92,7 @@ The result folder gets plots/sensitivity.svg and .png, and sensitivity.csv with 
   low to high contains the true value in about 95 % of studies. Coverage is lower for sigma from 20
   walks (75 to 90 %) and for a first-order index (80 % if it is near zero, 50 % if the metric
   changes abruptly). For an input with little effect, noise biases pawn upwards and its interval
-  rarely contains the true value: compare it with `noise` instead
+  rarely contains the true value: compare it with `threshold` instead
   n counts walks, samples or points with a value; at is the setting of the other table
 Repeating the analysis replaces these files; extending the sweep deletes them.
 
@@ -129,7 +130,7 @@ pub(crate) struct Args {
     /// Result folder [default: output/EXPERIMENT or output/SCENARIO-assumptions]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Run the sweep again and replace the results in the folder
+    /// Replace the results in the folder; the sweep of an experiment is run again
     #[arg(long)]
     force: bool,
     /// Also vary the parameters that the scenario sets explicitly
@@ -161,7 +162,6 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let replicates = args.replicates.is_some();
     let seed = args.seed.is_some();
     let out = args.out.is_some();
-    let force = args.force;
 
     let reject = |what: &str, given: &[(&str, bool)], hint: &str| {
         let Some((option, _)) = given.iter().find(|(_, given)| *given) else { return Ok(()) };
@@ -183,7 +183,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         reject("a folder", &of_scenario, hint)?;
         reject(
             "a folder",
-            &[("--replicates", replicates), ("--seed", seed), ("--out", out), ("--force", force)],
+            &[("--replicates", replicates), ("--seed", seed), ("--out", out)],
             hint,
         )?;
         return folder::run_on_folder(args, &args.target);
@@ -195,11 +195,6 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         return folder::run_on_experiment(args);
     }
 
-    reject(
-        "a scenario",
-        &[("--force", force)],
-        "omit the option: the table and the plot are always replaced",
-    )?;
     if args.front {
         front::run(args)
     } else if args.rules {
