@@ -295,7 +295,7 @@ pub struct Influence {
     pub value: f64,
     /// The interval of the estimate.
     pub interval: Option<(f64, f64)>,
-    /// The noise floor, which no input without influence exceeds in 19 of 20 studies.
+    /// The threshold of significance, which no input without influence exceeds in 19 of 20 studies.
     pub floor: Option<f64>,
     /// Whether the input has an effect that chance does not explain.
     pub is_significant: bool,

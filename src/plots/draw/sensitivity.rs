@@ -33,8 +33,8 @@ const PANEL_GAP: f64 = 24.0;
 
 const DIAGONAL_LINE_CAPTION: &str = " The lower panel names the leading inputs. Below its diagonal, an effect is larger than its spread.";
 
-const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. Grey ticks show \
-    what noise alone can reach. Inputs with a significant effect, in size or in direction, are teal; others are hollow.";
+const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. Grey ticks are \
+    the thresholds of significance. Inputs with a significant effect, in size or in direction, are teal; others are hollow.";
 
 /// The ranked inputs of one outcome, and the optional panel below them.
 type Block = (Ranking<Influence>, Option<RankingDetail>);
@@ -150,25 +150,25 @@ fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], wha
     }
 }
 
-/// Returns a scale that covers 0 and every estimate, interval and noise tick.
+/// Returns a scale that covers 0 and every estimate, interval and threshold.
 fn scale_covering(shown: &[Influence]) -> Scale {
     let ends = shown.iter().flat_map(|one| {
         let (low, high) = one.interval.unwrap_or((one.value, one.value));
-        [low, high, one.value, noise_tick(one).unwrap_or(0.0)]
+        [low, high, one.value, threshold_tick(one).unwrap_or(0.0)]
     });
     let (low, high) =
         ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
     Scale::between(low, high, 5)
 }
 
-/// Returns the value at which an input's noise floor is marked, on the estimate's side of 0.
-fn noise_tick(influence: &Influence) -> Option<f64> {
+/// Returns the value at which an input's threshold of significance is marked, on the estimate's side of 0.
+fn threshold_tick(influence: &Influence) -> Option<f64> {
     influence.floor.map(|floor| if influence.value < 0.0 { -floor } else { floor })
 }
 
 fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -> f64) {
     let ink: Ink = if one.is_significant { TEAL } else { PALE };
-    if let Some(tick) = noise_tick(one) {
+    if let Some(tick) = threshold_tick(one) {
         canvas.line(&[(x(tick), y - 6.0), (x(tick), y + 6.0)], THICK, PALE);
     }
     if let Some((low, high)) = one.interval {
@@ -229,7 +229,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_scale_covers_a_noise_tick_on_either_side() {
+    fn the_scale_covers_a_threshold_tick_on_either_side() {
         for (value, tick) in [(-0.01, -0.5), (0.0, 0.5), (0.01, 0.5)] {
             let scale = scale_covering(&[Influence {
                 name: "quorum".to_owned(),

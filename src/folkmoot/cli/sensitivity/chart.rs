@@ -114,11 +114,7 @@ fn outcome_panel(
         RankingDetail::Dots(_, dots) => !dots.is_empty(),
         RankingDetail::Spread(_, spreads) => !spreads.is_empty(),
     };
-    let note = if finding.at.is_empty() {
-        finding.metric.definition.clone()
-    } else {
-        format!("where {}", finding.at)
-    };
+    let note = prefixed("where ", &finding.at);
     let heading = capital(&name(&finding.metric.id));
     (Ranking { heading, note, what, rows }, Some(beside).filter(|_| there))
 }

@@ -65,19 +65,19 @@ pub(crate) fn describe_method(answer: &Sensitivity) -> String {
 
 /// Returns the measures of a design, with their column headings. Inputs are ranked by the first.
 pub(crate) fn design_measures(way: &DesignKind) -> &'static [(Measure, &'static str)] {
-    const NOISE_LABEL: (Measure, &str) = (Measure::Floor, "noise");
+    const THRESHOLD: (Measure, &str) = (Measure::Floor, "threshold");
     match way {
         DesignKind::Walks(_) => {
-            &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), NOISE_LABEL]
+            &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), THRESHOLD]
         }
         DesignKind::Blocks => {
-            &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), NOISE_LABEL]
+            &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), THRESHOLD]
         }
         DesignKind::Given => &[
             (Measure::Pawn, "PAWN"),
-            NOISE_LABEL,
+            THRESHOLD,
             (Measure::Prcc, "rank correlation"),
-            (Measure::PrccFloor, "noise"),
+            (Measure::PrccFloor, "threshold"),
         ],
     }
 }
