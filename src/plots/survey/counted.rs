@@ -22,6 +22,9 @@ const PLOTTED: [(&str, &str); 4] = [
     ("smallest_ring", "fewest who can pay themselves"),
 ];
 
+/// The ids of the lines that have words in the place of a count: a standing, and a step's rule.
+const UNCOUNTED: [&str; 2] = ["standing", "step"];
+
 /// Of more answers to one line, a sentence gives only those at the first and the last setting.
 const MAX_LISTED_ANSWERS: usize = 6;
 
@@ -52,12 +55,10 @@ impl Counts {
             return Counts::default();
         }
 
-        // Whole files differ in nearly every line, of which `compare` too shows only the backstop.
+        // Whole files differ in nearly every line, which the backstop sums up.
         let mut lines = differing_counts(&sets);
         if !plan.further_scenarios.is_empty() {
-            lines.retain(|line| {
-                ["days_to_replace", id::UNPREVENTABLE_SPENDING].contains(&&*line.id)
-            });
+            lines.retain(|line| line.id == id::UNPREVENTABLE_SPENDING);
         }
 
         let n_levers = plan.levers().len();
@@ -126,11 +127,17 @@ impl Survey {
         PLOTTED.iter().find_map(|(id, _)| plotted(id))
     }
 
-    /// Returns a sentence for each line from the rules that differs between the settings.
+    /// Returns a sentence for each line from the rules that differs between the settings. What the
+    /// sides can stop, if the sweep measures it, answers in the place of the lines without a count.
     pub fn describe_counts(&self) -> Vec<String> {
-        let sentence =
-            |line: &CountedLine| format!("{}: {}.", line.label, self.describe_answers(line));
-        self.counted.iter().map(sentence).collect()
+        let has_stop_shares = self.metrics.iter().any(Response::is_stop_share);
+        let is_answered = |line: &CountedLine| has_stop_shares && UNCOUNTED.contains(&&*line.id);
+
+        let mut sentences = Vec::new();
+        for line in self.counted.iter().filter(|line| !is_answered(line)) {
+            sentences.push(format!("{} (rules): {}.", line.label, self.describe_answers(line)));
+        }
+        sentences
     }
 
     /// Says which answer holds at which settings: `no with delay = 0 days; yes otherwise`.

@@ -6,6 +6,7 @@
 use super::counted::UNOPPOSED_RING;
 use super::lever::OrderedValues;
 use super::{Response, SAMPLED, Survey, THEFTS, value_label};
+use folkmoot_base::format::joined;
 use folkmoot_base::sort::StableSort;
 use folkmoot_engine::metrics::{REQUEST_WAIT, is_dispute_metric};
 use folkmoot_engine::scenario::NONE;
@@ -17,6 +18,8 @@ const MAX_LEVELS: usize = 3;
 const MAX_PANELS: usize = 3;
 /// Two measures of power are the same curve if they never differ by this share of the money.
 const MIN_DISTANCE: f64 = 0.05;
+/// Two points that differ by at most this share of a metric's range cover each other.
+const MIN_VISIBLE_GAP: f64 = 0.005;
 /// A second measure of power comes before other outcomes if it moves by this share of the money.
 const MIN_SECOND_SHIFT: f64 = 0.2;
 
@@ -28,6 +31,8 @@ pub(crate) struct Curves<'s> {
     /// The name of the lever that tells the lines apart; empty unless there is just one.
     pub legend_title: &'s str,
     pub lines: Vec<Curve>,
+    /// Whether several lines are drawn as one, because they coincide in every panel.
+    pub has_merged_lines: bool,
     /// The settings that have no place on the axis, each alone.
     pub levels: Vec<Curve>,
     pub panels: Vec<Panel<'s>>,
@@ -55,6 +60,17 @@ impl Panel<'_> {
             && self.subject == other.subject
             && distance(self.seen, other.seen) < MIN_DISTANCE;
         is_alike || self.seen.measure.id == other.seen.measure.id
+    }
+}
+
+impl Response {
+    /// Returns whether a plot would show the means at two settings as one point.
+    fn looks_equal_at(&self, one: usize, other: usize) -> bool {
+        let span = self.range().map_or(0.0, |[low, high]| high - low);
+        match [one, other].map(|setting| self.mean(setting)) {
+            [Some(one), Some(other)] => (one - other).abs() <= MIN_VISIBLE_GAP * span,
+            [one, other] => one.is_none() && other.is_none(),
+        }
     }
 }
 
@@ -131,7 +147,10 @@ impl<'s> Curves<'s> {
         };
         let lever = &survey.levers[axis].name;
         let (panels, left_out) = survey.panels();
+        let n_lines = lines.len();
+        let lines = survey.merge_equal_lines(lines, across, &panels, &others);
         (!panels.is_empty()).then_some(Curves {
+            has_merged_lines: lines.len() < n_lines,
             lever,
             across,
             legend_title,
@@ -175,6 +194,68 @@ impl Survey {
             return None;
         };
         Some(Curve { label, settings: vec![setting] })
+    }
+
+    /// Draws as one the lines that coincide in every panel, and would hide each other. The merged
+    /// line goes by the values of the `others` levers that set it apart.
+    fn merge_equal_lines(
+        &self,
+        lines: Vec<Curve>,
+        across: &OrderedValues,
+        panels: &[Panel],
+        others: &[usize],
+    ) -> Vec<Curve> {
+        let is_same_point = |one: usize, other: usize| {
+            across.numbers[one] == across.numbers[other]
+                && panels.iter().all(|panel| panel.seen.looks_equal_at(one, other))
+        };
+        let coincide = |one: &Curve, other: &Curve| {
+            one.settings.len() == other.settings.len()
+                && one.settings.iter().zip(&other.settings).all(|(a, b)| is_same_point(*a, *b))
+        };
+
+        let mut bundles: Vec<Vec<Curve>> = Vec::new();
+        for line in lines {
+            match bundles.iter_mut().find(|bundle| coincide(&bundle[0], &line)) {
+                Some(bundle) => bundle.push(line),
+                None => bundles.push(vec![line]),
+            }
+        }
+        bundles.into_iter().map(|bundle| self.merged(bundle, others)).collect()
+    }
+
+    /// Returns one line in the place of some equal ones. It keeps the present setting for its ring.
+    fn merged(&self, mut bundle: Vec<Curve>, others: &[usize]) -> Curve {
+        let all: Vec<usize> = bundle.iter().flat_map(|line| line.settings.clone()).collect();
+        let labels: Vec<String> = bundle.iter().map(|line| line.label.clone()).collect();
+        let label = match self.name_shared_values(&all, others) {
+            Some(shared) if bundle.len() > 1 => shared,
+            _ => joined(&labels, "or"),
+        };
+
+        let has_present = |line: &Curve| self.present.is_some_and(|at| line.settings.contains(&at));
+        let kept = bundle.iter().position(has_present).unwrap_or(0);
+        Curve { label, settings: bundle.swap_remove(kept).settings }
+    }
+
+    /// Names some settings by the values of `levers` that they share; `None` unless these tell them
+    /// from all other settings.
+    pub(crate) fn name_shared_values(
+        &self,
+        settings: &[usize],
+        levers: &[usize],
+    ) -> Option<String> {
+        let first = &self.settings[*settings.first()?];
+        let agrees = |setting: usize, lever: usize| self.settings[setting][lever] == first[lever];
+
+        let mut shared = levers.to_vec();
+        shared.retain(|lever| settings.iter().all(|setting| agrees(*setting, *lever)));
+        let has_shared = |setting: &usize| shared.iter().all(|lever| agrees(*setting, *lever));
+        if shared.is_empty() || (0..self.settings.len()).filter(has_shared).count() > settings.len()
+        {
+            return None;
+        }
+        self.name_values(settings[0], &shared)
     }
 
     /// Returns whether the values of a lever need no name before them.

@@ -133,9 +133,8 @@ impl SweepScreen<'_> {
 /// Renders the lines from the rules that differ between the settings; nothing without any.
 fn render_counts(survey: &Survey) -> String {
     let sentences = survey.describe_counts();
-    let lines: String =
-        sentences.iter().map(|it| wrapped_after("  ", &visible(it), "    ")).collect();
-    if lines.is_empty() { lines } else { format!("\nFrom the rules\n{lines}") }
+    let lines: String = sentences.iter().map(|it| wrapped_after("", &visible(it), "  ")).collect();
+    if lines.is_empty() { lines } else { format!("\n{lines}") }
 }
 
 /// Counts a setting's runs that have a value in `column`, and those that have a value in any

@@ -69,6 +69,9 @@ fn foot(survey: &Survey, curves: &Curves) -> String {
     if survey.present.is_some() {
         runs.push(format!("Ring: the rules {}.", context.present_word));
     }
+    if curves.has_merged_lines {
+        runs.push("Equal lines are drawn as one.".to_owned());
+    }
     let mut sights = curves.panels.iter().flat_map(|panel| &panel.seen.sights);
     if sights.any(|sight| sight.summary.is_some_and(|it| it.interval.is_some())) {
         runs.push("Bands: 95\u{a0}% intervals.".to_owned());

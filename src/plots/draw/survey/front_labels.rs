@@ -66,8 +66,17 @@ impl<'s> Series<'s> {
         value_label(&self.survey.levers[other].name, &self.survey.settings[setting][other])
     }
 
-    /// Names the settings on one spot. A line that lies there as a whole goes by its own name.
+    /// Names the settings on one spot, if possible by the values that they share. A line that lies
+    /// there as a whole goes by its own name.
     fn shared_label(&self, settings: &[usize]) -> String {
+        let levers: Vec<usize> = (0..self.survey.levers.len()).collect();
+        if self.values.is_empty()
+            && settings.len() > 1
+            && let Some(shared) = self.survey.name_shared_values(settings, &levers)
+        {
+            return fitted(&shared, MAX_LABEL_WIDTH, WORD);
+        }
+
         let mut names = Vec::new();
         for &setting in settings {
             let line = self.line_of(setting);
