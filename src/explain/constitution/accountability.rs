@@ -18,8 +18,13 @@ impl TextRenderer<'_> {
     pub(crate) fn treasury_chapter(&self) -> Chapter {
         let organisation = &self.scenario.organisation;
         let income = organisation.treasury.income.map(|income| {
+            let beside = if organisation.treasury.balance.is_some() {
+                ", on top of the money in the bank,"
+            } else {
+                ""
+            };
             format!(
-                "an income of {} is received at the start and every {}",
+                "an income of {} is received on the first day{beside} and then every {}",
                 self.fmt_money(income.amount),
                 income.every.after_every()
             )

@@ -159,6 +159,7 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
     ("treasury.balance", "Money in the bank at the start", NO_STOPS, true),
     ("treasury.costs", "Fixed costs", NO_STOPS, true),
     ("costs.every", "Time between bills", PERIODS, true),
+    ("income.amount", "Income, first paid on the first day", NO_STOPS, true),
     ("income.every", "Time between payments", PERIODS, true),
     ("treasury.reserve", "Reserve", NO_STOPS, true),
     ("participation.salience", "Variation of interest", FRACTIONS, true),
