@@ -2,7 +2,7 @@
 //!
 //! `draw` passes a `Picture` to the module for its chart. `write_all` writes the plots of a run
 //! from a `Story`, which holds the results by metric id, and `write_levers` writes the plot of a
-//! sweep. Read `scenario_page` first, then `people` as a short example.
+//! sweep. Read `scenario_page` first, then `throughput` as a short example.
 //!
 //! Most plots give a page layout the heights of their rows and a closure that fills them. The
 //! layout places the title and caption, and calls the closure with a `Canvas` and a `Frame`, or
@@ -15,7 +15,7 @@
 //! The main files are:
 //!
 //! ```text
-//!   power  throughput  delay_and_errors  money  people             the plots of a run
+//!   power  throughput  money                                       the plots of a run
 //!   run_data  titles                                               their data and titles
 //!   survey  effects  prim_boxes  sensitivity  tornado  verdicts    sweeps, comparisons, analyses
 //!   power_and_throughput  scatter  backstop                        several rule sets
@@ -34,10 +34,7 @@ mod canvas;
 mod chart;
 mod courses;
 mod dashes;
-mod delay_and_errors;
-
 mod effects;
-mod error_rates;
 mod frame;
 mod gains;
 mod group_styles;
@@ -52,7 +49,6 @@ mod number;
 mod outlines;
 mod over_time;
 mod panel;
-mod people;
 mod phases;
 mod png;
 mod point_labels;
@@ -141,13 +137,8 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
 type PageBuilder = for<'s> fn(&'s Story) -> Page<'s>;
 
 /// The plots of a run, each with its file stem.
-const RUN_PLOTS: [(&str, PageBuilder); 5] = [
-    ("delay_and_errors", delay_and_errors::page),
-    ("money", money::page),
-    ("people", people::page),
-    ("power", power::page),
-    ("throughput", throughput::page),
-];
+const RUN_PLOTS: [(&str, PageBuilder); 3] =
+    [("money", money::page), ("power", power::page), ("throughput", throughput::page)];
 
 /// Draws all plots of a run into `plots/`, in parallel on `threads`.
 ///

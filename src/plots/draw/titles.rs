@@ -4,7 +4,6 @@ use super::Story;
 use super::number::with_places;
 
 use folkmoot_base::format::{short, with_currency};
-use folkmoot_base::text::verb_ending_after;
 use folkmoot_engine::metrics::{REQUEST_WAIT, id};
 use folkmoot_runs::quantity::Quantity;
 
@@ -49,15 +48,6 @@ pub(crate) fn throughput(story: &Story) -> Option<String> {
     Some(format!("{done}; the wait for a decision is {wait}"))
 }
 
-/// Returns the title of the plot of errors: how many harmful requests pass, and good ones fail.
-pub(crate) fn errors(story: &Story) -> Option<String> {
-    let good = level(story, id::GOOD_BLOCKED_BY_MONEY_SHARE)?;
-    Some(match level(story, id::HARM_PASSED_SHARE_HONEST) {
-        Some(harmful) => format!("{harmful} of harmful requests pass; {good} of good ones fail"),
-        None => format!("{good} of good requests fail"),
-    })
-}
-
 /// Returns the title of the money plot: how much of every 100 paid in is spent and stolen.
 pub(crate) fn money(story: &Story) -> Option<String> {
     let sign = &story.scenario.currency;
@@ -85,36 +75,4 @@ pub(crate) fn money(story: &Story) -> Option<String> {
         with_currency(sign, "100"),
         part(spent?)
     ))
-}
-
-/// Returns the title of the people plot: how many members leave, and how many join if any can.
-pub(crate) fn people(story: &Story) -> Option<String> {
-    let exits = story.summary(id::EXITS)?.mean;
-    let all = story.scenario.groups.iter().map(|group| group.count).sum::<u32>();
-
-    if let Some(joined) = story.summary(id::JOINED) {
-        let [joined, exits] = [joined.mean, exits].map(short);
-        return Some(format!(
-            "Members who join, on average: {joined}; who leave other than by turnover: {exits}"
-        ));
-    }
-
-    let groups = story.groups(id::EXITS).into_iter().zip(&story.scenario.groups);
-    let groups = groups
-        .filter_map(|((name, id), group)| Some((name, group.count, story.summary(&id)?.mean)));
-    Some(match groups.max_by(|one, other| one.2.total_cmp(&other.2)) {
-        _ if exits <= 0.0 => format!("None of {all} people and organisations leaves"),
-        Some((name, 1, mean)) => format!(
-            "The {name} leave{} in {} of 100 runs",
-            verb_ending_after(&name),
-            format_per_hundred(mean)
-        ),
-        Some((name, _, mean)) if mean < 1.0 => {
-            format!("Most who leave are of the {name}: {} in 100 runs", format_per_hundred(mean))
-        }
-        Some((name, count, mean)) => {
-            format!("About {} of {count} leave among the {name}", with_places(mean, 0))
-        }
-        None => format!("About {} of {all} people and organisations leave", short(exits)),
-    })
 }

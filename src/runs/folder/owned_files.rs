@@ -20,7 +20,8 @@ use std::sync::LazyLock;
 /// SHA-256 of files, by name.
 pub(crate) type Hashes = BTreeMap<String, String>;
 
-/// The file stems of the plots that are part of the results.
+/// The file stems of the plots that are part of the results. Only stored folders have
+/// `delay_and_errors` and `people`, which their hashes cover.
 const RESULT_PLOTS: [&str; 6] =
     ["delay_and_errors", "levers", "money", "people", "power", "throughput"];
 
