@@ -15,7 +15,7 @@ use folkmoot_engine::world::World;
 use folkmoot_runs::command_line::without_attack;
 use folkmoot_runs::variants::Halt;
 use folkmoot_runs::{Pool, Worker};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The number of runs in which the attack is followed.
@@ -41,7 +41,7 @@ struct Calls {
     meetings: Misses,
     items: Misses,
     votes: Misses,
-    /// The requests that lapsed in the end, of those that came to a vote.
+    /// The requests that lapsed because none of their votes had a quorum, of all that came to one.
     lapses: Misses,
     /// The seats that cast no ballot, of all in the votes.
     seats: Misses,
@@ -209,7 +209,7 @@ impl WatchedRows {
         Some(1.0 - missed.into_iter().flatten().map(|share| 1.0 - share).product::<f64>())
     }
 
-    /// Returns the share of the requests before a forum that lapse in the end.
+    /// Returns the share of the requests before a forum that lack a quorum in any later vote too.
     pub(crate) fn lapsed_share(&self, forum: Forum) -> Option<f64> {
         self.calls.get(&forum)?.lapses.share()
     }
@@ -258,6 +258,8 @@ struct Observer {
     waiting: BTreeMap<ProposalId, Forum>,
     /// The stage of each open request's first vote in a forum.
     first_votes: BTreeMap<(ProposalId, Forum), StageId>,
+    /// The open requests whose latest vote lacked its quorum, as did their first in a forum.
+    short_of_quorum: BTreeSet<(ProposalId, Forum)>,
     /// By body, the tick of its next second call.
     second_calls: BTreeMap<BodyId, u32>,
 }
@@ -307,16 +309,25 @@ impl Observer {
     fn count_vote(&mut self, world: &World, key: (ProposalId, Forum), id: StageId, ending: Ending) {
         let (proposal, forum) = key;
         let stage = &world.route_of(proposal)[id.idx()];
-        if stage.mechanism.asks() != Asks::Ballot
-            || *self.first_votes.entry(key).or_insert(id) != id
-        {
+        if stage.mechanism.asks() != Asks::Ballot {
             return;
         }
 
+        let is_short = has_quorum_of_votes(stage)
+            && ending == Ending::Lapse
+            && had_too_few(world, proposal, id);
+        if !is_short {
+            self.short_of_quorum.retain(|(own, _)| *own != proposal);
+        }
+        if *self.first_votes.entry(key).or_insert(id) != id {
+            return;
+        }
+
+        if is_short {
+            self.short_of_quorum.insert(key);
+        }
         if has_quorum_of_votes(stage) {
-            self.calls(forum)
-                .votes
-                .count(ending == Ending::Lapse && had_too_few(world, proposal, id));
+            self.calls(forum).votes.count(is_short);
         }
         for closing in
             world.closings().iter().filter(|it| (it.proposal, it.stage) == (proposal, id))
@@ -329,8 +340,9 @@ impl Observer {
 
     fn count_outcome(&mut self, world: &World, proposal: ProposalId, outcome: Outcome) {
         self.waiting.remove(&proposal);
-        for (_, forum) in self.first_votes.keys().filter(|(own, _)| *own == proposal) {
-            self.seen.calls.entry(*forum).or_default().lapses.count(outcome == Outcome::Lapsed);
+        for key in self.first_votes.keys().filter(|(own, _)| *own == proposal) {
+            let is_missed = self.short_of_quorum.remove(key) && outcome == Outcome::Lapsed;
+            self.seen.calls.entry(key.1).or_default().lapses.count(is_missed);
         }
         self.first_votes.retain(|(own, _), _| *own != proposal);
 

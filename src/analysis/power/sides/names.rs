@@ -54,8 +54,16 @@ pub(super) fn name_of(sets: &[&Scenario], role: SideRole, groups: &[String]) -> 
 
     if role == SideRole::Funders {
         let mut own = groups.iter().filter_map(|name| versions(sets, name).next());
-        let name = if own.all(|it| it.dues.is_some()) { "paying members" } else { "funders" };
-        return name.to_owned();
+        if !own.all(|it| it.dues.is_some()) {
+            return "funders".to_owned();
+        }
+
+        // Directors who pay dues would lend their power to members who have no vote.
+        return if has_unequal_seats(sets, groups) {
+            list_groups(sets, groups)
+        } else {
+            "paying members".to_owned()
+        };
     }
     if groups.is_empty() {
         return "others who decide".to_owned();
@@ -66,6 +74,17 @@ pub(super) fn name_of(sets: &[&Scenario], role: SideRole, groups: &[String]) -> 
     }
     let parts = bodies_and_groups(sets, groups);
     if parts.len() <= MAX_LISTED_NAMES { list(&parts) } else { list_groups(sets, groups) }
+}
+
+/// Returns whether some of the groups sit in a deciding body in which the others do not.
+fn has_unequal_seats(sets: &[&Scenario], groups: &[String]) -> bool {
+    sets.iter().any(|set| {
+        deciding_body_ids(set).any(|id| {
+            let seated = names_where(set, &|group, _| set.bodies[id.idx()].groups.contains(&group));
+            let n_seated = groups.iter().filter(|group| seated.contains(group)).count();
+            0 < n_seated && n_seated < groups.len()
+        })
+    })
 }
 
 fn list_groups(sets: &[&Scenario], groups: &[String]) -> String {

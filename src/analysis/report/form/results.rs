@@ -94,12 +94,15 @@ impl<'a> Results<'a> {
     }
 }
 
-/// Says of each watched share whether it differs from the first. None has a verdict.
+/// Marks each watched share that hardly differs from the first. The others get no verdict, since
+/// no other assumptions are ever tried for them.
 pub(super) fn mark_differences(cells: &mut [FormCell]) {
     let first = cells[0].value;
     for cell in &mut cells[1..] {
         let gap = cell.value.zip(first).map(|(own, first)| (own - first).abs());
-        cell.verdict = gap.map(|gap| FormVerdict::unchecked(gap >= MIN_WATCHED_DIFFERENCE));
+        if gap.is_some_and(|gap| gap < MIN_WATCHED_DIFFERENCE) {
+            cell.verdict = Some(FormVerdict::little());
+        }
     }
 }
 

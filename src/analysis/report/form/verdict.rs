@@ -26,9 +26,8 @@ impl FormVerdict {
         })
     }
 
-    /// Returns the verdict on a figure that is never simulated under other assumptions.
-    pub(super) fn unchecked(differs: bool) -> FormVerdict {
-        let remark = if differs { Remark::NotChecked } else { Remark::Little };
-        FormVerdict { remark, text: remark.words(""), is_gain: None }
+    /// Returns the verdict on a difference that is too small to count.
+    pub(super) fn little() -> FormVerdict {
+        FormVerdict { remark: Remark::Little, text: Remark::Little.words(""), is_gain: None }
     }
 }

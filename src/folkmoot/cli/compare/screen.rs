@@ -1,5 +1,4 @@
-//! The screen of `compare`: the grids of the form, with the results last so that they end up in
-//! view.
+//! The screen of `compare`: the grids of the form, and what `--all` adds.
 
 use super::robustness;
 use crate::cli::number_format::aligned_table;
@@ -8,27 +7,29 @@ use crate::cli::trace_text::wrapped;
 use crate::report::CompareReport;
 use folkmoot_analysis::compare::finding::Finding;
 use folkmoot_analysis::compare::view::{View, heading};
-use folkmoot_analysis::report::form::ComparisonForm;
+use folkmoot_analysis::report::form::{ComparisonForm, Grid};
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::message_line;
 
-/// Renders the part that needs no runs, for a reader who waits at a terminal.
+/// Renders what stands above the simulated grids, for a reader who waits at a terminal.
 pub(super) fn render_rules(form: &ComparisonForm, all: bool) -> String {
-    render_columns(form) + &render_grids(&form.grids(all))
+    let mut grids = form.grids(all);
+    grids.retain(Grid::precedes_results);
+    render_columns(form) + &render_grids(&grids)
 }
 
-/// Renders the form. If the reader `has_rules` already, only its simulated part follows.
+/// Renders the form. If the reader `has_rules` already, only the rest follows.
 pub(super) fn render(
     report: &CompareReport,
     form: &ComparisonForm,
     has_rules: bool,
     all: bool,
 ) -> String {
-    let mut text = if has_rules {
-        render_grids(&form.only(&["dispute", "throughput", "assumptions"]).grids(all))
-    } else {
-        render_rules(form, all)
-    };
+    let mut text = if has_rules { String::new() } else { render_rules(form, all) };
+    let mut rest = form.grids(all);
+    rest.retain(|grid| !grid.precedes_results());
+    text += &render_grids(&rest);
+
     text.extend(robustness::describe_skipping(report).map(|it| wrapped(&it, "")));
     if !all {
         return text

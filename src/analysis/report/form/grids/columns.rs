@@ -1,13 +1,12 @@
 //! Builds the blocks of a grid in which each rule set has its own columns.
 
+use crate::grid::DASH;
 use crate::report::form::rules::{gather, joined_rows, name_rows};
 use crate::report::form::{Grid, GridBlock, GridCell};
 use folkmoot_base::format::distinct;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::Row;
 
-/// The text of a cell to which a line does not apply.
-pub(super) const DASH: &str = "\u{2013}";
 /// The text of a cell whose figure is unknown. Two such cells need not be equal.
 pub(super) const NOT_COMPUTED: &str = "not computed";
 const SAME: &str = "same";

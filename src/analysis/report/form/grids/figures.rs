@@ -1,4 +1,4 @@
-//! Grids 6 and 7: the simulated lines of a section, without their small print.
+//! Grids 4 and 5: the simulated lines of a section, without their small print.
 
 use crate::compare::finding::Remark;
 use crate::report::form::{

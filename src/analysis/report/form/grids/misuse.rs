@@ -79,9 +79,8 @@ fn cells(row: &Row, rings: &RowRings, describe: fn(&Ring) -> String) -> Vec<Vec<
     };
 
     let ring = rings.against_all().unwrap_or(smallest);
-    let mut limits = vec![limits_of_ring(rings.way.world.scenario(), row, ring).text];
-    limits.extend(rings.describe_larger_rings(row, ring));
-    vec![vec![against_all], vec![count_members(smallest)], limits]
+    let limit = limits_of_ring(rings.way.world.scenario(), row, ring).text;
+    vec![vec![against_all], vec![count_members(smallest)], vec![limit]]
 }
 
 fn people(n_members: u32) -> String {

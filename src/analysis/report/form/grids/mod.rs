@@ -2,13 +2,14 @@
 //!
 //! 1. `steps`: who approves each row, and how long its requests wait.
 //! 2. `clauses`: each changed sentence that those few words do not state.
-//! 3. `misuse`: the fewest who can pay themselves.
-//! 4. `votes`: the counts of each step.
-//! 5. `power`: the standing of each group. The grid of `rules::backstop` follows it.
-//! 6. and 7. `figures`: the simulated lines on a dispute, and on throughput.
+//! 3. `misuse`: the fewest who can pay themselves. The grid of `rules::backstop` follows it.
+//! 4. and 5. `figures`: the simulated lines on a dispute, and on throughput.
+//! 6. `votes`: the counts of each step.
+//! 7. `power`: the standing of each group.
 //!
-//! The first five are built with their sections, from the same facts. The others are read from the
-//! sections' lines when they are shown, because their figures arrive later.
+//! The answer thus stands on the first sheet, and the counts behind it follow. The simulated grids
+//! are read from the sections' lines when they are shown, because their figures arrive later. The
+//! others are built with their sections, from the same facts.
 
 pub(super) mod clauses;
 mod columns;
@@ -19,9 +20,37 @@ pub(super) mod steps;
 pub(super) mod votes;
 
 use super::{ComparisonForm, FormColumn, Grid};
+use folkmoot_base::sort::StableSort;
 
 /// The most columns that stand side by side on a page.
 const MAX_COLUMNS_OF_A_PAGE: usize = 8;
+
+/// The parts of a page, from the top.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Part {
+    Rules,
+    Results,
+    Counts,
+    Assumptions,
+}
+
+impl Part {
+    fn of(grid: &Grid) -> Part {
+        match grid.id {
+            "overall" | "dispute" | "throughput" => Part::Results,
+            "votes" | "power" => Part::Counts,
+            "assumptions" => Part::Assumptions,
+            _ => Part::Rules,
+        }
+    }
+}
+
+impl Grid {
+    /// Returns whether a form has this grid above its first simulated one.
+    pub fn precedes_results(&self) -> bool {
+        Part::of(self) == Part::Rules
+    }
+}
 
 impl ComparisonForm {
     /// Returns the grids of the form's sections. With `shows_all`, they include what only a
@@ -41,6 +70,8 @@ impl ComparisonForm {
                 _ => grids.extend(figures::grid(self, section, shows_all)),
             }
         }
+
+        grids.stable_sort_by_key(Part::of);
 
         let mut has_names = false;
         for grid in grids.iter_mut().filter(|_| self.columns.len() > 1) {

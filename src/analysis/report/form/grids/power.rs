@@ -1,6 +1,7 @@
-//! Grid 5: the seats of each group, and what it can do on each changed row if it acts as one.
+//! Grid 7: the seats of each group, and what it can do on each changed row if it acts as one.
 
-use super::columns::{self, Column, DASH, NOT_COMPUTED, name_rows_among};
+use super::columns::{self, Column, NOT_COMPUTED, name_rows_among};
+use crate::grid::DASH;
 use crate::power::Side;
 use crate::power::authority::side_name;
 use crate::power::row_games::{GroupStanding, Reach, SeatShare};

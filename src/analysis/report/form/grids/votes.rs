@@ -1,6 +1,7 @@
-//! Grid 4: how many members it takes to pass or to block each step of the changed rows.
+//! Grid 6: how many members it takes to pass or to block each step of the changed rows.
 
-use super::columns::{self, Column, DASH, NOT_COMPUTED, name_rows_among};
+use super::columns::{self, Column, NOT_COMPUTED, name_rows_among};
+use crate::grid::DASH;
 use crate::power::authority::side_name;
 use crate::power::step_counts::{Fewest, StepCounts};
 use crate::report::form::rules::steps::StepOnWay;
@@ -37,22 +38,32 @@ struct Counted<'r> {
     heaviest: Option<String>,
 }
 
-/// Returns the grid of the counts, if any step has them. The counts of steps that no rule
-/// set changes fold into a sentence, and only `--all` shows them.
+/// Returns the grid of the counts, if any step has them. If the amendments only remove steps, or
+/// change no count, a sentence stands in its place, and only `--all` shows it.
 pub(in crate::report::form) fn grids(scenario: &Scenario, rows: &[RowWays]) -> Vec<Grid> {
     let Some((grid, by_set)) = grid_with_columns(scenario, rows) else { return Vec::new() };
-    let is_unchanged = by_set.len() > 1 && by_set.iter().all(|columns| *columns == by_set[0]);
-    if !is_unchanged || !by_set[0].iter().all(Column::is_known) {
+    let Some((present, amended)) = by_set.split_first() else { return Vec::new() };
+    let remains = |own: &&Column| amended.iter().flatten().any(|it| it.subject == own.subject);
+    let remaining: Vec<Column> = present.iter().filter(remains).cloned().collect();
+
+    let is_unchanged = !amended.is_empty() && amended.iter().all(|columns| *columns == remaining);
+    if !is_unchanged || !remaining.iter().all(Column::is_known) {
         return vec![grid];
     }
 
-    let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
-    let mut folded = Grid::new(grid.id, &grid.title, "");
-    folded.notes.push(format!(
-        "How many must vote, can pass or can block is unchanged at every step ({}).",
-        name_rows(scenario, &all)
-    ));
-    vec![folded, Grid { is_detail: true, title: "Votes at each step".to_owned(), ..grid }]
+    let mut grids = Vec::new();
+    if !remaining.is_empty() {
+        let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
+        let which = if remaining.len() < present.len() { " that remains" } else { "" };
+        let mut folded = Grid::new(grid.id, &grid.title, "");
+        folded.notes.push(format!(
+            "How many must vote, can pass or can block is unchanged at every step{which} ({}).",
+            name_rows(scenario, &all)
+        ));
+        grids.push(folded);
+    }
+    grids.push(Grid { is_detail: true, title: "Votes at each step".to_owned(), ..grid });
+    grids
 }
 
 /// Returns the grid, and its columns under each rule set.
