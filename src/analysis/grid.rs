@@ -6,6 +6,9 @@ use serde::Serialize;
 /// The basis of all that needs no simulation.
 pub const FROM_THE_RULES: &str = "from the rules";
 
+/// The text of a cell that has no figure.
+pub(crate) const DASH: &str = "\u{2013}";
+
 /// A table with a title.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Grid {

@@ -51,7 +51,7 @@ pub(crate) fn conditions(scenario: &Scenario) -> (String, String) {
     (attack_notice(&[&scenario.loaded]), scenario.loaded.describe_value_unit())
 }
 
-/// Returns the first sentences of `folkmoot run`, as far as these metrics give them.
+/// Returns the first grids of `folkmoot run`, as far as these metrics give them.
 #[pyfunction]
 pub(crate) fn opening(
     scenario: &Scenario,

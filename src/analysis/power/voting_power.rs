@@ -5,8 +5,9 @@ use super::holders::{
     Holder, MIN_SHOWN_SHARE, N_COLOURS, assign_colours, describe_several_offices, holders_of,
 };
 use super::{MIN_SHIFT, Side, SideRole};
-use folkmoot_base::format::{list, whole_percent};
-use folkmoot_base::text::{capital, verb_ending_after};
+use crate::grid::{DASH, FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine};
+use folkmoot_base::format::{count, list, whole_percent};
+use folkmoot_base::text::{capital, message_line, name, verb_ending_after};
 use folkmoot_engine::control::by_body::{PowerByBody, power_by_body};
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
@@ -42,6 +43,9 @@ pub struct VotingPower {
 }
 
 impl VotingPower {
+    /// The note beside the shares, if [`VotingPower::counts_right_to_ask`] holds.
+    pub const RIGHT_TO_ASK: &str = "The right to ask counts as voting power here.";
+
     /// Computes the voting power under each rule set.
     pub fn of(sets: &[&Scenario]) -> VotingPower {
         let mut whole = Vec::new();
@@ -130,6 +134,37 @@ impl VotingPower {
         bars.extend((0..n_sets).map(|set| bar(label(set), &|it| it.share(set))));
         bars.retain(|bar| bar.shares.iter().any(|share| *share > 0.0));
         bars
+    }
+
+    /// Lays out up to `max_rows` holders under the first rule set, those with most money or voting
+    /// power first.
+    pub fn grid(&self, max_rows: usize) -> Grid {
+        let mut grid = Grid::new("holders", "Power balance", FROM_THE_RULES);
+        let headings = ["Pays", "Voting power", "One member can stop"];
+        grid.blocks = headings.map(|it| GridBlock::shared(it, &[""])).into();
+
+        let mut holders: Vec<&Holder> = self.holders.iter().collect();
+        holders.sort_by(|one, other| other.largest_share().total_cmp(&one.largest_share()));
+        let n_hidden = holders.split_off(max_rows.min(holders.len())).len();
+
+        let cell = |share: Option<f64>| GridCell::shared(share.map_or(DASH.into(), whole_percent));
+        for holder in holders {
+            let mut label = capital(&name(&holder.name));
+            if holder.members > 1 {
+                label += &format!(" ({})", count(holder.members));
+            }
+            let shares = [holder.money_share, holder.shares.first().copied(), holder.veto_share];
+            grid.lines.push(GridLine::new("holder", label, shares.map(cell).into()));
+        }
+
+        if n_hidden > 0 {
+            grid.notes.push(format!("Not shown: {n_hidden} more."));
+        }
+        grid.notes.extend(self.several_offices.as_deref().map(message_line));
+        if self.counts_right_to_ask {
+            grid.notes.push(VotingPower::RIGHT_TO_ASK.to_owned());
+        }
+        grid
     }
 
     /// Says who has most voting power `over` some requests under the first rule set; `None` if

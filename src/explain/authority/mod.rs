@@ -102,6 +102,8 @@ pub struct Row {
 pub struct ShortWay {
     /// The words for each step, in order.
     pub steps: Vec<String>,
+    /// Who decides each step, without its rule.
+    pub deciders: Vec<String>,
     /// The sentences, without full stops, on each difference that `steps` do not show.
     pub hidden_changes: Vec<String>,
 }

@@ -31,6 +31,8 @@ struct Passage {
     /// The stage, followed by those on its branches.
     stages: Vec<StageId>,
     text: String,
+    /// Who decides the first of `stages`, without its rule: `Funders can object`.
+    deciders: String,
     /// The comparable terms of each of `stages`.
     terms: Vec<Terms>,
 }
@@ -60,8 +62,9 @@ impl<'s> Way<'s> {
 
         for waypoint in &course.main {
             let text = walker.describe(*waypoint);
+            let deciders = walker.describe_deciders(*waypoint);
             let passage = std::mem::take(&mut walker.passage);
-            walker.way.passages.push(Passage { text, ..passage });
+            walker.way.passages.push(Passage { text, deciders, ..passage });
         }
 
         // A delay alone must not read as if somebody had to agree.
@@ -75,6 +78,7 @@ impl<'s> Way<'s> {
             } else {
                 format!("no approval: {}", describe_rule(scenario, stage))
             };
+            first.deciders.clone_from(&first.text);
         }
         walker.way
     }
@@ -157,10 +161,15 @@ impl<'s> Way<'s> {
     /// Returns the few words of each stage, and the changes from the `others` that they hide.
     fn in_short(&self, others: &[Way]) -> ShortWay {
         let mut steps: Vec<String> = self.passages.iter().map(|it| it.text.clone()).collect();
+        let mut deciders: Vec<String> =
+            self.passages.iter().map(|it| it.deciders.clone()).collect();
         if steps.is_empty() {
             steps.extend(self.cells(others).into_iter().map(|cell| cell.text));
+            deciders.clone_from(&steps);
         }
-        ShortWay { steps, hidden_changes: distinct(self.hidden_changes(others).concat()) }
+
+        let hidden_changes = distinct(self.hidden_changes(others).concat());
+        ShortWay { steps, deciders, hidden_changes }
     }
 }
 
@@ -289,6 +298,26 @@ impl Walker<'_, '_> {
             text += " (if it passes, that is final)";
         }
         text
+    }
+
+    /// Names who decides a stage, and their part unless they approve. A stage that asks nobody,
+    /// such as a timelock, goes by its rule.
+    fn describe_deciders(&mut self, waypoint: Waypoint) -> String {
+        let stage = self.course.respelled(waypoint);
+        let Some(who) = self.name_deciders(&stage) else {
+            return capital(&describe_rule(self.scenario, &stage));
+        };
+
+        let part = if self.course.is_advice(waypoint.id) {
+            " can advise"
+        } else if stage.mechanism.asks() == Asks::Objection {
+            " can object"
+        } else if stage.optional.is_some() {
+            ", if asked"
+        } else {
+            ""
+        };
+        capital(&who) + part
     }
 
     /// Words the stages of a branch in brackets; `None` if the cell has its first stage already.

@@ -1,11 +1,12 @@
 //! What the Python package needs of the command line. It is no part of the library's interface.
 
-use super::reports::authority_text::render_rows;
-use super::reports::rights_text;
+use super::reports::form_text::render_grids;
+use super::reports::run_summary::{MAX_ROWS, NO_FORECAST, quoted_name, render_alerts};
 use super::shipped::{self, FILES, Kind};
 use folkmoot_analysis::power::authority_text::Authority;
 use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, Rights};
-use folkmoot_engine::metrics::{PowerBalance, id};
+use folkmoot_analysis::report::first_answer::FirstAnswer;
+use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::Scenario;
 use std::ffi::OsString;
 use std::num::NonZeroUsize;
@@ -63,9 +64,9 @@ pub fn shipped_experiment(name: &str) -> Vec<(String, String)> {
     experiment.into_iter().chain(scenarios).map(|file| (file.file_name(), file.text())).collect()
 }
 
-/// Renders the opening of the report of `run`: its first sentences, the table of who decides what,
-/// and the power balance. `mean` gives a metric's mean over the runs, which include any attack.
-/// Disputes are staged for a report of `n_runs` replicates, a number that the user may have given.
+/// Renders the alerts and the grids with which the report of `run` begins. `mean` gives a metric's
+/// mean over the runs, which include any attack. Disputes are staged for a report of `n_runs`
+/// replicates, a number that the user may have given.
 pub fn opening_of_run(
     scenario: &Scenario,
     mean: &dyn Fn(&str) -> Option<f64>,
@@ -73,26 +74,23 @@ pub fn opening_of_run(
     is_given: bool,
     threads: Option<NonZeroUsize>,
 ) -> String {
-    let authority = Authority::of_rules(&[scenario]);
-    let mut tables = render_rows(&authority.shown(Authority::MAX_ROWS));
-
-    let mut power = None;
+    let mut rights = Rights::default();
     if mean(id::FORMAL_POWER_TOP).is_some() {
         let replicates = ReplicateCount { n: n_runs, is_given };
         let threads = super::run_options::thread_count(threads);
         let runner = DisputeRunner { replicates, threads, stop: &AtomicBool::new(false) };
-        let rights = Rights::measure(&[scenario], &runner).unwrap_or_default();
-        if !rights.voting_power.holders.is_empty() {
-            tables += &format!("\n{}", rights_text::render(&rights, scenario, Authority::MAX_ROWS));
-        }
-
-        let by_group = || PowerBalance::new(scenario, mean).headline();
-        power = Some(rights.describe(scenario, &authority).map_or_else(by_group, |it| it + "."));
+        rights = Rights::measure(&[scenario], &runner).unwrap_or_default();
     }
 
-    let is_honest = scenario.organisation.adversary.is_none();
-    let opening = super::run_summary::opening(scenario, mean, is_honest, power);
-    format!("{opening}\n{tables}")
+    let answer = FirstAnswer {
+        scenario,
+        mean,
+        are_honest: scenario.organisation.adversary.is_none(),
+        authority: &Authority::of_rules(&[scenario]),
+        rights: &rights,
+    };
+    let title = format!("{}. {NO_FORECAST}\n", quoted_name(scenario));
+    title + &render_alerts(&answer) + &render_grids(&answer.grids(MAX_ROWS))
 }
 
 /// Returns the text of a shipped scenario, as `folkmoot new` writes it.

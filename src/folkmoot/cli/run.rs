@@ -27,23 +27,24 @@ Examples:
   folkmoot run partnership.toml --replicates 50 --seed 8 --out output/seed-8
   folkmoot run partnership.toml --set people.core.count=5 --replicates 50 --out output/five
 
-The result folder contains README.txt (the summary, and a list of the files), runs.csv (one row per
-run), summary.csv, series.csv, columns.csv (the meaning of every column), the scenario with all
-defaults written out, plots and a manifest. The same scenario, seed and number of runs always give
-the same bytes, regardless of threads, interruptions and the order of execution.
+The result folder contains README.txt (the summary, its command, and a list of the files), runs.csv
+(one row per run), summary.csv, series.csv, columns.csv (the meaning of every column), the scenario
+with all defaults written out, plots and a manifest. The same scenario, seed and number of runs
+always give the same bytes, regardless of threads, interruptions and the order of execution.
 
-The summary has throughput (authority.csv) and the power balance (sides.csv) if everybody is honest,
-then what the scenario's attack costs (without_attack.csv). The plots show the same honest runs, and
-the money under attack too. The other tables include the attack, and summary.csv has mean_honest
-beside mean. --all adds every metric and what each step did; stages.csv has the totals.
+The summary has the power balance (sides.csv) and throughput (authority.csv) if everybody is honest,
+the fewest who can pay themselves, as in `folkmoot stress`, and what the scenario's attack takes.
+The plots show the honest runs, and the money under attack too. The other tables include the attack:
+summary.csv has mean_honest beside mean, and without_attack.csv the differences. --all adds every
+effect, every metric and what each step did; stages.csv has the totals.
 A member or group is decisive in a step if the outcome would have been different without them.
 
 If the scenario names the rule that its question is about, as in
 `without = \"decisions.operational.route.review\"`, each run is repeated without that rule, using
-the same random numbers. The summary then states the rule's effect, and without.csv lists the
-differences by metric. With an adversary, the effect with nobody dishonest comes first; it is in
-without_honest.csv. If `without` names only changes, as in `without = \"changes.need_shifts\"`,
-recovery.csv and --all also give the time to recover from them.
+the same random numbers. The summary then gives the wait and any theft with and without the rule,
+and without.csv lists the differences by metric. With an adversary, without_honest.csv has the
+differences with nobody dishonest. If `without` names only changes, as in
+`without = \"changes.need_shifts\"`, recovery.csv and --all also give the time to recover from them.
 
 With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes, authority,
   rights,
@@ -139,19 +140,20 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         habits_text::render_facts(&habits, &fit)
     };
     let facts = facts_of(&args.scenario.to_string_lossy());
-    let assumed = habits_text::render(&habits.describe_assumed());
-    let summary = |facts: &str| run_summary::render(&report, &scenario, [facts, &assumed]);
 
+    // The rings take a moment to count, so the screen and the file share all but their commands.
+    let answer = run_summary::Summary::new(&report, &scenario, &habits.describe_assumed());
+    let for_file = answer.render(&facts_of(&file_name(&args.scenario)));
     let has_attack = scenario.organisation.adversary.is_some();
-    let has_readme =
-        folder_readme::write(&out, &summary(&facts_of(&file_name(&args.scenario))), has_attack);
+    let has_readme = folder_readme::write(&out, &for_file, &command, has_attack);
 
     let text = || {
         if args.all {
-            run_text::render(&report, &scenario, &again) + &facts
-        } else {
-            summary(&facts) + &run_summary::render_ending(&out, has_readme, &again)
+            return run_text::render(&report, &scenario, &again) + &facts;
         }
+        let stress = Line::new("stress").words([args.scenario.to_string_lossy().as_ref()]);
+        let stress = stress.sets(args.sets.iter()).0;
+        answer.render(&facts) + &answer.render_ending(&out, has_readme, &stress)
     };
     Output::new(args.json, text, || merge(json!(report), json!({ "habits": habits }))).print()?;
 

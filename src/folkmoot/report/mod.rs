@@ -57,7 +57,7 @@ pub mod power;
 pub mod replay;
 pub(crate) mod rule_changes;
 mod rule_set_plots;
-mod run;
+pub(crate) mod run;
 pub(crate) mod selection;
 pub(crate) mod sensitivity;
 pub(crate) mod stage_highlights;

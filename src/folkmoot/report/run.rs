@@ -111,3 +111,9 @@ impl<'a> RunReport<'a> {
         }
     }
 }
+
+/// Returns the mean of a metric among some findings; `None` if no run has a value.
+pub(crate) fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
+    let finding = findings.iter().find(|finding| finding.metric.id == id)?;
+    Some(finding.summary?.mean)
+}

@@ -94,14 +94,11 @@ impl Authority {
         details.map(ScopeMetric::id).collect()
     }
 
-    /// Returns the mean wait in days under the first rule set, if only one row pays or only one row
-    /// has requests.
-    pub fn wait_of_only_row(&self) -> Option<f64> {
-        let pays = self.table.rows.iter().any(|row| row.pays);
-        let rows = self.table.rows.iter().zip(&self.figures);
-        let counted: Vec<_> = rows.filter(|(row, _)| !row.is_motion && row.pays == pays).collect();
-        let [(_, figures)] = counted[..] else { return None };
-        figures[0]?.wait_days
+    /// Returns the indices of the rows that pay or, if none does, of all rows but those of motions.
+    pub(crate) fn counted_rows(&self) -> Vec<usize> {
+        let rows = &self.table.rows;
+        let pays = rows.iter().any(|row| row.pays);
+        (0..rows.len()).filter(|at| !rows[*at].is_motion && rows[*at].pays == pays).collect()
     }
 
     /// Returns the requests of a kind that are decided in a year under the first rule set, times a

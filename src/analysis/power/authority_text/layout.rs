@@ -1,15 +1,14 @@
 //! Chooses the rows of the table that fit a screen or a page, and words their figures.
 
 use super::{Authority, RowFigures, side_name};
+use crate::grid::{DASH, Grid, GridBlock, GridCell, GridLine};
 use crate::power::authority::MIN_NOTABLE_FAILURES;
 use folkmoot_base::format::{distinct, whole_percent};
-use folkmoot_base::text::{count, counted};
+use folkmoot_base::text::{capital, count, counted};
 use folkmoot_explain::authority::{BodyLine, Cell};
 use folkmoot_runs::quantity::criterion::Criterion;
 use folkmoot_runs::quantity::rounded;
 use serde::Serialize;
-
-pub(crate) const DASH: &str = "\u{2013}";
 
 /// A column with the share of the requests that end in one way.
 struct OutcomeColumn {
@@ -96,6 +95,40 @@ impl Authority {
             differences: self.shown_differences(),
             note: self.describe_omissions(&hidden),
         }
+    }
+
+    /// Lays out the throughput of a single rule set: up to `max_rows` of the rows that pay, or of
+    /// all requests if none does, each with the bodies that decide.
+    pub(crate) fn throughput_grid(&self, title: &str, max_rows: usize) -> Grid {
+        let rows = &self.table.rows;
+        let money = |at: usize| self.figures[at][0].map_or(0.0, |it| it.money_per_year);
+
+        let mut chosen = self.counted_rows();
+        chosen.sort_by(|one, other| money(*other).total_cmp(&money(*one)));
+        let hidden = chosen.split_off(max_rows.min(chosen.len()));
+        chosen.sort_unstable();
+
+        let outcomes = self.outcome_columns(&chosen);
+        let mut headings = vec!["Decided by"];
+        if !outcomes.is_empty() {
+            headings.extend(["A year", "Wait, days"]);
+        }
+        headings.extend(outcomes.iter().map(|column| column.heading));
+
+        let mut grid = Grid::new("throughput", title, "");
+        grid.blocks = headings.iter().map(|it| GridBlock::shared(&capital(it), &[""])).collect();
+        for at in chosen {
+            let mut texts = vec![rows[at].short_ways[0].deciders.join(" \u{2192} ")];
+            if !outcomes.is_empty() {
+                texts.extend(figures_in_words(&self.figures[at], &outcomes));
+            }
+            let cells = texts.into_iter().map(GridCell::shared).collect();
+            grid.lines.push(GridLine::new("row", rows[at].label(), cells));
+        }
+
+        let omissions = self.describe_omissions(&hidden);
+        grid.notes.extend((!omissions.is_empty()).then_some(omissions));
+        grid
     }
 
     /// Returns the columns that show how the requests of these rows fail; none without runs. A

@@ -5,5 +5,5 @@ mod layout;
 mod lead;
 
 pub use super::authority::{Authority, Bar, MeanOf, RowFigures, Segment, side_name};
-pub(crate) use layout::{DASH, count_in_words};
+pub(crate) use layout::count_in_words;
 pub use layout::{ShownBody, ShownRow, ShownTable, WayLine};

@@ -3,7 +3,7 @@
 use super::{Backstop, BackstopFigures, Replacement};
 use crate::amendments::two_digits;
 use folkmoot_base::format::{distinct, trimmed, with_noun};
-use folkmoot_base::text::{capital, counted, is_plural, verb_ending_after};
+use folkmoot_base::text::{capital, counted, verb_ending_after};
 use folkmoot_runs::quantity::{duration_words, rounded_money};
 
 const DAYS_PER_YEAR: f64 = 365.0;
@@ -20,10 +20,13 @@ impl Backstop {
         }
     }
 
-    /// Returns the label of the first line: `The funders can replace it`.
+    /// Returns the label of the first line: `The funders can replace the core team`.
     pub fn replacement_label(&self) -> String {
-        let is_one = self.only_body().is_some_and(|body| !is_plural(body));
-        format!("{} can replace {}", capital(&self.side), if is_one { "it" } else { "them" })
+        let whom = match self.only_body() {
+            Some(body) => format!("the {body}"),
+            None => "those who decide".to_owned(),
+        };
+        format!("{} can replace {whom}", capital(&self.side))
     }
 
     /// Returns the label of the second line.
@@ -67,14 +70,29 @@ impl BackstopFigures {
     /// Returns the sum, rounded to two digits: `€32 000`, `nothing` or `all`.
     pub fn describe_spending(&self) -> String {
         let Some(sum) = self.unpreventable_spending else { return NOT_COMPUTED.to_owned() };
-        let rounded = two_digits(sum) as f64;
         if sum <= 0.0 {
             "nothing".to_owned()
-        } else if self.funds.is_some_and(|funds| sum.max(rounded) >= funds.floor()) {
+        } else if self.reaches_all(sum) {
             "all".to_owned()
         } else {
-            rounded_money(&self.currency, rounded)
+            rounded_money(&self.currency, two_digits(sum) as f64)
         }
+    }
+
+    /// Returns the sum with all the money beside it, unless it is none or all of that.
+    pub(crate) fn describe_part_of_funds(&self) -> String {
+        let sum = self.describe_spending();
+        match (self.unpreventable_spending, self.funds) {
+            (Some(part), Some(funds)) if part > 0.0 && !self.reaches_all(part) => {
+                format!("{sum} of {}", rounded_money(&self.currency, funds))
+            }
+            _ => sum,
+        }
+    }
+
+    /// Returns whether a sum is all the money, as it is or once it is rounded.
+    fn reaches_all(&self, sum: f64) -> bool {
+        self.funds.is_some_and(|funds| sum.max(two_digits(sum) as f64) >= funds.floor())
     }
 
     /// Returns the sum as a share of all money, 0 to 1; `None` if money is not limited.

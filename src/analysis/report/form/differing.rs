@@ -22,7 +22,6 @@ pub fn differing_counts(sets: &[&Scenario]) -> Vec<FormLine> {
     for line in &mut lines {
         line.label = match line.id.as_str() {
             "standing" => format!("{}, acting as one", line.short_label),
-            "days_to_replace" => format!("{}: {}", line.heading, lower_case(&line.label)),
             "votes_to_approve" | "votes_at_lowest_turnout" | "votes_to_block" | "absences" => {
                 format!("{}; {}", line.heading, lower_case(&line.label))
             }

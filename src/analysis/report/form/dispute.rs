@@ -4,7 +4,7 @@
 use super::results::Results;
 use super::{FormCell, FormLine, FormSection, Subject};
 use crate::compare::finding::{Quantity, attack_clause, loss_metric};
-use crate::power::{Side, SideFigures, SidePower, SideRole, describe_time_to_decide};
+use crate::power::{Rights, Side, SideFigures, SidePower, SideRole, describe_time_to_decide};
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Stage};
@@ -13,6 +13,9 @@ use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::quantity::duration_words;
 use folkmoot_scenario_file::attack::Role;
+
+/// The id of the line on what a side can stop if requests are split.
+const IF_SPLIT: &str = "stop_share_if_split";
 
 /// The least difference in a share that marks a line as differing. Staged disputes have few runs,
 /// so smaller differences are noise.
@@ -25,18 +28,7 @@ const MIN_SHOWN_SHARE: f64 = 0.005;
 /// Builds the section "In a dispute"; `None` if there is no dispute to stage and no
 /// theft.
 pub(super) fn section(results: &Results) -> Option<FormSection> {
-    let mut lines = Vec::new();
-    for power in results.rights.disputing() {
-        lines.extend(stop_lines(results, power));
-    }
-    let does_exit_differ = results.differ_in(|set| &set.organisation.exit);
-    for power in &results.rights.sides {
-        let is_lead = power.side.role == SideRole::Lead && power.side.leaves;
-        if power.side.shows_leaving || does_exit_differ && is_lead {
-            lines.push(withdrawal(results, power));
-            lines.extend(sums_withdrawn(results, power).into_iter().filter(|_| does_exit_differ));
-        }
-    }
+    let mut lines = side_lines(results.sets, results.rights);
 
     let mut basis = "simulated".to_owned();
     if !lines.is_empty() {
@@ -55,6 +47,64 @@ pub(super) fn section(results: &Results) -> Option<FormSection> {
         notes: gaps.map(|gap| format!("Warning: {gap}.")).collect(),
         ..FormSection::default()
     })
+}
+
+/// Returns the lines on what each side can stop, and then those on what it can withdraw.
+pub(in crate::report) fn side_lines(sets: &[&Scenario], rights: &Rights) -> Vec<FormLine> {
+    let mut earlier: Vec<(&Side, Vec<FormLine>)> = Vec::new();
+    for power in rights.disputing() {
+        let mut own = stop_lines(sets, power);
+        for (side, shown) in &mut earlier {
+            fold_repetitions(side, shown, &power.side, &mut own);
+        }
+        earlier.push((&power.side, own));
+    }
+    let mut lines: Vec<FormLine> = earlier.into_iter().flat_map(|(_, own)| own).collect();
+
+    let does_exit_differ =
+        sets.iter().any(|set| set.organisation.exit != sets[0].organisation.exit);
+    for power in &rights.sides {
+        let is_lead = power.side.role == SideRole::Lead && power.side.leaves;
+        if power.side.shows_leaving || does_exit_differ && is_lead {
+            lines.push(withdrawal(sets, power));
+            if does_exit_differ {
+                lines.extend(sums_withdrawn(sets[0], power));
+            }
+        }
+    }
+    lines
+}
+
+/// Leaves to `--all` those of a side's lines that an earlier side's lines repeat: all of them if
+/// one side is a part of the other, and otherwise the line on splitting, which then names both.
+fn fold_repetitions(first: &Side, shown: &mut [FormLine], second: &Side, own: &mut [FormLine]) {
+    let is_repeated = |one: &FormLine, other: &FormLine| {
+        let mut cells = one.cells.iter().zip(&other.cells);
+        one.id == other.id
+            && one.is_detail == other.is_detail
+            && cells.all(|(one, other)| one.text == other.text)
+    };
+    let includes = |whole: &Side, part: &Side| {
+        part.members > 1 && part.groups.iter().all(|group| whole.groups.contains(group))
+    };
+
+    let are_nested = includes(first, second) || includes(second, first);
+    if are_nested
+        && first.members.min(second.members) > 1
+        && own.iter().all(|line| line.is_detail || shown.iter().any(|it| is_repeated(it, line)))
+    {
+        own.iter_mut().for_each(|line| line.is_detail = true);
+        return;
+    }
+
+    if let (Some(kept), Some(line)) = (shown.last_mut(), own.last_mut())
+        && line.id == IF_SPLIT
+        && !line.is_detail
+        && is_repeated(kept, line)
+    {
+        kept.grid_label = format!("{}; also {}", kept.whole_label(), second.who());
+        line.is_detail = true;
+    }
 }
 
 /// Returns a line with one share of a side under each rule set.
@@ -86,16 +136,16 @@ fn share_line(
     }
 }
 
-fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
+fn stop_lines(sets: &[&Scenario], power: &SidePower) -> Vec<FormLine> {
     let side = &power.side;
     let label = format!("Spending {} can stop{}", side.who(), side.equal_blockers);
     let mut usual = share_line("stop_share", label, power, |it| it.stop_share);
     for (cell, figures) in usual.cells.iter_mut().zip(&power.by_rule_set) {
         cell.note = describe_parts(figures);
     }
-    usual.is_detail = results.sets.iter().all(|set| holds_every_vote(set, side));
+    usual.is_detail = sets.iter().all(|set| holds_every_vote(set, side));
     if !matches!(side.role, SideRole::Funders | SideRole::Objectors) {
-        return [usual].into_iter().chain(if_split(power, results.sets)).collect();
+        return [usual].into_iter().chain(if_split(power, sets)).collect();
     }
 
     let label = if side.members > 1 {
@@ -105,7 +155,7 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
     };
     let mut present =
         share_line("stop_share_if_present", label.to_owned(), power, |it| it.stop_share_if_present);
-    let habits: Vec<_> = results.sets.iter().map(|set| side.describe_taking_part(set)).collect();
+    let habits: Vec<_> = sets.iter().map(|set| side.describe_taking_part(set)).collect();
     if let [shared] = distinct(habits.iter().flatten())[..] {
         usual.note.clone_from(shared);
     } else {
@@ -114,7 +164,7 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
         }
     }
     present.is_detail = true;
-    [usual, present].into_iter().chain(if_split(power, results.sets)).collect()
+    [usual, present].into_iter().chain(if_split(power, sets)).collect()
 }
 
 /// Returns the line on what a side can stop if requests are split; `None` unless a right of the
@@ -125,11 +175,13 @@ fn if_split(power: &SidePower, sets: &[&Scenario]) -> Option<FormLine> {
     }
 
     let label = "\u{2013} if requests are split".to_owned();
-    let line = share_line("stop_share_if_split", label, power, |it| {
-        it.stop_share_if_split.or(it.stop_share)
-    });
+    let line = share_line(IF_SPLIT, label, power, |it| it.stop_share_if_split.or(it.stop_share));
     let note = "the same money is asked for in requests that stay within the amount at which the right begins";
-    Some(FormLine { note: note.to_owned(), ..line })
+
+    // A comparison warns of splitting already, which says as much as nothing in every column.
+    let is_nothing = |cell: &FormCell| cell.value.is_some_and(|share| share < MIN_DIFFERENCE);
+    let is_detail = sets.len() > 1 && line.cells.iter().all(is_nothing);
+    Some(FormLine { note: note.to_owned(), is_detail, ..line })
 }
 
 /// Returns whether a side has all seats in every step, and must approve there. What it can stop is
@@ -160,17 +212,17 @@ fn describe_parts(figures: &SideFigures) -> String {
     parts.join("; ")
 }
 
-fn withdrawal(results: &Results, power: &SidePower) -> FormLine {
+fn withdrawal(sets: &[&Scenario], power: &SidePower) -> FormLine {
     let label = format!("Money {} can withdraw", power.side.who());
     let mut line = share_line("withdraw_share", label, power, |it| it.withdraw_share);
     let who = if power.side.members > 1 { "all decide" } else { "it decides" };
-    let when = describe_time_to_decide(results.sets[0]);
+    let when = describe_time_to_decide(sets[0]);
     line.note = format!("of all that would be paid in, if {who} to leave {when}");
     let equals = &power.side.equal_payers;
     line.grid_label = format!("{} {when}{equals}", line.label);
     line.label += equals;
 
-    for ((cell, figures), set) in line.cells.iter_mut().zip(&power.by_rule_set).zip(results.sets) {
+    for ((cell, figures), set) in line.cells.iter_mut().zip(&power.by_rule_set).zip(sets) {
         let Some((all, refund)) = figures.withdraw_money.zip(figures.refund_money) else {
             continue;
         };
@@ -182,8 +234,7 @@ fn withdrawal(results: &Results, power: &SidePower) -> FormLine {
 }
 
 /// Returns the lines on the sums that a side takes along, and withholds until the run ends.
-fn sums_withdrawn(results: &Results, power: &SidePower) -> [FormLine; 2] {
-    let first = results.sets[0];
+fn sums_withdrawn(first: &Scenario, power: &SidePower) -> [FormLine; 2] {
     let money = Quantity::of(id::MONEY_PAID_IN, first);
     let line = |id: &str, label: String, sum: &dyn Fn(&SideFigures) -> Option<f64>| {
         let cell = |figures: &SideFigures| match sum(figures) {
@@ -207,15 +258,24 @@ fn subject_of(side: &Side) -> Subject {
     Subject::Side(if side.role.is_unique() { side.role.key() } else { &side.id }.to_owned())
 }
 
-fn theft(results: &Results) -> Option<FormLine> {
-    let attack = results.stated.attack.as_ref()?;
-    let mut plans = results.sets.iter().flat_map(|set| &set.organisation.adversary);
+/// Returns the label of the line on theft; `None` if no attack of the rule sets steals.
+pub(in crate::report) fn theft_label(sets: &[&Scenario]) -> Option<&'static str> {
+    let mut plans = sets.iter().flat_map(|set| &set.organisation.adversary);
     if !plans.any(|it| it.plan.iter().any(|step| step.role() == Role::Theft)) {
         return None;
     }
+    Some(if loss_metric(sets) == id::DRAINED_SHARE {
+        "Money stolen"
+    } else {
+        "Money lost to theft"
+    })
+}
+
+fn theft(results: &Results) -> Option<FormLine> {
+    let attack = results.stated.attack.as_ref()?;
+    let label = theft_label(results.sets)?;
 
     let metric = loss_metric(results.sets);
-    let label = if metric == id::DRAINED_SHARE { "Money stolen" } else { "Money lost to theft" };
     let mut line = results.stated.line("money_stolen", label, metric);
     line.note = format!("of the money paid in, if {attack}");
     line.grid_label = format!("{label} if {attack}");

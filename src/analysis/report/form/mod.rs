@@ -47,6 +47,7 @@ mod workload;
 pub use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
 pub use crate::power::standing::Standing;
 pub use differing::differing_counts;
+pub(super) use dispute::{side_lines, theft_label};
 pub use event::SimulatedForm;
 pub use html::STYLE;
 pub use line::{Clause, FormCell, FormLine, FormSection};

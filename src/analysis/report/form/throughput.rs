@@ -5,7 +5,7 @@ use super::workload::describe_workload;
 use super::{ASSUMED, FormCell, FormLine, FormSection, Subject, USEFUL_WORK, quorums};
 use crate::compare::Criterion;
 use crate::compare::finding::{Quantity, Remark, Scale};
-use crate::power::authority_text::DASH;
+use crate::grid::DASH;
 use crate::power::watched_rows::{WatchedRows, do_teams_means_differ};
 use folkmoot_base::format::count_of;
 use folkmoot_base::rules::exit::Takes;
@@ -68,9 +68,8 @@ fn waits(results: &Results) -> Vec<FormLine> {
     let mut mean = results.ordinary.line("mean_wait", "Mean wait for a decision", metric);
 
     let mut places = results.authority.changed_rows();
-    let pays = rows.iter().any(|row| row.pays);
     if places.is_empty() {
-        places.extend((0..rows.len()).filter(|at| !rows[*at].is_motion && rows[*at].pays == pays));
+        places = results.authority.counted_rows();
     }
 
     let mut lines: Vec<FormLine> = places.iter().map(|at| wait_of_row(results, *at)).collect();

@@ -2,13 +2,12 @@
 //! control would change, and what thieves take in the runs if honest members miss it.
 
 use super::Wording;
+use super::rings::grid_of_rings;
 use super::summary::Section;
-use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine};
-use crate::stress::lines::bound::Allowance;
+use crate::grid::{Grid, GridBlock, GridCell, GridLine};
 use crate::stress::lines::largest;
 use crate::stress::remedy_drafts::removes_thieves;
 use crate::stress::{Remedies, TheftBasis, TheftLine, Vulnerabilities};
-use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::text::capital;
 
@@ -27,12 +26,6 @@ const MISSED: [TheftBasis; 8] = [
 const NO_SUSPENSION: &str =
     "No rule suspends a thief who is found out. That would change no count, but end a slow theft.";
 
-/// The most lines of rings of three or more.
-const MAX_LARGER_RINGS: usize = 3;
-
-/// A grid with so many lines gets no further ring of three or more, so that it fits a screen.
-const FULL_GRID: usize = 4;
-
 impl Wording<'_> {
     /// Returns the grids of a report with lines; none for any other.
     pub(super) fn grids(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Vec<Grid> {
@@ -40,64 +33,13 @@ impl Wording<'_> {
             return Vec::new();
         }
 
-        let mut grids = vec![self.grid_of_rings(found)];
+        let mut grids = vec![grid_of_rings(self.scenario, &found.rings, found.at_stake)];
         grids.extend(remedies.and_then(|it| self.grid_of_controls(it, found.at_stake)));
         if let Some(last) = grids.last_mut().filter(|_| !removes_thieves(self.scenario)) {
             last.notes.push(NO_SUSPENSION.to_owned());
         }
         grids.extend(self.grid_of_missed_thefts(found));
         grids
-    }
-
-    /// Returns a line for each member who can pay alone, and one for each larger number of members.
-    fn grid_of_rings(&self, found: &Vulnerabilities) -> Grid {
-        let mut grid = Grid::new("rings", "Who can pay themselves", FROM_THE_RULES);
-        grid.blocks =
-            ["Requests", "Can take, given time"].map(|it| GridBlock::shared(it, &[""])).into();
-
-        let rings: Vec<&TheftLine> = found.lines.iter().filter(|it| !it.rings.is_empty()).collect();
-        let mut n_larger = 0;
-        for of_size in rings.chunk_by(|one, next| one.n_members == next.n_members) {
-            n_larger += usize::from(of_size[0].n_members > 2);
-            if n_larger > MAX_LARGER_RINGS || n_larger > 0 && grid.lines.len() >= FULL_GRID {
-                break;
-            }
-
-            let mut names = distinct(of_size.iter().map(|line| &line.people));
-            if of_size[0].n_members > 1 {
-                let most = of_size.iter().rev().max_by_key(|it| it.rings[0].bound.allowance());
-                names = most.map(|line| &line.people).into_iter().collect();
-            }
-            for people in names {
-                let own = of_size.iter().copied().filter(|line| line.people == *people);
-                grid.lines.push(self.line_of_ring(&own.collect::<Vec<_>>(), found.at_stake));
-            }
-        }
-
-        let uncounted: Vec<String> =
-            found.rings.uncounted.iter().map(|kind| self.scenario.called(kind)).collect();
-        if !uncounted.is_empty() {
-            grid.notes.push(format!("Seats do not tell who can pay ({}).", list(&uncounted)));
-        } else if !found.lines.iter().any(TheftLine::is_alone) {
-            grid.notes.push("No single member can pay against all others.".to_owned());
-        }
-        grid
-    }
-
-    /// Returns the line of the same people, with what they can take on all their rows together.
-    fn line_of_ring(&self, lines: &[&TheftLine], at_stake: f64) -> GridLine {
-        let rings = || lines.iter().flat_map(|line| &line.rings);
-        let requests =
-            rings().map(|it| it.describe_requests(self.scenario) + it.describe_condition());
-
-        let most = rings().map(|ring| ring.bound.allowance()).max().unwrap_or(Allowance::All);
-        let can_take = self.describe_allowance(most, at_stake, "all");
-
-        let bound = if rings().all(|ring| ring.payers.is_proven) { "" } else { "at most " };
-        let alone = if lines.iter().any(|line| line.is_alone()) { ", alone" } else { "" };
-        let label = capital(&format!("{bound}{}{alone}", lines[0].people));
-        let requests = GridCell::shared(distinct(requests).join("; "));
-        GridLine::new("ring", label, vec![requests, GridCell::shared(can_take)])
     }
 
     /// Returns the largest theft of each basis that rests on honest members; `None` if none takes

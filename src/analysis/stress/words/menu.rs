@@ -3,7 +3,8 @@
 use super::Wording;
 use super::lines::leading_line;
 use super::remedy::describe_halt;
-use crate::grid::{Grid, GridBlock, GridCell, GridLine};
+use super::rings::describe_allowance;
+use crate::grid::{DASH, Grid, GridBlock, GridCell, GridLine};
 use crate::stress::lines::bound::Allowance;
 use crate::stress::lines::rings::Ring;
 use crate::stress::{ControlEffect, Remedies, Remedy, TheftBasis, Vulnerabilities};
@@ -13,9 +14,6 @@ use folkmoot_base::units::Money;
 use folkmoot_engine::metrics::id;
 use folkmoot_runs::quantity::Quantity;
 use std::cmp::Reverse;
-
-/// The text of a cell that has no figure.
-const NO_FIGURE: &str = "\u{2013}";
 
 impl Wording<'_> {
     /// Says in one sentence who needs the fewest people to take a large sum, or else what the
@@ -40,24 +38,13 @@ impl Wording<'_> {
         let all = if has_reserve { "all the money above the reserve" } else { "all the money" };
         let sum = match ring.bound.allowance() {
             Allowance::WithWallet(Money(0)) => "all that is put into their wallet".to_owned(),
-            allowance => self.describe_allowance(allowance, at_stake, all),
+            allowance => describe_allowance(rules, allowance, at_stake, all),
         };
 
         let has_changes = rules.changes.iter().any(|change| !change.edits.is_empty());
         let when = if has_changes { "under the first rules, " } else { "" };
         let people = describe_people(ring.n_members());
         capital(&format!("{when}{people} can take {sum}{}.", ring.describe_condition()))
-    }
-
-    /// Words an allowance, with the words for all the money.
-    pub(super) fn describe_allowance(&self, most: Allowance, at_stake: f64, all: &str) -> String {
-        match most {
-            Allowance::Total(Money(0)) => "nothing".to_owned(),
-            Allowance::Total(sum) if sum.major() < at_stake => self.fmt_money(sum),
-            Allowance::Total(_) | Allowance::All => all.to_owned(),
-            Allowance::WithWallet(Money(0)) => "their wallet".to_owned(),
-            Allowance::WithWallet(sum) => format!("{} and their wallet", self.fmt_money(sum)),
-        }
     }
 
     /// Returns a line for the present rules and for each control; `None` if there is no control.
@@ -97,12 +84,12 @@ impl Wording<'_> {
         let people = match effect.people_needed {
             Some(0) => "a stranger".to_owned(),
             Some(n_people) => n_people.to_string(),
-            None => NO_FIGURE.to_owned(),
+            None => DASH.to_owned(),
         };
         let wait = Quantity::of(id::REQUEST_WAIT_DAYS, self.scenario);
-        let wait = effect.wait_days.map_or(NO_FIGURE.to_owned(), |days| wait.level(days, None));
+        let wait = effect.wait_days.map_or(DASH.to_owned(), |days| wait.level(days, None));
         let stopped = remedy.burden.good_blocked_by_money_share;
-        let stopped = stopped.map_or(NO_FIGURE.to_owned(), |share| whole_percent(share.mean));
+        let stopped = stopped.map_or(DASH.to_owned(), |share| whole_percent(share.mean));
 
         let cells = [people, self.describe_sum_left(effect, at_stake), wait, stopped];
         Some(GridLine::new("control", label, cells.map(GridCell::shared).into()))
@@ -110,7 +97,7 @@ impl Wording<'_> {
 
     fn describe_sum_left(&self, effect: &ControlEffect, at_stake: f64) -> String {
         match effect.allowance {
-            Some(allowance) => self.describe_allowance(allowance, at_stake, "all"),
+            Some(allowance) => describe_allowance(self.scenario, allowance, at_stake, "all"),
             None => self.sum(effect.can_take),
         }
     }

@@ -6,9 +6,10 @@
 //! the goal. This file formats sums and damage.
 //!
 //! Start with `summary`, which builds the one `Summary` that the terminal, the page and the plot
-//! lay out. `grids` fills the first screen of a report with lines, `menu` words its weakest way and
-//! its controls, and `lines` its thefts. `remedy` words the remedy of any other report. `cards`
-//! arranges the same sentences for the workbench, and `tactics` covers lawful tactics.
+//! lay out. `grids` fills the first screen of a report with lines, `rings` says who can pay
+//! themselves, `menu` words the weakest way and its controls, and `lines` the thefts. `remedy`
+//! words the remedy of any other report. `cards` arranges the same sentences for the workbench, and
+//! `tactics` covers lawful tactics.
 //!
 //! Two sums are kept apart: a ring "can take" what the rules allow, and "takes" what the simulation
 //! gives it. Simulated sums are rounded to two digits. A member is said to act "alone" only if the
@@ -19,11 +20,13 @@ mod grids;
 mod lines;
 mod menu;
 mod remedy;
+mod rings;
 mod summary;
 pub mod tactics;
 
 pub use cards::change_cards;
 pub use lines::{describe_condition, describe_takers, leading_line};
+pub(crate) use rings::grid_of_first_rings;
 pub use summary::{APPROVALS_ONLY, Section, ShownAttack, Summary};
 
 use super::{Attack, Goal, Mean, Row, SearchOptions, two_digits};

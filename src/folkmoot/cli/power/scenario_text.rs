@@ -74,9 +74,7 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
         }
     };
     if report.replicates > 0 && !report.rights.voting_power.holders.is_empty() {
-        text +=
-            &(rights_text::render_with_working(&report.rights, scenario, balance_text::MAX_GROUPS)
-                + "\n");
+        text += &(rights_text::render(&report.rights, scenario, balance_text::MAX_GROUPS) + "\n");
     }
     text += &balance_text::render_notes(&report.power_notes, "");
     text.extend(describe_finding(scenario, &report.whole_way));

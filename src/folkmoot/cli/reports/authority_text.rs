@@ -78,11 +78,6 @@ fn render_row(row: &ShownRow, widths: &Widths) -> String {
 
 /// Renders the heading and the rows; nothing if there is no kind of decision.
 pub(crate) fn render_rows(table: &ShownTable) -> String {
-    render_rows_under(HEADING, table)
-}
-
-/// Renders the rows like [`render_rows`], under the heading `title`.
-pub(crate) fn render_rows_under(title: &str, table: &ShownTable) -> String {
     if table.rows.is_empty() {
         return String::new();
     }
@@ -90,7 +85,7 @@ pub(crate) fn render_rows_under(title: &str, table: &ShownTable) -> String {
     let mut cells = table.rows.iter().flat_map(|row| &row.lines).flat_map(|line| &line.cells);
     let key = if cells.any(|cell| cell.is_changed) { " (* differs)" } else { "" };
 
-    let heading = padded(&format!("{title}{key}"), 4 + widths.label + widths.side + widths.way);
+    let heading = padded(&format!("{HEADING}{key}"), 4 + widths.label + widths.side + widths.way);
     let mut text = (heading + &widths.figures(&table.headings)).trim_end().to_owned() + "\n";
     text.extend(table.rows.iter().map(|row| render_row(row, &widths)));
     if !table.note.is_empty() {

@@ -65,15 +65,7 @@ pub(crate) fn render_table(
     with_reserves: bool,
     max_groups: usize,
 ) -> String {
-    render_columns(balance, if with_reserves { 6 } else { 5 }, max_groups)
-}
-
-/// Renders the table like [`render_table`], with only the money given, voting power and the vetoes.
-pub(crate) fn render_summary(balance: &PowerBalance, max_groups: usize) -> String {
-    render_columns(balance, 3, max_groups)
-}
-
-fn render_columns(balance: &PowerBalance, n_columns: usize, max_groups: usize) -> String {
+    let n_columns = if with_reserves { 6 } else { 5 };
     let [_, formal, swung, _] = PowerBalance::LABELS;
     let columns: [(&str, bool, fn(&GroupBalance) -> Option<f64>); 6] = [
         ("pays", true, |group| group.money_given),

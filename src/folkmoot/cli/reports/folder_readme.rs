@@ -1,6 +1,7 @@
-//! The file `README.txt` of a result folder: the first screen of `run`, and where its figures are.
+//! The file `README.txt` of a result folder: the first screen of `run`, its command, and where its
+//! figures are.
 
-use folkmoot_runs::folder::{README, read_honest_means, write_outputs};
+use folkmoot_runs::folder::{README, write_outputs};
 use std::fs;
 use std::path::Path;
 
@@ -29,8 +30,11 @@ const OF_STATED_RUNS: Listing = &[
 
 /// Writes the file unless the folder has one of that name. Returns whether the folder then has this
 /// text, rather than a file of the user's.
-pub(crate) fn write(folder: &Path, summary: &str, has_attack: bool) -> bool {
-    let text = format!("{summary}\n{}", list_files(folder, has_attack));
+pub(crate) fn write(folder: &Path, summary: &str, command: &str, has_attack: bool) -> bool {
+    let text = format!(
+        "{summary}\nTo reproduce: {command}\nFor every metric and step, with intervals, add `--resume --all`.\n\n{}",
+        list_files(folder, has_attack)
+    );
     let path = folder.join(README);
     if fs::symlink_metadata(&path).is_ok() {
         return path.is_file() && fs::read(path).is_ok_and(|found| found == text.as_bytes());
@@ -48,10 +52,7 @@ fn list_files(folder: &Path, has_attack: bool) -> String {
 
     let mut text = "With everybody honest\n".to_owned() + &lines(OF_HONEST_RUNS);
     if has_attack {
-        if matches!(read_honest_means(folder), Ok(Some(_))) {
-            text +=
-                &lines(&[("summary.csv", "the mean of every metric, in the column mean_honest")]);
-        }
+        text += &lines(&[("summary.csv", "the mean of every metric, in the column mean_honest")]);
         text += &lines(&[("plots/", "the plots; that of the money also shows the attack")]);
         text += "With the attack\n";
     } else {

@@ -30,11 +30,11 @@ pub(crate) fn render_columns(form: &ComparisonForm) -> String {
 
 /// Renders some grids, each after an empty line.
 pub(crate) fn render_grids(grids: &[Grid]) -> String {
-    grids.iter().map(render_grid).collect()
+    grids.iter().map(|grid| format!("\n{}", render_grid(grid))).collect()
 }
 
-fn render_grid(grid: &Grid) -> String {
-    let mut text = "\n".to_owned();
+pub(super) fn render_grid(grid: &Grid) -> String {
+    let mut text = String::new();
     if grid.lines.is_empty() {
         text += &paragraph("", &grid.title);
     } else {
@@ -97,7 +97,16 @@ impl<'g> Table<'g> {
         let mut table = Table { grid, rows, widths: Vec::new() };
         table.widths = table.measure(&|text| width(text).min(LINE_WIDTH));
         table.shrink();
+        table.make_room_for_title();
         table
+    }
+
+    /// Widens the labels so that the title needs no line of its own, if the table then still fits.
+    fn make_room_for_title(&mut self) {
+        let missing = width(&title_of(self.grid)).saturating_sub(1 + self.widths[0]);
+        if span(&self.widths) + missing < LINE_WIDTH {
+            self.widths[0] += missing;
+        }
     }
 
     /// Returns the width of each column in which all its texts, and the title of its block, take
@@ -180,9 +189,7 @@ impl<'g> Table<'g> {
 
     /// Renders the title of the grid and those of its blocks. A long title gets a line of its own.
     fn render_titles(&self) -> String {
-        let Grid { title, basis, blocks, .. } = self.grid;
-        let basis = if basis == FROM_THE_RULES { "rules" } else { basis };
-        let title = if basis.is_empty() { title.clone() } else { format!("{title} ({basis})") };
+        let title = title_of(self.grid);
         let room = 1 + self.widths[0] + GAP;
         let mut text = if width(&title) < room {
             padded(&title, room)
@@ -191,7 +198,7 @@ impl<'g> Table<'g> {
         };
 
         let mut first = 1;
-        for block in blocks {
+        for block in &self.grid.blocks {
             let room = span(&self.widths[first..first + block.columns.len()]);
             let title = wrap(&[visible(&block.title).into_owned()], room).remove(0);
             let start = if title.is_empty() || width(&title) == room { title } else { title + " " };
@@ -200,6 +207,13 @@ impl<'g> Table<'g> {
         }
         format!("{}\n", text.trim_end())
     }
+}
+
+/// Returns the title of a grid with its basis.
+fn title_of(Grid { title, basis, .. }: &Grid) -> String {
+    let basis = if basis == FROM_THE_RULES { "rules" } else { basis };
+    let title = visible(title);
+    if basis.is_empty() { title.into_owned() } else { format!("{title} ({basis})") }
 }
 
 /// Returns the texts of a cell in a column. The verdicts of a column begin at the same place.

@@ -1,8 +1,8 @@
 //! Text reports that several commands share.
 //!
 //! Most functions here take a typed report, from `crate::report` or a study, and return a `String`
-//! for the command to print. Start with `run_summary`, the first screen of `run`, which fits its
-//! parts into 40 lines. `run_text` is the long form, for `run --all` and `replay`. Their parts are:
+//! for the command to print. Start with `run_summary`, the first screen of `run`. `run_text` is the
+//! long form, for `run --all` and `replay`. The other parts are:
 //!
 //! - `folder_readme`: the first screen of `run` as a file, with a list of the folder's tables.
 //! - `authority_text`: the table of who decides what.
@@ -12,7 +12,7 @@
 //! - `timeline_text`: when changes began, and the recovery from them.
 //! - `habits_text`: simulated habits beside known facts.
 //!
-//! `form_text` lays out the comparison form of `compare`, `brief` and `explain`, and
+//! `form_text` lays out the grids of `run`, `compare`, `brief`, `stress` and `explain`, and
 //! `sweep_findings` opens `sweep` and `summarize`. `trace_text` narrates a run, and has `wrapped`,
 //! which breaks prose at 100 columns with the help of `lines`. Only `trace_text` and `habits_text`
 //! start runs of their own.

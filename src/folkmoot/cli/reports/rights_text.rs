@@ -1,10 +1,11 @@
-//! The block on the power balance, for the terminal.
+//! The block on the power balance that `folkmoot power` prints.
 
+use super::form_text::render_grid;
 use super::lines::lines_of;
 use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::wrapped;
 use folkmoot_analysis::power::{
-    Backstop, Holder, Rights, SidePower, SideRole, describe_blocked_budgets, leaving_verb,
+    Backstop, Rights, SidePower, SideRole, VotingPower, describe_blocked_budgets, leaving_verb,
 };
 use folkmoot_base::format::{count, distinct, whole_percent};
 use folkmoot_base::text::{capital, message_line, name, shortened, verb_ending_after, visible};
@@ -12,8 +13,7 @@ use folkmoot_engine::scenario::Scenario;
 
 const HEADING: &str = "Power balance";
 
-/// The width that a line leaves for a holder's name, beside its size and its shares.
-const MAX_HOLDER_WIDTH: usize = 46;
+/// The width that a line leaves for the name of a side, beside its size and its shares.
 const MAX_SIDE_WIDTH: usize = 26;
 
 /// The width of a row's label. A table would cut a longer label, counting its indentation.
@@ -36,27 +36,15 @@ fn simulated_share(value: Option<f64>, has_gap: bool) -> String {
     if value.is_none() && has_gap { "not computed".to_owned() } else { share(value) }
 }
 
-/// Renders the power balance of one rule set: its sides or, without a dispute, up to `max_rows`
-/// groups and bodies.
+/// Renders the power balance of one rule set: its sides and the rows behind what each can stop or,
+/// without a dispute, up to `max_rows` groups and bodies.
 pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
-    render_block(rights, scenario, max_rows, Detail::FirstScreen)
-}
-
-/// Renders the block with the voting power of the sides, and the rows behind what each can stop.
-pub(crate) fn render_with_working(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
-    let mut text = render_block(rights, scenario, max_rows, Detail::WithVotingPower);
+    let mut text = render_block(rights, scenario, max_rows);
     text.extend(rights.disputing().filter_map(|power| render_working(power, scenario)));
     if rights.has_dispute() {
         text.extend(describe_blocked_budgets(&[scenario]).map(|note| wrapped(note, "  ")));
     }
     text
-}
-
-/// Whether the table of sides has the index of voting power.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Detail {
-    FirstScreen,
-    WithVotingPower,
 }
 
 /// Renders the rows behind what a side can stop; `None` if that was not measured.
@@ -92,11 +80,11 @@ fn render_working(power: &SidePower, scenario: &Scenario) -> Option<String> {
     ))
 }
 
-fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: Detail) -> String {
+fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
     let table = if rights.has_dispute() {
-        render_sides(rights, scenario, detail)
+        render_sides(rights, scenario)
     } else {
-        render_holders(&rights.voting_power.holders, max_rows)
+        render_grid(&rights.voting_power.grid(max_rows))
     };
 
     let mut notes = Vec::new();
@@ -121,14 +109,10 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: D
     }
     notes.extend(rights.describe_sample().map(|sample| format!("From {sample}.")));
     notes.extend(describe_election(scenario));
-    if !rights.has_dispute() {
-        notes.extend(rights.voting_power.several_offices.as_deref().map(message_line));
+    if rights.has_dispute() && rights.voting_power.counts_right_to_ask {
+        notes.push(VotingPower::RIGHT_TO_ASK.to_owned());
     }
 
-    let shows_voting_power = !rights.has_dispute() || detail == Detail::WithVotingPower;
-    if shows_voting_power && rights.voting_power.counts_right_to_ask {
-        notes.push("The right to ask counts as voting power here.".to_owned());
-    }
     let notes =
         if notes.is_empty() { String::new() } else { wrapped(&distinct(notes).join(" "), "  ") };
     table + &notes + &rights.backstop.as_ref().map(render_backstop).unwrap_or_default()
@@ -163,9 +147,7 @@ fn describe_election(scenario: &Scenario) -> Option<String> {
     Some(format!("The {electors} elect{} the {body}.", verb_ending_after(&electors)))
 }
 
-fn render_sides(rights: &Rights, scenario: &Scenario, detail: Detail) -> String {
-    const VOTING_POWER_COLUMN: usize = 2;
-
+fn render_sides(rights: &Rights, scenario: &Scenario) -> String {
     let leaving = format!("money it can {}", leaving_verb(&[scenario]));
     let headings = [HEADING, "pays", "voting power", "spending it can stop", &leaving];
     let mut rows = vec![headings.map(str::to_owned).to_vec()];
@@ -194,13 +176,6 @@ fn render_sides(rights: &Rights, scenario: &Scenario, detail: Detail) -> String 
         ]);
     }
 
-    if detail == Detail::FirstScreen {
-        for row in &mut rows {
-            row.remove(VOTING_POWER_COLUMN);
-        }
-        return aligned_table(rows);
-    }
-
     for holder in &rights.voting_power.holders {
         let is_side = rights.disputing().any(|it| it.side.name == holder.name);
         if !is_side && holder.is_teams_or_officer() && holder.share(0) >= MIN_NOTABLE_POWER {
@@ -212,24 +187,4 @@ fn render_sides(rights: &Rights, scenario: &Scenario, detail: Detail) -> String 
         }
     }
     aligned_table(rows)
-}
-
-fn render_holders(holders: &[Holder], max_rows: usize) -> String {
-    let mut holders = Vec::from_iter(holders);
-    holders.sort_by(|one, other| other.largest_share().total_cmp(&one.largest_share()));
-    let n_hidden = holders.split_off(max_rows.min(holders.len())).len();
-
-    let mut rows =
-        vec![[HEADING, "pays", "voting power", "one member can stop"].map(str::to_owned)];
-    for holder in holders {
-        rows.push([
-            label(&holder.name, holder.members, MAX_HOLDER_WIDTH),
-            share(holder.money_share),
-            share(holder.shares.first().copied()),
-            share(holder.veto_share),
-        ]);
-    }
-
-    let more = if n_hidden > 0 { format!("  and {n_hidden} more\n") } else { String::new() };
-    aligned_table(rows) + &more
 }

@@ -1,20 +1,19 @@
-//! Reports what the rule under study does, and what the scenario's attack does.
+//! Lists for `run --all` what the rule under study does, and what the scenario's attack does.
 
-use super::run_text::metric_mean;
 use crate::cli::trace_text::wrapped;
 use crate::report::RunReport;
+use crate::report::run::metric_mean;
 use folkmoot_analysis::compare::comparison::LEVEL;
 use folkmoot_analysis::compare::finding::{
-    Finding, Findings, Quantity, Role, Theme, attack_clause, loss_metric, quoted,
+    Finding, Findings, Quantity, Role, Theme, attack_clause, loss_metric,
 };
 use folkmoot_analysis::report::brief::page::alerts::describe_alerts_of;
+use folkmoot_analysis::report::first_answer::name_rules_under_study;
 use folkmoot_base::format::whole_percent;
-use folkmoot_base::rules::Asks;
 use folkmoot_base::stats::{Paired, holm};
 use folkmoot_base::text::{capital, message_line};
 use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::{CaptureConditions, Scenario};
-use folkmoot_explain::words::list;
 
 /// Returns the findings that screens show in a table of differences, with Holm's adjustment.
 fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Scenario) -> Findings {
@@ -32,32 +31,16 @@ fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Sce
     all.into_iter().zip(adjusted).map(judged).collect()
 }
 
-/// Words up to `most` findings that count, except those on theft and power; `None` if there is
-/// none.
-fn describe_effects(findings: &Findings, most: usize) -> Option<String> {
+/// Words the findings that count, except those on theft and power; `None` if there is none.
+fn describe_effects(findings: &Findings) -> Option<String> {
     // Voting power also moves when thieves are dismissed, which would read as their doing.
     let is_told =
         |it: &&Finding| it.counts() && !it.quantity.is_theft() && it.quantity.theme != Theme::Power;
 
     // Each clause is shortened by itself: a cut in the whole sentence would join two findings.
     let clauses: Vec<_> =
-        findings.iter().filter(is_told).take(most).map(|it| message_line(&it.clause())).collect();
+        findings.iter().filter(is_told).map(|it| message_line(&it.clause())).collect();
     (!clauses.is_empty()).then(|| format!("{}.", capital(&clauses.join("; "))))
-}
-
-/// Names the rules under study. The only right to object needs no name, which no screen has shown.
-fn name_rules(scenario: &Scenario) -> String {
-    let mut vetoes = Vec::new();
-    for kind in &scenario.kinds {
-        let own = kind.route.iter().filter(|stage| stage.mechanism.asks() == Asks::Objection);
-        vetoes.extend(own.map(|stage| format!("decisions.{}.route.{}", kind.name, stage.name)));
-    }
-
-    let name = |path: &String| match &vetoes[..] {
-        [only] if only == path => "the right to object".to_owned(),
-        _ => quoted(&scenario.called(path.rsplit('.').next().unwrap_or_default())),
-    };
-    list(&scenario.without.iter().map(name).collect::<Vec<_>>())
 }
 
 /// Lays out a text whose parts have passed `message_line`.
@@ -65,9 +48,8 @@ fn block(heading: &str, text: &str) -> String {
     format!("\n{}{}", wrapped(&message_line(heading), ""), wrapped(text, "  "))
 }
 
-/// Renders up to `most` effects of the rule under study; nothing if the scenario names no such
-/// rule.
-pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) -> String {
+/// Renders the effects of the rule under study; nothing if the scenario names no such rule.
+pub(super) fn render_rule(report: &RunReport, scenario: &Scenario) -> String {
     if scenario.without.is_empty() {
         return String::new();
     }
@@ -76,8 +58,8 @@ pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) 
         honest => honest,
     };
     let findings = findings(differences, report, scenario);
-    let rules = name_rules(scenario);
-    let sentence = match describe_effects(&findings, most) {
+    let rules = name_rules_under_study(scenario);
+    let sentence = match describe_effects(&findings) {
         Some(effects) => effects,
         None if differences.is_empty() => "No run measures that.".to_owned(),
         None => message_line(&findings.list_differences()),
@@ -85,8 +67,8 @@ pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) 
     block(&format!("What changes with {rules}?"), &sentence)
 }
 
-/// Renders what the attack takes, and up to `most` other effects; nothing if there is no attack.
-pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize) -> String {
+/// Renders what the attack takes, and its other effects; nothing if there is no attack.
+pub(super) fn render_attack(report: &RunReport, scenario: &Scenario) -> String {
     let Some(attack) = attack_clause(&[scenario]) else { return String::new() };
     let results = report.results;
     let loss = loss_metric(&[scenario]);
@@ -117,7 +99,7 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
     let alerts = describe_alerts_of(&[scenario], &[], false, &|_, id| mean(id));
     let mut differences = results.attack_differences.clone();
     differences.retain(|(id, _)| alerts.is_empty() || id != id::ENDED_WITHOUT_MONEY);
-    let effects = describe_effects(&findings(&differences, report, scenario), most);
+    let effects = describe_effects(&findings(&differences, report, scenario));
     let of_rule = findings(&results.differences, report, scenario);
     let of_rule = of_rule.get(loss).filter(|it| it.paired.a.max(it.paired.b) > 0.0).map(|it| {
         let doubt = if it.is_significant || it.is_identical() {
@@ -127,7 +109,7 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
         };
         format!(
             "Without {}, {} of the money paid in would be lost{doubt}.",
-            name_rules(scenario),
+            name_rules_under_study(scenario),
             it.levels()[0]
         )
     });

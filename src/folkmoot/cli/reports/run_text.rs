@@ -1,8 +1,7 @@
 //! Text output of `run --all` and `replay`: every metric, grouped by the question that it answers.
 
-use super::run_summary::Levels;
 use super::timeline_text::{render_recovery, render_timeline};
-use super::{balance_text, rights_text, rule_effect};
+use super::{balance_text, rights_text, rule_effect, run_summary};
 use crate::cli::number_format::{
     aligned_table, in_currency, is_percent, unit_suffix, value, with_unit,
 };
@@ -11,11 +10,10 @@ use crate::cli::trace_text::wrapped;
 use folkmoot_sweep::execution::RunResults;
 
 use crate::report::RunReport;
-use folkmoot_base::format::{count_of, list, whole_percent};
-use folkmoot_base::rules::route::Decider;
+use crate::report::run::metric_mean;
+use folkmoot_base::format::count_of;
 use folkmoot_base::stats::{Interval, Method, Summary};
 use folkmoot_base::text::message_line;
-use folkmoot_base::units::GroupId;
 use folkmoot_engine::metrics::{Column, Topic, Unit, id, is_formal_power};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::words::length;
@@ -48,9 +46,9 @@ const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
 /// reproduces them.
 pub(crate) fn render(report: &RunReport, scenario: &Scenario, again: &str) -> String {
     let finished = report.results;
-    let mut text = Levels { report, scenario }.opening();
-    text += &rule_effect::render_rule(report, scenario, usize::MAX);
-    text += &rule_effect::render_attack(report, scenario, usize::MAX);
+    let mut text = run_summary::render_opening(report, scenario, usize::MAX);
+    text += &rule_effect::render_rule(report, scenario);
+    text += &rule_effect::render_attack(report, scenario);
     text += &format!(
         "\n{}{}{}",
         wrapped(&message_line(&scenario.question), ""),
@@ -87,96 +85,10 @@ fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
     let counts = report.results.runs;
     let days = length(scenario.clock, scenario.horizon);
     let runs = count_of(counts.total(), "run");
-    let failed = if counts.failed() > 0 {
-        format!("{} of them failed and are not counted.\n", counts.failed())
-    } else {
-        String::new()
-    };
     format!(
-        "{runs} of {days}, seed {}. In brackets: 95 % intervals of the mean over runs.\n{failed}",
+        "{runs} of {days}, seed {}. In brackets: 95 % intervals of the mean over runs.\n",
         scenario.seed
     )
-}
-
-/// Renders warnings on departures, and on undecided or unfunded requests. They can make
-/// an organisation that does nothing look safe and quick.
-pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -> String {
-    const MIN_CAVEAT_SHARE: f64 = 0.2;
-    const MIN_SHORTAGE_SHARE: f64 = 0.1;
-
-    let notable = |id| mean(id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(whole_percent);
-    let undecided = notable(folkmoot_engine::metrics::OVERDUE_SHARE).map(|share| {
-        share + " of all requests are never decided, which can make waits and errors look better."
-    });
-    let no_quorum = notable(id::MISSED_QUORUM_SHARE)
-        .filter(|_| undecided.is_some())
-        .map(|share| format!("One body missed a quorum at {share} of its meetings."));
-    let has_limit = scenario.kinds.iter().any(|kind| kind.limit.is_some())
-        || scenario.cells.iter().any(|cell| cell.limit.is_some())
-        || scenario.bodies.iter().any(|body| body.limit.is_some());
-    let or_limit = if has_limit { " or because of a spending limit" } else { "" };
-    let unfunded =
-        mean(folkmoot_engine::metrics::NO_MONEY_SHARE).filter(|share| *share >= MIN_SHORTAGE_SHARE);
-    let unfunded = unfunded.map(|share| {
-        format!("{} of all requests fail for lack of money{or_limit}.", whole_percent(share))
-    });
-    [describe_departures(mean, scenario), undecided, no_quorum, unfunded]
-        .into_iter()
-        .flatten()
-        .map(|line| wrapped(&line, ""))
-        .collect()
-}
-
-/// Names the groups that pay or have seats, if most of their members leave and are not replaced.
-fn describe_departures(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -> Option<String> {
-    const MAX_NAMED_GROUPS: usize = 3;
-
-    let mut departures = Vec::new();
-    for (at, group) in scenario.groups.iter().enumerate() {
-        let is_refilled =
-            group.membership.joins.is_some() || group.membership.replaced_after.is_some();
-        let n_left = mean(&format!("exits_{}", group.name)).unwrap_or(0.0);
-        let share = (n_left / f64::from(group.count.max(1))).min(1.0);
-        let has_power =
-            group.is_funder() || group.dues.is_some() || has_seats(scenario, GroupId::at(at));
-        if share <= 0.5 || is_refilled || !has_power {
-            continue;
-        }
-
-        let who = scenario.people(at);
-        departures.push(if group.count == 1 {
-            format!("the {who} in {} of the runs", whole_percent(share))
-        } else {
-            format!("{} of the {who}", whole_percent(share))
-        });
-    }
-    if departures.is_empty() {
-        return None;
-    }
-
-    if departures.len() > MAX_NAMED_GROUPS + 1 {
-        let n_others = departures.drain(MAX_NAMED_GROUPS..).count();
-        departures.push(format!("most of {n_others} more groups"));
-    }
-    Some(message_line(&format!(
-        "Members who pay or decide leave before the end: {}.",
-        list(&departures)
-    )))
-}
-
-/// Returns whether a group sits in a body that a route names.
-fn has_seats(scenario: &Scenario, group: GroupId) -> bool {
-    let mut stages = scenario.kinds.iter().flat_map(|kind| &kind.route);
-    stages.any(|stage| matches!(stage.decider, Decider::Body(body) if scenario.bodies[body.idx()].groups.contains(&group)))
-}
-
-pub(super) fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
-    findings
-        .iter()
-        .find(|finding| finding.metric.id == id)?
-        .summary
-        .as_ref()
-        .map(|summary| summary.mean)
 }
 
 /// Renders the metrics of one run with their definitions. `values` has one entry for each column.
