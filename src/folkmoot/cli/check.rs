@@ -24,33 +24,70 @@ Examples:
   folkmoot check partnership.toml --unused         parameters that affect no metric
   folkmoot check --schema > scenario.schema.json   for editors that complete and check TOML
 
-Drafting flaws are reported as warnings, each with a suggested fix. In JSON a warning is
-{kind, place, found, expected, hint}, and `kind` is null or one of:
-  gap_or_overlap      the cost limits of steps leave a gap or overlap
-  rounded_threshold   rounding changes a threshold: 66.7% of nine seats is seven, but 2/3 is six
-  unmet_quorum        a quorum is met less than one time in ten
-  unreachable_stage   no request reaches a step
-  decisive_seat       one seat can pass or block everything, although no rule grants that power
-  short_window        a step ends before members have read the request
-  office_at_meeting   a decision by one person has to wait for a meeting
-  unheld_weight       nobody holds what votes are weighted by
-  futile_objections   objections can never block a request
-  short_runway        the money runs out before the run ends
-  idle_control        a budget, limit, wallet, audit, sanction, recusal or casting vote does nothing
-  tight_control       a limit, a wallet, the reserve or instalments stop much of the honest work
-  unsafe_sanction     a sanction ends too soon, is judged by the accused's team, or can be abused
-  idle_change         a change can never begin, or does nothing
-  weak_amendment      fewer members can amend a rule than the rule itself needs
-  lasting_power       power that is given for a crisis or a trial has no end, or outlives it
-  late_confirmation   a change can expire before the motion to confirm it is decided
-  blind_vote          members vote on a change that has no effect they can foresee, and no `merit`
-  bypassed_rule       a departure ignores the terms of exit, or a payment passes by a body's limit
-  unfilled_seats      a term limit or a cap for each group leaves too few eligible candidates
-  split_identities    one holder gains weight by using many names, and nobody checks them
-Where rules change, every version is checked, and each change is tried with its prerequisites.
-Participation is measured in a few pilot runs without the adversary; no files are written. A step
-that these runs seldom reach is tested with extra requests. If it still cannot be tested, it is
-listed (`untried`).
+Drafting flaws are reported as warnings, each with its cause and a suggested fix. Commands such as
+`run` warn of only a few of them, so use `check` first. In JSON a warning is {kind, place, found,
+expected, hint}. Other warnings, such as one about an overloaded team, have the `kind` null. These
+are the kinds, with their main cases:
+  gap_or_overlap     The steps' ranges of costs leave a gap or overlap, or no step decides a motion.
+  rounded_threshold  Rounding changes the votes needed: `66.7%` needs seven of nine, while `2/3`
+                     needs six.
+  unmet_quorum       A quorum is met less than one time in ten, or cannot be met once the members
+                     named in `recuse` stand aside.
+  unreachable_stage  No request can reach a step within the run, or fewer than one honest request in
+                     1 000 has a cost within the step's range.
+  decisive_seat      One member can pass or stop everything in a step, although no rule grants that
+                     power. An example is a casting vote in a body of two.
+  short_window       A step's time limit can run out before its body next meets, or before enough
+                     members have read the request. The latter must happen to over half of the
+                     requests in a step for objections, or to over two thirds in a vote.
+  office_at_meeting  Something that one person decides has to wait for a meeting.
+  unheld_weight      Votes are weighted by something, such as tokens, that nobody holds, or that the
+                     group with most of the seats lacks.
+  futile_objections  Objections or votes against stop nothing, or so few members take part that they
+                     could block fewer than one request in ten, even with more time.
+  short_runway       The money that comes in is too little, or comes too late, to pay for the
+                     requests that pass.
+  bypassed_rule      Members can leave without keeping to the terms of `[exit]`, a vote can pass
+                     early without its quorum, or a payment can avoid a body's `limit`.
+  unfilled_seats     An election has too few eligible candidates, or a body has a chance of 10 % or
+                     more of losing so many members that its step can pass nothing.
+  split_identities   In a body of the kind `community`, one person can gain voting weight by using
+                     many names, and the body does not check identities (`identity.catches`).
+  idle_control       A control, such as a limit, an audit or a sanction, cannot do its job. Examples
+                     are a `limit` that applies to no payment, and a `budget` that its team can
+                     overspend.
+  tight_control      A `limit` or `wallet` stops over a quarter of the honest requests that it
+                     covers, the `reserve` holds back all the money, or the last of the
+                     `instalments` is never due within the run.
+  unsafe_sanction    A sanction can be evaded or abused, or leaves a step without members. For
+                     example, a suspension can end before the dismissal is decided, or a team can
+                     block the dismissal of its own member.
+  idle_change        A change does nothing, or cannot begin within the run.
+  weak_amendment     A proposed change alters or removes a step, and its motion needs fewer members
+                     than that step needs to pass a request.
+  lasting_power      A change for a crisis or a trial period lets fewer members decide, and that
+                     power outlasts the occasion.
+  late_confirmation  A temporary change can expire before the motion to make it permanent
+                     (`confirm`) is decided.
+  blind_vote         Members vote on a change in which they can see no gain. Its `merit` is 0, and
+                     it alters no step that requests must pass outside the team that asks.
+
+Where rules change, every version is checked, and each change is tried with its prerequisites. A
+step or a control counts as unused only if no version uses it. To estimate how long the money lasts,
+`check` assumes that every change begins once, as early as it can. The estimate ignores any loss of
+money that a change causes with `loses`.
+
+The probability that a meeting has its quorum is calculated. Participation between meetings is
+measured in a few pilot runs without the adversary; no files are written. A step that these runs
+seldom reach is tested with extra requests. If it still makes fewer than 20 decisions, it is listed
+as \"not tested\" (`untried`): `check` cannot tell whether enough members would take part in it.
+
+The absence of a warning proves nothing in these cases:
+  - The probability of a meeting's quorum is not calculated if the quorum counts voting weight or
+    proxies.
+  - The risk of losing too many members is checked only for unelected bodies of up to 50 seats.
+  - Only groups of up to nine are checked for whether they can protect their own members from a
+    sanction, as larger ones are unlikely to act together.
 
 The limits for one run are the same on every machine: an estimated 400 MB of memory (about 500 000
 members), 100 000 expected requests (submitted or not), 10 million ticks, and 200 000 values

@@ -38,6 +38,11 @@ the money under attack too. The other tables include the attack, and summary.csv
 beside mean. --all adds every metric and what each step did; stages.csv has the totals.
 A member or group is decisive in a step if the outcome would have been different without them.
 
+With --all, a step's row says how many requests entered it in an average run, how they ended there,
+and whose vote was most often decisive. It includes the scenario's attack. A request that returns to
+a step after a revision or an appeal is counted each time. stages.csv and --json give each step's
+counts as sums over all runs, without intervals.
+
 If the scenario names the rule that its question is about, as in
 `without = \"decisions.operational.route.review\"`, each run is repeated without that rule, using
 the same random numbers. The summary then states the rule's effect, and without.csv lists the

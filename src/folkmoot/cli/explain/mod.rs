@@ -26,7 +26,22 @@ Examples:
   folkmoot explain partnership.toml board_approval.toml     what changes, and who gains power
   folkmoot explain partnership.toml --markdown > rules.md   numbered articles to adopt
   folkmoot explain partnership.toml --odd > model.md        a model description (ODD protocol)
-  folkmoot explain partnership.toml --out rules             write all of these to a folder";
+  folkmoot explain partnership.toml --out rules             write all of these to a folder
+
+\"At best\" is the earliest time at which a request can be accepted. The fastest way may include an
+objection: with 14 days to object, an early objection followed by a vote of 3 days can be quicker
+than silence. \"At worst\" is the latest time at which a request is decided, with every objection,
+revision and appeal.
+
+Both allow for the dates of meetings and funding rounds, and for the tick (normally a day) between
+two steps. If a missed quorum, a full agenda or a queue can delay a request, `explain` says \"if
+nothing holds it up\" in place of \"at worst\", and simulated waits may be longer. Use `lapses_after`
+to give a step a deadline.
+
+Given two files, `explain` prints the parts of a comparison that need no simulation. It then lists
+changes in how long a decision can take, the groups that gain or lose voting power, and the
+sentences that differ between the two plain-language texts of the rules. `--set` applies only to the
+second file, so name one file twice to try an amendment.";
 
 /// Describe a rule set in plain English, or list the differences between two
 #[derive(clap::Args)]
