@@ -1,4 +1,10 @@
 //! One known fact, and whether a simulation agrees with it.
+//!
+//! If a fact rests on `n` decisions, and `p` is the share that it states, its standard error is:
+//!
+//! - **a count or a wait, in logarithms:** `sqrt(1/n + 0.05²)`
+//! - **a share, in log odds:** `sqrt(1/(n p (1 - p)) + 0.1²)`
+//! - **turnout, in log odds:** `sqrt(1/n + 0.1²)`
 
 use super::tally::{DAYS_PER_YEAR, Tally};
 use crate::power::authority::Authority;

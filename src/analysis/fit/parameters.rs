@@ -1,4 +1,8 @@
 //! The assumptions that move a fact. No rule is among them.
+//!
+//! When the mean merit is raised by `d`, the odds of `context` are multiplied by `exp(-3 d)` for
+//! every deciding group that is not a team. That factor was chosen so that, in the tutorial's
+//! scenario, about as many harmful requests pass as before.
 
 use super::fact::{Fact, Measure, has_business};
 use super::values::{Movement, NEARLY_ALL, are_same, share_of};

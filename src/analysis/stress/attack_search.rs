@@ -1,5 +1,23 @@
 //! Finds the best attack of each row: from the lines, or from the named attacks and a climb, or
 //! from both.
+//!
+//! # The wider search
+//!
+//! To deceive honest approvers, the default search tries only requests of an ordinary size, of
+//! which the thief keeps at most half. The wider search has no such bounds. It has three parts:
+//!
+//! 1. It starts from five standard attacks: empty the account, overcharge, invent requests, split a
+//!    sum, and stay just below a limit. With `--goal control` or `--goal standstill`, it starts
+//!    instead from obstructing honest requests, and from flooding the bodies with requests.
+//! 2. Different numbers of members from every group that may make requests try each attack, alone
+//!    and with accomplices from the deciding bodies. A stranger tries to buy 2 to 70 % of the
+//!    tokens.
+//! 3. It improves four plans: the best of one member, of two, of three or more, and of a stranger.
+//!    That takes about `--search-runs` runs.
+//!
+//! In the wider search, thieving members give up after ten of their requests in a row are refused,
+//! and a stranger after forty. When a thief loses an office, such as the treasurer's, the successor
+//! does not continue the theft.
 
 use super::lines::{LineSearch, Scope, TheftBasis, TheftLine, best_by_row, taken_by_as_few};
 use super::named_races::{Finalists, N_FINAL_RUNS};

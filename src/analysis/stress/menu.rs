@@ -9,6 +9,49 @@
 //!
 //! A control has several drafts. Its row is the first draft that has an effect and that honest work
 //! can bear, or else the first that has an effect.
+//!
+//! # Against a ring
+//!
+//! A sum is *large* if it is over a tenth of the money at stake. Let *n* be the fewest people whose
+//! bound is large; a wallet that is refilled counts as all the money. The *weak ways* are the kinds
+//! of decision and ranges of cost on which up to *n* people, or two, can take a large sum. Above
+//! twelve people there is no menu.
+//!
+//! - **Nobody approves their own request.** Missing where: the asker votes beside others, and not
+//!   by tokens. Drafts, in order: `recuse = "proposer"`.
+//! - **A quorum.** Missing where: the ring needs few others to take part, and its vote has no
+//!   quorum at all. Drafts, in order: more than half, a quarter, a tenth, 5 %, 2 %.
+//! - **A total.** Missing where: the last approver has none, and a larger body decides dearer
+//!   requests. Drafts, in order: a year's honest requests plus two standard deviations, or 1.5
+//!   times the busiest year of a table of requests. The next larger body decides beyond it.
+//! - **Signatures.** Missing where: *n* is under three. Drafts, in order: one more signature, and
+//!   then two, by each council or small body, and last by three new guardians. The weak ways must
+//!   then take three people.
+//!
+//! The menu is made in these steps:
+//!
+//! 1. Each control applies to the weak ways, and to nothing else. A total also covers the other
+//!    requests that its body approves.
+//! 2. A draft is dropped unless *n* people can then take clearly less, and no number of people
+//!    more. It is also dropped if `check` gives it a new warning, or if one of the scenario's
+//!    `[changes]` edits the same rule.
+//! 3. A draft is *too costly* if it loses over a tenth of the useful work, or if the shares of good
+//!    requests stopped, of requests undecided and of requests unpaid together rise by over ten
+//!    points. This is measured in 40 honest runs with seed 0.
+//! 4. A control's row is its first draft that is not too costly, or else its first draft. A row is
+//!    *enough* if neither *n* people nor two can then take a large sum.
+//! 5. The recommendation is the first row that is enough and not too costly, or else the bearable
+//!    row that leaves least.
+//!
+//! A suspension changes no count, so it is only a note.
+//!
+//! # Against a stranger or an opening
+//!
+//! If a stranger takes a large sum in the simulation, the only control is the approval of a
+//! majority of 3 to 12 people, whom nobody can join by tokens, false names or an election. If an
+//! `opening` takes a large sum with fewer people than any ring, the only control is the safeguard
+//! against that opening, or a check of identities; if none works, the rings get their menu. These
+//! controls must halve what today's plan takes.
 
 use super::burden_checks::{HonestCost, measure_control};
 use super::evolution::{is_overwritten, safeguards};

@@ -1,5 +1,11 @@
 //! Finds the remedy: from the menu of controls where the report has lines, and else by screening
 //! drafts against the known attacks.
+//!
+//! A remedy that is chosen by simulation must halve the damage of at least one attack, and must not
+//! be too costly, for which the margin is 15 points instead of the menu's ten. It must not newly
+//! let one member *halt the work*: stop over half of the honest requests, or of their money. The
+//! sole holder of an office that must sign is exempt from this test. The search prefers the remedy
+//! that leaves least to one member or a stranger, and then searches for new attacks on it.
 
 use super::burden_checks::{UsualBurden, measure_in_peace};
 use super::menu::{Menu, MenuRow, menu};

@@ -7,6 +7,15 @@
 //! ```
 //!
 //! The best of 300 candidates is favoured by noise, so only the fresh runs are reported.
+//!
+//! The search drops any candidate that raises the share of undecided requests by over one point, or
+//! halves the useful work. One rule set beats another if it is better by more than the threshold in
+//! one goal, and not worse by that much in any; for the wait, the threshold is seven days.
+//!
+//! It measures power, useful work and the wait with everybody honest. Less theft is a goal only if
+//! the scenario has an `[adversary]`. Because raising a limit can open a loophole, that adversary
+//! tries both its own plan and weekly requests of the highest cost that still avoids a step or a
+//! limit. The largest loss counts.
 
 mod attacks;
 mod candidates;

@@ -8,6 +8,18 @@
 //!
 //! It leaves out the adversary and starts from sincere members. It reads no rule's name: a tactic
 //! is an edit of the scenario, and is judged by its runs alone.
+//!
+//! It tries 15 tactics for each of up to 24 blocs. A tactic says how strictly the bloc judges its
+//! own requests and everybody else's, and whether it votes against or stays away. The blocs are
+//! those that the scenario declares, all teams together, the groups with a vote (together and
+//! singly), and the smallest sets of groups that can pass or stop a step.
+//!
+//! A group's *benefit* (`benefit_GROUP`) is what the completed work is worth to it, given its
+//! private gain (`own_benefit`), its aims (`ideal`) and its aversion to risk (`rho`). A tactic
+//! *pays* if it raises the benefit of every group in the bloc significantly, and by at least 1 % of
+//! the mean absolute benefit of all groups. The report gives a gain as a percentage of the benefit
+//! when everybody votes sincerely. A benefit near zero would inflate that percentage, so the
+//! divisor is at least a quarter of the mean absolute benefit.
 
 mod candidates;
 mod payoffs;

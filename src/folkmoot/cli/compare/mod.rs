@@ -79,7 +79,8 @@ Requests are matched across rule sets by source and number. Where the outcome ch
 output shows the first step that ended differently, and two `folkmoot trace` commands for details.
 
 --tactics searches each rule set for what groups can gain by acting as blocs. A leading finding then
-survives, is gone or is reversed under each side's best tactic and its reply.
+survives, is gone or is reversed under each side's best tactic and its reply. New differences
+are named. Differences in theft are not checked.
 
 --assumptions instead recommends a rule set, as `folkmoot brief` does, and lists the assumptions
 that the recommendation depends on; with --out it writes assumptions.csv, in which

@@ -22,10 +22,35 @@ Examples:
   folkmoot fit record --out ours.toml      also writes ours_voters.csv
   folkmoot run ours.toml
 
-For a scenario, it matches the figures under `[facts]` by moving assumptions, never a rule: how often
-requests come, their merit, turnout, how readily members object, and how often special meetings are
-called. It says what it cannot match, and what else has moved. In `compare` and `brief`, other rule
-sets take the matched values, so fit only the present rules. With --json: {facts: [{kind, fact, body,
+For a scenario, it matches the figures under `[facts]` by moving assumptions, never a rule. If it
+cannot match a fact within these limits, it leaves that fact's assumption as it was:
+  decided           Adjusts `arrivals`, which is set to that number unless changes can alter the
+                    streams; never a table of requests. Limit: a factor of 10.
+  turnout, lapsed   `lapsed` is used only if no turnout is stated. Adjusts a meeting's `attendance`
+                    and the groups' `turnout`; in a vote outside a meeting, `attention` and
+                    `diligence` for a group without a `turnout`. Limit: usually a factor of 10 (for
+                    a share, in its odds).
+  passed            Adjusts the mean `merit`; if fewer requests passed than in the simulation,
+                    proposers also submit ideas that they doubt (`selective = false`). Limit: 2.5 up
+                    or down.
+  objected          Adjusts how harmful a request must look before a member objects (`theta`); if
+                    objections stay too rare, members also stop asking before they refuse
+                    (`vigilance.second_look = 0`). Limit: 1 down or 4 up; `theta` never falls
+                    below 0.
+  special_meetings  Adjusts the share of waiting requests for which somebody calls one
+                    (`meets.special.called`). Limit: a factor of 200.
+
+A high pass rate can mean good ideas or a lax review, and minutes cannot tell which. So when `fit`
+raises the mean merit, it also makes the reviewers understand less (`context`). If the facts of two
+kinds of decision need the same assumption adjusted, `fit` follows the kind with more decisions a
+year. It keeps every value within any range that you give under `[ranges]`, and records the old and
+new values under `[facts.KIND.fitted]`.
+
+A fact agrees with the simulation if the two differ by at most two standard errors. So a fact about
+twelve decisions allows a wide range, and one about 200 a narrow one.
+
+It says what it cannot match, and what else has moved. In `compare` and `brief`, other rule sets
+take the matched values, so fit only the present rules. With --json: {facts: [{kind, fact, body,
 known, simulated, agrees}], moves: [{kind, path, old, new}], sentences, also_moved, scenario}.
 
 For a record, fitted are each voter's turnout and weight, support, salience and rally, and the rate and length of

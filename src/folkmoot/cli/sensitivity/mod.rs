@@ -31,8 +31,11 @@ Examples:
   folkmoot sensitivity partnership.toml --rules --front --keep decisions.operational.route.core
 
 With --rules, only rules are changed, one at a time: windows, quorums, majorities, objections
-needed, limits, meetings, who may propose. The first metric is the goal [default: decision_quality].
-No change is recommended that lets fewer people pay themselves, or take more (`n_laxer`).
+needed, limits, meetings, who may propose, voting weights, judges of objections, steps and financial
+controls. The first metric is the goal [default: decision_quality, which is right decisions minus
+wrong ones, weighted by the size of the request]. No change is recommended that lets fewer people
+pay themselves, or take more, by the rules of the first day (`n_laxer`). Nor is one that raises the
+share of undecided requests by over one point (`n_stalling`).
 The six most promising changes are measured again on five times as many new runs. The results go to
 sensitivity.csv in output/SCENARIO-rules (measure: final, screening; input and at: in the format of
 --set). With --json:
@@ -44,8 +47,9 @@ With --front too, up to 300 changes and their combinations are searched for the 
 other beats in the top member's formal power, value delivered, the wait (all with nobody dishonest)
 and, under attack, money lost. The loss is the largest under the scenario's plan and under
 weekly requests at each cost limit. At most eight finalists are measured on 200 new runs, and get a
-verdict on each goal as in `folkmoot compare`. The results go to sensitivity.csv (measure: final)
-and plots/front in output/SCENARIO-front. With --json:
+verdict on each goal as in `folkmoot compare`. A rule set is marked \"not confirmed\" if none of its
+gains holds under other assumptions. The results go to sensitivity.csv (measure: final) and
+plots/front in output/SCENARIO-front. With --json:
 {scenario, seed, replicates, model_version, n_screened, n_stalling, n_laxer, runs_failed,
   robustness, is_present_on_front,
   present and front: [{change: {words, edits}, is_confirmed, worst_attack,

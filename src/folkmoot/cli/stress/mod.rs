@@ -62,8 +62,19 @@ Examples:
 
 For money, it reads from the rules who can pay with nobody else's approval, counts what each missing
 control would change, and recommends one. Run it on remedy.toml to get the next. Deception and a
-stranger who buys votes or joins are simulated. `--search-runs` adds a search whose requests need
-not be believable. That is the default for other goals and --budget.
+stranger who buys votes or joins are simulated. Thieves try every kind of decision that pays for
+work or purchases, has `moves_money = true`, or is named by `adversary.kind`. A theft that does not
+follow from the rules can be left out if as few people already take about as much in another way.
+
+A control is too costly if it loses over a tenth of the useful work, or if the shares of good
+requests stopped, of requests undecided and of requests unpaid together rise by over ten points. Its
+wait is that of the requests on the weak ways, and \"Good work stopped\" is
+good_blocked_by_money_share. With --budget or another goal, the remedy is chosen by simulation
+instead, and can also be a limit for a kind of decision, an audit, instalments or an appeal. An
+audit is assumed to cost 2 % of the spending.
+
+--search-runs adds a wider search, whose requests need not be believable, so it can report larger
+thefts. That is the default with --budget, --gate and the goals harm, control and standstill.
 Each answer is saved when it is known, so an interruption leaves the report so far.
 
 Goals, and what counts as a successful attack:
@@ -75,21 +86,66 @@ Goals, and what counts as a successful attack:
 `--goal tactics` has no adversary. It tries groups as blocs that trade votes, oppose others or stay
 away, and reports what each can gain, at whose cost, which rule stops it, and what its refusal would
 cost. It writes tactics.csv, a plot, and each row as a scenario.
+A gain is a percentage of the groups' benefit (benefit_GROUP) when everybody votes sincerely. Under
+a remedy another bloc may gain, so run it on remedy-1.toml too. The report has these parts:
+  tactics that pay  The bloc gains, and another group loses.
+  advice            The bloc gains, and nobody loses.
+  reply             The other groups' best tactic against the tactic that pays most.
+  remedy            A change of one rule that at least halves what the other groups lose to a
+                    tactic, even after the bloc adapts. Under sincere voting, it may cost the bloc
+                    and the useful work no more than half of that loss, as a percentage.
+  threats           What a bloc and the other groups would each lose if the bloc opposed every
+                    request but its own.
 
 The scenario needs no adversary. `[prices]` matters only for a stranger, --budget and --gate.
-Reported figures come from held-out runs, which the search did not use. The result folder contains
-stress.html (the page to hand over), remedy.toml (the recommended rules), lines.csv, attacks.csv,
-changes.csv, a plot, and each attack as a scenario for `run` and `trace`.
+Reported figures come from held-out runs, which the search did not use. The result folder contains:
+  stress.html, plots/loss   the page to hand over, and its plot
+  remedy.toml               the scenario with the recommended remedy
+  line-N.toml               a scenario with the plan of each theft, for `run` and `trace`; `run`
+                            reproduces the theft's figures
+  remedy-line-N.toml        the same with the remedy
+  attack-N.toml             a scenario with each plan of `attacks.holes`
+  remedy-attack-N.toml      the best plans against the remedy
+  cheapest.toml             the plan that costs the attacker least per successful run
+  own.toml                  the scenario's own `[adversary]`
+  failed-plan.toml          the first plan whose simulation failed
+  invalid-plan.toml         with --all, the first plan that was invalid under the rules
+  lines.csv                 the thefts
+  attacks.csv, changes.csv  the attacks, and the remedies
 
 The file for --gate contains one or more limits:
   [[limit]]                 # an adversary with 50 000 steals over 5 % in fewer than 1 run in 20
   budget        = 50_000
   damage_above  = \"5%\"
   in_fewer_than = \"1/20\"    # optional: goal = \"harm\"
+For each `[[limit]]`, `stress` searches for the plan that most often exceeds `damage_above`. The
+limit holds only if the whole 95 % interval of that frequency is below `in_fewer_than`. Because a
+slightly better plan may exist, that must still be true if `damage_above` is multiplied by 0.98. A
+limit against which no attack could be tried, as when no decision pays anybody, is `untested` and
+does not hold. In the repository, scenarios/gate has an example, and scenarios/gate/workflow.yml
+runs it on GitHub.
 
 With --json: {scenario, seed, model_version, terms, runs} and {attacks, bounds, remedies},
 or {limits}, or {tactics, advice, best_try, reply, threats, n_blocs};
 on failure {error: {place, found, expected, hint}}.
+  attacks.lines     The thefts that the report lists. One of the basis `rules` or `silence` has
+                    `rings`, with an entry for each kind of decision and range of costs that it
+                    uses: {kind, cost_above, cost_at_most, is_referred, asking_body, seats}. The
+                    costs are in whole units of the currency, and null for no bound. `is_referred`
+                    says whether the requests exceed a body's limit, and so go to a further step.
+                    `asking_body` is the body through which the ring asks, and null if the rules are
+                    the same whichever body asks. `seats` says how many of the ring sit in each
+                    body.
+  attacks.holes     Up to four plans: the best of one member, of two, of three or more, and of a
+                    stranger. A larger ring's plan is omitted unless it does a tenth more damage
+                    than a smaller ring's, and a stranger's unless it is worth its price.
+  attacks.worst     The most damaging of these plans, so it can take less than the largest theft in
+                    `attacks.lines`. If there is none, a stranger's attempt that is not worth its
+                    price, or null.
+  remedies.changes  The controls, in the order of the screen. Each has `is_recommended`, and an
+                    `effect` with `people_needed`, `can_take`, `wait_days`, `is_enough` and
+                    `is_too_costly`. A control is enough if neither two people nor as many as are
+                    needed today can then take over a tenth of the money.
 
 Exit codes: 0 success, whether or not attacks were found; 1 failure; 2 invalid input;
 4 a limit is broken, or not shown to hold; 130 interrupted (continue with `--resume`).";
