@@ -1,6 +1,17 @@
 //! Decides which leads earn credit. An organisation that does little looks good on many criteria:
 //! it funds few bad ideas, keeps its money, and needs no funder. `brief`, `compare` and the
 //! workbench all ask here before they call a rule set better.
+//!
+//! In the main cases, a rule set gets no credit:
+//!
+//! - For any advantage, if it has a body that misses its quorum at more than three meetings in
+//!   four.
+//! - For shorter waits, or fewer harmful requests passed, if it runs out of money
+//!   (`ended_without_money`) more often, or leaves more requests undecided.
+//! - For depending less on its largest funder, if it has the same funding and exit terms as the
+//!   other. That can then only come from spending less.
+//! - For money that lasts longer, if it has the same funding and requests as the other, and does
+//!   less useful work.
 
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;

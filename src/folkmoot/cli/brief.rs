@@ -46,23 +46,47 @@ gives the same page without controls. Both print the grids, and their --json is 
 
 The page is the form of `compare`. All are measured against the first rule set, so put the present
 rules first. Further amendments get a sheet each. It says `Choose` only with --priority.
---for researchers adds what dishonest members take, unless with --honest or --quick.
+--for researchers adds what dishonest members take through the kinds of decision that the amendment
+changes, unless with --honest or --quick.
 --json and --for researchers always have the choice by the priorities.
-A rule set that does not work is out, whatever the priorities: its meetings hardly ever reach their
-quorum, it ends in a standstill clearly more often than another, or it delivers less than half of
-the best positive value. Among the rest, the first difference that is significant, larger than its
-threshold and holds decides, in the order of --priority. A lead that comes from doing less, or from
-running out of money, does not count. Thresholds are 5 percentage points unless stated:
-  power      the largest share of voting power; requests that teams decide alone; the shortfall
-             if the largest funder leaves
-  delivery   useful work (5 %); requests left undecided (15 points); requests left unfunded;
-             good requests rejected; harmful requests passed
-  safety     runs that end in a standstill, or without money (10 points); money lost to theft and
-             audits (1 % of all money); funders who leave
-  speed      the wait, weighted by amount, then that for the amended kind (1 day)
+
+A rule set that does not work is out, whatever the priorities: one of its bodies misses its quorum
+at more than three meetings in four, it ends in a standstill more often than another by more than
+the threshold, or it does less than half as much useful work as the best remaining one. The criteria
+below are then applied in the order of --priority. Each removes any rule set that is worse than
+another remaining one, if the difference is significant, larger than its threshold, and holds. A
+lead that comes from doing less, or from running out of money, does not count. Nor does a lead in
+undecided requests that only the run's last day explains. Thresholds are 5 percentage points unless
+stated:
+  power      the largest share of voting power (formal_power_top); requests that teams decide alone
+             (team_autonomy_share); the shortfall if the largest funder leaves (funder_shortfall)
+  delivery   useful work (followed_value_per_month, 5 %); requests left undecided
+             (open_at_horizon_share, 15 points); requests left unfunded (unfunded_share); good
+             requests not approved, weighted by amount (good_blocked_by_money_share); harmful
+             requests passed (harm_passed_share_honest)
+  safety     runs that end in a standstill (survived, 10 points); runs that end without money
+             (ended_without_money, 10 points); money lost to theft and audits (money_diverted less
+             money_recovered, plus control_cost, 1 % of all money); funders who leave
+             (funders_left_share)
+  speed      the wait, weighted by amount (request_wait_days, 1 day); the median wait for the
+             amended kind (delay_median_days_KIND, 1 day)
+All criteria but the last are measured over the whole organisation, and not just the requests that
+the amendment affects. Each has the significance and the verdict of its finding, and counts only
+with 20 replicates or more. If the scenario's adversary does nothing but steal, the money lost comes
+from runs with the attack, and all other criteria from honest runs, unless the rule sets differ only
+in the theft. With any other attack, such as obstruction, all criteria come from runs with the
+attack.
+
 A lead holds if it is kept in nine of ten plausible sets of assumptions, net of reversals, as in
-`folkmoot compare`. Only such a lead puts a rule set out.
---for researchers also halves and doubles each assumption.
+`folkmoot compare`. Only such a lead puts a rule set out. The priorities are also applied under each
+of the 160 sets, and a rule set is not called \"clearly best\" if another is chosen in more of those
+sets. \"More runs would not change the answer\" means that 95 % of bootstrap resamples of the runs
+give the same recommendation.
+
+To show which single assumption would change the choice, --for researchers also halves and doubles
+each in turn, as `compare --assumptions` does. Each time, it chooses again by the same priorities,
+without testing whether the leads hold. In the JSON, `sensitivity.lost_leads` lists the advantages
+of the recommended rule set that vanish, or nearly vanish, under a changed assumption.
 
 With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,
 decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priority, rule_set}],
