@@ -25,7 +25,8 @@ Examples:
   folkmoot plot four six --out both   power, and power against throughput
 
 Kinds:
-  curves     a numeric lever across and the outcomes up, with a line for each other setting
+  curves     a numeric lever across and the outcomes up, with a line for each of up to six settings
+             of the other levers
   map        a heat map of two levers; framed cells are the best, or close to it
   ribbon     along one numeric lever: the mean, its interval, and a band that contains most runs
   multiples  small ribbons, one for each value of a second lever; for a sampled design, one per axis
@@ -39,9 +40,14 @@ existing files. The title is the sweep's question, and the finding is below it. 
 ribbon, multiples and intervals show the same means, so without --kind at most one is drawn. Metrics
 that do not fit on a page are left out. --front names two metrics, each with :up or :down if columns.csv gives no direction; clearly dominated settings are then grey.
 
+A metric's scale spans at least four times its threshold, so that a small difference looks small.
+Characters that the built-in fonts lack, such as Chinese ones, appear as question marks in the PNG,
+but are correct in the SVG.
+
 Given up to 16 folders written by `run`, or --out, it compares their rule sets: plots/power shows
-money given and the measures of power on one scale, and plots/front power balance against useful
-work, both with everybody honest.
+money given and the measures of power on one scale, and plots/front the strongest member's voting
+power (formal_power_top) against useful work (followed_value_per_month), in the first folder's unit
+of value. Both are with everybody honest.
 
 With --json one object: {written: [path], titles: [text], skipped: [{kind, needs, found}]};
 or {error: {place, found, expected, hint}}.";

@@ -58,16 +58,17 @@ plots/front in output/SCENARIO-front. With --json:
 For a scenario, every parameter left at its default (`folkmoot check --resolved` shows them) is
 halved and doubled, or moved as far as the scenario allows, one at a time and with common random
 numbers. A few have a plausible range of their own and go to its ends instead, such as
-`leverage.accommodation` to 20 % and 80 %. This tornado analysis goes to output/SCENARIO-assumptions
-as sensitivity.csv (the columns below; measure: half for the lower value, double for the higher;
-estimate: the paired difference; at: the value used) and plots/tornado.svg and .png. To find
-interactions between parameters, use a Morris screening.
+`leverage.accommodation` to 20 % and 80 %. The scenario's `[ranges]` are ignored. This tornado
+analysis goes to output/SCENARIO-assumptions as sensitivity.csv (the columns below; measure: half
+for the lower value, double for the higher; estimate: the paired difference; at: the value used) and
+plots/tornado.svg and .png. To find interactions between parameters, use a Morris screening.
 
 For a sweep, the method depends on the design.
   { morris = { walks = 20 } }   elementary effects: mu* is the mean absolute change in the metric
       over the input's whole range; mu is the mean signed change; sigma is the standard deviation of
       the effects, which indicates non-linearity or interaction with other inputs. An input is
-      significant if mu* exceeds `noise`, or if the interval of mu excludes 0
+      significant if mu* exceeds `noise`, or if the interval of mu excludes 0, which happens by chance
+      to about 1 in 20 inputs without influence
   { saltelli = { samples = 256 } }   Sobol' indices: the share of the metric's variance due to the
       input, with its interactions (total order) and alone (first order). Estimates are not clipped:
       a value below 0 means that there are too few samples

@@ -25,9 +25,10 @@ Examples:
   folkmoot summarize grid --worlds seats   treat an axis as uncertain, not as a lever
 
 Reads runs.csv (columns point, replicate, status, metrics) and points.csv (point, one column per
-axis). columns.csv, if present, gives units, directions and which axes are worlds. A merged folder
-works too, as does another program's output with these columns. Rows whose status is not `ok` are
-left out.
+axis). columns.csv, if present, gives units, directions and which axes are worlds; without it, name
+the worlds with --worlds. A merged folder works too, as does another program's output with these
+columns. Rows whose status is not `ok` are left out. Empty cells and marks such as `-`, `.`, `?`,
+`NA` and `null` count as missing values.
 
 Runs are grouped into settings by the levers, or by the axes in --by; other levers are averaged over
 within each replicate. Intervals are over runs, even if several worlds were listed; if worlds were
@@ -47,6 +48,12 @@ states that instead. `near` marks a setting that is within the indifference zone
 percentage of the baseline's mean. With several worlds, `worst` is a setting's mean in its worst
 observed world (simulation noise included), and `regret` is its largest shortfall from the best
 setting in the same world. power_imbalance, which `run` pools over all runs, is a mean here.
+
+`standing` is `best` for the setting with the best mean, `may_be` for one that is not significantly
+worse, and otherwise `behind`. The 95 % confidence holds for all settings together. In the printed
+table, `n` is the number of runs or sampled worlds with a value, `by` the method of the interval
+(such as Student's `t`), and `sd` the standard deviation. The columns from `5 %` to `95 %` are
+quantiles, and `p` is the adjusted p value of the difference.
 
 Writes settings.csv and contrasts.csv (every metric) into DIR, and summary.csv if the folder has
 none. Existing tables are replaced only with --force.
