@@ -3,6 +3,35 @@
 //!
 //! There are two games. In office, the holders of seats and the delegates play. In the indirect
 //! game, electors play in place of those whom they elect, and every holder has its own votes.
+//!
+//! # Precision
+//!
+//! A run's voting power is the mean over its days. It is calculated on the first day, whenever one
+//! of the scenario's `[changes]` begins or ends, and up to twelve more times if seats or voting
+//! weights change.
+//!
+//! Voting power is exact if a game has at most 4 096 coalitions, where coalitions that differ only
+//! in members with the same votes count as one. In a larger game, power is estimated without bias
+//! from random orders of the members.
+//!
+//! # The indirect game
+//!
+//! A coalition of electors holds the seats that it is sure to win. It can then vote, make requests
+//! and judge objections as the holders of those seats could.
+//!
+//! - **seats of unequal weight:** A coalition that wins only some seats gets those with the fewest
+//!   votes.
+//! - **staggered terms:** The seats that are filled together form a separate election, unless each
+//!   group's seats are capped.
+//! - **vacant seats:** The electors are assumed to fill them.
+//! - **ex officio members:** Their seats are not elected, so the power stays with them.
+//! - **electors who are elected themselves:** Their power passes on to those who elected them.
+//! - **`single` ballots:** A vote cannot be split, so a coalition wins at most as many seats as it
+//!   has electors. If electors have unequal weights, indirect power is approximate.
+//! - **`stv`:** The coalition spreads its votes evenly over its candidates.
+//! - **a cap on each group's seats (`per_group_at_most`):** The coalition can seat a group's
+//!   candidates only if it includes one of that group's electors, or if the group has none. It also
+//!   wins any seats that the cap denies to its opponents.
 
 use super::flows::{Flow, flows, flows_in_scope, weighted};
 use super::known_games::KnownGames;

@@ -1,4 +1,22 @@
 //! Builds the game of one proposal or motion: who votes in each stage, and who stands aside.
+//!
+//! # Features of a route
+//!
+//! The tables of `folkmoot power` treat them as follows.
+//!
+//! - **escalation:** A request is referred to other steps as in a run. A coalition may lose a step
+//!   on purpose to reach an easier one.
+//! - **judges of objections:** They are treated as in the game of voting power.
+//! - **a casting vote:** The chair wins a tie. The casting vote adds nothing to the chair's share
+//!   of the voting weight.
+//! - **a motion:** It takes the route of a request that costs 0. A member has no vote on their own
+//!   dismissal or removal.
+//! - **a drawn panel or jury:** Indices are means over all draws. A coalition can pass or stop a
+//!   request only if it can do so in every draw.
+//! - **an elected body:** Power is calculated twice: among the sitting members, and among their
+//!   electors, whom the sitting members are assumed to obey.
+//! - **staggered terms with a `block` ballot:** A coalition of electors is assumed to stay together
+//!   through successive elections, until every seat has come up.
 
 use super::flows::Flow;
 use super::{
