@@ -1,5 +1,15 @@
 //! Fits the first two thirds of a record, forecasts the rest with the engine, and scores that
 //! beside resampling the past.
+//!
+//! A register of members has no date and might reveal later holdings, so only its totals are used.
+//! `fit::drift` has the random factor on the weights. If each ballot is one vote, the factor also
+//! multiplies the number of ballots.
+//!
+//! Forecasts of turnout are judged by the continuous ranked probability score, once for ln(1 +
+//! ballots) and once for the weight cast as a multiple of its mean in the fitted decisions.
+//! Forecasts of meeting the quorum and of passing are judged by the Brier score. The report divides
+//! each score of the model by the baseline's, and gets this ratio's interval by resampling blocks
+//! of consecutive decisions.
 
 use crate::count::Tally;
 use crate::fit::drift::{Drift, fit_drift};

@@ -16,6 +16,19 @@
 //!
 //! Candidates are compared on common random numbers, and the number of threads changes no result.
 //! Ballots show support, not merit, so the scenario marks each value as fitted or assumed.
+//!
+//! # What is fitted
+//!
+//! - **turnout, weight:** A voter's turnout is the share of decisions in which they voted, and
+//!   their weight is the mean weight of their ballots, unless a register gives it. Even those who
+//!   voted once become members of the scenario: they represent the occasional voters of the future.
+//! - **`salience`:** `fit` takes the value from 0 to 2 that best predicts the number of ballots and
+//!   the weight cast.
+//! - **`rally`:** `fit` takes the value from 1 to 4 that best predicts whether the quorum is met.
+//!   Rallying adds ballots, so `fit` lowers the voters' `attention` until their total turnout
+//!   matches the record.
+//!
+//! `support` has the model of a ballot.
 
 mod attention;
 pub(crate) mod drift;

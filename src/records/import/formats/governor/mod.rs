@@ -1,6 +1,31 @@
 //! The events of Governor contracts (OpenZeppelin, Bravo, Alpha and Agora), one kind per file or
 //! mixed with a column for their names.
 //!
+//! # Events
+//!
+//! - **`VoteCast`, `VoteCastWithParams`, `OverrideVoteCast`:** adds to the voter's ballot, and
+//!   never replaces an earlier vote
+//! - **`VoteReduced`:** takes weight from a delegate's ballot, because a holder has voted in the
+//!   delegate's place
+//! - **`ProposalCreated`, `ProposalExtended`:** gives the voting period and any *voting module*, a
+//!   contract that counts the votes in its own way; Agora's `proposal_type` N becomes the kind of
+//!   decision `type_N`
+//! - **`ProposalQueued`, `ProposalExecuted`:** marks the proposal as passed
+//! - **`ProposalCanceled`, `ProposalVetoed`:** marks the proposal as cancelled, unless
+//!   `ProposalQueued` or `ProposalExecuted` shows that it had passed its vote
+//! - **any other:** is skipped; if it has a `proposalId` and a `support`, it may be a vote, so that
+//!   proposal is left out
+//!
+//! # Voting modules
+//!
+//! - **approval:** A poll with the options that `ProposalCreated` lists. Depending on the module's
+//!   settings, the most approved options win, or all that reach a threshold. With a budget, winners
+//!   are funded in order until one does not fit. Votes against and abstentions count for no option.
+//! - **optimistic, with an amount:** A decision of the kind `optimistic`, which passes unless the
+//!   votes against reach the amount set in the module.
+//! - **optimistic, with a share of all tokens:** Left out, because the events do not state how many
+//!   tokens exist.
+//!
 //! # Source
 //! OpenZeppelin's `IGovernor.sol`, `GovernorCountingOverridable.sol` and
 //! `GovernorCountingFractional.sol`, and Compound's `GovernorBravoInterfaces.sol`.

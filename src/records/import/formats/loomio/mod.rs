@@ -3,6 +3,17 @@
 //!
 //! Both exports are read into a [`Poll`], whose type then decides what its scores mean.
 //!
+//! Each `poll_type` is read as follows:
+//!
+//! - **`proposal`, `poll`, `check`, `count`:** yes, no and abstain if the options' labels or icons
+//!   say so, with Loomio's "block" as no; otherwise a poll in which a ballot approves each option
+//!   that it chooses
+//! - **`score`, `dot_vote`, `meeting`, `ranked_choice`:** points, which are added up. A poll with
+//!   negative points is left out.
+//! - **`stv`:** a ranked election, counted by the method `stv` or `meek`, as the poll states. An
+//!   election of several seats by the Hare quota is left out. Folkmoot may break a tie differently
+//!   from Loomio.
+//!
 //! # Source
 //! loomio/loomio: `app/models/poll.rb`, `config/poll_types.yml`, and `calculate_results` in
 //! `app/services/poll_service.rb`.

@@ -1,6 +1,22 @@
 //! The `.pb` file of a participatory budget, with the sections `META`, `PROJECTS` and `VOTES`.
 //! Nothing about a voter is copied.
 //!
+//! - The file's `vote_type` says what a ballot is: approvals for `approval` and `choose-1`, a
+//!   ranking for `ordinal`, and points for `cumulative` and `scoring`.
+//! - On a ballot that ranks `n` projects, the first scores `n` points, the second one point less,
+//!   and so on, unless the file states the points.
+//!
+//! The file's `rule` gives the method of the count:
+//!
+//! - **`greedy`, `greedy-threshold`:** `greedy`; if the file has a `min_project_score_threshold`,
+//!   projects that score less cannot win
+//! - **`greedy-no-skip`:** `greedy_no_skip`
+//! - **`equalshares`, `equalshares/add1`:** `equal_shares`, `equal_shares_add1`; if the ballots are
+//!   not approvals, the poll is left out
+//! - **`equalshares-comparison`, `equalshares/add1-comparison`:** `equal_shares_comparison`,
+//!   `equal_shares_add1_comparison`; likewise only for approvals
+//! - **`greedy-custom`, `greedy-exclusive`, `unknown` or none:** `greedy`, with a warning
+//!
 //! # Source
 //! Pabulib's own checker, `pabulib-checker` 1.0.8.
 

@@ -1,6 +1,13 @@
 //! Snapshot: the CSV report of a proposal, and the votes and proposals of its GraphQL API, as JSON
 //! or as a table.
 //!
+//! A poll's `type` gives the method of its count:
+//!
+//! - **`basic`, `single-choice`, `approval`, `weighted`:** `sum`
+//! - **`quadratic`:** `quadratic`
+//! - **`ranked-choice`:** `run_off`
+//! - **`copeland`:** `copeland`
+//!
 //! # Source
 //! snapshot-labs/snapshot-sidekick @588baffd, its reports and their test fixtures.
 
