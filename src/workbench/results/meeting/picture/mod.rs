@@ -2,6 +2,16 @@
 //!
 //! The page draws each frame of the animation as a function of the day, and computes nothing but
 //! counts. Times are days since the start.
+//!
+//! The picture shows the requests of one run on their way through the bodies. With an amendment, it
+//! shows only the requests that the amendment affects.
+//!
+//! - **Each box** is a body, and shows how many days of the mean wait are spent there. Days between
+//!   two steps count towards the later step.
+//! - **The piles below a box** are the requests that the body rejected, and those that lapsed there
+//!   unanswered. Withdrawn requests count as rejected.
+//! - **The run in the picture** is one whose spending and waits are typical. After an edit, another
+//!   run may be more typical, and is shown instead.
 
 mod marks;
 mod moments;
