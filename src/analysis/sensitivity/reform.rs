@@ -6,10 +6,10 @@
 //!     --> paired differences, the best first
 //! ```
 //!
-//! It halves and doubles times, quorums and limits, and raises and lowers counts, such as the
-//! objections needed, by one. It also tries other majorities, voting weights, judges of objections,
-//! steps and financial controls. It drops a change that raises the share of undecided requests by
-//! over one point, because a request that is never decided is never decided wrongly.
+//! The search halves and doubles times, quorums and limits, and raises and lowers counts, such as
+//! the objections needed, by one. It also tries other majorities, voting weights, judges of
+//! objections, steps and financial controls. It drops a change that raises the share of undecided
+//! requests by over one point, because a request that is never decided is never decided wrongly.
 //!
 //! # Why
 //! The best of a hundred changes is partly favoured by noise. The reported results therefore come

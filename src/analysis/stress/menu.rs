@@ -7,9 +7,6 @@
 //! | an opening | its safeguard | simulated |
 //! | a ring's | a recusal, a quorum, a total, signatures | counted |
 //!
-//! A control has several drafts. Its row is the first draft that has an effect and that honest work
-//! can bear, or else the first that has an effect.
-//!
 //! # Against a ring
 //!
 //! A sum is *large* if it is over a tenth of the money at stake. Let *n* be the fewest people whose

@@ -35,8 +35,8 @@ revision and appeal.
 
 Both allow for the dates of meetings and funding rounds, and for the tick (normally a day) between
 two steps. If a missed quorum, a full agenda or a queue can delay a request, `explain` says \"if
-nothing holds it up\" in place of \"at worst\", and simulated waits may be longer. Use `lapses_after`
-to give a step a deadline.
+nothing holds it up\" in place of \"at worst\", and simulated waits may be longer. Use
+`lapses_after` to give a step a deadline.
 
 Given two files, `explain` prints the parts of a comparison that need no simulation. It then lists
 changes in how long a decision can take, the groups that gain or lose voting power, and the

@@ -67,8 +67,8 @@ For a sweep, the method depends on the design.
   { morris = { walks = 20 } }   elementary effects: mu* is the mean absolute change in the metric
       over the input's whole range; mu is the mean signed change; sigma is the standard deviation of
       the effects, which indicates non-linearity or interaction with other inputs. An input is
-      significant if mu* exceeds `noise`, or if the interval of mu excludes 0, which happens by chance
-      to about 1 in 20 inputs without influence
+      significant if mu* exceeds `noise`, or if the interval of mu excludes 0, which happens by
+      chance to about 1 in 20 inputs without influence
   { saltelli = { samples = 256 } }   Sobol' indices: the share of the metric's variance due to the
       input, with its interactions (total order) and alone (first order). Estimates are not clipped:
       a value below 0 means that there are too few samples

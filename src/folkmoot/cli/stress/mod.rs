@@ -107,6 +107,7 @@ Reported figures come from held-out runs, which the search did not use. The resu
   attack-N.toml             a scenario with each plan of `attacks.holes`
   remedy-attack-N.toml      the best plans against the remedy
   cheapest.toml             the plan that costs the attacker least per successful run
+  best-try.toml             if `attacks.holes` is empty, a stranger's attempt that does not pay
   own.toml                  the scenario's own `[adversary]`
   failed-plan.toml          the first plan whose simulation failed
   invalid-plan.toml         with --all, the first plan that was invalid under the rules
