@@ -31,8 +31,11 @@ Examples:
   folkmoot sensitivity partnership.toml --rules --front --keep decisions.operational.route.core
 
 With --rules, only rules are changed, one at a time: windows, quorums, majorities, objections
-needed, limits, meetings, who may propose. The first metric is the goal [default: decision_quality].
-No change is recommended that lets fewer people pay themselves, or take more (`n_laxer`).
+needed, limits, meetings, who may propose, voting weights, judges of objections, steps and financial
+controls. The first metric is the goal [default: decision_quality, which is right decisions minus
+wrong ones, weighted by the size of the request]. No change is recommended that lets fewer people
+pay themselves, or take more, by the rules of the first day (`n_laxer`). Nor is one that raises the
+share of undecided requests by over one point (`n_stalling`).
 The six most promising changes are measured again on five times as many new runs. The results go to
 sensitivity.csv in output/SCENARIO-rules (measure: final, screening; input and at: in the format of
 --set). With --json:
@@ -44,8 +47,9 @@ With --front too, up to 300 changes and their combinations are searched for the 
 other beats in the top member's formal power, value delivered, the wait (all with nobody dishonest)
 and, under attack, money lost. The loss is the largest under the scenario's plan and under
 weekly requests at each cost limit. At most eight finalists are measured on 200 new runs, and get a
-verdict on each goal as in `folkmoot compare`. The results go to sensitivity.csv (measure: final)
-and plots/front in output/SCENARIO-front. With --json:
+verdict on each goal as in `folkmoot compare`. A rule set is marked \"not confirmed\" if none of its
+gains holds under other assumptions. The results go to sensitivity.csv (measure: final) and
+plots/front in output/SCENARIO-front. With --json:
 {scenario, seed, replicates, model_version, n_screened, n_stalling, n_laxer, runs_failed,
   robustness, is_present_on_front,
   present and front: [{change: {words, edits}, is_confirmed, worst_attack,
@@ -54,16 +58,17 @@ and plots/front in output/SCENARIO-front. With --json:
 For a scenario, every parameter left at its default (`folkmoot check --resolved` shows them) is
 halved and doubled, or moved as far as the scenario allows, one at a time and with common random
 numbers. A few have a plausible range of their own and go to its ends instead, such as
-`leverage.accommodation` to 20 % and 80 %. This tornado analysis goes to output/SCENARIO-assumptions
-as sensitivity.csv (the columns below; measure: half for the lower value, double for the higher;
-estimate: the paired difference; at: the value used) and plots/tornado.svg and .png. To find
-interactions between parameters, use a Morris screening.
+`leverage.accommodation` to 20 % and 80 %. The scenario's `[ranges]` are ignored. This tornado
+analysis goes to output/SCENARIO-assumptions as sensitivity.csv (the columns below; measure: half
+for the lower value, double for the higher; estimate: the paired difference; at: the value used) and
+plots/tornado.svg and .png. To find interactions between parameters, use a Morris screening.
 
 For a sweep, the method depends on the design.
   { morris = { walks = 20 } }   elementary effects: mu* is the mean absolute change in the metric
       over the input's whole range; mu is the mean signed change; sigma is the standard deviation of
       the effects, which indicates non-linearity or interaction with other inputs. An input is
-      significant if mu* exceeds `threshold`, or if the interval of mu excludes 0
+      significant if mu* exceeds `threshold`, or if the interval of mu excludes 0, which happens by
+      chance to about 1 in 20 inputs without influence
   { saltelli = { samples = 256 } }   Sobol' indices: the share of the metric's variance due to the
       input, with its interactions (total order) and alone (first order). Estimates are not clipped:
       a value below 0 means that there are too few samples
