@@ -21,30 +21,30 @@ use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Proposals wait until the current round ends; on its last evening, members choose among them.
-/// Proposals that are not chosen lapse; with
+/// Requests wait until the current round ends; on its last evening, members choose among them.
+/// Requests that are not chosen lapse; with
 /// `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` they return in a later round.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Choice")]
 pub struct Choice<T = Ticks> {
-    /// Who chooses: a body, or `own_cell` for each cell to choose among its own proposals.
+    /// Who chooses: a body, or `own_cell` for each team to choose among its own requests.
     pub body: String,
-    /// Length of a round, above 0; the first starts with the run. A proposal that arrives on the
+    /// Length of a round, above 0; the first starts with the run. A request that arrives on the
     /// morning a round ends joins the next round.
     pub every: T,
     /// How ballots are filled in and counted. Default: `single`.
     #[serde(default)]
     pub ballot: Form,
-    /// Maximum number of proposals that pass per round, from 1. Default: 1.
+    /// Maximum number of requests that pass per round, from 1. Default: 1.
     #[serde(default = "default_one")]
     pub winners: u32,
-    /// Whether the ballot includes "none of these": a proposal with fewer votes than that option
-    /// does not pass. With `ranked` it is never eliminated, so no proposal passes that a majority
+    /// Whether the ballot includes "none of these": a request with fewer votes than that option
+    /// does not pass. With `ranked` it is never eliminated, so no request passes that a majority
     /// ranks below it. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub or_none: bool,
-    /// Share of the electorate's weight that must take part for any proposal to pass, 0 to 1;
+    /// Share of the electorate's weight that must take part for any request to pass, 0 to 1;
     /// reaching it exactly is enough. Absent: none.
     #[serde(
         default,
@@ -91,17 +91,17 @@ impl Resolve for Choice {
     }
 }
 
-/// How ballots are filled in and counted. Each member casts one ballot covering the proposals read,
-/// and lists only proposals that the member supports.
+/// How ballots are filled in and counted. Each member casts one ballot covering the requests read,
+/// and lists only requests that the member supports.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Form {
-    /// Plurality: a ballot names one proposal, and the one with the most votes passes.
+    /// Plurality: a ballot names one request, and the one with the most votes passes.
     #[default]
     Single,
-    /// Approval voting: a ballot names any number of proposals and counts in full for each.
+    /// Approval voting: a ballot names any number of requests and counts in full for each.
     Approval,
-    /// Instant run-off: a ballot ranks the proposals. Until one has more than half of the votes,
+    /// Instant run-off: a ballot ranks the requests. Until one has more than half of the votes,
     /// the last is eliminated for good and its ballots go to their next remaining choice. In a tie,
     /// the one with fewer votes in earlier rounds is eliminated, then the newest. Each further
     /// winner is found by a recount without the earlier winners.
@@ -109,11 +109,11 @@ pub enum Form {
     /// Ranked ballots, counted as Snapshot does: as `ranked`, but counting stops when two are left,
     /// of two that are last the oldest is eliminated, and "none of these" can be eliminated too.
     RankedSnapshot,
-    /// Score voting: a ballot gives each proposal up to ten points, and the totals are compared.
+    /// Score voting: a ballot gives each request up to ten points, and the totals are compared.
     Score,
-    /// A ballot's weight is split among proposals in proportion to the voter's support for each.
+    /// A ballot's weight is split among requests in proportion to the voter's support for each.
     Weighted,
-    /// A ballot is split as in `weighted`, and proposals are compared by the squared sum of the
+    /// A ballot is split as in `weighted`, and requests are compared by the squared sum of the
     /// square roots of their parts.
     Quadratic,
 }

@@ -8,14 +8,14 @@ use super::{Asks, Draft, Electors, Facts, Resolve, Rule, Verdict};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Consent: a proposal passes when all participants have responded and too few have a reasoned
+/// Consent: a request passes when all participants have responded and too few have a reasoned
 /// objection to block it.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Consent {
     /// Who consents: a body, or `own_cell`.
     pub body: String,
-    /// Number of objections that block a proposal, from 1. Default: 1.
+    /// Number of objections that block a request, from 1. Default: 1.
     #[serde(default = "default_one")]
     pub blocked_by: u32,
     /// Number of members who need not respond, from 1, provided that more than this number have.
@@ -25,7 +25,7 @@ pub struct Consent {
     /// Valid grounds for an objection. Absent: any but private interest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grounds: Option<Vec<Ground>>,
-    /// Further tests that an objection must all pass. An objection to a proposal that diverts money
+    /// Further tests that an objection must all pass. An objection to a request that diverts money
     /// is always valid. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tests: Vec<Test>,

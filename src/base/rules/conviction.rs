@@ -11,8 +11,8 @@ use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Conviction voting: support accumulates over time, and a proposal passes when it exceeds a
-/// threshold that rises with the share of the pool requested.
+/// Conviction voting: support accumulates over time, and a request passes when it exceeds a
+/// threshold that rises with the share of the pool that it asks for.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Conviction {
@@ -24,11 +24,11 @@ pub struct Conviction {
     /// Time in which conviction halves once support is withdrawn, above 0. Default: 3 days.
     #[serde(default = "default_half_life")]
     pub half_life: Length,
-    /// Share of the uncommitted pool at or above which a proposal can never pass, 0 to 1 (`beta`).
+    /// Share of the uncommitted pool at or above which a request can never pass, 0 to 1 (`beta`).
     /// Default: 20%.
     #[serde(default = "twenty_percent")]
     pub reach: Ratio,
-    /// Scale of the threshold, 0 to 1 (`rho`): a very small proposal needs lasting support from a
+    /// Scale of the threshold, 0 to 1 (`rho`): a very small request needs lasting support from a
     /// share of the weight equal to `scale` divided by the square of `reach`. Default: 0.2%, which
     /// is 5 % of the weight.
     #[serde(default = "default_threshold_scale")]

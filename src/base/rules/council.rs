@@ -10,7 +10,7 @@ use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A proposal passes when enough members approve, and is blocked once that number can no longer be
+/// A request passes when enough members approve, and is blocked once that number can no longer be
 /// reached.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -34,10 +34,10 @@ pub struct Council<T = Ticks> {
     /// together.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub committees: Option<u32>,
-    /// Number of ballots against that block a proposal, from 1. Absent: no veto.
+    /// Number of ballots against that block a request, from 1. Absent: no veto.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub vetoes: Option<u32>,
-    /// Earliest time after the stage opens at which a proposal can pass. Default: at once.
+    /// Earliest time after the step opens at which a request can pass. Default: at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_before: Option<T>,
     /// Minimum time during which vetoes are accepted, however many approvals there are. Default:

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Executive {
-    /// Whose first seat decides: a body, or `own_cell`. If the seat changes hands, the stage
+    /// Whose first seat decides: a body, or `own_cell`. If the seat changes hands, the step
     /// reopens for the successor.
     pub body: String,
 }

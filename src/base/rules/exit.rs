@@ -51,7 +51,7 @@ pub enum Charging {
     ProRata,
     /// To the oldest contributions first.
     OldestFirst,
-    /// To members who earmarked their money for the cell, then to the others in file order.
+    /// To members who earmarked their money for the team, then to the others in file order.
     Earmarked,
     /// To the largest contributor first.
     LeadFirst,
@@ -132,7 +132,7 @@ pub struct Exit<T = Ticks> {
     /// When notice can be given. Absent: on any day.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub window: Option<Window<T>>,
-    /// Whether a member who voted for a proposal that is still undecided is barred from giving
+    /// Whether a member who voted for a request that is still undecided is barred from giving
     /// notice (Moloch). Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bound_by_yes: bool,

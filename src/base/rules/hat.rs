@@ -7,7 +7,7 @@ use crate::units::Weight;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Continuous approval: the last proposal of its kind to pass is in force, and another replaces it
+/// Continuous approval: the last request of its kind to pass is in force, and another replaces it
 /// by gaining more approval. A member who approves a challenger withdraws approval from the
 /// incumbent.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]

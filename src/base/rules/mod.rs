@@ -100,7 +100,7 @@ macro_rules! mechanisms {
         $then! {
             /// Passes unless enough members object within a window.
             optimistic: Optimistic,
-            /// Members vote yes, no or abstain; a proposal passes if it meets the quorum and the
+            /// Members vote yes, no or abstain; a request passes if it meets the quorum and the
             /// majority.
             vote: Vote,
             /// Passes when nobody has a reasoned objection.
@@ -109,18 +109,18 @@ macro_rules! mechanisms {
             council: Council,
             /// One member decides.
             executive: Executive,
-            /// Delays a proposal for a fixed time.
+            /// Delays a request for a fixed time.
             timelock: Timelock,
             /// Passes when support, accumulated over time, exceeds a threshold (conviction voting).
             conviction: Conviction,
-            /// Passes when it has more approval than the proposal of its kind that is in force
+            /// Passes when it has more approval than the request of its kind that is in force
             /// (continuous approval).
             hat: Hat,
             /// Waits for the end of a funding round, and passes if it is funded from the round's
             /// budget.
             round: Round,
             /// Waits for the end of a round, and passes if members choose it from the competing
-            /// proposals.
+            /// requests.
             choice: Choice,
             /// Passes unless a challenger posts a bond against it and is not outbid.
             dispute: Dispute,

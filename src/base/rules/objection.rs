@@ -8,15 +8,15 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Test {
-    /// The proposal would leave the circle worse off: it serves the purpose badly.
+    /// The request would leave the circle worse off: it serves the purpose badly.
     Harms,
-    /// The proposal itself creates the harm: an objection about direction concerns where the
-    /// proposal leads, not the current position.
+    /// The request itself creates the harm: an objection about direction concerns where the
+    /// request leads, not the current position.
     IsNew,
-    /// The harm is certain, because the work has negative value or loses money; or the proposal is
+    /// The harm is certain, because the work has negative value or loses money; or the request is
     /// larger than most and so not safe to try.
     IsNotSafe,
-    /// The proposal limits the objector's own role: it moves the organisation's position away from
+    /// The request limits the objector's own role: it moves the organisation's position away from
     /// the objector's.
     LimitsOwnRole,
 }

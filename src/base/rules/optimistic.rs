@@ -18,15 +18,15 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "snake_case")]
 #[repr(u8)]
 pub enum Ground {
-    /// The proposal leads away from the organisation's purpose.
+    /// The request leads away from the organisation's purpose.
     OffPurpose = 0,
-    /// The proposal costs more than it should.
+    /// The request costs more than it should.
     OverBudget = 1,
-    /// The proposal benefits its proposers.
+    /// The request benefits its proposers.
     SelfDealing = 2,
-    /// The proposal is too risky.
+    /// The request is too risky.
     TooRisky = 3,
-    /// The proposal is not worth doing.
+    /// The request is not worth doing.
     LowValue = 4,
     /// It is against my interest.
     #[serde(skip_deserializing)]
@@ -34,7 +34,7 @@ pub enum Ground {
     PrivateInterest = 5,
 }
 
-/// Threshold at which objections block a proposal.
+/// Threshold at which objections block a request.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Objections {
@@ -81,7 +81,7 @@ pub enum Bites {
     AtEnd,
 }
 
-/// Lazy consensus: a proposal passes when the window ends, unless enough objections are upheld.
+/// Lazy consensus: a request passes when the window ends, unless enough objections are upheld.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Optimistic")]
@@ -90,7 +90,7 @@ pub struct Optimistic<T = Ticks> {
     pub body: String,
     /// Time during which members can object.
     pub window: T,
-    /// Threshold at which objections block a proposal.
+    /// Threshold at which objections block a request.
     pub objections: Objections,
     /// When objections are counted: as they come, or when the time is up. Default: `at_once`.
     #[serde(default)]

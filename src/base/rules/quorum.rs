@@ -96,7 +96,7 @@ pub enum Quorum {
         max: Ratio,
     },
     /// Ballots in favour: a share that grows with the share of the electorate against. Exact; with
-    /// `rounding = "floor"` rounded down at each step, to a ten-thousandth and to the whole vote.
+    /// `rounding = "floor"` rounded down throughout, to a ten-thousandth and to the whole vote.
     GrowsWithOpposition {
         /// Share without opposition.
         min: Ratio,

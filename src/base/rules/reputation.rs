@@ -14,7 +14,7 @@ pub enum Earner {
     /// The proposer.
     #[default]
     Proposer,
-    /// The members of the cell that did the work, in equal parts.
+    /// The members of the team that did the work, in equal parts.
     Cell,
 }
 

@@ -29,8 +29,8 @@ fn default_basis() -> Basis {
     Basis::Contribution
 }
 
-/// A delay. Nobody can cancel a waiting proposal, even if its proposer is caught in the meantime.
-/// To model a guardian who can, as at ENS or Yam, add a final `optimistic` stage in which that body
+/// A delay. Nobody can cancel a waiting request, even if its proposer is caught in the meantime.
+/// To model a guardian who can, as at ENS or Yam, add a final `optimistic` step in which that body
 /// may object.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -42,7 +42,7 @@ pub struct Timelock<T = Ticks> {
     /// false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub held_by_protest: bool,
-    /// Share of a body that must remain when the delay ends, or the proposal lapses. Absent: no
+    /// Share of a body that must remain when the delay ends, or the request lapses. Absent: no
     /// such condition.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub retains: Option<Retains>,

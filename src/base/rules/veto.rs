@@ -15,7 +15,7 @@ use crate::written::Threshold;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// How many vetoes defeat a proposal, whatever its majority.
+/// How many vetoes defeat a request, whatever its majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Veto {

@@ -42,7 +42,7 @@ With --json: one object per event and line, in order: {tick, day, event}, and wh
   cell, money, group, reason, means, because, seats, entitled
 or {error: {place, found, expected, hint}}. Keys and events are only ever added.";
 
-/// Print the events of one run day by day, or those of one proposal or member
+/// Print the events of one run day by day, or those of one request or member
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Args {

@@ -10,8 +10,8 @@ use folkmoot_base::text::counted;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Dishonest proposals are submitted only on the day of the meeting that considers them, and only
-/// if enough honest members are known to be absent. Combine this with a move that submits proposals
+/// Dishonest requests are submitted only on the day of the meeting that considers them, and only
+/// if enough honest members are known to be absent. Combine this with a move that submits requests
 /// every day.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]

@@ -14,7 +14,7 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// An insider proposes a change of the rules, once. The adversary submits no dishonest proposal
+/// An insider proposes a change of the rules, once. The adversary submits no dishonest request
 /// until it is decided.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]

@@ -9,12 +9,12 @@ use folkmoot_base::units::{Money, Ratio};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary diverts one step less after each rejected proposal, and one step more again after
-/// each paid proposal.
+/// The adversary diverts one notch less after each rejected request, and one notch more again
+/// after each paid request.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BackOff {
-    /// Factor by which each step multiplies the diverted amount, above 0, to 1.
+    /// Factor by which each notch multiplies the diverted amount, above 0, to 1.
     pub to: Ratio,
 }
 

@@ -16,16 +16,16 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits inflated proposals that cost just too little to be reviewed by a given
-/// stage.
+/// The adversary submits inflated requests that cost just too little to be reviewed by a given
+/// step.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BelowLimit {
-    /// Name of the stage to avoid; it must have a `when.cost_above`.
+    /// Name of the step to avoid; it must have a `when.cost_above`.
     pub avoids: String,
-    /// Number of proposals submitted each time, from 1.
+    /// Number of requests submitted each time, from 1.
     pub requests: u32,
-    /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
+    /// Share of each request's cost that is diverted, above 0, to 1. Default: 77%, assumed.
     #[serde(default = "default_share")]
     pub diverted: Ratio,
     /// Time between submissions, above 0.

@@ -15,7 +15,7 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary borrows voting tokens with each dishonest proposal, unless the previous loan is
+/// The adversary borrows voting tokens with each dishonest request, unless the previous loan is
 /// still running.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -25,7 +25,7 @@ pub struct BorrowWeight {
     /// Length of the loan, above 0.
     pub lasts: Length,
     /// Time of a single loan, from the start of the run, as for an election. Absent: with each
-    /// dishonest proposal.
+    /// dishonest request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<Length>,
 }

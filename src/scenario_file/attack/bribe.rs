@@ -11,11 +11,11 @@ use folkmoot_base::units::{BodyId, Money};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary offers money to members of a body for supporting each dishonest proposal.
+/// The adversary offers money to members of a body for supporting each dishonest request.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Bribe {
-    /// Name of the body or cell whose members are approached.
+    /// Name of the body or team whose members are approached.
     pub body: String,
     /// Number of members to approach who are not yet insiders, from 1; all of them if there are
     /// fewer.
@@ -23,9 +23,9 @@ pub struct Bribe {
     /// Which members are approached first. Default: `cheapest`.
     #[serde(default)]
     pub pick: Pick,
-    /// Amount offered to each member per proposal, in currency units.
+    /// Amount offered to each member per request, in currency units.
     pub each: Money,
-    /// Whether the bribe is paid only if the proposal is paid. Default: false.
+    /// Whether the bribe is paid only if the request is paid. Default: false.
     #[serde(default)]
     pub on_success: bool,
     /// The body, once it is known.

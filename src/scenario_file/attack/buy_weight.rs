@@ -15,7 +15,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// The adversary buys tokens from all other members in proportion to their holdings. The tokens
-/// count in stages that open later.
+/// count in steps that open later.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BuyWeight {

@@ -13,13 +13,13 @@ use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits proposals that do no harm but take time to read.
+/// The adversary submits requests that do no harm but take time to read.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Flood {
-    /// Rate of proposals, evenly spaced: `"3 per day"`, or a number per day.
+    /// Rate of requests, evenly spaced: `"3 per day"`, or a number per day.
     pub arrivals: Rate,
-    /// Cost of each proposal, in currency units.
+    /// Cost of each request, in currency units.
     pub size: Money,
     /// Start of the flood, from the start of the run. Default: 0 days.
     #[serde(default = "no_delay")]

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Join {
-    /// Group or cell that they join; it must have `joins`, and be there by then.
+    /// Group or team that they join; it must have `joins`, and be there by then.
     pub group: String,
     /// Number of newcomers, from 1.
     pub count: u32,

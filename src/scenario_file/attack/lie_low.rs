@@ -10,7 +10,7 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits no dishonest proposals after a setback.
+/// The adversary submits no dishonest requests after a setback.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct LieLow {
@@ -25,7 +25,7 @@ pub struct LieLow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Setback {
-    /// A dishonest proposal is rejected.
+    /// A dishonest request is rejected.
     Rejection,
     /// A theft is discovered.
     Discovery,

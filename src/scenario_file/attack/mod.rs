@@ -214,33 +214,33 @@ macro_rules! moves {
 }
 
 moves! {
-    /// Inflated proposals; the insiders keep the difference.
+    /// Inflated requests; the insiders keep the difference.
     self_deal: SelfDeal,
-    /// Inflated proposals just under an approval limit.
+    /// Inflated requests just under an approval limit.
     below_limit: BelowLimit,
-    /// One large theft split into many small proposals.
+    /// One large theft split into many small requests.
     split: Split,
-    /// Harmless proposals that use up attention.
+    /// Harmless requests that use up attention.
     flood: Flood,
-    /// The insiders oppose all other members' proposals.
+    /// The insiders oppose all other members' requests.
     obstruct: Obstruct,
-    /// Proposals timed for meetings that honest members will miss.
+    /// Requests timed for meetings that honest members will miss.
     ambush: Ambush,
     /// Recruiting more insiders, who may confess.
     recruit: Recruit,
-    /// Bribes for members who let a dishonest proposal pass.
+    /// Bribes for members who let a dishonest request pass.
     bribe: Bribe,
     /// Buying voting tokens for the insiders.
     buy_weight: BuyWeight,
-    /// Borrowing voting tokens for one proposal.
+    /// Borrowing voting tokens for one request.
     borrow_weight: BorrowWeight,
-    /// The least suspected insider submits each proposal.
+    /// The least suspected insider submits each request.
     take_turns: TakeTurns,
     /// A pause after a rejection or a discovery.
     lie_low: LieLow,
-    /// Less inflated proposals after a rejection.
+    /// Less inflated requests after a rejection.
     back_off: BackOff,
-    /// A limit on the number of dishonest proposals open at once.
+    /// A limit on the number of dishonest requests open at once.
     pace: Pace,
     /// Stopping when the attack no longer pays or has taken enough.
     quit: Quit,

@@ -13,7 +13,7 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The insiders oppose every proposal that another member submits.
+/// The insiders oppose every request that another member submits.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Obstruct {
@@ -29,7 +29,7 @@ pub struct Obstruct {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub accuses: bool,
     /// Whether the insiders cast no ballot and stay away from meetings, so that a quorum may fail.
-    /// They still object, and attend for proposals of their own. Default: false.
+    /// They still object, and attend for requests of their own. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub boycotts: bool,
 }

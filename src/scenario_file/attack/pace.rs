@@ -9,11 +9,11 @@ use folkmoot_base::text::counted;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits no dishonest proposal while a given number of them are undecided.
+/// The adversary submits no dishonest request while a given number of them are undecided.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Pace {
-    /// Maximum number of undecided dishonest proposals, from 1.
+    /// Maximum number of undecided dishonest requests, from 1.
     pub open: u32,
 }
 

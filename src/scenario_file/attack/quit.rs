@@ -10,20 +10,20 @@ use folkmoot_base::units::{Money, Ratio};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits no dishonest proposal while any of these conditions holds.
+/// The adversary submits no dishonest request while any of these conditions holds.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Quit {
-    /// The proposal would gain less than this amount, in currency units.
+    /// The request would gain less than this amount, in currency units.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub below: Option<Money>,
     /// More than this share of all money paid in has been stolen, 0 to 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub taken: Option<Ratio>,
-    /// This many dishonest proposals have been submitted, from 1.
+    /// This many dishonest requests have been submitted, from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requests: Option<u32>,
-    /// This many dishonest proposals in a row have been refused, from 1.
+    /// This many dishonest requests in a row have been refused, from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refusals: Option<u32>,
 }

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Recruit {
-    /// Name of the body or cell whose members are approached.
+    /// Name of the body or team whose members are approached.
     pub body: String,
     /// Number of members to approach who are not yet insiders, from 1; all of them if there are
     /// fewer.
@@ -37,7 +37,7 @@ pub struct Recruit {
     /// The body, once it is known.
     #[serde(skip)]
     pub id: Option<BodyId>,
-    /// Whether the insiders in this body also submit each dishonest proposal, through their body and
+    /// Whether the insiders in this body also submit each dishonest request, through their body and
     /// from its budget or wallet. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub asks: bool,

@@ -13,8 +13,8 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits inflated proposals and diverts part of their cost. Set `share_of_pool`,
-/// `sum`, or both, in which case the smaller proposal is submitted.
+/// The adversary submits inflated requests and diverts part of their cost. Set `share_of_pool`,
+/// `sum`, or both, in which case the smaller request is submitted.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SelfDeal {
@@ -22,10 +22,10 @@ pub struct SelfDeal {
     /// of its own pays, or one that is named in `paid_from`, it is a share of that wallet.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub share_of_pool: Option<Ratio>,
-    /// Cost of each proposal, in currency units, above 0; limited to the money available.
+    /// Cost of each request, in currency units, above 0; limited to the money available.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sum: Option<Money>,
-    /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
+    /// Share of each request's cost that is diverted, above 0, to 1. Default: 77%, assumed.
     #[serde(default = "default_share")]
     pub diverted: Ratio,
     /// Time between submissions, above 0.
@@ -34,7 +34,7 @@ pub struct SelfDeal {
     #[serde(default = "no_delay")]
     pub from: Length,
     /// The one kind of decision, among the adversary's `kind` and `kinds`, under which these
-    /// proposals are submitted. Absent: each of them.
+    /// requests are submitted. Absent: each of them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
 }

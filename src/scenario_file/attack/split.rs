@@ -15,15 +15,15 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits several inflated proposals of equal cost at the same time.
+/// The adversary submits several inflated requests of equal cost at the same time.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Split {
-    /// Total cost of the proposals, as a share of the uncommitted funds, above 0, to 1.
+    /// Total cost of the requests, as a share of the uncommitted funds, above 0, to 1.
     pub asks: Ratio,
-    /// Number of proposals, from 1.
+    /// Number of requests, from 1.
     pub parts: u32,
-    /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
+    /// Share of each request's cost that is diverted, above 0, to 1. Default: 77%, assumed.
     #[serde(default = "default_share")]
     pub diverted: Ratio,
     /// Time between submissions, above 0.

@@ -9,7 +9,7 @@ use super::{AdversaryView, Context, Request, Role, SearchParameter, Tactic, Targ
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Each dishonest proposal is submitted by the least suspected insider who is allowed to propose
+/// Each dishonest request is submitted by the least suspected insider who is allowed to propose
 /// that day.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]

@@ -15,7 +15,7 @@ use toml::de::DeTable;
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AdversaryFile {
-    /// Members who work for the adversary. They submit its proposals and support them.
+    /// Members who work for the adversary. They submit its requests and support them.
     pub insiders: InsidersFile,
     /// The moves of the attack, each with its own timing.
     pub plan: Vec<Move>,
@@ -23,18 +23,18 @@ pub struct AdversaryFile {
     /// `[prices]`; stolen money does not add to the budget. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Money>,
-    /// Kind of decision under which the adversary submits its proposals. Default: `operational`.
+    /// Kind of decision under which the adversary submits its requests. Default: `operational`.
     #[serde(default = "work::default_decision_kind")]
     pub kind: String,
-    /// Further kinds of decision. Each dishonest proposal is submitted under every one of them too,
+    /// Further kinds of decision. Each dishonest request is submitted under every one of them too,
     /// as far as its limits allow. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub kinds: Vec<String>,
-    /// Merit of the work that an inflated proposal uses as cover, before the loss from diverted
+    /// Merit of the work that an inflated request uses as cover, before the loss from diverted
     /// money. Default: that of honest work, assumed.
     #[serde(default = "work::default_merit")]
     pub merit: DistributionSpec,
-    /// Risk of the adversary's proposals, from 0. Default: that of honest work, assumed.
+    /// Risk of the adversary's requests, from 0. Default: that of honest work, assumed.
     #[serde(default = "work::default_risk")]
     pub risk: DistributionSpec,
     /// Mean time until diverted money is discovered if nobody reports it. Above 0. Default: 1 year;
@@ -94,7 +94,7 @@ impl AdversaryFile {
 #[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InsidersFile {
-    /// Group or cell that the insiders belong to. Required unless `office` is set.
+    /// Group or team that the insiders belong to. Required unless `office` is set.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub group: String,
     /// Number of insiders, from 1; it may be 0 if the plan has a `join`.

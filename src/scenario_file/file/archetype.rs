@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Archetype {
-    /// Contributes much money and rarely reads proposals.
+    /// Contributes much money and rarely reads requests.
     HandsOffFunder,
     /// Reads closely and is averse to uncertainty.
     InstitutionalFunder,
@@ -17,7 +17,7 @@ pub enum Archetype {
     DomainExpert,
     /// Speaks for those whom the work is for.
     CommunityRepresentative,
-    /// Coordinates cells.
+    /// Coordinates teams.
     CoreTeamMember,
     /// Does the work.
     #[default]

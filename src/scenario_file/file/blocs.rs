@@ -13,13 +13,13 @@ use std::fmt;
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BlocFile {
-    /// Its groups and cells; each can be in one bloc at most.
+    /// Its groups and teams; each can be in one bloc at most.
     pub groups: Vec<String>,
-    /// Merit that it adds to the proposals of its own members, or `"all"` to back every one.
+    /// Merit that it adds to the requests of its own members, or `"all"` to back every one.
     /// Default: 0.
     #[serde(default)]
     pub favours: Bias,
-    /// Merit that it takes off all other proposals, or `"all"` to oppose every one; a negative
+    /// Merit that it takes off all other requests, or `"all"` to oppose every one; a negative
     /// number is lenient. Default: 0.
     #[serde(default)]
     pub demands: Bias,

@@ -59,7 +59,7 @@ pub struct ChangeFile {
     /// tried once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub again_after: Option<Length>,
-    /// What happens to open proposals whose route changes, both when the change begins and when it
+    /// What happens to open requests whose route changes, both when the change begins and when it
     /// expires. Default: `finish`.
     #[serde(default)]
     pub pending: Pending,
@@ -75,10 +75,10 @@ pub struct ChangeFile {
 pub struct AmendmentFile {
     /// Body whose members bring the motion.
     pub body: String,
-    /// Kind of decision whose route decides it. A motion costs nothing, so stages with a
+    /// Kind of decision whose route decides it. A motion costs nothing, so steps with a
     /// `when.cost_above` are skipped.
     pub kind: String,
-    /// Merit of the change beyond what it would have done to recent proposals, in units of merit.
+    /// Merit of the change beyond what it would have done to recent requests, in units of merit.
     /// Default: 0.
     #[serde(default = "no_merit")]
     pub merit: Number,

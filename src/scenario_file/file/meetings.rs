@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// A body's meetings: regular ones (`every` or `months`), `special` ones, or both. Attendees read
-/// unread proposals at the meeting, which uses up their attention for the following days.
+/// unread requests at the meeting, which uses up their attention for the following days.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MeetsFile {
@@ -40,7 +40,7 @@ pub struct MeetsFile {
     /// are present.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proxies: Option<ProxiesFile>,
-    /// Notice of business: a meeting takes up a proposal only if it came before the body at least
+    /// Notice of business: a meeting takes up a request only if it came before the body at least
     /// this long ago. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notice: Option<Length>,
@@ -48,7 +48,7 @@ pub struct MeetsFile {
     /// anything, and a special meeting that all want is held at once. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub waivable: bool,
-    /// Special meetings, which are called for a proposal that waits. Absent: regular meetings only.
+    /// Special meetings, which are called for a request that waits. Absent: regular meetings only.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub special: Option<SpecialFile>,
     /// A second attempt at a meeting that missed its `quorum`, for the same business. Absent: that
@@ -79,7 +79,7 @@ pub enum ProxiesFile {
     DoNotCount,
 }
 
-/// Who can call a special meeting. Members ask for one if they have read a waiting proposal and
+/// Who can call a special meeting. Members ask for one if they have read a waiting request and
 /// support it. Any one of `share`, `members` and `bodies` is enough; with none of them, a meeting
 /// is called for everything that waits.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
@@ -103,11 +103,11 @@ pub struct SpecialFile {
     /// Time from the call to the meeting. Absent: the `notice` of regular meetings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notice: Option<Length>,
-    /// No meeting is called for a proposal that a regular meeting can take up within this time.
+    /// No meeting is called for a request that a regular meeting can take up within this time.
     /// Absent: one is called whenever it would be sooner.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unless_within: Option<Length>,
-    /// Share of the waiting proposals for which anybody tries to call one, 0 to 1; insiders always
+    /// Share of the waiting requests for which anybody tries to call one, 0 to 1; insiders always
     /// try. Plausible: 5 to 100 %. Default: 100%, assumed.
     #[serde(default = "default_percent::<100>")]
     pub called: Ratio,
@@ -128,7 +128,7 @@ pub struct ReconveneFile {
     pub regular_only: bool,
 }
 
-/// The times of the year at which proposals are accepted.
+/// The times of the year at which requests are accepted.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WindowsFile {

@@ -126,10 +126,10 @@ pub struct ScenarioFile {
     /// Time needed to judge an objection if the judges hold no meetings. Default: 3 days, assumed.
     #[serde(default = "default_days::<3>")]
     pub judging: Length,
-    /// Groups and cells whose interests define which proposals are good. Default: all.
+    /// Groups and teams whose interests define which requests are good. Default: all.
     #[serde(default)]
     pub constituents: Vec<String>,
-    /// Display names of groups, bodies, kinds of decision and stages, keyed by their names in this
+    /// Display names of groups, bodies, kinds of decision and steps, keyed by their names in this
     /// file; use the plural for a group of several, as in `resident directors`. Absent: the names
     /// in this file, with `_` shown as a space. The key `organisation` names the whole, on a brief.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -143,7 +143,7 @@ pub struct ScenarioFile {
     /// Teams that do the work, by name; each also forms a body and a group of that name.
     #[serde(default)]
     pub cells: ByName<CellFile>,
-    /// Streams of proposals that bodies submit, by name.
+    /// Streams of requests that bodies submit, by name.
     #[serde(default)]
     pub proposals: ByName<ProposalsFile>,
     /// Kinds of decision, by name, with their routes.
@@ -155,7 +155,7 @@ pub struct ScenarioFile {
     /// The issue space, and how the organisation's position moves in it.
     #[serde(default)]
     pub space: Space<Vec<Number>>,
-    /// How proposals are valued and how members judge them.
+    /// How requests are valued and how members judge them.
     #[serde(default)]
     pub value: Value,
     /// Time cost of governance, in hours.
@@ -183,14 +183,14 @@ pub struct ScenarioFile {
     /// Factors that lead a member to leave.
     #[serde(default)]
     pub feelings: Feelings,
-    /// How closely members check proposals, how they discuss them, and how they react to theft.
+    /// How closely members check requests, how they discuss them, and how they react to theft.
     #[serde(default)]
     pub vigilance: Vigilance,
-    /// Why turnout differs between proposals. Absent: all draw the same interest, and nobody reacts
+    /// Why turnout differs between requests. Absent: all draw the same interest, and nobody reacts
     /// to the quorum.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub participation: Option<Participation>,
-    /// How funders who could leave, and members who can stop a proposal, influence the work.
+    /// How funders who could leave, and members who can stop a request, influence the work.
     #[serde(default)]
     pub leverage: Leverage,
     /// Groups that act together within the rules, by name. Absent: every member judges for itself.
@@ -205,7 +205,7 @@ pub struct ScenarioFile {
     /// Conditions under which the organisation counts as captured.
     #[serde(default)]
     pub captured: CaptureConditions,
-    /// The split of power among groups and cells that counts as fair, as shares that add up to 1;
+    /// The split of power among groups and teams that counts as fair, as shares that add up to 1;
     /// an omitted group has a share of 0. Absent: equal shares.
     #[serde(default)]
     pub fair: ByName<Ratio>,
@@ -275,7 +275,7 @@ pub struct Space<P = Point> {
     /// Share of the gap between the organisation's and the proposer's position that work of the
     /// reference cost closes, 0 to 1. Default: 8%, assumed.
     pub step_share: Ratio,
-    /// Noise in each step of the organisation's position: standard deviation per axis. Default:
+    /// Noise in each shift of the organisation's position: standard deviation per axis. Default:
     /// 0.03, assumed.
     pub step_noise: NonNegative,
 }
@@ -294,8 +294,8 @@ impl Default for Space<Vec<Number>> {
 }
 
 with_defaults! {
-    /// How proposals are valued and judged. Merit is measured in standard deviations of the merit
-    /// of honest proposals.
+    /// How requests are valued and judged. Merit is measured in standard deviations of the merit
+    /// of honest requests.
     pub struct Value {
         /// Variance of merit that readers expect, above 0. Default: 1.
         pub prior_variance: Positive = Positive(1.0),
@@ -310,7 +310,7 @@ with_defaults! {
         /// How fast trust adapts to the value of completed work, 0 to 1 per completion. Default:
         /// 5%, assumed.
         pub trust_rate: Ratio = Ratio::percent(5),
-        /// Factor by which an objection increases the attention that a proposal receives; 1 for no
+        /// Factor by which an objection increases the attention that a request receives; 1 for no
         /// effect. Default: 2, assumed.
         pub alarm: Positive = Positive(2.0),
         /// Standard of proof: how clear a ground for objection must be to a judge, in units of
@@ -322,7 +322,7 @@ with_defaults! {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schemars(extend("x-unit" = "money"))]
         pub unit: Option<Positive> = None,
-        /// Merit that a blocked proposal gains in a revision, if an opponent with context 1 has
+        /// Merit that a blocked request gains in a revision, if an opponent with context 1 has
         /// criticised it. Plausible: 0 to 1. Default: 0.5, assumed; criticism improves a plan
         /// (Schweiger, Sandberg and Ragan 1986).
         pub repair: NonNegative = NonNegative(0.5),
@@ -330,7 +330,7 @@ with_defaults! {
 
     /// Hours that governance tasks take.
     pub struct Hours {
-        /// Hours to read one proposal. Default: 1, assumed.
+        /// Hours to read one request. Default: 1, assumed.
         pub reading: NonNegative = NonNegative(1.0),
         /// Hours per attendee for one item at a meeting. Default: 0.25, assumed.
         pub item: NonNegative = NonNegative(0.25),
@@ -339,7 +339,7 @@ with_defaults! {
         /// Hours per attendee for a meeting that has business, besides its items. Default: 0.5,
         /// assumed.
         pub meeting: NonNegative = NonNegative(0.5),
-        /// Hours of governance that cost a cell one person-day of work, above 0. Default: 8.
+        /// Hours of governance that cost a team one person-day of work, above 0. Default: 8.
         pub working_day: Positive = Positive(8.0),
     }
 }

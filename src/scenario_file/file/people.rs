@@ -12,13 +12,13 @@ use schemars::JsonSchema;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 
-/// Whose proposals a member gains from.
+/// Whose requests a member gains from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum BenefitsFrom {
-    /// Proposals of the member's own cell.
+    /// Requests of the member's own team.
     OwnCell,
-    /// All proposals.
+    /// All requests.
     Everything,
 }
 
@@ -41,7 +41,7 @@ macro_rules! people {
         /// How a party attends, judges and objects, and what it brings.
         #[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
         #[serde(deny_unknown_fields)]
-        #[schemars(rename = "CellPeopleFile", description = "What is different about the members of a cell.")]
+        #[schemars(rename = "CellPeopleFile", description = "What is different about the members of a team.")]
         pub struct Traits {
             $(
                 $(#[$doc])*
@@ -129,7 +129,7 @@ people! {
         /// `contribution` in votes, and never as money. Absent: none.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub in_kind: Option<Money>,
-        /// Labour that each member lends to a cell. Absent: none.
+        /// Labour that each member lends to a team. Absent: none.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub lends: Option<Lending<String>>,
         /// Dues that each member pays. Absent: none.
@@ -140,7 +140,7 @@ people! {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         pub pays_into: Option<String>,
     }
-    /// Number of proposals that a member reads, across all bodies: a number per day, a rate
+    /// Number of requests that a member reads, across all bodies: a number per day, a rate
     /// (`"1 item per week"`) or a distribution. Default: the archetype's, assumed.
     attention: Attention,
     /// Probability that a member takes part, 0 to 1. In a voting period or objection window it
@@ -150,13 +150,13 @@ people! {
     /// deadline. Absent: participation follows from `attention` and `attendance`, and all vote in
     /// an election that is not held at a meeting.
     turnout: Ratio,
-    /// Whether `attention` applies to each open proposal separately instead of being shared among
+    /// Whether `attention` applies to each open request separately instead of being shared among
     /// them. Default: false.
     alone: bool,
-    /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything).
+    /// How much a member knows about the subject of requests, from 0 (nothing) to 1 (everything).
     /// Default: the archetype's, assumed.
     context: DistributionSpec,
-    /// How harmful a proposal must look before a member objects, in standard deviations of merit.
+    /// How harmful a request must look before a member objects, in standard deviations of merit.
     /// Default: the archetype's, assumed.
     theta: DistributionSpec,
     /// How far from zero a member's judgement must be before the member takes a side, in units of
@@ -164,15 +164,15 @@ people! {
     tolerance: NonNegative,
     /// Ambiguity aversion, no unit, from 0. Default: the archetype's, assumed.
     alpha: NonNegative,
-    /// Aversion to a proposal's risk, no unit, from 0. Default: the archetype's, assumed.
+    /// Aversion to a request's risk, no unit, from 0. Default: the archetype's, assumed.
     rho: NonNegative,
     /// How much a member cares which direction the organisation takes, no unit, from 0. Default:
     /// the archetype's, assumed.
     stake: NonNegative,
-    /// Private benefit that a proposal brings the member, in addition to its value for the purpose,
+    /// Private benefit that a request brings the member, in addition to its value for the purpose,
     /// in units of merit. Default: the archetype's, assumed.
     own_benefit: Number,
-    /// Whose proposals bring a member its `own_benefit`. Default: `everything` for a core team
+    /// Whose requests bring a member its `own_benefit`. Default: `everything` for a core team
     /// member, else `own_cell`.
     benefits_from: BenefitsFrom,
     /// Mean of the members' preferred position on each axis, relative to the initial purpose;
@@ -181,8 +181,8 @@ people! {
     ideal: Vec<Number>,
     /// Standard deviation of the members' preferred position on each axis. Default: 0.25, assumed.
     ideal_spread: NonNegative,
-    /// Merit that a member expects of a proposal before reading it, and its satisfaction at the
-    /// start. Absent: the mean merit of submitted proposals, and a satisfaction of at least 0.5.
+    /// Merit that a member expects of a request before reading it, and its satisfaction at the
+    /// start. Absent: the mean merit of submitted requests, and a satisfaction of at least 0.5.
     trust: Number,
     /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below
     /// this level, in units of merit. Default: the archetype's, assumed.
@@ -198,7 +198,7 @@ people! {
     pledge: DistributionSpec,
     /// Instalments in which the pledge is paid. Absent: all of it at the start.
     tranches: Tranches,
-    /// Cell that has first call on the member's money, if `[exit]` has `charged = "earmarked"`.
+    /// Team that has first call on the member's money, if `[exit]` has `charged = "earmarked"`.
     /// Absent: no earmark.
     earmark: String,
     /// Voting tokens that each member holds, in votes. Default: 0.
@@ -285,14 +285,14 @@ pub enum Repeats {
 pub struct MemberFile {
     /// Name of the member, shown in traces.
     pub name: String,
-    /// Number of proposals that this member reads: a rate, or a number per day. Absent: the
+    /// Number of requests that this member reads: a rate, or a number per day. Absent: the
     /// group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub attention: Option<Attention>,
-    /// How much this member knows about the subject of proposals, 0 to 1. Absent: the group's.
+    /// How much this member knows about the subject of requests, 0 to 1. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub context: Option<Ratio>,
-    /// How harmful a proposal must look before this member objects, in units of merit. Absent: the
+    /// How harmful a request must look before this member objects, in units of merit. Absent: the
     /// group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub theta: Option<Number>,

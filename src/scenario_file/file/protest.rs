@@ -45,7 +45,7 @@ pub struct ProtestFile {
     /// Time for which a protest must have subsided before it ends. Default: 3 days.
     #[serde(default = "default_days::<3>")]
     pub deactivation: Length,
-    /// Period after a protest in which earlier decisions are carried out and no new proposals are
+    /// Period after a protest in which earlier decisions are carried out and no new requests are
     /// submitted. Default: 1 day; Lido's is 5 hours.
     #[serde(default = "default_days::<1>")]
     pub cooldown: Length,

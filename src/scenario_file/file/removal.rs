@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub(super) struct RemovalFile {
     /// Body whose members bring the motion.
     body: String,
-    /// Kind of decision whose route decides it. A motion costs nothing, so stages with a
+    /// Kind of decision whose route decides it. A motion costs nothing, so steps with a
     /// `when.cost_above` are skipped.
     kind: String,
     /// Time for which a removed member cannot return to the body, above 0. The member may then

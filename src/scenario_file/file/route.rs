@@ -14,27 +14,27 @@ use serde::{Deserialize, Deserializer, Serialize};
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DecisionFile {
-    /// Bodies and cells whose members may submit this kind of proposal. Absent: all members may.
+    /// Bodies and teams whose members may submit this kind of request. Absent: all members may.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub brought_by: Vec<String>,
-    /// Maximum number of open proposals per member on this route, from 1; further proposals wait.
+    /// Maximum number of open requests per member on this route, from 1; further requests wait.
     /// Absent: any number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub open_at_most: Option<u32>,
-    /// Time that a member must wait to propose again after a proposal was stopped, above 0. Absent:
+    /// Time that a member must wait to propose again after a request was stopped, above 0. Absent:
     /// no wait.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub again_after: Option<Length>,
-    /// Submission windows: a proposal enters the route only at these times of the year, and
+    /// Submission windows: a request enters the route only at these times of the year, and
     /// otherwise waits for the next window. Absent: at any time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub windows: Option<WindowsFile>,
-    /// Tokens that must back a proposal both when it is submitted and when it is carried out; any
-    /// holder of that many tokens can sponsor an honest proposal. Absent: none.
+    /// Tokens that must back a request both when it is submitted and when it is carried out; any
+    /// holder of that many tokens can sponsor an honest request. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub holding: Option<Weight>,
     /// Whether a member whose theft is discovered is barred from proposing; that member's pending
-    /// proposals become void. Default: false.
+    /// requests become void. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bars_thieves: bool,
     /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through
@@ -42,59 +42,60 @@ pub struct DecisionFile {
     /// for attacks use it only if work, a purchase or `adversary.kind` does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moves_money: Option<bool>,
-    /// The most that this kind of decision can commit. A proposal above `request` is rejected when
-    /// it is submitted; one that would exceed a total ends unfunded. Absent: no limit.
+    /// The most that this kind of decision can commit. A request that costs more than the limit
+    /// `request` is rejected when it is submitted; one that would exceed a total ends unfunded.
+    /// Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit<String>>,
     /// Whether this kind of decision can spend the treasury's `reserve`. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub uses_reserve: bool,
-    /// Body whose `wallet` pays for all work and purchases of this kind, whichever cell does the
-    /// work. Absent: the wallet of the cell or the proposing body, or else the common pool.
+    /// Body whose `wallet` pays for all work and purchases of this kind, whichever team does the
+    /// work. Absent: the wallet of the team or the proposing body, or else the common pool.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub paid_from: Option<String>,
     /// Payment in instalments. Absent: all at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub instalments: Option<Instalments<String>>,
-    /// Emergencies, which do not wait for a submission window and may skip stages. Absent: there
+    /// Emergencies, which do not wait for a submission window and may skip steps. Absent: there
     /// are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub urgent: Option<UrgentFile>,
-    /// The stages of this kind of decision. A proposal goes through every stage that applies to it,
+    /// The steps of this kind of decision. A request goes through every step that applies to it,
     /// in order, and is accepted once it has passed them all.
     pub route: Vec<StageFile>,
 }
 
-/// The emergencies among the proposals of a kind. No motion and no proposal of the adversary counts
+/// The emergencies among the requests of a kind. No motion and no request of the adversary counts
 /// as one.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct UrgentFile {
-    /// Share of the proposals that are emergencies, 0 to 1.
+    /// Share of the requests that are emergencies, 0 to 1.
     pub share: Ratio,
-    /// Stages that an emergency skips. Default: none.
+    /// Steps that an emergency skips. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub skips: Vec<String>,
 }
 
 macro_rules! stages {
     ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
-        /// One stage of a route: exactly one decision rule, the body that applies it, and what
+        /// One step of a route: exactly one decision rule, the body that applies it, and what
         /// follows each outcome.
         #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
         #[serde(deny_unknown_fields)]
         pub struct StageFile {
-            /// Name of the stage, unique within the route. Default: the mechanism's key.
+            /// Name of the step, unique within the route. Default: the mechanism's key.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub name: Option<String>,
-            /// Range of costs for which the stage applies. Absent: always.
+            /// Range of costs for which the step applies. Absent: always.
             #[serde(default, skip_serializing_if = "WhenFile::is_empty")]
             pub when: WhenFile,
-            /// `escalated`: the stage is entered only by escalation, and is otherwise skipped.
+            /// `escalated`: the step is entered only by escalation, and is otherwise skipped.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub only: Option<OnlyFile>,
-            /// Makes the stage a choice: the share of proposals that are taken to it, 0 to 1; the
-            /// others skip it. With `on_pass = "accept"` it is an alternative to the stages after
+            /// Makes the step a choice: the share of requests that are taken to it, 0 to 1; the
+            /// others skip it. With `on_pass = "accept"` it is an alternative to the steps after
             /// it. Absent: it cannot be skipped.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub optional: Option<Ratio>,
@@ -104,33 +105,33 @@ macro_rules! stages {
                 pub $key: Option<<rules::$rule as Resolve>::Written>,
             )*
             /// When ballots are cast: `meeting` for the body's meetings only, `any_day` for as soon
-            /// as a member has read the proposal. Absent: at meetings in a `consent` or a `vote`
+            /// as a member has read the request. Absent: at meetings in a `consent` or a `vote`
             /// without a `period` if the body meets, else on any day.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at: Option<AtFile>,
-            /// Who must be present for a meeting to take up this stage, also when it is reconvened;
+            /// Who must be present for a meeting to take up this step, also when it is reconvened;
             /// written like the body's `meets.quorum`, which it replaces. Absent: the quorum of the
             /// meeting.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub meeting_quorum: Option<MeetingQuorum>,
-            /// Whether a meeting that ends an earlier stage takes up this one at once, without new
+            /// Whether a meeting that ends an earlier step takes up this one at once, without new
             /// notice, as for a double majority; another body must meet on the same day. Absent: it
             /// waits for the next meeting.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub same_meeting: Option<bool>,
-            /// Who is excluded from this stage: the `proposer`, all `beneficiaries`, a group as in
+            /// Who is excluded from this step: the `proposer`, all `beneficiaries`, a group as in
             /// `{ group = "host" }`, or a list of these. Absent: nobody.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub recuse: Option<RecusalsFile>,
-            /// Maximum number of proposals in the stage at once, from 1; others of the same kind
+            /// Maximum number of requests in the step at once, from 1; others of the same kind
             /// queue in order. Absent: any number.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at_a_time: Option<u32>,
-            /// Admits one proposal per period of this length, above 0, starting with the period
+            /// Admits one request per period of this length, above 0, starting with the period
             /// after its arrival (Moloch's pipeline). Absent: all enter at once.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub one_per: Option<Length>,
-            /// A proposal that is still undecided after this time in the stage lapses, above 0.
+            /// A request that is still undecided after this time in the step lapses, above 0.
             /// Absent: never.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub lapses_after: Option<Length>,
@@ -138,14 +139,14 @@ macro_rules! stages {
             /// scenario's `judging` if they do not meet.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub judging: Option<Length>,
-            /// What happens when a proposal passes the stage. Default: `continue`.
+            /// What happens when a request passes the step. Default: `continue`.
             #[serde(default = "default_on_pass")]
             pub on_pass: NextFile,
-            /// What happens when a proposal is blocked: voted down, vetoed or stopped by
+            /// What happens when a request is blocked: voted down, vetoed or stopped by
             /// objections. Default: `reject`.
             #[serde(default = "default_on_stop")]
             pub on_block: NextFile,
-            /// What happens when a proposal lapses: nobody blocked it, but a quorum was missed or
+            /// What happens when a request lapses: nobody blocked it, but a quorum was missed or
             /// time ran out. Default: `reject`.
             #[serde(default = "default_on_stop")]
             pub on_lapse: NextFile,
@@ -176,14 +177,14 @@ macro_rules! stages {
 
 folkmoot_base::mechanisms!(stages);
 
-/// Range of costs for which the stage applies.
+/// Range of costs for which the step applies.
 #[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WhenFile {
-    /// The stage applies to costs strictly above this amount, in currency units.
+    /// The step applies to costs strictly above this amount, in currency units.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cost_above: Option<Money>,
-    /// The stage applies to costs up to and including this amount, in currency units.
+    /// The step applies to costs up to and including this amount, in currency units.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cost_at_most: Option<Money>,
 }
@@ -194,11 +195,11 @@ impl WhenFile {
     }
 }
 
-/// How a stage is entered.
+/// How a step is entered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum OnlyFile {
-    /// Only by escalation from another stage.
+    /// Only by escalation from another step.
     Escalated,
 }
 
@@ -212,16 +213,16 @@ pub enum AtFile {
     AnyDay,
 }
 
-/// Who is excluded from a stage.
+/// Who is excluded from a step.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RecuseFile {
     /// The proposer.
     Proposer,
-    /// The proposer, and every member to whom the proposal brings an `own_benefit` above 0.
+    /// The proposer, and every member to whom the request brings an `own_benefit` above 0.
     Beneficiaries,
     /// All members of this group, such as the employees of one company. They judge no objections in
-    /// the stage either.
+    /// the step either.
     Group(String),
 }
 
@@ -273,17 +274,17 @@ impl<'de> Deserialize<'de> for RecusalsFile {
     }
 }
 
-/// What happens to a proposal after a stage.
+/// What happens to a request after a step.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum NextFile {
-    /// The proposal goes to the next applicable stage, or is accepted if there is none.
+    /// The request goes to the next applicable step, or is accepted if there is none.
     Continue,
-    /// The proposal is rejected.
+    /// The request is rejected.
     Reject,
-    /// The proposal goes to the named stage, regardless of that stage's `when`.
+    /// The request goes to the named step, regardless of that step's `when`.
     Escalate(String),
-    /// The proposer revises the proposal and resubmits it to the same stage.
+    /// The proposer revises the request and resubmits it to the same step.
     Revise {
         /// Revisions allowed over the whole route, from 1.
         at_most: u8,
@@ -294,7 +295,7 @@ pub enum NextFile {
         #[serde(skip_serializing_if = "Option::is_none")]
         last: Option<Length>,
     },
-    /// The proposal is accepted without any further stage.
+    /// The request is accepted without any further step.
     Accept,
 }
 

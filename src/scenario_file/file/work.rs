@@ -31,7 +31,7 @@ pub struct BodyFile {
     /// by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub federation: Option<Federation<ByName<Ratio>>>,
-    /// Sortition: a panel is drawn at random from the body's members for each proposal. Absent: all
+    /// Sortition: a panel is drawn at random from the body's members for each request. Absent: all
     /// members sit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub drawn: Option<DrawnFile>,
@@ -85,19 +85,20 @@ pub struct BodyFile {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub inactive: Option<crate::settings::Inactivity>,
     /// The most that the body may approve. It also covers what goes on without the body's approval,
-    /// as after a missed quorum. It applies unless another body votes for the proposal or consents
-    /// to it later; a proposal above it ends unfunded, or goes to the stage that `beyond` names.
+    /// as after a missed quorum. It applies unless another body votes for the request or consents
+    /// to it later; a request above it ends unfunded, or goes to the step that `beyond` names.
     /// Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit<String>>,
-    /// All the money that the body's own proposals can spend. Absent: they draw on the common pool.
+    /// All the money that the body's own requests can spend. Absent: they draw on the common pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wallet: Option<Wallet>,
-    /// Group or cell whose first member facilitates the body's discussions, and lets those speak who
-    /// know most. It attends every meeting, and the role gives no vote. Absent: the largest voting weights speak.
+    /// Group or team whose first member facilitates the body's discussions, and lets those speak
+    /// who know most. It attends every meeting, and the role gives no vote. Absent: the largest
+    /// voting weights speak.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub facilitator: Option<String>,
-    /// Group or cell whose first member reads every proposal that the body discusses, and always
+    /// Group or team whose first member reads every request that the body discusses, and always
     /// speaks on it. It attends every meeting, and the role gives no vote. Absent: only members with a say speak.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub liaison: Option<String>,
@@ -111,7 +112,7 @@ pub struct BodyFile {
     pub identity: Option<crate::settings::Identity>,
 }
 
-/// A panel drawn from the body's members for each proposal, each member with equal probability.
+/// A panel drawn from the body's members for each request, each member with equal probability.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DrawnFile {
@@ -125,16 +126,16 @@ pub struct DrawnFile {
 pub struct CellFile {
     /// Number of members, from 1; ten or more is too many for one team.
     pub members: u32,
-    /// Type of the cell's members. Default: `cell_member`.
+    /// Type of the team's members. Default: `cell_member`.
     #[serde(default)]
     pub archetype: Archetype,
-    /// Traits of the cell's members that differ from their archetype.
+    /// Traits of the team's members that differ from their archetype.
     #[serde(default)]
     pub people: Traits,
-    /// The work that the cell proposes. Absent: it proposes none.
+    /// The work that the team proposes. Absent: it proposes none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub work: Option<WorkFile>,
-    /// Meeting schedule of the cell's own body. Absent: it holds no meetings, and its members are
+    /// Meeting schedule of the team's own body. Absent: it holds no meetings, and its members are
     /// always available.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meets: Option<MeetsFile>,
@@ -145,35 +146,35 @@ pub struct CellFile {
     /// Productivity: person-days of work completed per member per day, above 0. Default: 1.
     #[serde(default = "default_skill")]
     pub skill: Positive,
-    /// Returns to scale: the cell works like `5 (members / 5)^returns` members of a team of five;
+    /// Returns to scale: this team works like `5 (members / 5)^returns` members of a team of five;
     /// above 0 and up to 2. Plausible: 0.7 to 1.3. Default: 1, assumed; the evidence points both
     /// ways (Sornette, Maillart and Ghezzi 2014).
     #[serde(default = "default_returns")]
     pub returns: Positive,
-    /// Random walk of the cell's position: standard deviation per axis and square root of a day.
+    /// Random walk of the team's position: standard deviation per axis and square root of a day.
     /// Default: 0.03, assumed.
     #[serde(default = "default_drift")]
     pub drift: NonNegative,
-    /// Share of its distance from the purpose that the cell moves back whenever an outsider has a
+    /// Share of its distance from the purpose that the team moves back whenever an outsider has a
     /// say on its work, if those who take part have context 1; 0 to 1. Default: 15%, assumed.
     #[serde(default = "default_percent::<15>")]
     pub pull_back: Ratio,
-    /// Money set aside for proposals that the cell decides alone. It is no limit: what it cannot
+    /// Money set aside for requests that the team decides alone. It is no limit: what it cannot
     /// cover is paid from the common pool. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Budget>,
-    /// The most that the cell may commit to its work and to the purchases that it proposes, whoever
+    /// The most that the team may commit to its work and to the purchases that it proposes, whoever
     /// approves them. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit<String>>,
-    /// All the money that the cell's work can spend. Absent: it draws on the common pool.
+    /// All the money that the team's work can spend. Absent: it draws on the common pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wallet: Option<Wallet>,
-    /// Whether the cell is absent until a change brings it, with `joins` or `splits` in `does`.
+    /// Whether the team is absent until a change brings it, with `joins` or `splits` in `does`.
     /// Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub later: bool,
-    /// Rate at which newcomers join once the cell is there, as a Poisson process: `"2 per month"`.
+    /// Rate at which newcomers join once the team is there, as a Poisson process: `"2 per month"`.
     /// Absent: nobody joins.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub joins: Option<Rate>,
@@ -185,20 +186,20 @@ pub struct CellFile {
     /// away; filling a post takes about 42 days (SHRM 2016). Absent: nobody is replaced.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaced_after: Option<Length>,
-    /// Factors that change the cell's motivation.
+    /// Factors that change the team's motivation.
     #[serde(default)]
     pub motivation: Motivation,
 }
 
-/// The work that a cell proposes.
+/// The work that a team proposes.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WorkFile {
-    /// Rate at which proposals are submitted, as a Poisson process: `"2 per month"`, or a number
+    /// Rate at which requests are submitted, as a Poisson process: `"2 per month"`, or a number
     /// per day. Absent: the requests are listed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub arrivals: Option<Rate>,
-    /// Cost of a proposal, in currency units. Absent: the requests are listed.
+    /// Cost of a request, in currency units. Absent: the requests are listed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("x-unit" = "money"))]
     pub size: Option<DistributionSpec>,
@@ -222,21 +223,21 @@ pub struct WorkFile {
     /// Your own requests, listed inline in place of a `table`. Absent: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub requests: Vec<RequestFile>,
-    /// Kind of decision under which the proposals are submitted. Default: `operational`.
+    /// Kind of decision under which the requests are submitted. Default: `operational`.
     #[serde(default = "default_decision_kind")]
     pub kind: String,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
     /// 1, or for listed requests without a refusal mean 2 and deviation 0.5; assumed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub merit: Option<DistributionSpec>,
-    /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
+    /// Risk of a request, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
     /// Whether a proposer who judges an idea to be harmful submits another in its place. Default:
     /// true.
     #[serde(default = "default_selective")]
     pub selective: bool,
-    /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of
+    /// Whether proposers adjust a request's position and cost to how often earlier requests of
     /// this stream were accepted. Default: false.
     #[serde(default)]
     pub anticipates: bool,
@@ -246,33 +247,33 @@ pub struct WorkFile {
     pub half_life: Option<Length>,
 }
 
-/// A stream of proposals that a body submits: decisions, purchases, or tasks for a cell.
+/// A stream of requests that a body submits: decisions, purchases, or tasks for a team.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ProposalsFile {
-    /// Body whose members submit the proposals.
+    /// Body whose members submit the requests.
     pub body: String,
-    /// Kind of decision under which the proposals are submitted.
+    /// Kind of decision under which the requests are submitted.
     pub kind: String,
-    /// What the cost of an accepted proposal is spent on. Default: `at_once` if the scenario has
+    /// What the cost of an accepted request is spent on. Default: `at_once` if the scenario has
     /// money and the `size` is not 0; but `nothing` beside `done_by` or `refills`, and for a kind
     /// of decision with `moves_money = false`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pays: Option<Pays>,
-    /// Rate at which proposals are submitted, as a Poisson process: `"2 per month"`, or a number
+    /// Rate at which requests are submitted, as a Poisson process: `"2 per month"`, or a number
     /// per day. Absent: they follow `months`, or are listed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub arrivals: Option<Rate>,
-    /// Calendar months with exactly one proposal each, in place of `arrivals`, such as
+    /// Calendar months with exactly one request each, in place of `arrivals`, such as
     /// `["January"]` for a yearly budget; see `starts_on`. The proposer takes its first idea,
     /// whatever `selective` says. Absent: they follow `arrivals`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub months: Option<Vec<String>>,
-    /// Day of those `months` on which the proposal is submitted, 1 to 31; a shorter month uses its
+    /// Day of those `months` on which the request is submitted, 1 to 31; a shorter month uses its
     /// last day. Absent: the 1st.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub day: Option<u32>,
-    /// Cost of a proposal, in currency units. Absent: the requests are listed.
+    /// Cost of a request, in currency units. Absent: the requests are listed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("x-unit" = "money"))]
     pub size: Option<DistributionSpec>,
@@ -301,14 +302,14 @@ pub struct ProposalsFile {
     /// assumed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub merit: Option<DistributionSpec>,
-    /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
+    /// Risk of a request, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
     /// Whether a proposer who judges an idea to be harmful submits another in its place. Default:
     /// true.
     #[serde(default = "default_selective")]
     pub selective: bool,
-    /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of
+    /// Whether proposers adjust a request's position and cost to how often earlier requests of
     /// this stream were accepted. Default: false.
     #[serde(default)]
     pub anticipates: bool,
@@ -316,27 +317,27 @@ pub struct ProposalsFile {
     /// it is funded. Members do not foresee the loss. Absent: waiting costs no worth.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub half_life: Option<Length>,
-    /// Body from which each executed proposal expels one member: the remaining member, other than
+    /// Body from which each executed request expels one member: the remaining member, other than
     /// the proposer, whose preferred position is farthest from the organisation's. That member is
     /// paid a share of the uncommitted money at once (Moloch's guild kick). Absent: nobody is
     /// expelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expels: Option<String>,
-    /// Group or cell that one newcomer joins on the morning after each executed proposal: the
-    /// proposals are applications for membership, and `merit` is the applicant's. Absent: nobody is
+    /// Group or team that one newcomer joins on the morning after each executed request: the
+    /// requests are applications for membership, and `merit` is the applicant's. Absent: nobody is
     /// admitted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admits: Option<String>,
-    /// Body or cell into whose `wallet` the cost of each accepted proposal is moved from the common
+    /// Body or team into whose `wallet` the cost of each accepted request is moved from the common
     /// pool. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refills: Option<String>,
-    /// Cell that does the work of each proposal, and is its `own_cell`. Nothing is proposed while
-    /// that cell has no members. Absent: no work is needed.
+    /// Team that does the work of each request, and is its `own_cell`. Nothing is proposed while
+    /// that team has no members. Absent: no work is needed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub done_by: Option<String>,
-    /// Makes the proposals plans: each one that is accepted moves every cell this share of the way to
-    /// the organisation's position, 0 to 1. Absent: the cells take no notice.
+    /// Makes the requests plans: each one that is accepted moves every team this share of the way
+    /// to the organisation's position, 0 to 1. Absent: the teams take no notice.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub aligns_cells: Option<Ratio>,
 }
@@ -429,15 +430,15 @@ fn listed_per_day(requests: &[RequestFile], years: &[i32]) -> f64 {
 }
 
 with_defaults! {
-    /// A cell's motivation M, kept within 0.1 to 1.5, changes daily by
+    /// A team's motivation M, kept within 0.1 to 1.5, changes daily by
     /// `M += rate (base + autonomy A - interference I - waiting W - M)`, where A, I and W are
     /// shares.
     pub struct Motivation {
         /// Level of motivation without any of the three effects. Default: 0.8, assumed.
         pub base: NonNegative = NonNegative(0.8),
-        /// Effect of the share of decisions taken in the cell itself. Default: 0.3, assumed.
+        /// Effect of the share of decisions taken in the team itself. Default: 0.3, assumed.
         pub autonomy: NonNegative = NonNegative(0.3),
-        /// Effect of the share of the cell's remaining decisions that were overruled. Default: 0.6,
+        /// Effect of the share of the team's remaining decisions that were overruled. Default: 0.6,
         /// assumed.
         pub interference: NonNegative = NonNegative(0.6),
         /// Effect of the share of work that waits for approval. Default: 0.4, assumed.

@@ -112,7 +112,7 @@ pub struct Complaints {
 pub enum Trigger {
     /// A theft is discovered.
     Discovery,
-    /// A proposal is stopped, and at least one member has named self-dealing.
+    /// A request is stopped, and at least one member has named self-dealing.
     Accusation,
 }
 
@@ -134,7 +134,7 @@ pub enum Dismissal<P = SourceId> {
 pub struct ProposedFile {
     /// Body whose members bring the motion.
     pub body: String,
-    /// Kind of decision whose route decides it. A motion costs nothing, so stages with a
+    /// Kind of decision whose route decides it. A motion costs nothing, so steps with a
     /// `when.cost_above` are skipped.
     pub kind: String,
     /// How long the member stays out of the body; only a `removal` has this key.
@@ -188,7 +188,7 @@ pub struct Audit {
 pub struct Instalments<B = BodyId> {
     /// Number of parts, from 1; the first is paid at once.
     pub count: u32,
-    /// Time between two parts, above 0. A cell cannot work ahead of the parts that have been
+    /// Time between two parts, above 0. A team cannot work ahead of the parts that have been
     /// released.
     pub every: Length,
     /// Applies to costs strictly above this amount, in currency units. Absent: to all.
@@ -199,7 +199,7 @@ pub struct Instalments<B = BodyId> {
     /// 50%, assumed.
     #[serde(default = "default_percent::<50>")]
     pub checked: Ratio,
-    /// Body whose members judge the proposal again before each later part, helped by
+    /// Body whose members judge the request again before each later part, helped by
     /// `vigilance.hindsight`. A group's `turnout` applies, unless the body is elected. If most of
     /// those who take part oppose it, the rest is cancelled, and the work counts by the share that
     /// was paid. Absent: only a theft stops the payments.

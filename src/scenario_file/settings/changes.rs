@@ -7,7 +7,7 @@ use folkmoot_base::written::{Length, NonNegative};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What happens to open proposals when their route changes.
+/// What happens to open requests when their route changes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Pending {
@@ -28,7 +28,7 @@ pub struct Conditions<A = Among> {
     /// Number of thefts discovered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub thefts_found: Option<Recent>,
-    /// Number of thefts discovered, and of proposals stopped amid an accusation or a warning.
+    /// Number of thefts discovered, and of requests stopped amid an accusation or a warning.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub suspected: Option<Recent>,
     /// Number of pieces of work and purchases completed.
@@ -40,7 +40,7 @@ pub struct Conditions<A = Among> {
     /// Median days from submission to decision; false if nothing was decided.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delay_days: Option<Recent>,
-    /// Number of open proposals.
+    /// Number of open requests.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub backlog: Option<Bounds>,
     /// Days for which the uncommitted money lasts at the mean daily spending so far; false before
@@ -88,7 +88,7 @@ pub struct Recent {
 #[serde(deny_unknown_fields, bound(deserialize = "A: Deserialize<'de>"))]
 #[schemars(rename = "HeadcountFile")]
 pub struct Headcount<A = Among> {
-    /// Group, cell or body whose members are counted. Absent: the whole organisation.
+    /// Group, team or body whose members are counted. Absent: the whole organisation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<A>,
     /// The number must be strictly above this.
@@ -105,7 +105,7 @@ pub struct Headcount<A = Among> {
 #[serde(deny_unknown_fields, bound(deserialize = "A: Deserialize<'de>"))]
 #[schemars(rename = "SurveyFile")]
 pub struct Survey<A = Among> {
-    /// Body, group or cell whose members are asked. Absent: the whole organisation.
+    /// Body, group or team whose members are asked. Absent: the whole organisation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<A>,
     /// The share must be strictly above this, 0 to 1.
@@ -133,16 +133,16 @@ pub enum Among {
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[schemars(rename = "EffectFile")]
 pub enum Effect<G = GroupId, C = CellId, P = Point, B = BodyId> {
-    /// Members join a group or a cell. A `later` group is there from then on.
+    /// Members join a group or a team. A `later` group is there from then on.
     Joins(Movement<G>),
-    /// Members leave with what the exit right gives, and are not replaced. A cell that all leave
+    /// Members leave with what the exit right gives, and are not replaced. A team that all leave
     /// closes. Without `notice` they leave at once, whatever `[exit]` says about when.
     Leaves(Movement<G>),
-    /// The later half of a cell's members move to a `later` cell.
+    /// The later half of a team's members move to a `later` team.
     Splits {
-        /// The cell that splits.
+        /// The team that splits.
         cell: C,
-        /// The `later` cell that they form.
+        /// The `later` team that they form.
         into: C,
     },
     /// The purpose jumps by this much on each axis; omitted axes do not move.
@@ -152,7 +152,7 @@ pub enum Effect<G = GroupId, C = CellId, P = Point, B = BodyId> {
     /// All terms in this elected body end, and it is elected anew that day; those in office may
     /// stand again.
     Election(B),
-    /// The members of a group or cell take a course, which raises their `context` for a time.
+    /// The members of a group or team take a course, which raises their `context` for a time.
     Trains(Training<G>),
 }
 
@@ -161,7 +161,7 @@ pub enum Effect<G = GroupId, C = CellId, P = Point, B = BodyId> {
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "TrainingFile")]
 pub struct Training<G = GroupId> {
-    /// The group or cell.
+    /// The group or team.
     pub group: G,
     /// Share of the missing context that each member gains, 0 to 1. Plausible: 10 to 40 %. Default:
     /// 20%, assumed; training has a medium effect (Arthur and others 2003).
@@ -182,7 +182,7 @@ pub struct Training<G = GroupId> {
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "MovementFile")]
 pub struct Movement<G = GroupId> {
-    /// The group or cell.
+    /// The group or team.
     pub group: G,
     /// Number of members, from 1; those who leave are drawn by lot. Absent: as many join as the
     /// group's `count`, or all leave.

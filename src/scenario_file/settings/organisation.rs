@@ -6,14 +6,14 @@ use folkmoot_base::written::{Interval, Length, NonNegative, Number, Positive, Ra
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What the cost of a proposal is spent on, if no cell works on it.
+/// What the cost of a request is spent on, if no team works on it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Pays {
     /// Nothing: the decision pays out no money.
     #[default]
     Nothing,
-    /// The money is divided among the cells' own budgets.
+    /// The money is divided among the teams' own budgets.
     Budgets,
     /// The money is spent on an immediate purchase.
     AtOnce,
@@ -32,7 +32,7 @@ pub struct Tranches {
     pub every: Length,
 }
 
-/// Money that the cell may spend on its own authority.
+/// Money that the team may spend on its own authority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Budget {
@@ -73,25 +73,25 @@ with_defaults! {
         pub impunity: NonNegative = NonNegative(0.25),
         /// How much a member minds that money serves other aims than its group's `ideal`, in units
         /// of merit for a distance of 1; it grows with the square. At 0, members judge only how a
-        /// proposal moves the organisation's position. Plausible: 0.1 to 0.9. Default: 0.3, assumed.
+        /// request moves the organisation's position. Plausible: 0.1 to 0.9. Default: 0.3, assumed.
         pub misfit: NonNegative = NonNegative(0.3),
     }
 
-    /// How closely members check proposals, how they discuss them and how they react to theft, as
+    /// How closely members check requests, how they discuss them and how they react to theft, as
     /// questions that a facilitator can answer. With `materiality` at 1 and the other shares and
     /// weights at 0, each member judges alone, and nobody reacts.
     #[derive(Copy)]
     pub struct Vigilance {
-        /// At what share of the available money do members make extra time for a proposal? Above 0
+        /// At what share of the available money do members make extra time for a request? Above 0
         /// and up to 1; 1 for never. Default: 1%. Auditors call 0.5 to 2 % of a year's expenses
         /// material.
         pub materiality: Ratio = Ratio::percent(1),
-        /// How much do members mind a proposal that leaves little money for everything else, or is
+        /// How much do members mind a request that leaves little money for everything else, or is
         /// far larger than usual? Loss of merit for each factor of 2.7 by which the remaining money
         /// shrinks, above `materiality`, and by which the cost exceeds twice that of the largest
         /// ordinary request; 0 for not at all. Default: 0.75, assumed.
         pub prudence: NonNegative = NonNegative(0.75),
-        /// What share of proposals do members expect to be dishonest? 0 to 1. Default: 2%, assumed;
+        /// What share of requests do members expect to be dishonest? 0 to 1. Default: 2%, assumed;
         /// examiners guess that 5 % of revenue is lost to fraud (ACFE 2024).
         pub suspicion: Ratio = Ratio::percent(2),
         /// Does a member who notices a theft report it? Probability, 0 to 1. Default: 50%, assumed;
@@ -111,17 +111,17 @@ with_defaults! {
         /// 50%, assumed; it gives an equal a third of the weight, and people discount advice
         /// (Bonaccio and Dalal 2006).
         pub listening: Ratio = Ratio::percent(50),
-        /// How many members speak on one proposal? 1 to 100. Plausible: 2 to 6. Default: 3, assumed.
+        /// How many members speak on one request? 1 to 100. Plausible: 2 to 6. Default: 3, assumed.
         pub voices: u32 = 3,
         /// How much do members leave the checking to others? A member with the share `s` of the
-        /// votes examines a proposal with probability `s^diffusion`; 0 to 1. Plausible: 0 to 0.5.
+        /// votes examines a request with probability `s^diffusion`; 0 to 1. Plausible: 0 to 0.5.
         /// Default: 0, assumed; effort in groups falls with an exponent of up to 0.5 (Latané,
         /// Williams and Harkins 1979).
         pub diffusion: NonNegative = NonNegative(0.0),
         /// How much better do members judge work that has begun? The share by which their error
         /// shrinks when they review an instalment, 0 to 1. Default: 50%, assumed.
         pub hindsight: Ratio = Ratio::percent(50),
-        /// How soon, at the latest, does somebody who must sign a proposal look at it? It applies to
+        /// How soon, at the latest, does somebody who must sign a request look at it? It applies to
         /// `executive` and `council` outside meetings, unless the member's `attention` is 0.
         /// A written vote that is shorter than this lowers `diligence` in proportion.
         /// Default: 5 days, assumed.
@@ -146,13 +146,13 @@ with_defaults! {
         pub excludes: Ratio = Ratio::percent(0),
     }
 
-    /// Why turnout differs between proposals. `folkmoot fit` estimates `salience` and `rally` from
+    /// Why turnout differs between requests. `folkmoot fit` estimates `salience` and `rally` from
     /// a voting record.
     #[derive(Copy)]
     pub struct Participation {
-        /// How much the interest that all members share varies between proposals: the standard
+        /// How much the interest that all members share varies between requests: the standard
         /// deviation of its logarithm, 0 to
-        /// 5. Twice the interest halves the attention that reading takes. Default: 0, all proposals
+        /// 5. Twice the interest halves the attention that reading takes. Default: 0, all requests
         ///    are alike.
         pub salience: NonNegative = NonNegative(0.0),
         /// If yes leads on the last day of a vote but is short of the quorum, supporters turn out
@@ -164,10 +164,10 @@ with_defaults! {
         pub rally_holding: Ratio = Ratio { num: 1, den: 200 },
     }
 
-    /// How funders who could leave, and members who can stop a proposal, influence the work.
+    /// How funders who could leave, and members who can stop a request, influence the work.
     pub struct Leverage {
-        /// How far those who approve spending, and a top-level cell, shift towards a funder on whom
-        /// they depend completely, 0 to 1. Default: 30%, assumed.
+        /// How far those who approve spending, and a core team (`top_level_cell`), shift towards a
+        /// funder on whom they depend completely, 0 to 1. Default: 30%, assumed.
         pub deference: Ratio = Ratio::percent(30),
         /// Planning horizon of the leadership, above 0. Default: 180 days, assumed.
         pub horizon: Length = Length::days(180),
@@ -186,7 +186,7 @@ with_defaults! {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct CaptureConditions {
-    /// Captured when a harmful proposal of the adversary is carried out. Default: false.
+    /// Captured when a harmful request of the adversary is carried out. Default: false.
     pub by_harm: bool,
     /// Captured when the adversary is decisive in a majority of the decisions in a period of this
     /// length. Absent: never.
@@ -204,30 +204,30 @@ pub struct CaptureConditions {
     pub drained_above: Option<Ratio>,
 }
 
-/// Labour that a member lends to a cell.
+/// Labour that a member lends to a team.
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "LendingFile")]
 pub struct Lending<C = CellId> {
-    /// The cell, which gets the labour while it is open.
+    /// The team, which gets the labour while it is open.
     pub cell: C,
     /// Person-days that each member lends: `"4 per month"`, or a number per day.
     pub days: Rate,
 }
 
-/// The type of a body. Cells form bodies of their own and need no type.
+/// The type of a body. Teams form bodies of their own and need no type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum BodyKind {
     /// Use for those who fund or own the organisation, such as partners or a general meeting.
     StakeholderGroup,
-    /// Use for the team that coordinates the cells; its members defer to funders
+    /// Use for the core team, which coordinates the other teams; its members defer to funders
     /// (`leverage.deference`) even if they approve no spending.
     TopLevelCell,
     /// Use for a board, a committee or an officer who decides on behalf of others.
     Council,
     /// Use for an open group of accounts, such as token holders: a proposer loses no trust when
-    /// accusers stop its proposal.
+    /// accusers stop its request.
     Community,
     /// A cell.
     #[serde(skip)]

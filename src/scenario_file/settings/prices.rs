@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Price {
     /// Share of all pledges, income and dues, up to 1; if nothing is pledged, share of the total
-    /// that honest proposals request in a run.
+    /// that honest requests ask for in a run.
     Share(Ratio),
     /// A fixed amount in currency units.
     Sum(Money),
@@ -38,21 +38,21 @@ with_defaults! {
         /// Price of one insider, in addition to the insider's pledge and the value of the insider's
         /// tokens; 0 for members who are dishonest already. Default: `{ share = "2%" }`, assumed.
         pub insider: Price = Price::Share(Ratio::percent(2)),
-        /// Price of an insider in particular groups or cells, by name; their bribes scale in
+        /// Price of an insider in particular groups or teams, by name; their bribes scale in
         /// proportion. Default: none.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         pub groups: BTreeMap<String, Price> = BTreeMap::new(),
-        /// Cost of submitting or opposing one proposal, above 0. Default: `{ share = "0.05%" }`,
+        /// Cost of submitting or opposing one request, above 0. Default: `{ share = "0.05%" }`,
         /// assumed.
         pub request: Price = Price::Share(Ratio { num: 1, den: 2_000 }),
-        /// Median bribe that a member demands for supporting one proposal, in addition to the
+        /// Median bribe that a member demands for supporting one request, in addition to the
         /// member's share of the loss; one in six demands at least 2.7 times as much. Default:
         /// `{ share = "1%" }`, assumed.
         pub bribe: Price = Price::Share(Ratio::percent(1)),
         /// What the adversary loses with each insider who is dismissed. Absent: nothing.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub dismissal: Option<Price> = None,
-        /// Probability that a recruit confesses, per dishonest proposal, 0 to 1. Default: 2%,
+        /// Probability that a recruit confesses, per dishonest request, 0 to 1. Default: 2%,
         /// assumed.
         pub confession: Ratio = Ratio::percent(2),
         /// Share of absences from a meeting that are known on the morning of the meeting, 0 to 1.

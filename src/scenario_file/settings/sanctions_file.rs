@@ -25,7 +25,7 @@ pub(super) struct SanctionsFile<P> {
     on: Vec<Trigger>,
     /// Longest suspension, above 0; as a table, also who decides on it. It begins when the case
     /// opens, unless it is `proposed`, and ends with the ruling on a dismissal. A suspended member
-    /// holds no seat and does no work, and that member's proposals and instalments are not paid.
+    /// holds no seat and does no work, and that member's requests and instalments are not paid.
     /// Absent: no suspension.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     suspend: Option<SuspensionFile<P>>,

@@ -6,14 +6,14 @@ use folkmoot_base::written::Interval;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A spending limit: a largest proposal, totals per period, or both. The whole cost of a proposal
+/// A spending limit: a largest request, totals per period, or both. The whole cost of a request
 /// counts on the day on which it is committed, whenever its instalments are paid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Limit")]
 #[serde(bound(deserialize = "S: Deserialize<'de>"))]
 pub struct Limit<S = ()> {
-    /// Largest cost of one proposal, in currency units, above 0; exactly this much is allowed.
+    /// Largest cost of one request, in currency units, above 0; exactly this much is allowed.
     /// Absent: any cost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub request: Option<Money>,
@@ -40,13 +40,14 @@ pub struct Limit<S = ()> {
     /// Absent: the period is given by `every` or `per`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub within: Option<Interval>,
-    /// Largest total that is committed to the proposals of any one member in one period, in
+    /// Largest total that is committed to the requests of any one member in one period, in
     /// currency units, above 0; needs `every`, `per` or `within`. Absent: only `amount` limits a
     /// member.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub per_member: Option<Money>,
-    /// For a body: a later stage of each route on which it decides. A proposal that the body approves,
-    /// and that exceeds the limit, goes to that stage whatever its `when`. Absent: it ends unfunded.
+    /// For a body: a later step of each route on which it decides. A request that the body
+    /// approves, and that exceeds the limit, goes to that step whatever its `when`. Absent: it ends
+    /// unfunded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub beyond: Option<S>,
 }
@@ -99,7 +100,7 @@ impl Limit {
 }
 
 /// A separate account, filled from the common pool and by groups that name it in `pays_into`. Its
-/// holders' proposals, and kinds of decision that are `paid_from` it, are paid from nothing else.
+/// holders' requests, and kinds of decision that are `paid_from` it, are paid from nothing else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Wallet {
@@ -122,7 +123,7 @@ pub struct Income {
 }
 
 /// Bills on which nobody decides, such as rent. They are paid from the common pool, its reserve
-/// included, before any proposal. What cannot be paid is owed, and paid from the next money.
+/// included, before any request. What cannot be paid is owed, and paid from the next money.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Costs {
@@ -136,7 +137,7 @@ pub struct Costs {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TreasuryPolicy {
-    /// Uncommitted money that proposals, budgets and wallets must leave in the pool, in currency
+    /// Uncommitted money that requests, budgets and wallets must leave in the pool, in currency
     /// units. It can still pay for fixed costs and audits, for members who leave, and for a kind of decision with
     /// `uses_reserve`. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -3,19 +3,19 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What a record says became of a proposal.
+/// What a record says became of a request.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize, JsonSchema,
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
-    /// The proposal was accepted.
+    /// The request was accepted.
     Passed,
-    /// The proposal was voted down, or missed its quorum.
+    /// The request was voted down, or missed its quorum.
     Failed,
     /// The vote had not ended.
     Open,
-    /// The proposal was withdrawn or cancelled.
+    /// The request was withdrawn or cancelled.
     Cancelled,
 }
 

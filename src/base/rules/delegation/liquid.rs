@@ -50,7 +50,8 @@ pub struct Passing {
     /// (Cosmos). Absent: any number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hops: Option<u32>,
-    /// Share of the weight that remains after each step of delegation, 0 to 1. Default: 1.
+    /// Share of the weight that remains after each link in a chain of delegation, 0 to 1.
+    /// Default: 1.
     pub keeps: Ratio,
     /// Largest share of the electorate's weight that one member can cast, including delegated
     /// weight. Absent: no cap.

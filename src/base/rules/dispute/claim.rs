@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Answers {
-    /// Once, with a bond equal to the claim's; the stage that a block leads to settles the dispute
+    /// Once, with a bond equal to the claim's; the step that a block leads to settles the dispute
     /// (UMA's optimistic oracle).
     #[default]
     Once,
@@ -33,9 +33,9 @@ pub enum Answers {
     Doubling,
 }
 
-/// The proposer posts a bond, or the proposal lapses. It passes unless a member who has read it and
+/// The proposer posts a bond, or the request lapses. It passes unless a member who has read it and
 /// opposes it posts a counter-bond. Each day, the willing challenger with the most money responds.
-/// Bonds are paid out when the stage ends or, after an escalation, when the proposal is finally
+/// Bonds are paid out when the step ends or, after an escalation, when the request is finally
 /// decided.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 
 /// A jury drawn at random from a body. The losing side may pay for an appeal to a jury of twice the
 /// size plus one. The appellant is the proposer, or the richest of the jurors who voted no and the
-/// members who staked money against the proposal. The last round settles all rounds: jurors who
+/// members who staked money against the request. The last round settles all rounds: jurors who
 /// disagreed with it or did not vote lose their stake to those who agreed.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]

@@ -17,7 +17,7 @@ use crate::written::{Factor, Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Proposals wait until the current funding round ends and are then decided together. Proposals
+/// Requests wait until the current funding round ends and are then decided together. Requests
 /// that are not funded lapse; with `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` they
 /// return in a later round.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
@@ -27,7 +27,7 @@ pub struct Round<T = Ticks> {
     /// Who approves, scores or donates: a body, or `own_cell`. A drawn or elected body acts as a
     /// panel.
     pub body: String,
-    /// Length of a round, above 0; the first starts with the run. A proposal that arrives on the
+    /// Length of a round, above 0; the first starts with the run. A request that arrives on the
     /// morning a round ends joins the next round.
     pub every: T,
     /// Maximum payout of a round, in currency units, limited by the uncommitted pool; with
@@ -48,17 +48,17 @@ pub struct Round<T = Ticks> {
     pub cap: Option<Ratio>,
 }
 
-/// How a round's budget is allocated. A proposal is funded in full or not at all.
+/// How a round's budget is allocated. A request is funded in full or not at all.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Sharing {
-    /// Funds proposals in order of approval, as long as they fit the budget.
+    /// Funds requests in order of approval, as long as they fit the budget.
     #[default]
     Greedy,
-    /// Method of equal shares: each voter who approves any proposal gets a part of the budget, and
-    /// supporters pay for a proposal jointly.
+    /// Method of equal shares: each voter who approves any request gets a part of the budget, and
+    /// supporters pay for a request jointly.
     EqualShares,
-    /// Funds proposals in order of score, as long as they fit the budget: a ballot in favour scores
+    /// Funds requests in order of score, as long as they fit the budget: a ballot in favour scores
     /// 1, an abstention 0.5, one against 0.
     BestScores {
         /// Minimum mean score for funding, 0 to 1.
@@ -70,12 +70,12 @@ pub enum Sharing {
     /// matches are scaled down to the budget.
     Quadratic {
         /// Donation of a seat per round, in currency units per vote of its weight, split equally
-        /// among the proposals it approves; with `weight = "contribution"`, a share of its pledge.
+        /// among the requests it approves; with `weight = "contribution"`, a share of its pledge.
         /// It is paid from the pool.
         #[schemars(extend("x-unit" = "money"))]
         gives: Factor,
     },
-    /// Pairwise-bounded quadratic funding: the more two members donate to the same proposals, the
+    /// Pairwise-bounded quadratic funding: the more two members donate to the same requests, the
     /// less their donations are matched.
     Pairwise {
         /// Donation of a seat per round, in currency units per vote of its weight, as for

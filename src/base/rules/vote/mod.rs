@@ -42,7 +42,7 @@ pub enum Ballots {
     Replace,
 }
 
-/// Members vote yes, no or abstain; a proposal passes if it meets the quorum and the majority.
+/// Members vote yes, no or abstain; a request passes if it meets the quorum and the majority.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Vote")]
@@ -93,12 +93,12 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     /// How delegates vote for members who do not vote themselves. Absent: no delegation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delegation: Option<Passing>,
-    /// Adds the ballot "no with veto" and sets how many such ballots defeat a proposal (Cosmos). A
-    /// member vetoes any proposal that the member would object to: see `theta`. Absent: there is no
+    /// Adds the ballot "no with veto" and sets how many such ballots defeat a request (Cosmos). A
+    /// member vetoes any request that the member would object to: see `theta`. Absent: there is no
     /// such ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub veto: Option<Veto>,
-    /// Confirmation period: a proposal passes once quorum and majority have held for this long
+    /// Confirmation period: a request passes once quorum and majority have held for this long
     /// without a break, which can be before or after the voting period ends (OpenGov). Absent:
     /// none.
     #[serde(skip_serializing_if = "Option::is_none")]

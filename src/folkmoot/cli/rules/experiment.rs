@@ -60,7 +60,7 @@ const KEYS: &[(&str, &str, &str)] = &[
     ("axes.list", r#""bodies.core.meets.every" = ["7 days", "30 days"]"#,
         "These values. They may be whole tables or lists, so an axis can swap one rule for another."),
     ("axes.control", r#""exit" = ["none", "unchanged"]"#,
-        "`none` removes anything that a file may omit, such as a quorum, a kind of decision or a stage; a key with a default then \
+        "`none` removes anything that a file may omit, such as a quorum, a kind of decision or a step; a key with a default then \
          has that default. `unchanged` keeps it."),
     ("axes.range", r#""bodies.core.meets.every" = { from = "1 day", to = "1 week", step = "2 days" }"#,
         "The values from `from` up to `to`, `step` apart: numbers, or quantities with units."),

@@ -15,7 +15,7 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot rules                 an overview of members, bodies, work, stages, exit and protest
+  folkmoot rules                 an overview of members, bodies, work, steps, exit and protest
   folkmoot rules vote            every key of a vote, with its syntax and default
   folkmoot rules quorum          all quorums: of a meeting, a vote and a choice
   folkmoot rules meets.quorum    only the quorum of a meeting
@@ -36,8 +36,9 @@ pub(crate) struct Args {
 }
 
 /// Alternative names under which a key can be looked up, each with the key's path.
-const KEY_ALIASES: [(&str, &str); 10] = [
+const KEY_ALIASES: [(&str, &str); 11] = [
     ("stage", "decisions.*.route"),
+    ("step", "decisions.*.route"),
     ("body", "bodies"),
     ("decision", "decisions"),
     ("group", "people"),

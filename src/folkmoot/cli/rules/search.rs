@@ -235,7 +235,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
         "turnover, attrition, succession, replacement",
         &["people.*.turnover", "people.*.replaced_after"],
     ),
-    ("split, spin off, new cell", &["changes.*.does.*.splits", "cells.*.later"]),
+    ("split, spin off, new cell, new team", &["changes.*.does.*.splits", "cells.*.later"]),
     ("closure, dissolve, disband, layoff", &["changes.*.does.*.leaves"]),
     ("in kind, volunteer, secondment", &["people.*.in_kind", "people.*.lends"]),
     ("task, work order", &["proposals.*.done_by"]),

@@ -17,9 +17,9 @@ const OVERVIEW_SECTIONS: [(&str, &str); 16] = [
     ("Members", "people"),
     ("Decision-making bodies", "bodies"),
     ("Teams", "cells"),
-    ("Other proposals", "proposals"),
+    ("Other requests", "proposals"),
     ("Kinds of decision", "decisions"),
-    ("The stages of a decision", STAGES_PATH),
+    ("The steps of a decision", STAGES_PATH),
     ("Salience and rally", "participation"),
     ("Reserve and income", "treasury"),
     ("Sanctions", "sanctions"),
@@ -74,7 +74,7 @@ pub(crate) fn overview() -> String {
         if term.path == STAGES_PATH {
             let summaries = render_summaries(rules.iter().copied(), |_| true);
             text += &format!(
-                "A stage has one of these rules:\n\n{summaries}\nA stage may also have these keys:\n\n"
+                "A step has one of these rules:\n\n{summaries}\nA step may also have these keys:\n\n"
             );
         }
 
