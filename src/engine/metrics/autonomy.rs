@@ -24,7 +24,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "decisions taken locally",
         unit: Unit::Share,
         better: Better::Up,
-        definition: "Share of decisions in which only the proposing cell or body had a say.",
+        definition: "Share of decisions in which only the proposing team or body had a say.",
         source: "SuperBenefit, Multi-Stakeholder Governance: subsidiarity",
         value: Value::OfRun(|r| share_that(r.decisions().filter(|l| !l.is_motion), |l| l.local)),
         ..METRIC_DEFAULTS
@@ -34,7 +34,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "decisions that others blocked",
         unit: Unit::Share,
         better: Better::Neither,
-        definition: "Share of decisions in which another body blocked the proposal at some stage.",
+        definition: "Share of decisions in which another body blocked the request at some step.",
         source: "SuperBenefit, Multi-Stakeholder Governance: operational autonomy",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.intervened)),
         ..METRIC_DEFAULTS
@@ -44,7 +44,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "motivation of the teams",
         unit: Unit::Score,
         better: Better::Up,
-        definition: "Motivation of the cells, 0.1 to 1.5; mean over cells and over the run.",
+        definition: "Motivation of the teams, 0.1 to 1.5; mean over teams and over the run.",
         source: "SuperBenefit, Multi-Stakeholder Governance: autonomy drives motivation",
         value: Value::SoFar(|r| Some(r.society.cells()?.0)),
         ..METRIC_DEFAULTS
@@ -54,7 +54,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "drift of the teams",
         unit: Unit::Distance,
         better: Better::Down,
-        definition: "Distance between a cell's position and the purpose; mean over cells and over the run.",
+        definition: "Distance between a team's position and the purpose; mean over teams and over the run.",
         source: "SuperBenefit, Multi-Stakeholder Governance: context gaps",
         value: Value::OfRun(|r| Some(r.society.cells()?.1)),
         ..METRIC_DEFAULTS
@@ -66,8 +66,8 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Health,
         is_headline: true,
-        definition: "Share of eligible seats that voted, consented, objected or (in an optimistic stage) read the proposal; \
-                     mean over stages.",
+        definition: "Share of eligible seats that voted, consented, objected or (in an optimistic step) read the request; \
+                     mean over steps.",
         source: "SuperBenefit, Multi-Stakeholder Governance: engagement",
         value: Value::OfRun(|r| r.society.participation()),
     },

@@ -25,7 +25,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Share of the voting weight that <group> holds in the stage that `gini_weight` is measured on.",
+        definition: "Share of the voting weight that <group> holds in the step that `gini_weight` is measured on.",
         source: "SuperBenefit, Multi-Stakeholder Governance: balanced power",
         value: Value::SoFar(|r, group| r.weights.by_group[group].share),
     },
@@ -75,7 +75,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Normalised Banzhaf index of the seats of <group> in the single stage that `gini_weight` is measured on.",
+        definition: "Normalised Banzhaf index of the seats of <group> in the single step that `gini_weight` is measured on.",
         source: "Banzhaf 1965; normalised index summed over seats, of those who object where silence carries",
         value: Value::SoFar(|r, group| r.weights.by_group[group].stage_banzhaf),
     },
@@ -86,7 +86,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Share of decisions in which <group> was decisive: a stage would have ended differently without all its \
+        definition: "Share of decisions in which <group> was decisive: a step would have ended differently without all its \
                      members.",
         source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances; one step, same state, same dice, its own proposals included",
         value: Value::SoFar(|r, group| r.share_of_decisions(r.groups.decisive.of(group))),

@@ -13,7 +13,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         better: Better::Down,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Median time from submission to decision of <kind> proposals; in a time series, of those decided in the \
+        definition: "Median time from submission to decision of <kind> requests; in a time series, of those decided in the \
                      last 90 days.",
         source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::Apart {
@@ -33,7 +33,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Number of <kind> proposals decided, whatever the outcome.",
+        definition: "Number of <kind> requests decided, whatever the outcome.",
         source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::SoFar(|r, kind| Some(f64::from(r.n_decisions_of[kind]))),
     },

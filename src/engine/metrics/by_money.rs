@@ -11,8 +11,8 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "wait within the run",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Mean time from submission to decision of honest proposals, weighted by the money asked for; by number if \
-                     none asks for any. One that is still open counts with its wait so far; one that a locked stage refuses \
+        definition: "Mean time from submission to decision of honest requests, weighted by the money asked for; by number if \
+                     none asks for any. One that is still open counts with its wait so far; one that a locked step refuses \
                      is left out.",
         value: Value::OfRun(|r| {
             let waiting = r.after_warm_up().filter(|l| !l.is_locked_out());
@@ -28,7 +28,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "good requests not approved",
         unit: Unit::Share,
         better: Better::Down,
-        definition: "Share of the money asked for by good, honest proposals that was refused, lapsed or was cancelled by a \
+        definition: "Share of the money asked for by good, honest requests that was refused, lapsed or was cancelled by a \
                      review; by number if none asks for any.",
         value: Value::OfRun(|r| {
             let stopped = |l: &History| if l.stopped() { 1.0 } else { l.withheld_share };

@@ -26,7 +26,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "captured by harm",
         unit: Unit::YesNo,
         better: Better::Down,
-        definition: "Whether a harmful proposal of the adversary was carried out; no value unless the scenario sets this \
+        definition: "Whether a harmful request of the adversary was carried out; no value unless the scenario sets this \
                      condition.",
         value: Value::OfRun(|r| capture_indicator(r, Some(Means::Harm))),
         ..METRIC_DEFAULTS
@@ -88,7 +88,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "cost of the attack",
         unit: Unit::Money,
         better: Better::Up,
-        definition: "Money that the adversary paid for insiders, proposals, bribes and votes, minus the proceeds of votes \
+        definition: "Money that the adversary paid for insiders, requests, bribes and votes, minus the proceeds of votes \
                      sold; the warm-up is included.",
         value: Value::OfRun(|r| {
             r.scenario.organisation.adversary.as_ref().map(|_| r.society.attack_cost.major())

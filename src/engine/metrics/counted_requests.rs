@@ -28,7 +28,7 @@ pub(super) const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Mean time from submission to decision of the counted requests, weighted by the money that they would \
                      spend; by number if none asks for any. One that is still open counts with its wait so far; one that a \
-                     cap bars or a locked stage refuses is left out.",
+                     cap bars or a locked step refuses is left out.",
         value: Value::OfRun(|r| mean_wait(r, &|_| true, asks_for_money(r.scenario))),
         ..METRIC_DEFAULTS
     },
@@ -74,7 +74,7 @@ pub(super) const LOCKED_OUT: &[Metric] = &[Metric {
     name: "requests stopped by a locked step",
     unit: Unit::Share,
     better: Better::Down,
-    definition: "Share of the counted requests that a stage refused because too few members or votes were left for anything \
+    definition: "Share of the counted requests that a step refused because too few members or votes were left for anything \
                  to pass.",
     value: Value::OfRun(|r| share_that(r.counted(), History::is_locked_out)),
     ..METRIC_DEFAULTS

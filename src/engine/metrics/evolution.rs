@@ -111,7 +111,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
             name: "requests restarted",
             unit: Unit::Share,
             better: Better::Down,
-            definition: "Share of the proposals submitted that had to begin again under other rules. Only where a change has \
+            definition: "Share of the requests submitted that had to begin again under other rules. Only where a change has \
                          `pending = \"restart\"`.",
             value: Value::OfRun(|r| {
                 super::quality::share_that(r.after_warm_up(), |history| history.restarted)
@@ -137,8 +137,8 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
             id: id::CELLS_OPEN,
             name: "open teams",
             unit: Unit::Count,
-            definition: "Number of cells that have formed and not closed; for a run, at its end. Only where the members of a \
-                         cell come and go.",
+            definition: "Number of teams that have formed and not closed; for a run, at its end. Only where the members of a \
+                         team come and go.",
             value: Value::SoFar(|r| Some(r.evolution.n_cells_open as f64)),
             ..METRIC_DEFAULTS
         },

@@ -20,7 +20,7 @@ pub(super) const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Share of the decided honest <kind> proposals that were accepted.",
+        definition: "Share of the decided honest <kind> requests that were accepted.",
         source: SOURCE,
         value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].passed_share()),
     },
@@ -31,7 +31,7 @@ pub(super) const FAMILIES: &[Family] = &[
         better: Better::Down,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Share of the decided honest <kind> proposals that missed a quorum or ran out of time.",
+        definition: "Share of the decided honest <kind> requests that missed a quorum or ran out of time.",
         source: SOURCE,
         value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].lapsed_share()),
     },
@@ -42,7 +42,7 @@ pub(super) const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Mean share of the voting weight that was cast on honest <kind> proposals in the last vote or \
+        definition: "Mean share of the voting weight that was cast on honest <kind> requests in the last vote or \
                      meeting of their route.",
         source: SOURCE,
         value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].turnout()),
@@ -54,7 +54,7 @@ pub(super) const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Share of the honest <kind> proposals that met an objection in the last objection window or \
+        definition: "Share of the honest <kind> requests that met an objection in the last objection window or \
                      consent round of their route, of those that reached it.",
         source: SOURCE,
         value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].objected_share()),
@@ -66,7 +66,7 @@ pub(super) const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Special meetings a year of the bodies that decide <kind> proposals at meetings, whatever they \
+        definition: "Special meetings a year of the bodies that decide <kind> requests at meetings, whatever they \
                      were called for.",
         source: SOURCE,
         value: Value::OfRun(special_meetings_a_year),

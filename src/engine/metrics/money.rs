@@ -155,7 +155,7 @@ pub(crate) const MISSING: &[Metric] = &[
         name: "ended with a locked step",
         unit: Unit::YesNo,
         better: Better::Down,
-        definition: "Whether some stage could pass nothing at the end, even if all its remaining members agreed, and no election \
+        definition: "Whether some step could pass nothing at the end, even if all its remaining members agreed, and no election \
                      or end of a suspension could refill it.",
         source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::OfRun(|r| Some(f64::from(r.impasse.has_lasting_lock))),

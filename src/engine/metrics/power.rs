@@ -14,7 +14,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Largest share of decisions in which one member was decisive: a stage would have ended differently without \
+        definition: "Largest share of decisions in which one member was decisive: a step would have ended differently without \
                      that member.",
         source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances; one step, same state, same dice, its own proposals left out",
         value: Value::OfRun(|r| r.share_of_decisions(r.society.decisive.most())),
@@ -24,7 +24,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "inequality of votes (Gini)",
         unit: Unit::Score,
         better: Better::Down,
-        definition: "Gini coefficient of voting weight in the last stage of the main route (the route on which the most money \
+        definition: "Gini coefficient of voting weight in the last step of the main route (the route on which the most money \
                      is requested), or in its weighted vote if only a veto by equal seats follows.",
         source: "Gini 1912; population formula over those who hold a seat, zeros included",
         value: Value::SoFar(|r| Some(r.weights.concentration?.gini)),
@@ -35,7 +35,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "concentration of votes (HHI)",
         unit: Unit::Score,
         better: Better::Down,
-        definition: "Sum of squared voting-weight shares in the stage of `gini_weight`: 1/n if all are equal, 1 if one \
+        definition: "Sum of squared voting-weight shares in the step of `gini_weight`: 1/n if all are equal, 1 if one \
                      member has all.",
         source: "Hirschman 1964",
         value: Value::OfRun(|r| Some(r.weights.concentration?.hhi)),
@@ -46,7 +46,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "inequality of votes (Theil)",
         unit: Unit::Score,
         better: Better::Down,
-        definition: "Theil's T index of voting weight in the stage of `gini_weight`, in nats.",
+        definition: "Theil's T index of voting weight in the step of `gini_weight`, in nats.",
         source: "Theil 1967",
         value: Value::OfRun(|r| Some(r.weights.concentration?.theil_t)),
         ..METRIC_DEFAULTS

@@ -23,7 +23,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "fewest who can pass anything",
         unit: Unit::Count,
         better: Better::Up,
-        definition: "Fewest members who can pass a proposal against all others on the main route at the end of the run; for a \
+        definition: "Fewest members who can pass a request against all others on the main route at the end of the run; for a \
                      drawn panel, members of the panel. No value for routes with several bodies, or if the rule is not a \
                      simple game.",
         value: Value::SoFar(|r| Some(r.weights.fewest()[0]? as f64)),
@@ -34,7 +34,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "fewest who can stop anything",
         unit: Unit::Count,
         better: Better::Up,
-        definition: "Fewest members who can block a proposal on the main route when all others support it.",
+        definition: "Fewest members who can block a request on the main route when all others support it.",
         value: Value::SoFar(|r| Some(r.weights.fewest()[1]? as f64)),
         ..METRIC_DEFAULTS
     },
@@ -43,7 +43,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "groups that can stop all work",
         unit: Unit::Count,
         better: Better::Neither,
-        definition: "Number of groups that can each block all work of all cells, even if everybody else takes part and \
+        definition: "Number of groups that can each block all work of all teams, even if everybody else takes part and \
                      supports it.",
         source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances; where others judge objections, none stands by will alone",
         value: Value::SoFar(|r| r.weights.n_blockers.map(|count| count as f64)),
@@ -54,7 +54,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "decisions one member could reverse",
         unit: Unit::Share,
         better: Better::Neither,
-        definition: "Largest share of decisions in which one member could have changed a stage's outcome by voting \
+        definition: "Largest share of decisions in which one member could have changed a step's outcome by voting \
                      differently, objecting or staying away.",
         source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances; one step, same state, its own proposals left out; an objection that others judge turns nothing",
         value: Value::OfRun(|r| r.share_of_decisions(r.society.pivotal.most())),

@@ -35,7 +35,7 @@ pub(crate) const METRICS: &[Metric] = &[
         id: id::FORMAL_POWER_TOP,
         name: "largest share of voting power",
         is_headline: true,
-        definition: "Largest share of formal power that one member holds, in office or through elections and delegation.",
+        definition: "Largest share of voting power that one member holds, in office or through elections and delegation.",
         value: Value::Apart {
             run: |r| r.formal_power.mean(|power| power.top_member),
             at_date: |r| r.formal_power.now(|power| power.top_member),
@@ -79,7 +79,7 @@ pub(crate) const METRICS: &[Metric] = &[
         id: id::TEAM_AUTONOMY_SHARE,
         name: "requests that teams decide alone",
         better: Better::Up,
-        definition: "Share of the cells' own honest proposals that were decided in which only that cell had a say.",
+        definition: "Share of the teams' own honest requests that were decided in which only that team had a say.",
         source: "SuperBenefit, Multi-Stakeholder Governance: subsidiarity",
         value: Value::OfRun(|r| {
             share_of(f64::from(r.n_cell_decisions_alone), f64::from(r.n_cell_decisions))
@@ -114,14 +114,14 @@ pub(crate) const FAMILIES: &[Family] = &[
     ),
     by_group(
         ["swung_share_<group>", "decisions swung by <group>"],
-        "Share of decisions in which a stage, funding rounds and joint ballots included, would have ended differently if \
+        "Share of decisions in which a step, funding rounds and joint ballots included, would have ended differently if \
          <group> had stayed away.",
         COUNTERFACTUAL,
         Value::OfRun(|r, group| r.mean_per_closed_proposal(f64::from(r.groups.swung.of(group)))),
     ),
     by_group(
         ["indirect_power_<group>", "indirect power of <group>"],
-        "Formal power of <group> if electors hold the seats that they fill and nobody delegates; without elections and \
+        "Voting power of <group> if electors hold the seats that they fill and nobody delegates; without elections and \
          delegation, the same as in office.",
         SHAPLEY,
         Value::OfRun(|r, group| r.formal_power.mean(|power| power.indirect_by_group[group])),

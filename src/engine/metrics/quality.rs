@@ -21,7 +21,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Quality,
-        definition: "Share of the harmful proposals submitted that were carried out.",
+        definition: "Share of the harmful requests submitted that were carried out.",
         value: Value::SoFar(|r| harmful_pass_rate(r, |_| true)),
         ..METRIC_DEFAULTS
     },
@@ -31,7 +31,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         is_headline: true,
-        definition: "Share of the honest but harmful proposals that were carried out.",
+        definition: "Share of the honest but harmful requests that were carried out.",
         value: Value::OfRun(|r| harmful_pass_rate(r, |l| !l.adversary)),
         ..METRIC_DEFAULTS
     },
@@ -42,7 +42,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Theft,
         is_headline: false,
-        definition: "Share of the dishonest proposals that were paid, excluding harmless ones.",
+        definition: "Share of the dishonest requests that were paid, excluding harmless ones.",
         source: "SuperBenefit, Multi-Stakeholder Governance: capture risk",
         value: Value::OfRun(|r| harmful_pass_rate(r, |l| l.adversary)),
     },
@@ -52,7 +52,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Quality,
-        definition: "Share of the harmful proposals submitted that were carried out, weighted by the size of the harm.",
+        definition: "Share of the harmful requests submitted that were carried out, weighted by the size of the harm.",
         value: Value::OfRun(|r| {
             let harm = |l: &&History| l.harmful();
             let size = |l: &History| l.value().abs();
@@ -74,7 +74,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Errors,
         is_headline: true,
-        definition: "Share of the good proposals that were rejected, lapsed or were withdrawn after revision.",
+        definition: "Share of the good requests that were rejected, lapsed or were withdrawn after revision.",
         source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances",
         value: Value::SoFar(|r| share_that(r.settled().filter(|l| l.good()), History::stopped)),
     },
@@ -83,7 +83,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "approved requests left unfunded",
         unit: Unit::Share,
         better: Better::Down,
-        definition: "Share of the accepted proposals for which there was no money.",
+        definition: "Share of the accepted requests for which there was no money.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
             let accepted =
@@ -99,7 +99,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Neither,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Share of the proposals submitted that were still open at the end.",
+        definition: "Share of the requests submitted that were still open at the end.",
         source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::OfRun(|r| share_that(r.after_warm_up(), |l| l.outcome.is_none())),
     },
@@ -108,7 +108,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "wait of good requests",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Mean time from submission to decision of good proposals that were carried out.",
+        definition: "Mean time from submission to decision of good requests that were carried out.",
         source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::OfRun(|r| {
             let done = || r.settled().filter(|l| l.good() && l.executed());
@@ -142,7 +142,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Quality,
         is_headline: false,
-        definition: "Value of the proposals carried out, scaled so that 1 is perfect and 0 is the better of approving all and \
+        definition: "Value of the requests carried out, scaled so that 1 is perfect and 0 is the better of approving all and \
                      rejecting all.",
         source: "skill score against a naive forecast (Murphy 1988)",
         value: Value::OfRun(|r| decision_skill_score(r, |_| true)),
@@ -152,7 +152,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "skill of honest decisions",
         unit: Unit::Score,
         better: Better::Up,
-        definition: "Value of the honest proposals carried out, scaled so that 1 is perfect and 0 is the better of approving \
+        definition: "Value of the honest requests carried out, scaled so that 1 is perfect and 0 is the better of approving \
                      all and rejecting all.",
         source: "skill score against a naive forecast (Murphy 1988)",
         value: Value::OfRun(|r| decision_skill_score(r, |l| !l.adversary)),
@@ -163,7 +163,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "risky good requests carried out",
         unit: Unit::Share,
         better: Better::Up,
-        definition: "Share of the good proposals with above-median risk that were carried out.",
+        definition: "Share of the good requests with above-median risk that were carried out.",
         source: "SuperBenefit, Multi-Stakeholder Governance: risk mismatches",
         value: Value::OfRun(|r| {
             share_that(r.settled().filter(|l| l.good() && l.risky), History::executed)

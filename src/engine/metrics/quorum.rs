@@ -11,7 +11,7 @@ pub(crate) const METRICS: &[Metric] = &[Metric {
     name: "meetings without a quorum",
     unit: Unit::Share,
     better: Better::Down,
-    definition: "Share of a body's meetings with business that missed their quorum, or that of a stage, for the body where it \
+    definition: "Share of a body's meetings with business that missed their quorum, or that of a step, for the body where it \
                  is highest; an adjourned meeting counts once, when it is reconvened. 0 if none missed it.",
     value: Value::OfRun(|r| Some(r.quorums.largest_missed_share())),
     ..Metric::with_defaults(Topic::Speed, "SuperBenefit, Multi-Stakeholder Governance: quorum")

@@ -39,43 +39,43 @@ macro_rules! counts {
 }
 
 counts! {
-    /// Entries into the stage after the warm-up: passed + stopped + lapsed + open. A revision or appeal is a new entry.
+    /// Entries into the step after the warm-up: passed + stopped + lapsed + open. A revision or appeal is a new entry.
     came_in,
-    /// Entries of harmful proposals (negative true value).
+    /// Entries of harmful requests (negative true value).
     came_in_harmful,
-    /// Entries of good proposals (positive true value); a proposal with a value of exactly 0 is neither good nor harmful.
+    /// Entries of good requests (positive true value); a request with a value of exactly 0 is neither good nor harmful.
     came_in_good,
-    /// Proposals that passed this stage; a later stage may still stop them.
+    /// Requests that passed this step; a later step may still stop them.
     passed,
-    /// Harmful proposals that passed this stage.
+    /// Harmful requests that passed this step.
     passed_harmful,
-    /// Good proposals that passed this stage.
+    /// Good requests that passed this step.
     passed_good,
-    /// Proposals blocked at this stage; the route determines whether they are then rejected, revised or escalated.
+    /// Requests blocked at this step; the route determines whether they are then rejected, revised or escalated.
     stopped,
-    /// Harmful proposals that were blocked at this stage.
+    /// Harmful requests that were blocked at this step.
     stopped_harmful,
-    /// Good proposals that were blocked at this stage.
+    /// Good requests that were blocked at this step.
     stopped_good,
-    /// Proposals that left this stage without being passed or blocked.
+    /// Requests that left this step without being passed or blocked.
     lapsed,
-    /// Harmful proposals that lapsed at this stage.
+    /// Harmful requests that lapsed at this step.
     lapsed_harmful,
-    /// Good proposals that lapsed at this stage.
+    /// Good requests that lapsed at this step.
     lapsed_good,
-    /// Proposals still in the stage at the end of the run.
+    /// Requests still in the step at the end of the run.
     open,
-    /// Proposals still waiting to enter the stage at the end of the run (`at_a_time`, `one_per`); not counted as entries.
+    /// Requests still waiting to enter the step at the end of the run (`at_a_time`, `one_per`); not counted as entries.
     queued,
-    /// Lapsed proposals that missed the quorum; excludes those with enough turnout but no more votes for than against.
+    /// Lapsed requests that missed the quorum; excludes those with enough turnout but no more votes for than against.
     missed_quorum,
-    /// Blocked proposals that had more votes for than against, but less than the required majority.
+    /// Blocked requests that had more votes for than against, but less than the required majority.
     missed_majority,
-    /// Lapsed proposals that were still undecided when `lapses_after` ran out.
+    /// Lapsed requests that were still undecided when `lapses_after` ran out.
     expired,
-    /// Meetings of the deciding body at which a proposal was waiting in this stage.
+    /// Meetings of the deciding body at which a request was waiting in this step.
     meetings,
-    /// Meetings that missed their quorum while a proposal was waiting in this stage.
+    /// Meetings that missed their quorum while a request was waiting in this step.
     meetings_inquorate,
     /// Special meetings among `meetings`; a reconvened meeting is not one.
     meetings_special,

@@ -26,7 +26,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "decisions a month",
         unit: Unit::PerMonth,
         better: Better::Up,
-        definition: "Proposals decided per 30 days, whatever the outcome; in a time series, in the previous 30 days.",
+        definition: "Requests decided per 30 days, whatever the outcome; in a time series, in the previous 30 days.",
         value: Value::Apart {
             run: |r| share_of(r.n_decisions() * DAYS_PER_MONTH, r.days()),
             at_date: |r| has_full_month(r).then(|| r.decided_lately(DAYS_PER_MONTH).count() as f64),
@@ -57,7 +57,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Days,
         better: Better::Down,
         is_headline: true,
-        definition: "Median time from submission to decision of decided proposals; in a time series, of those decided in the \
+        definition: "Median time from submission to decision of decided requests; in a time series, of those decided in the \
                      last 90 days.",
         value: Value::Apart {
             run: |r| median(delays(r).map(|(_, days)| days)),
@@ -75,7 +75,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "long wait",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "90th percentile of the time from submission to decision of decided proposals.",
+        definition: "90th percentile of the time from submission to decision of decided requests.",
         value: Value::OfRun(|r| quantile(&sorted_values(delays(r).map(|(_, days)| days)), 0.9)),
         ..METRIC_DEFAULTS
     },
@@ -84,7 +84,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "longest wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Longest time from submission to decision among decided proposals.",
+        definition: "Longest time from submission to decision among decided requests.",
         value: Value::OfRun(|r| delays(r).map(|(_, days)| days).reduce(f64::max)),
         ..METRIC_DEFAULTS
     },
@@ -93,7 +93,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "median wait, open included",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Median time from submission to decision, with open proposals treated as censored.",
+        definition: "Median time from submission to decision, with open requests treated as censored.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.5)),
         ..METRIC_DEFAULTS
@@ -103,7 +103,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "long wait, open included",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "90th percentile of the time from submission to decision, with open proposals treated as censored.",
+        definition: "90th percentile of the time from submission to decision, with open requests treated as censored.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.9)),
         ..METRIC_DEFAULTS
@@ -127,7 +127,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "requests waiting",
         unit: Unit::Count,
         better: Better::Down,
-        definition: "Mean number of open proposals over the run; in a time series, since the previous reporting date.",
+        definition: "Mean number of open requests over the run; in a time series, since the previous reporting date.",
         value: Value::Apart { run: |r| r.mean_backlog(), at_date: |r| r.backlog_lately() },
         ..METRIC_DEFAULTS
     },
@@ -136,7 +136,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "lapsed requests",
         unit: Unit::Share,
         better: Better::Down,
-        definition: "Share of decided proposals that lapsed because a quorum was missed or time ran out.",
+        definition: "Share of decided requests that lapsed because a quorum was missed or time ran out.",
         source: "SuperBenefit, Multi-Stakeholder Governance: quorum",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.outcome == Some(Outcome::Lapsed))),
         ..METRIC_DEFAULTS
@@ -146,7 +146,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "capacity idle while waiting",
         unit: Unit::Share,
         better: Better::Down,
-        definition: "Share of the cells' capacity that was unused while a proposal waited for approval.",
+        definition: "Share of the teams' capacity that was unused while a request waited for approval.",
         value: Value::OfRun(|r| share_of(r.idle, r.capacity)),
         ..METRIC_DEFAULTS
     },

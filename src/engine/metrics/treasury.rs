@@ -42,7 +42,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "uncommitted money",
         unit: Unit::Money,
         better: Better::Neither,
-        definition: "Money not committed to any work, in the common pool, the cells' budgets and wallets.",
+        definition: "Money not committed to any work, in the common pool, the teams' budgets and wallets.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::at_hand)),
         ..METRIC_DEFAULTS
     },
@@ -60,7 +60,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "money spent on work",
         unit: Unit::Money,
         better: Better::Neither,
-        definition: "Money spent on work done and on purchases that need no work by a cell.",
+        definition: "Money spent on work done and on purchases that need no work by a team.",
         value: Value::SoFar(|r| flow(r, Treasury::spent)),
         ..METRIC_DEFAULTS
     },
@@ -81,7 +81,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Theft,
         is_headline: false,
-        definition: "Money stolen through dishonest proposals.",
+        definition: "Money stolen through dishonest requests.",
         source: "SuperBenefit, Multi-Stakeholder Governance: capture risk",
         value: Value::SoFar(|r| flow(r, Treasury::diverted)),
     },

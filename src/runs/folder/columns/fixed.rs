@@ -129,7 +129,7 @@ pub const OF_HONEST_SUMMARY: &[Definition] = &[
 /// The columns of `stages.csv` before the counts of `StageCounts`.
 pub const OF_STAGES: &[Definition] = &[
     key_column("kind", TEXT_UNIT_RANGE, "Kind of decision."),
-    key_column("stage", TEXT_UNIT_RANGE, "Stage of the decision's route."),
+    key_column("stage", TEXT_UNIT_RANGE, "Step of the decision's route."),
     statistic(
         "runs",
         COUNT,
@@ -138,23 +138,23 @@ pub const OF_STAGES: &[Definition] = &[
     statistic(
         "days_mean",
         DAYS_UNIT_RANGE,
-        "Mean time from the day the stage opened to the day it ended.",
+        "Mean time from the day the step opened to the day it ended.",
     ),
     statistic(
         "turned_by_one",
         COUNT,
-        "Number of stage outcomes that would have differed if one member other than the proposer had not taken part. \
-             Empty if nobody is asked, proposals are decided together, or the stage can end before everyone has responded.",
+        "Number of step outcomes that would have differed if one member other than the proposer had not taken part. \
+             Empty if nobody is asked, requests are decided together, or the step can end before everyone has responded.",
     ),
     note_column(
         "top_group",
-        "The group that was most often decisive: without it, the stage outcome would have differed. Ties go to the first \
+        "The group that was most often decisive: without it, the step outcome would have differed. Ties go to the first \
          group.",
     ),
     statistic(
         "turned_by_top_group",
         COUNT,
-        "Number of stage outcomes in which that group was decisive.",
+        "Number of step outcomes in which that group was decisive.",
     ),
 ];
 

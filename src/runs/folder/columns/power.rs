@@ -19,7 +19,7 @@ pub const OF_AUTHORITY: &[Definition] = &[
         "The row's requests cost more than this; empty for no lower limit.",
     ),
     key_column("cost_at_most", MONEY, "They cost at most this; empty for no upper limit."),
-    note_column("way", "Their stages in order, in words."),
+    note_column("way", "Their steps in order, in words."),
     statistic(
         "is_changed",
         ["0 or 1", "0 or 1"],
@@ -78,7 +78,7 @@ pub const OF_VOTING_POWER: &[Definition] = &[
     statistic(
         "say",
         SHARE,
-        "Their formal power in office over the changed rows, or over all if none is changed.",
+        "Their voting power in office over the changed rows, or over all if none is changed.",
     ),
     statistic(
         "veto_share",
