@@ -146,7 +146,7 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
     });
 
     let all = [
-        ("Proposals", description::PROPOSALS, true),
+        ("Requests", description::PROPOSALS, true),
         ("Accommodation", description::ACCOMMODATION, true),
         ("Aims", description::AIMS, scenario.declares_aims()),
         ("Vigilance", description::VIGILANCE, true),
