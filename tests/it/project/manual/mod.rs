@@ -7,6 +7,7 @@ mod examples;
 mod experiments;
 mod reference;
 mod tables;
+mod vocabulary;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -131,7 +132,8 @@ fn the_readme_shows_the_plot_of_its_comparison() {
 #[test]
 fn the_page_on_the_model_has_every_description_of_the_engine() {
     const MARK: &str = "<!-- The rest is generated from src/engine/description. -->\n";
-    const SECTIONS: &str = "entities schedule=One_tick symbols initialisation proposals accommodation aims vigilance attention \
+    const SECTIONS: &str = "entities schedule=One_tick symbols initialisation proposals=Requests \
+        accommodation aims vigilance attention \
         participation=Salience_and_rally meetings convening windows judgement discussion hearings choices elections blocs routes \
         inactivity money dues work drift satisfaction leverage protest reputation sanctions audits changes=Changes_of_the_rules \
         membership training identity adversary observation concepts=Design_concepts";

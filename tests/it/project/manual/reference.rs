@@ -192,7 +192,7 @@ fn the_reference_lists_every_key_rule_and_attack() {
     page(
         "rules",
         "Rules",
-        &format!("Routes, the rule of each stage, exit and protest. {values}"),
+        &format!("Routes, the rule of each step, exit and protest. {values}"),
         &body("rules"),
     );
     page(
@@ -321,7 +321,7 @@ fn published_figures_legend() -> String {
          - **fitted**: an input was set from the figure, so agreement is no evidence.\n\
          - **different measure**: the two are related, but need not agree.\n\n\
          A simulated figure is the mean of a [metric](metrics.md), an `input` of the file, or a `fact` that the file \
-         [states](../guides/write-a-scenario.md#match-the-minutes). Facts are about a whole route, so a figure about one stage is counted in \
+         [states](../guides/write-a-scenario.md#match-the-minutes). Facts are about a whole route, so a figure about one step is counted in \
          `stages.csv`: `decided_a_year`, `passed_a_year`, and their ratio `pass_share`.\n"
     )
 }
